@@ -2,7 +2,8 @@ import type { Caller, Login } from '../clients/caller.js';
 import type { Filler } from './fault.js';
 
 const text = 'x'.repeat(16 * 1_024);
-const together = 8;
+/** Sends at once. One takes a second beside the other clients, and filling must leave time for other faults. */
+const together = 64;
 /** Milliseconds for one call, and for filling or emptying the database. */
 const deadline = 9_000;
 const patience = 300_000;

@@ -103,6 +103,12 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
   await page.keyboard.press('Escape');
   await button('2 votes · Who voted').and(page.locator(':focus')).waitFor();
 
+  // A tap beside a menu only closes it. If it voted, the next click would not find the option.
+  await poll.getByText('Lunch', { exact: false }).first().tap();
+  await page.getByRole('menuitem').first().hover();
+  await option('Pizza 0 votes', false).tap();
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+
   person.nodesFail = true;
   await page.route('**/React', async (route) => route.fulfill({ status: 404 }));
   await option('Pizza 0 votes', false).click();
@@ -139,13 +145,17 @@ it('keeps one vote in a poll with a single choice, and ticks the poll twice once
   await button('Send the poll').click();
   const option = (name: string, checked: boolean) => page.getByRole('radio', { name, checked });
   const votes = async () => (await last())?.reactions.map(({ emoji }) => emoji);
-  // The first click only closes the menu. If it voted, the second one would not find the option.
+  // The first clicks only close the menu and the emoji. If they voted, the next one would not find the option.
   await option('Pizza 0 votes', false).and(page.locator(':enabled')).waitFor();
   await button('Account eve').click();
   await page.getByRole('menu').waitFor();
   await page.getByRole('menuitem').first().hover();
   await option('Pizza 0 votes', false).click();
   await page.getByRole('menu').waitFor({ state: 'detached' });
+  await emojiButton(page).click();
+  await page.getByRole('dialog').getByRole('searchbox').hover();
+  await option('Pizza 0 votes', false).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
   await option('Pizza 0 votes', false).click();
   await expect.poll(votes).toEqual(['1️⃣']);
   await option('Soup 0 votes', false).press('Space');
@@ -235,7 +245,7 @@ it('shows a draft as it will look, and gives it the width of a phone', async () 
   await field.fill(`Book the lodge: ${site}/lodge`);
   await page.getByText('The page lodge').waitFor();
   expect(await preview.count()).toBe(0);
-  expect(await width()).toBeGreaterThan(280);
+  await expect.poll(width).toBeGreaterThan(280);
   await button('Schedule for later').waitFor();
   await field.fill(`Book *the lodge*: ${site}/lodge today`);
   await preview.locator('strong').getByText('the lodge').waitFor();

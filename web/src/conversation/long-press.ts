@@ -1,4 +1,5 @@
 import type { MouseEvent, PointerEvent } from 'react';
+import { closesMenu } from './closing-click.js';
 import { notePress } from './right-click.js';
 
 type Press = Pick<globalThis.PointerEvent, 'pointerType' | 'clientX' | 'clientY' | 'isPrimary'>;
@@ -8,13 +9,9 @@ const patience = 450;
 /** Pixels that the finger may move during a long press. */
 const slack = 10;
 
-/** Whether a menu was open when the finger or pointer came down. Pressing closes it before the click event. */
-let besideMenu = false;
-
 /** A long press on a message opens its menu. On a link that leaves the page, the browser opens its own menu. */
 export function onPress(event: PointerEvent<HTMLElement>): void {
   notePress(event);
-  besideMenu = document.querySelector('[role="menu"]') !== null;
   const button = menuOf(event.target, "[href*=':'], [aria-haspopup]");
   if (button) onHold(event, () => button.click());
 }
@@ -24,7 +21,7 @@ export function onPress(event: PointerEvent<HTMLElement>): void {
  * pointer. If another menu is open, the tap only closes it.
  */
 export function onTap({ target }: MouseEvent<HTMLElement>): void {
-  if (besideMenu || !matchMedia('(hover: none)').matches) return;
+  if (closesMenu() || !matchMedia('(hover: none)').matches) return;
   if (target instanceof Element && target.closest('[data-bubble]'))
     menuOf(target, ':any-link, button')?.click();
 }

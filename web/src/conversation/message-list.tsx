@@ -18,6 +18,7 @@ import { JumpButton } from './jump-button.js';
 import { ListEdge } from './list-edge.js';
 import { onCopy } from './copied-text.js';
 import { onListKey } from './list-keys.js';
+import { noteOpenMenu, onlyClose } from './closing-click.js';
 import { onPress, onTap } from './long-press.js';
 import { shownName } from './partner.js';
 import type { Partner } from './partner.js';
@@ -288,7 +289,9 @@ export function MessageList(props: MessageListProps) {
           }
           onFocus={onFocus}
           onCopy={onCopy}
+          onPointerDownCapture={noteOpenMenu}
           onPointerDown={onPress}
+          onClickCapture={onlyClose}
           onClick={onTap}
           onKeyDown={(event) =>
             onListKey(event, {

@@ -107,7 +107,6 @@ export function Menu({
           align={align}
           sideOffset={6}
           collisionPadding={{ top: freeAbove, right: edge, bottom: edge, left: edge }}
-          onPointerDownOutside={({ detail }) => onlyClose(detail.originalEvent)}
           onCloseAutoFocus={(event) => {
             // Keyboard users continue from the message to which the menu belongs.
             const row = pointed.current
@@ -152,22 +151,6 @@ export function Menu({
       </DropdownMenu.Portal>
     </DropdownMenu.Root>
   );
-}
-
-/** The click that closes a menu must not vote or follow a link in the message under it. */
-function onlyClose({ target, pointerType, button }: PointerEvent): void {
-  const part = (target as Element).closest('[data-row] :is(label, a)');
-  if (!part || pointerType !== 'mouse' || button !== 0) return;
-  const ignore = (event: Event) => {
-    event.preventDefault();
-    event.stopPropagation();
-  };
-  part.addEventListener('click', ignore, { once: true });
-  // The pointer may come up elsewhere.
-  addEventListener('pointerdown', () => part.removeEventListener('click', ignore), {
-    once: true,
-    capture: true,
-  });
 }
 
 /** Marks the message to which an open menu belongs, and the list that contains it. */

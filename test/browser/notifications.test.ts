@@ -197,6 +197,8 @@ it('notifies while the page is closed: what the push service got is shown, once,
   await service.until(() => device.pushed.length === 4);
   await deliver(3);
   await notes().toEqual(['eve: pumps !']);
+  // What takes the first message away may come after the second. It is still there further down.
+  await push(device.pushed[1]?.payload ?? {});
   // A page that was still open has shown a message, and the person has closed it: the push comes later.
   const inWorkerNow = async (code: string) => fay.context.serviceWorkers()[0]?.evaluate<unknown>(code);
   await inWorkerNow(`registration.active.postMessage({ tag: 'other', seq: 3 })`);
@@ -206,6 +208,7 @@ it('notifies while the page is closed: what the push service got is shown, once,
   await push({ id: 'last', seq: 1, sender: 'eve', text: 'last' });
   await notes().toContain('eve: last !');
   expect(await inWorkerNow(inWorker)).not.toContain('eve: closed !');
+  expect(await inWorkerNow(inWorker)).toContain('eve: pumps !');
   await push({ id: 'group', seq: 9, group: 'Ops', thread: 4, sender: 'eve', text: 'fixed' });
   await notes().toContain('Thread in Ops: eve: fixed !');
   const hashes = leads.replace('navigator.serviceWorker.ready', 'Promise.resolve(registration)');

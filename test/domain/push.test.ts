@@ -77,12 +77,12 @@ it('what a device shows follows what is read, edited and deleted elsewhere', asy
   expect(phone.pushed[1]?.headers.urgency).toBe('high');
   await chat.conversations.markRead(ann, { conversationId: id, seq });
   await told(phone, 3);
-  expect(phone.pushed[2]?.payload).toEqual({ id, seq: 0, unread: 0 });
+  expect(phone.pushed[2]?.payload).toEqual({ id, seq: 0, upTo: seq, unread: 0 });
   const next = await say(chat, ben, 'ann', 'wrong window');
   await told(phone, 4);
   await chat.messages.delete(ben, { conversationId: id, seqs: [next.seq], forEveryone: true });
   await told(phone, 5);
-  expect(phone.pushed[4]?.payload).toEqual({ id, seq: 0, unread: 0 });
+  expect(phone.pushed[4]?.payload).toEqual({ id, seq: 0, upTo: next.seq, unread: 0 });
   // One that the device has not received yet is replaced.
   expect(new Set(phone.pushed.map(({ headers }) => headers.topic)).size).toBe(1);
 });

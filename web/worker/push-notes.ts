@@ -22,8 +22,10 @@ export async function showPush(payload: PushPayload): Promise<void> {
 }
 
 async function show(payload: PushPayload): Promise<void> {
-  const { id: tag, seq, quiet = false, unread } = payload;
+  const { id: tag, seq, upTo = Infinity, quiet = false, unread } = payload;
   const shown = await worker.registration.getNotifications({ tag });
+  // Push services keep no order, and a dozing phone gets what is urgent first.
+  if (shown.some((note) => seqOf(note) > upTo)) return;
   const last = Math.max(await lastShown(tag, seq), ...shown.map(seqOf));
   const isApple = await isPushedByApple();
   // An edit can replace a message that the push service still had, and then it is the first that the device gets.

@@ -58,6 +58,8 @@ it.each([
   ['tomorrow at 9:00 pm 3 things', 'tomorrow at 9:00 pm'],
   ['2027-01-06 9:00 hi', '2027-01-06 9:00'],
   ['9:00 at the gate', '9:00'],
+  ['9:00 on my way', '9:00'],
+  ['9:00 Tom is late', '9:00'],
   ['tomorrow 9:00 tomorrow is off', 'tomorrow 9:00'],
   ['2h tomorrow is off', '2h'],
 ])('finds where the time ends in: %s', (typed, time) => {
@@ -69,6 +71,10 @@ it('does not guess whether a day after the time begins the text', () => {
   for (const words of [
     ['tomorrow', 'is', 'off'],
     ['pm', 'Friday', 'standup'],
+    ['on', 'monday', 'hi'],
+    ['next', 'Monday,', 'hi'],
+    ['thurs', 'hi'],
+    ['2027-01-06', 'hi'],
   ])
     expect(() => withWholeTime('9:00', words)).toThrow('the beginning of the text?');
   expect(withWholeTime('9:00', ['tomorrow is off'])).toEqual(['9:00', ['tomorrow is off']]);

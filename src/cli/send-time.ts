@@ -21,13 +21,23 @@ export function withWholeTime(first: string, words: readonly string[]): readonly
   const timeWith = (count: number) => [first, ...words.slice(0, count)].join(' ');
   let count = Math.min(mostWords, words.length);
   while (count > 0 && !(lastWord.test(words[count - 1] ?? '') && isTime(timeWith(count)))) count -= 1;
-  const [time, next = ''] = [timeWith(count), words[count]];
-  if (dayWords.includes(next.toLowerCase()) && isTime(`${time} ${next}`)) {
-    throw new CliError(exitStatus.usage, `is ${next} the day, or the beginning of the text?`, {
-      hint: `Put the day first, as in ${next} ${time}, or put the text in quotes.`,
+  const [time, text] = [timeWith(count), words.slice(count)];
+  const typed = text.slice(0, /^(on|next|this)$/i.test(text[0] ?? '') ? 2 : 1);
+  const day = dayOf(typed.at(-1) ?? '');
+  if (day !== undefined && isTime(`${day} ${time}`)) {
+    throw new CliError(exitStatus.usage, `is ${typed.join(' ')} the day, or the beginning of the text?`, {
+      hint: `Put the day first, as in ${day} ${time}, or put the text in quotes.`,
     });
   }
-  return [time, words.slice(count)];
+  return [time, text];
+}
+
+/** A date, or the whole name of a day for a word such as `mon` or `Thurs,`. */
+function dayOf(typed: string): string | undefined {
+  const word = typed.toLowerCase().replace(/[.,:]$/, '');
+  if (/^\d{4}-\d\d-\d\d$/.test(word)) return word;
+  const isShort = /^(sun|mon|tues?|wed|thu(rs?)?|fri|sat)$/.test(word);
+  return dayWords.find((day) => day === word || (isShort && day.startsWith(word)));
 }
 
 function isTime(text: string): boolean {

@@ -12,6 +12,12 @@ it('finds emoji by the beginnings of their words, whole words and common ones fi
   expect(find(' car  pol')).toEqual(['🚓']);
   expect(find('bus')).toEqual([]);
   expect([find(':joker:'), find('🚓')]).toEqual([['🃏'], ['🚓']]);
+  expect(find(':police_car:')).toEqual(['🚓']);
+});
+
+it.each(['✌', '✌️', '✌🏽'])('finds a pasted %s', (query) => {
+  const all = ['✌️', '👍'].map((emoji) => ({ emoji, words: ['hand'] }));
+  expect(findEmoji(all, query, []).map(({ emoji }) => emoji)).toEqual(['✌️']);
 });
 
 it.each([

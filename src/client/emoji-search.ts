@@ -25,6 +25,11 @@ function fold(text: string): string {
   return foldName(text).replace(/[ァ-ヶ]/g, (kana) => String.fromCharCode(kana.charCodeAt(0) - 0x60));
 }
 
+/** Without skin tones, and without the sign that asks for colour. */
+function bare(emoji: string): string {
+  return emoji.replace(/\p{Emoji_Modifier}|\ufe0f/gu, '');
+}
+
 /** Each key searches tens of thousands of words, so they are folded once. */
 const folded = new WeakMap<NamedEmoji, readonly string[]>();
 
@@ -46,12 +51,13 @@ export function findEmoji(
   const typed = query
     .toLowerCase()
     .replace(/^:(?=\w\w)|(?<=\w):$/g, '')
-    .split(/\s+/)
+    .split(/[\s_]+/)
     .filter(Boolean);
   const wanted = typed.map(fold);
+  const pasted = bare(query.trim());
   const found = all.filter(
     (one) =>
-      one.emoji === query.trim() ||
+      bare(one.emoji) === pasted ||
       wanted.every((part) => foldedWords(one).some((word) => word.startsWith(part))),
   );
   const distance = (one: NamedEmoji) => {

@@ -1,7 +1,7 @@
 import words from 'emojilib';
-import { findEmoji, namedEmoji } from '../../../src/client/emoji-search.js';
+import { namedEmoji } from '../../../src/client/emoji-search.js';
 import type { NamedEmoji } from '../../../src/client/emoji-search.js';
-import { inUnicodeOrder } from './emoji-codes.js';
+import { inUnicodeOrder, searchEmoji } from './emoji-codes.js';
 import { commonEmoji } from './emoji-common.js';
 import { EmojiSection } from './emoji-section.js';
 import { messagesWords } from '../words/messages.js';
@@ -62,7 +62,7 @@ function AllEmoji({ query, onPick }: AllEmojiProps) {
       </>
     );
   }
-  const found = findEmoji(all, query, commonEmoji).slice(0, most);
+  const found = searchEmoji(all, query).slice(0, most);
   if (found.length === 0) return <p className={styles.none}>{messagesWords.noEmoji}</p>;
   return <EmojiSection name={messagesWords.found} emoji={found} onPick={onPick} />;
 }

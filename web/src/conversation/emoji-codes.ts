@@ -40,6 +40,13 @@ export function emojiCalled(typed: string, named: readonly NamedEmoji[]): string
   return allCodes().get(code) ?? named.find(({ name }) => name?.toLowerCase() === words)?.emoji;
 }
 
+/** As `findEmoji`, but first the emoji whose short code is typed, with or without its colons. */
+export function searchEmoji(named: readonly NamedEmoji[], query: string): readonly NamedEmoji[] {
+  const coded = allCodes().get(query.trim().toLowerCase().replace(/^:|:$/g, ''));
+  const others = findEmoji(named, query, commonEmoji).filter(({ emoji }) => emoji !== coded);
+  return [...named.filter(({ emoji }) => emoji === coded), ...others];
+}
+
 /** Emoji for the beginning of a name: an exact code first, then popular ones, then codes before other words. */
 export function suggestedEmoji(typed: string, named: readonly NamedEmoji[]): readonly FoundEmoji[] {
   const query = typed.toLowerCase();

@@ -1,7 +1,7 @@
 import listed from 'emoji-datasource/emoji.json?raw';
 import { expect, it } from 'vitest';
 import { namedEmoji } from '../../../src/client/emoji-search.js';
-import { emojiCalled, inUnicodeOrder, suggestedEmoji } from './emoji-codes.js';
+import { emojiCalled, inUnicodeOrder, suggestedEmoji, searchEmoji } from './emoji-codes.js';
 import { completedCode, typedCode } from './emoji-typing.js';
 
 type Listed = {
@@ -63,4 +63,14 @@ it('finds emoji by short codes, and by words in the page’s language', () => {
     '🧀',
     undefined,
   ]);
+});
+
+it('puts the emoji of a short code first in a search', () => {
+  const named = [
+    { emoji: '🎄', words: ['xmas'] },
+    { emoji: '❌', words: ['cross'] },
+    { emoji: '👍', words: ['thumbs'] },
+  ];
+  const find = (query: string) => searchEmoji(named, query).map(({ emoji }) => emoji);
+  expect([find('x'), find(':+1:'), find('thumbs')]).toEqual([['❌', '🎄'], ['👍'], ['👍']]);
 });

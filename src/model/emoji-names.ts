@@ -10,29 +10,42 @@ type Listed = {
 /** The code points of the skin tones that Slack numbers from 2 to 6, and Mattermost's words for them. */
 const tones = ['1F3FB', '1F3FC', '1F3FD', '1F3FE', '1F3FF'];
 const toneWords = ['light', 'medium_light', 'medium', 'medium_dark', 'dark'];
-const toned = /^(.+?)(?:::skin-tone-([2-6])(?:-([2-6]))?|_((?:medium_)?(?:light|dark)|medium)_skin_tone)$/;
+const toneWord = `_(${toneWords.join('|')})_skin_tone`;
+const toned = new RegExp(`^(.+?)(?:::skin-tone-([2-6])(?:-([2-6]))?|${toneWord}(?:${toneWord})?)$`);
 
 let loaded: Promise<EmojiNames> | undefined;
 
-/** Loads the names of iamcal/emoji-data, which both programs use. Loaded when it is needed, as it is large. */
+/**
+ * Loads the names of iamcal/emoji-data, which both programs use, and those of GitHub, which Mattermost has too. Loaded when
+ * it is needed, as it is large.
+ */
 export async function loadEmojiNames(): Promise<EmojiNames> {
-  loaded ??= import('emoji-datasource/emoji.json', { with: { type: 'json' } }).then(({ default: all }) =>
-    namesOf(all as readonly Listed[]),
-  );
+  loaded ??= Promise.all([
+    import('emoji-datasource/emoji.json', { with: { type: 'json' } }),
+    import('gemoji'),
+  ]).then(([{ default: all }, { nameToEmoji }]) => namesOf(all as readonly Listed[], nameToEmoji));
   return loaded;
 }
 
-function namesOf(all: readonly Listed[]): EmojiNames {
+/** `more`: further names. Those in the list come first. */
+function namesOf(all: readonly Listed[], more: Readonly<Record<string, string>>): EmojiNames {
   const byName = new Map(all.flatMap((one) => one.short_names.map((name) => [name, one] as const)));
+  const bare = (emoji: string) => emoji.replaceAll('\ufe0f', '');
+  const byEmoji = new Map(all.map((one) => [bare(fromCodes(one.unified)), one]));
+  for (const [name, emoji] of Object.entries(more)) {
+    const one = byEmoji.get(bare(emoji));
+    if (one && !byName.has(name)) byName.set(name, one);
+  }
   return (name) => {
     const plain = byName.get(name);
     if (plain) return fromCodes(plain.unified);
-    const [, base = '', first, second = first, word = ''] = toned.exec(name) ?? [];
+    const [, base = '', first, second = first, word = '', secondWord = word] = toned.exec(name) ?? [];
     const found = byName.get(base);
     if (!found) return undefined;
-    const [one = '', other = ''] = [first, second].map(
-      (number) => tones[number === undefined ? toneWords.indexOf(word) : Number(number) - 2],
-    );
+    const [one = '', other = ''] =
+      first === undefined
+        ? [word, secondWord].map((tone) => tones[toneWords.indexOf(tone)])
+        : [first, second].map((number) => tones[Number(number) - 2]);
     const { skin_variations: variations = {} } = found;
     return fromCodes((variations[`${one}-${other}`] ?? variations[one] ?? found).unified);
   };

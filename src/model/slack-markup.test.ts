@@ -35,4 +35,6 @@ it('leaves the address of a link with a label a link', () => {
 it('knows the skin tones of both programs', () => {
   const asked = ['wave::skin-tone-6', 'wave_medium_light_skin_tone', 'coffee::skin-tone-2', 'constructor'];
   expect(asked.map(names.emoji)).toEqual(['👋🏿', '👋🏼', '☕', undefined]);
+  const ofMattermost = ['thinking', 'canada', 'woman_shrugging', 'handshake_light_skin_tone_dark_skin_tone'];
+  expect(ofMattermost.map(names.emoji)).toEqual(['🤔', '🇨🇦', '🤷‍♀️', '🫱🏻‍🫲🏿']);
 });

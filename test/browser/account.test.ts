@@ -161,6 +161,13 @@ it('sets up a second step, asks for it, and lets somebody without a phone in by 
   await enter();
   await ann.loggedInAs('ann');
   await leave();
+  // Once, as Chromium answers after somebody has clicked through its warning.
+  await page.evaluate(`void (navigator.credentials.get = async () => {
+    delete navigator.credentials.get;
+    throw new DOMException('WebAuthn is not supported on sites with TLS certificate errors.', 'NotAllowedError');
+  })`);
+  await page.getByRole('button', { name: 'Log in with a passkey' }).click();
+  await page.getByText('The browser does not trust the certificate').waitFor();
   await page.getByRole('button', { name: 'Log in with a passkey' }).click();
   await ann.loggedInAs('ann');
   await page.goto(`${address}/#/settings`);

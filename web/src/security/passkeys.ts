@@ -14,12 +14,18 @@ export async function createPasskey(options: string): Promise<string | undefined
   return answered(async () => startRegistration({ optionsJSON }));
 }
 
+/** Chromium offers no passkeys to a page whose certificate it does not trust, and says so only in words. */
+export function isAboutCertificate(error: unknown): boolean {
+  return error instanceof Error && error.message.includes('certificate');
+}
+
 /** Browsers don't tell cancelling and waiting for too long apart from having no passkey. */
 async function answered(ask: () => Promise<object>): Promise<string | undefined> {
   try {
     return JSON.stringify(await ask());
   } catch (error) {
-    if (error instanceof Error && /^(NotAllowedError|AbortError)$/.test(error.name)) return undefined;
+    const isRefused = error instanceof Error && /^(NotAllowedError|AbortError)$/.test(error.name);
+    if (isRefused && !isAboutCertificate(error)) return undefined;
     throw error;
   }
 }

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { ClientError } from '../../../src/client/client-error.js';
 import { securityWords } from '../words/security.js';
+import { isAboutCertificate } from './passkeys.js';
 
 /** Runs actions that ask the browser for a passkey, which can fail in ways of their own. */
 export function usePasskeyAction() {
@@ -13,11 +14,16 @@ export function usePasskeyAction() {
     try {
       if (!(await action())) setProblem(securityWords.noPasskeyChosen);
     } catch (error) {
-      const isThere = error instanceof Error && error.name === 'InvalidStateError';
-      const own = isThere ? securityWords.passkeyIsThere : securityWords.passkeyFailed;
-      setProblem(error instanceof ClientError ? error.message : own);
+      setProblem(problemOf(error));
     }
     setBusy(false);
   };
   return { busy, problem, run };
+}
+
+function problemOf(error: unknown): string {
+  if (error instanceof ClientError) return error.message;
+  if (isAboutCertificate(error)) return securityWords.passkeyCertificate;
+  const isThere = error instanceof Error && error.name === 'InvalidStateError';
+  return isThere ? securityWords.passkeyIsThere : securityWords.passkeyFailed;
 }

@@ -5,6 +5,7 @@ export const securityWords = worded('security', {
   logInWithPasskey: 'Log in with a passkey',
   noPasskeyChosen: 'No passkey was chosen.',
   passkeyIsThere: 'This device has a passkey for your account already.',
+  passkeyCertificate: 'The browser does not trust the certificate of this server, so it offers no passkeys.',
   passkeyFailed: 'The browser could not use a passkey here. Try again, or use a code.',
 
   oneMoreStep: 'One more step',

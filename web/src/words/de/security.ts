@@ -4,6 +4,8 @@ export const security: typeof securityWords = {
   logInWithPasskey: 'Mit einem Passkey anmelden',
   noPasskeyChosen: 'Es wurde kein Passkey ausgewählt.',
   passkeyIsThere: 'Dieses Gerät hat schon einen Passkey für dein Konto.',
+  passkeyCertificate:
+    'Der Browser vertraut dem Zertifikat dieses Servers nicht und bietet deshalb keine Passkeys an.',
   passkeyFailed:
     'Der Browser konnte hier keinen Passkey benutzen. Versuch es noch einmal, oder nimm einen Code.',
 

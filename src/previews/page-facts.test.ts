@@ -21,6 +21,7 @@ it('takes the title of the page, not that of a drawing', () => {
     'A <b> page',
   );
   expect(facts('<head></head><body><svg><title>Icon</title></svg>').title).toBe('');
+  expect(facts('<body><svg><title/><style/></svg><title>Late</title>').title).toBe('Late');
 });
 
 it('finds tags in the body, however deep, and unless the head has them', () => {

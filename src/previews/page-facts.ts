@@ -33,6 +33,7 @@ export function pageFacts(bytes: Buffer, contentType: string): PageFacts {
     text(text) {
       if (inTitle) title += text;
     },
+    isInDrawing: () => drawings > 0,
   });
   const first = (...keys: string[]) => keys.map((key) => found.get(key)).find((text) => text !== undefined);
   return {

@@ -11,6 +11,8 @@ export interface TagReader {
   open(tag: Tag): boolean;
   close?(name: string): void;
   text?(text: string): void;
+  /** In a drawing, `<title/>` and `<style/>` end where they stand. Elsewhere, the rest of the page is their text. */
+  isInDrawing?(): boolean;
 }
 
 const ignore = (): void => undefined;
@@ -42,6 +44,7 @@ export function readTags(html: string, reader: TagReader): void {
       onclosetag: (start, end) => reader.close?.(nameAt(start, end)),
       ontext: (start, end) => reader.text?.(html.slice(start, end)),
       ontextentity: (code) => reader.text?.(String.fromCodePoint(code)),
+      isInForeignContext: () => reader.isInDrawing?.() ?? false,
       ...{ oncdata: ignore, oncomment: ignore, ondeclaration: ignore },
       ...{ onprocessinginstruction: ignore, onend: ignore },
     },

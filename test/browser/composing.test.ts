@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { expect, it } from 'vitest';
 import { connect, join } from '../testkit/api-client.js';
 import { emojiButton } from '../testkit/background-parts.js';
@@ -108,13 +109,31 @@ it('formats a selection, and completes emoji in the chosen skin tone', async () 
   await holds('✌🏾');
   await page.reload();
   await emojiButton(page).waitFor();
+  await holds('✌🏾');
   await field.pressSequentially(' :wav');
   await menu.getByRole('option', { name: '👋🏾 :wave:' }).waitFor();
   await keyboard.type('e:');
   await holds('✌🏾 👋🏾');
-  await person.messages(other).last().hover();
+  await person.messages(other).filter({ hasText: 'at 10:100' }).hover();
   await button('React with 👍🏾').click();
   await expect.poll(async () => (await received())[0]?.reactions.map(({ emoji }) => emoji)).toEqual(['👍🏾']);
+});
+
+it('leaves the caret where it is when the first message makes the conversation', async () => {
+  const { person, page, field, other, button } = await talking('quick');
+  const typist = new EventEmitter();
+  const typed = once(typist, 'typed');
+  await page.route('**/SendMessage', async (route) => typed.then(async () => route.continue()));
+  await field.fill('first');
+  await field.press('Enter');
+  await person.unsent(other).waitFor();
+  await page.keyboard.type('ac');
+  await page.keyboard.press('ArrowLeft');
+  typist.emit('typed');
+  await button('Find in this conversation').waitFor();
+  await person.messages(other).getByText('Sent').waitFor();
+  await page.keyboard.type('b');
+  expect(await field.inputValue()).toBe('abc');
 });
 
 it('records voice messages, keeps what was not sent, and plays one at a time', async () => {
@@ -143,6 +162,14 @@ it('records voice messages, keeps what was not sent, and plays one at a time', a
   await repeat();
   await chosen.getByRole('button', { name: 'Play' }).click();
   await chosen.getByText(/^0:00 \/ 0:\d\d$/).waitFor();
+  const stored = async () =>
+    page.evaluate<number>(`new Promise((resolve) => {
+      indexedDB.open('holdfast-files').onsuccess = ({ target: { result } }) => {
+        result.transaction('contents').objectStore('contents').count().onsuccess = ({ target }) => resolve(target.result);
+        result.close();
+      };
+    })`);
+  await expect.poll(stored).toBe(1);
   const asked = page.waitForEvent('dialog').then(async (dialog) => dialog.accept());
   await Promise.all([page.reload(), asked]);
   await chosen.getByRole('group', { name: 'Voice message' }).waitFor();
@@ -164,13 +191,6 @@ it('records voice messages, keeps what was not sent, and plays one at a time', a
   expect(files.map(({ type }) => type)).toEqual(['audio/webm', 'audio/webm']);
   expect(files[1]?.name).toMatch(/^Voice message 0m\d\ds .*[▂-█].*\.webm$/);
 
-  const stored = async () =>
-    page.evaluate<number>(`new Promise((resolve) => {
-      indexedDB.open('holdfast-files').onsuccess = ({ target: { result } }) => {
-        result.transaction('contents').objectStore('contents').count().onsuccess = ({ target }) => resolve(target.result);
-        result.close();
-      };
-    })`);
   // The page removes what it has sent a moment later. A reload before that leaves it for a day.
   await expect.poll(stored).toBe(0);
 

@@ -91,10 +91,13 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
     if (!selecting) focusIfLost();
   }, [selecting]);
 
+  // The field keeps the old name until its text has the new one. Empty for a moment, it would lose the caret's place.
+  const [draftId, setDraftId] = useState(id);
   useLayoutEffect(() => {
     const { username } = target;
     if (id !== undefined && username !== undefined)
       drafts.rename(draftName({ username }), draftName({ conversationId: id }));
+    setDraftId(id);
   }, [id, target.username, drafts]);
 
   useBlocked();
@@ -233,7 +236,7 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
           <Composer
             key={editing?.key ?? ''}
             partner={partner}
-            draft={draftName({ ...target, ...(id !== undefined && { conversationId: id }) })}
+            draft={draftName({ ...target, ...(draftId !== undefined && { conversationId: draftId }) })}
             timeline={timeline}
             snapshot={snapshot}
             editing={editing}

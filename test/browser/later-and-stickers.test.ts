@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
@@ -15,8 +16,10 @@ const server = shared(() => startServer());
 
 /** Two people with their conversation open. The second one has a phone. */
 async function talking(one: string, other: string): Promise<readonly [Person, Person]> {
+  // Not where midnight is near, at which tomorrow becomes today.
+  const timezoneId = new Date().getUTCHours() === 14 ? 'Asia/Dubai' : 'Asia/Tokyo';
   const people = [
-    await browser.person({ timezoneId: 'Asia/Tokyo', locale: 'en-GB' }),
+    await browser.person({ timezoneId, locale: 'en-GB' }),
     await browser.person({ viewport: phone, isMobile: true, hasTouch: true }),
   ] as const;
   await people[0].signUp(server().webAddress, one);
@@ -148,10 +151,23 @@ it('makes, sends, collects and removes a sticker, and removes the text of a pict
   const input = page.getByRole('dialog').locator('input[type=file]');
   await input.setInputFiles({ ...picture, buffer: Buffer.from('no picture') });
   await page.getByText('This browser can’t read that picture.').waitFor();
+  // A sticker can be sent as soon as it is shown, even before the server has answered.
+  const user = new EventEmitter();
+  const clicked = once(user, 'clicked');
+  await page.route(
+    '**/SendMessage',
+    async (route) => {
+      const response = await route.fetch();
+      await clicked;
+      await route.fulfill({ response });
+    },
+    { times: 1 },
+  );
   await input.setInputFiles(picture);
   await button(cleo, 'Send sticker 1').locator('img').waitFor();
   expect(await violations(cleo)).toEqual([]);
   await button(cleo, 'Send sticker 1').click();
+  user.emit('clicked');
   await page.getByRole('link', { name: /dan.*Sticker/ }).waitFor();
   const own = cleo.messages('dan').locator('[data-bubble]:has([aria-label=Sticker] img)');
   // The stored message takes the place of the waiting one, with another picture.
@@ -174,6 +190,7 @@ it('makes, sends, collects and removes a sticker, and removes the text of a pict
   await dan.page.getByText('Added to your stickers').first().waitFor();
   await received.tap();
   await dan.page.getByRole('menuitem', { name: 'Reply', exact: true }).tap();
+  await dan.field('cleo').and(dan.page.locator(':focus')).waitFor();
   await openStickers(dan);
   await button(dan, 'Send sticker 1').tap();
   const answer = cleo.messages('dan').nth(2);
@@ -259,6 +276,7 @@ it('asks before it schedules @all, schedules answers in threads, and refuses fil
     .locator('input[type=file]')
     .setInputFiles({ name: 'a', mimeType: 'text/plain', buffer: Buffer.of(97) });
   await page.getByRole('group', { name: 'Files to send' }).waitFor();
+  await button(gus, 'Schedule for later').waitFor({ state: 'detached' });
   await gus.field('Many').press('Control+Shift+Enter');
   await page.getByText('Only texts can be sent later.').waitFor();
 

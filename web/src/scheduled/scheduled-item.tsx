@@ -7,7 +7,7 @@ import { CallAllDialog } from '../conversation/call-all-dialog.js';
 import { FormattedText } from '../conversation/formatted-text.js';
 import { EditIcon } from '../conversation/message-icons.js';
 import { othersCalled } from '../conversation/others-called.js';
-import { usePeople, useSession } from '../session/session-context.js';
+import { useChat, usePeople, useSession } from '../session/session-context.js';
 import { Button } from '../ui/button.js';
 import choice from '../ui/choice.module.css';
 import { copyText } from '../ui/copy-text.js';
@@ -233,17 +233,16 @@ function Place({ message: { username, conversationId: id, threadSeq }, conversat
 
 /** Undefined before its first message, and if the user has left it. The list has only the latest conversations. */
 function useConversation({ conversationId, username }: ScheduledMessage): Conversation | undefined {
-  const { model, session } = useSession();
+  const { client } = useSession().session;
+  const { conversations, hasMore } = useChat();
+  const listed = conversations.find(({ id }) => id === conversationId);
+  const mayBeOlder = !listed && hasMore && username === '';
   const load = useCallback(
-    async (signal: AbortSignal) => {
-      const { conversations, hasMore } = model.getSnapshot();
-      const listed = conversations.find(({ id }) => id === conversationId);
-      if (listed || !hasMore || username !== '') return listed;
-      return session.client.getConversation({ conversationId }, { signal });
-    },
-    [model, session, conversationId, username],
+    async (signal: AbortSignal) =>
+      mayBeOlder ? client.getConversation({ conversationId }, { signal }) : undefined,
+    [client, conversationId, mayBeOlder],
   );
-  return useLoaded(load).value;
+  return useLoaded(load).value ?? listed;
 }
 
 /** In the reader's language. */

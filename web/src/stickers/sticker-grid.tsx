@@ -41,18 +41,20 @@ export function StickerGrid({ message, onDone }: StickerGridProps) {
   const { stickers } = useSyncExternalStore(collection.subscribe, collection.getSnapshot);
   const unloaded = useListing(collection);
   const [isRemoving, setRemoving] = useState(false);
-  const [running, setRunning] = useState<'making' | 'other'>();
+  // A sticker can be sent while another one is being made.
+  const [running, setRunning] = useState({ making: false, other: false });
   const [problem, setProblem] = useState('');
   const input = useRef<HTMLInputElement>(null);
   const maker = useRef<HTMLButtonElement>(null);
 
-  const run = (kind: typeof running, action: () => Promise<void>) => {
-    if (running) return;
-    setRunning(kind);
+  const run = (kind: keyof typeof running, action: () => Promise<void>) => {
+    if (running[kind]) return;
+    const mark = (runs: boolean) => setRunning((before) => ({ ...before, [kind]: runs }));
+    mark(true);
     setProblem('');
     void action()
       .catch((error: unknown) => setProblem(problemOf(error)))
-      .finally(() => setRunning(undefined));
+      .finally(() => mark(false));
   };
   const make = async (files: readonly File[]) => {
     for (const file of files) {
@@ -84,8 +86,8 @@ export function StickerGrid({ message, onDone }: StickerGridProps) {
   return (
     <div className={styles.stickers}>
       <div className={styles.tools}>
-        <Button ref={maker} busy={running === 'making'} onClick={() => input.current?.click()}>
-          {running !== 'making' && <PlusIcon size={16} />}
+        <Button ref={maker} busy={running.making} onClick={() => input.current?.click()}>
+          {!running.making && <PlusIcon size={16} />}
           {words.make}
         </Button>
         {hasAny && (

@@ -2,6 +2,7 @@ import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
 import { GroupPermission, NotificationLevel } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { connect, login } from '../testkit/api-client.js';
+import { uncovered } from '../testkit/at-rest.js';
 import { TestBrowser, phone } from '../testkit/browser.js';
 import type { Person } from '../testkit/browser.js';
 import { ServerProcess } from '../testkit/server-process.js';
@@ -99,6 +100,7 @@ it('calls a person and a group, also while the server dies', async () => {
   await dialog.getByText('ann is calling Video call').waitFor();
   expect(ann.page.url()).not.toContain('details');
   await button(ben, 'Close').click();
+  await uncovered(ben.page);
   // The last button is the green one.
   const answers = ben.page.getByRole('region', { name: 'Incoming call' }).getByRole('button');
   await answers.nth(1).and(button(ben, 'Accept without video')).waitFor();

@@ -221,6 +221,7 @@ it('finds archived conversations beyond the first page, and takes a description 
   await page.getByRole('link', { name: /Oldest/ }).click();
   await page.evaluate(`location.hash = '#/conversation/${conversationId}/settings'`);
   const field = page.getByRole('textbox', { name: 'Description' });
+  await page.getByRole('heading', { name: 'Settings of the group' }).and(page.locator(':focus')).waitFor();
   await field.pressSequentially('Ferries\nTimes');
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await field.waitFor({ state: 'detached' });

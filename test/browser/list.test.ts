@@ -108,6 +108,7 @@ it('pins and archives conversations at once and on all devices, and says when th
   await page.getByRole('button', { name: 'Undo' }).hover();
   await expect.poll(() => names(mobile)).toBe('cleo Hikers finn eve dan');
   await page.getByRole('button', { name: 'Undo' }).click();
+  await row(hal, 'ben').and(page.locator(':focus')).waitFor();
   await mark(mobile, 'ben', 'pinned').waitFor();
 
   // With keys, which go on from the next row.

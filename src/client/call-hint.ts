@@ -1,10 +1,9 @@
+import { callIn } from './call-record.js';
 import type { Message } from './types.js';
 
-/** The texts of a call that rings or was missed (docs/calls.md). */
-const unanswered = /^(?:📞 (?:Call|Missed call)|📹 (?:Video call|Missed video call))$/u;
-
-/** What clients without a microphone say below such a message. Undefined for other messages. */
-export function callHint({ text, files, forwardedFrom, replyTo }: Message): string | undefined {
-  const isCall = unanswered.test(text) && (files ?? forwardedFrom ?? replyTo) === undefined;
-  return isCall ? 'calls need a browser' : undefined;
+/** What clients without a microphone say below a call that rings or was missed. Undefined for other messages. */
+export function callHint(message: Message): string | undefined {
+  const call = callIn(message);
+  const isUnanswered = call !== undefined && call.outcome !== 'declined' && call.duration === undefined;
+  return isUnanswered ? 'calls need a browser' : undefined;
 }

@@ -64,7 +64,8 @@ export function namesIn({ text, from: start }: Line): readonly Span[] {
   }));
 }
 
-export function addressesIn(line: string): string {
+/** The targets of all links in a line, as one text that can be compared. */
+export function linkTargets(line: string): string {
   return unspokenIn(line)
     .flatMap(({ href }) => href ?? [])
     .join(' ');

@@ -1,4 +1,4 @@
-import { addressesIn, edgesFrom, namesIn, overlap, structuresIn, widened } from './format-places.js';
+import { linkTargets, edgesFrom, namesIn, overlap, structuresIn, widened } from './format-places.js';
 import type { Line, Span } from './format-places.js';
 import { itemSign } from './item-sign.js';
 import { partsOf, partsOfBlock, quoteSign } from '../model/code-and-quotes.js';
@@ -102,7 +102,7 @@ function withSigns(format: WordFormat, line: Line, selected: Selected): readonly
       const after = pairsOf({ ...line, text });
       const works = after.some((pair) => pair.kind === format && pair.from === from && pair.to === last);
       const keepsRest =
-        after.length === pairs.length + 1 - inner.length / 2 && addressesIn(text) === addressesIn(line.text);
+        after.length === pairs.length + 1 - inner.length / 2 && linkTargets(text) === linkTargets(line.text);
       if (works && (format === 'code' || keepsRest)) return edits;
     }
   }

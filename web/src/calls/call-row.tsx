@@ -3,7 +3,7 @@ import { targetOfConversation } from '../../../src/client/conversation-names.js'
 import { classes } from '../ui/classes.js';
 import { callsWords } from '../words/calls.js';
 import { CameraIcon, PhoneIcon } from './call-icons.js';
-import type { CallRecord } from './call-record.js';
+import type { CallRecord } from '../../../src/client/call-record.js';
 import styles from './call-row.module.css';
 import { usePhone } from './use-phone.js';
 

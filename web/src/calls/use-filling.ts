@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import { isInConversation } from '../../../src/client/group-changes.js';
 import { useSession } from '../session/session-context.js';
-import { callIn } from './call-record.js';
+import { callIn } from '../../../src/client/call-record.js';
 
 /** Calls whose stage has left the screen. Messages may have come meanwhile, so it comes back small. */
 const left = new WeakSet<object>();

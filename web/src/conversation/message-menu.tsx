@@ -5,7 +5,7 @@ import { PersonalCalls } from '../../../src/client/personal-calls.js';
 import { isBot } from '../../../src/client/people-text.js';
 import type { Message } from '../../../src/client/types.js';
 import { serverClock } from '../../../src/client/server-clock.js';
-import { callIn } from '../calls/call-record.js';
+import { callIn } from '../../../src/client/call-record.js';
 import { useSession } from '../session/session-context.js';
 import { StickerCollection } from '../stickers/sticker-collection.js';
 import { isSticker } from '../stickers/sticker-name.js';

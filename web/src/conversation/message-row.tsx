@@ -4,7 +4,7 @@ import { isTakenFrom } from '../../../src/client/message-text.js';
 import { isBot } from '../../../src/client/people-text.js';
 import { oneLine } from '../conversations/preview.js';
 import type { Message } from '../../../src/client/types.js';
-import { callIn } from '../calls/call-record.js';
+import { callIn } from '../../../src/client/call-record.js';
 import {
   CallRow,
   HoverBar,

@@ -3,7 +3,7 @@ import type { ListedConversation } from '../../../src/client/conversation-list.j
 import { targetOfConversation } from '../../../src/client/conversation-names.js';
 import type { OutboxEntry } from '../../../src/client/outbox-entry.js';
 import type { Message } from '../../../src/client/types.js';
-import { callIn } from '../calls/call-record.js';
+import { callIn } from '../../../src/client/call-record.js';
 import { draftName } from '../conversation/draft-name.js';
 import { isHeldUp } from '../conversation/waits.js';
 import { CallLine } from '../later.js';

@@ -1,6 +1,7 @@
 import { systemRandom } from '../../../src/client/random.js';
 import type { OpenSession } from '../session/app.js';
 import { localStore } from '../session/page-storage.js';
+import { askBeforeLeaving } from '../ui/ask-before-leaving.js';
 import { ChosenFiles } from './chosen-files.js';
 import { contents } from './outbox-contents.js';
 import { voiceOf } from './voice-name.js';
@@ -18,10 +19,10 @@ export function watchChosen({ model, saved: { accountId } }: OpenSession): () =>
   // Other files can be chosen again, but a recording is lost if the browser does not keep it.
   const isRecording = (file: File, name: string) =>
     name.startsWith(`${accountId} `) && voiceOf(file) !== undefined;
-  const ask = (event: BeforeUnloadEvent) => event.preventDefault();
+  let stopAsking: (() => void) | undefined;
   const guard = () => {
-    if (chosenFiles.has(isRecording)) addEventListener('beforeunload', ask);
-    else removeEventListener('beforeunload', ask);
+    stopAsking?.();
+    stopAsking = chosenFiles.has(isRecording) ? askBeforeLeaving() : undefined;
   };
   guard();
   const stopGuarding = chosenFiles.subscribe(guard);
@@ -34,6 +35,6 @@ export function watchChosen({ model, saved: { accountId } }: OpenSession): () =>
     removeEventListener('storage', follow);
     stopGuarding();
     stopListening();
-    removeEventListener('beforeunload', ask);
+    stopAsking?.();
   };
 }

@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { announce } from '../ui/announcer.js';
+import { askBeforeLeaving } from '../ui/ask-before-leaving.js';
 import { keepAwake } from '../ui/keep-awake.js';
 import { showNotice } from '../ui/short-notice.js';
 import { filesWords } from '../words/files.js';
@@ -40,10 +41,9 @@ export function useVoiceRecording(name: string, onEnded: (ending: Ending) => voi
   useEffect(() => (recording ? keepAwake() : undefined), [recording]);
   useEffect(() => {
     if (!recording) return undefined;
-    const ask = (event: BeforeUnloadEvent) => event.preventDefault();
-    addEventListener('beforeunload', ask);
+    const stopAsking = askBeforeLeaving();
     return () => {
-      removeEventListener('beforeunload', ask);
+      stopAsking();
       recording.stop();
     };
   }, [recording]);

@@ -1,4 +1,4 @@
-import type { Message } from '../../../src/client/types.js';
+import type { Message } from './types.js';
 
 // A call is an ordinary message with a fixed English text (docs/calls.md), which the page shows in the reader's language.
 

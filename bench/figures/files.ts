@@ -96,6 +96,8 @@ export const files: Figure = {
         const state = { isOver: false };
         const many: ManyTransfers = { persons, fileId, bytes };
         const transfers = load.ask(many).finally(() => (state.isOver = true));
+        // It is awaited below. Until then, a failure would end the whole run.
+        transfers.catch(() => undefined);
         const times: number[] = [];
         for (const begin = performance.now(); !state.isOver && performance.now() - begin < longest;)
           times.push(...(await callTimes(1, send)));

@@ -225,7 +225,10 @@ class Crowd {
     });
     const signalOnce = async () => {
       const begin = performance.now();
-      const arrived = new Promise<void>((resolve) => (told = resolve));
+      const arrived = new Promise<void>((resolve, reject) => {
+        told = resolve;
+        setTimeout(() => reject(new Error('a typing signal did not arrive')), 30_000).unref();
+      });
       await Promise.all([
         this.call(0, '/holdfast.v1.MessageService/SignalTyping', signal),
         Promise.race([arrived, following]),

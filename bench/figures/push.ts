@@ -103,6 +103,8 @@ export const push: Figure = {
               await new Promise((resolve) => setTimeout(resolve, interval));
             }
           })();
+          // It is awaited below. Until then, a failure would end the whole run.
+          arrival.catch(() => (done = true));
           const meanwhile = await times(client, () => !done);
           await arrival;
           const alone = await times(other, (count) => count < calls);

@@ -4,7 +4,7 @@ export type PushPayload = {
   readonly id: string;
   /** Number of the message. 0: the conversation has nothing more to show. */
   readonly seq: number;
-  /** With 0: the number of the conversation's last message. Later ones may arrive first, and they stay. */
+  /** With 0: the number of the last message that this is true of. Later ones may arrive first, and they stay. */
   readonly upTo?: number;
   /** The same message as before, after an edit: it replaces what is shown, without a sound. */
   readonly quiet?: true;

@@ -150,8 +150,7 @@ export class AlertMaker {
     found: NonNullable<Awaited<ReturnType<AlertMaker['read']>>>,
   ): Promise<Alert> {
     const { subscription, shown, access, blocked, entry, title, quiet } = found;
-    const upTo = access && { upTo: access.head.seq };
-    const nothing = { subscription, shown, message: undefined, payload: { id, seq: 0, ...upTo } };
+    const nothing = { subscription, shown, message: undefined, payload: { id, seq: 0 } };
     if (!access || !entry) return nothing;
     const { level, readSeq } = this.settings(access, entry);
     const threads = await this.threadsOf(access, entry, found.messages);

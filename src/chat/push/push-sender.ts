@@ -218,7 +218,7 @@ export class PushSender {
     const isNew = message !== undefined && message.seq > seq;
     if (!message || (isNew && context.now() - message.createTime > lifetime)) {
       const isSilent = seq === 0 || !services.mayWithdraw(subscription.endpoint);
-      const nothing = message ? { id: conversationId, seq: 0, upTo: message.seq } : payload;
+      const nothing = { id: conversationId, seq: 0, upTo: Math.max(seq, ...news.keys()) };
       const outcome = isSilent ? 'done' : await this.send(task, subscription, nothing, false);
       if (typeof outcome === 'number') return outcome;
       if (shown && outcome !== 'gone') await write([{ type: 'delete', key }]);

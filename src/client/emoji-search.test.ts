@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findEmoji } from './emoji-search.js';
+import { findEmoji, namedEmoji } from './emoji-search.js';
 
 it('finds emoji by the beginnings of their words, whole words and common ones first', () => {
   const all = [
@@ -13,6 +13,12 @@ it('finds emoji by the beginnings of their words, whole words and common ones fi
   expect(find('bus')).toEqual([]);
   expect([find(':joker:'), find('🚓')]).toEqual([['🃏'], ['🚓']]);
   expect(find(':police_car:')).toEqual(['🚓']);
+});
+
+it('finds the words of the list that have underscores', () => {
+  const all = namedEmoji({ '🤘': ['sign_of_the_horns', 'rock_on'], '🛜': ['wireless'] });
+  for (const query of ['rock_on', 'rock on', 'the_horns'])
+    expect(findEmoji(all, query, [])).toEqual([all[0]]);
 });
 
 it.each(['✌', '✌️', '✌🏽'])('finds a pasted %s', (query) => {

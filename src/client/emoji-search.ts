@@ -14,8 +14,8 @@ const last = '🛜';
 /** All emoji: those up to Unicode 12 in its order, then the later ones. `words`: what the package emojilib exports. */
 export function namedEmoji(words: Readonly<Record<string, readonly string[]>>): readonly NamedEmoji[] {
   const every = Object.entries(words).map(([emoji, [name = '', ...more]]): NamedEmoji => {
-    const parts = [name.replaceAll('_', ' '), ...name.split('_'), ...more].map((one) => one.toLowerCase());
-    return { emoji, words: [...new Set(parts)] };
+    const parts = [name.replaceAll('_', ' '), ...[name, ...more].flatMap((one) => one.split('_'))];
+    return { emoji, words: [...new Set(parts.map((one) => one.toLowerCase()))] };
   });
   return every.slice(0, every.findIndex(({ emoji }) => emoji === last) + 1);
 }

@@ -54,6 +54,8 @@ it('carries three people through the life of a group', async () => {
   await cleo.page.getByRole('button', { name: 'Sign up' }).click();
   await cleo.page.getByRole('heading', { name: 'Join Night shift?' }).waitFor();
   await cleo.page.getByText('ann invites you').waitFor();
+  // Only somebody without conversations is asked. This card is the other note further down.
+  await cleo.page.getByLabel('What is your name?').waitFor({ state: 'attached' });
   await cleo.page.getByRole('button', { name: 'Join the group' }).click();
   await messagesIn(cleo, 'Night shift').getByText('You joined').waitFor();
   await messagesIn(ann, 'Night shift').getByText('cleo joined').waitFor();

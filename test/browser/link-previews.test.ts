@@ -111,7 +111,9 @@ it('shows a card for links near the screen, and keeps the reader in place', asyn
   await card(79).getByText('The page last').waitFor();
   await card(79).getByText(host).waitFor();
   expect(await page.evaluate(below)).toBeLessThan(2);
-  await page.waitForFunction(`document.querySelector('[data-preview] img').naturalWidth > 0`);
+  await expect
+    .poll(() => page.evaluate(`document.querySelector('[data-preview] img')?.naturalWidth > 0`))
+    .toBe(true);
   expect(await violations(person)).toEqual([]);
 
   // The card comes to a message that is cut by the upper edge.

@@ -8,6 +8,7 @@ import { expect, it } from 'vitest';
 import { ErrorInfoSchema } from '../../src/api/google/rpc/error_details_pb.js';
 import { ReadReceipts } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { connect, join, login } from '../testkit/api-client.js';
+import { atRest, uncovered } from '../testkit/at-rest.js';
 import { backgroundParts, emojiButton } from '../testkit/background-parts.js';
 import { TestBrowser, phone, refusedCall } from '../testkit/browser.js';
 import type { PersonOptions } from '../testkit/browser.js';
@@ -103,12 +104,6 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
   await page.keyboard.press('Escape');
   await button('2 votes · Who voted').and(page.locator(':focus')).waitFor();
 
-  // A tap beside a menu only closes it. If it voted, the next click would not find the option.
-  await poll.getByText('Lunch', { exact: false }).first().tap();
-  await page.getByRole('menuitem').first().hover();
-  await option('Pizza 0 votes', false).tap();
-  await page.getByRole('menu').waitFor({ state: 'detached' });
-
   person.nodesFail = true;
   await page.route('**/React', async (route) => route.fulfill({ status: 404 }));
   await option('Pizza 0 votes', false).click();
@@ -129,6 +124,33 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
   await poll.getByText('Waiting').waitFor({ state: 'detached' });
   expect(await page.evaluate(mayLeave)).toBe(true);
   expect(await counts()).toEqual({ '1️⃣': 1, '2️⃣': 2, '👍': 1 });
+});
+
+it('only closes a menu with a tap on a poll or a reaction', async () => {
+  // High enough for the poll to be seen above the menu.
+  const tall = { viewport: { ...phone, height: 1_600 }, isMobile: true, hasTouch: true };
+  const { page, client, friend, conversationId, button } = await inGroup('tapper', tall);
+  const target = { case: 'conversationId' as const, value: conversationId };
+  const send = async (text: string, clientMessageId: string) =>
+    (await client.messages.sendMessage({ target, text, clientMessageId }, friend)).message?.seq ?? 0n;
+  const seq = await send('📊 Lunch?\n1️⃣ Pizza\n2️⃣ Soup', 'poll');
+  await client.messages.react({ conversationId, seq, emoji: '👍' }, friend);
+  for (const number of [1, 2, 3]) await send('line\n'.repeat(9), `long-${number}`);
+  await send('the last one', 'last');
+  for (const part of [page.getByRole('checkbox', { name: 'Pizza 0 votes' }), button('👍 1')]) {
+    await page.locator('[data-bubble]').getByText('the last one').tap();
+    await page.getByRole('menu').waitFor();
+    await atRest(page);
+    await part.tap();
+    await page.getByRole('menu').waitFor({ state: 'detached' });
+    await uncovered(page);
+  }
+  await page.getByRole('checkbox', { name: 'Soup 0 votes' }).tap();
+  const counts = async () =>
+    (await client.messages.listMessages({ target }, friend)).messages
+      .flatMap(({ reactions }) => reactions.map(({ emoji, count }) => `${emoji} ${count}`))
+      .sort();
+  await expect.poll(counts).toEqual(['2️⃣ 1', '👍 1']);
 });
 
 it('keeps one vote in a poll with a single choice, and ticks the poll twice once it is read', async () => {

@@ -29,7 +29,7 @@ it('opens the page again while the node that it came from is dead', async () => 
   await ann.messages('ben').filter({ hasText: 'before' }).getByText('Sent').waitFor();
   // What the browser keeps is complete once the page's worker is at work.
   await ann.page.evaluate('navigator.serviceWorker.ready.then(() => true)');
-  await ann.page.waitForFunction('navigator.serviceWorker.controller');
+  await expect.poll(() => ann.page.evaluate('navigator.serviceWorker.controller !== null')).toBe(true);
   const greek = `document.fonts.load('1em "Inter Variable"', 'αβ').then((faces) => faces.length)`;
   expect(await ann.page.evaluate(greek)).toBe(1);
   await node.kill();

@@ -1431,6 +1431,7 @@ export const arabic: Words = {
     logInWithPasskey: 'الدخول بمفتاح مرور',
     noPasskeyChosen: 'لم يُختر مفتاح مرور.',
     passkeyIsThere: 'على هذا الجهاز مفتاح مرور لحسابك بالفعل.',
+    passkeyCertificate: 'لا يثق المتصفح بشهادة هذا الخادم، لذلك لا يعرض مفاتيح المرور.',
     passkeyFailed: 'تعذّر على المتصفح استخدام مفتاح مرور هنا. حاول مجددًا أو استخدم رمزًا.',
     oneMoreStep: 'خطوة أخرى',
     stepLead: (name) => `كلمة مرور ${i(name)} صحيحة. أثبت هويتك الآن.`,

@@ -1444,6 +1444,8 @@ export const spanish: Words = {
     logInWithPasskey: 'Entrar con llave de acceso',
     noPasskeyChosen: 'No se eligió ninguna llave de acceso.',
     passkeyIsThere: 'Este dispositivo ya tiene una llave de acceso para tu cuenta.',
+    passkeyCertificate:
+      'El navegador no confía en el certificado de este servidor, así que no ofrece llaves de acceso.',
     passkeyFailed: 'El navegador no pudo usar una llave de acceso aquí. Reintenta o usa un código.',
     oneMoreStep: 'Un paso más',
     stepLead: (name) => `La contraseña de ${name} es correcta. Ahora confirma que eres tú.`,

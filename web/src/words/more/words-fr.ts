@@ -1480,6 +1480,8 @@ export const french: Words = {
     logInWithPasskey: 'Se connecter par clé d’accès',
     noPasskeyChosen: 'Aucune clé d’accès n’a été choisie.',
     passkeyIsThere: 'Cet appareil a déjà une clé d’accès pour votre compte.',
+    passkeyCertificate:
+      'Le navigateur ne fait pas confiance au certificat de ce serveur et ne propose donc pas de clés d’accès.',
     passkeyFailed: 'Le navigateur n’a pas pu utiliser de clé d’accès ici. Réessayez, ou utilisez un code.',
     oneMoreStep: 'Encore une étape',
     stepLead: (username) =>

@@ -1422,6 +1422,8 @@ export const italian: Words = {
     logInWithPasskey: 'Accedi con passkey',
     noPasskeyChosen: 'Nessuna passkey scelta.',
     passkeyIsThere: 'Questo dispositivo ha già una passkey per il tuo account.',
+    passkeyCertificate:
+      'Il browser non si fida del certificato di questo server, quindi non propone passkey.',
     passkeyFailed: 'Il browser non ha potuto usare una passkey qui. Riprova o usa un codice.',
     oneMoreStep: 'Ancora un passaggio',
     stepLead: (name) => `La password di ${name} è corretta. Ora conferma che sei tu.`,

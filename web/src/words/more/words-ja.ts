@@ -1408,6 +1408,7 @@ export const japanese: Words = {
     logInWithPasskey: 'パスキーでログイン',
     noPasskeyChosen: 'パスキーが選択されませんでした。',
     passkeyIsThere: 'この端末には、このアカウントのパスキーがすでにあります。',
+    passkeyCertificate: 'ブラウザがこのサーバーの証明書を信頼していないため、パスキーを使えません。',
     passkeyFailed: 'ブラウザーでパスキーを使用できませんでした。再試行するか、コードを使ってください。',
     oneMoreStep: 'あと少しです',
     stepLead: (name) => `${name}のパスワードを確認しました。続いて本人確認を行います。`,

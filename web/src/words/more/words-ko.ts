@@ -1385,6 +1385,7 @@ export const korean: Words = {
     logInWithPasskey: '패스키로 로그인',
     noPasskeyChosen: '패스키를 선택하지 않았습니다.',
     passkeyIsThere: '이 기기에 이미 내 계정의 패스키가 있습니다.',
+    passkeyCertificate: '브라우저가 이 서버의 인증서를 신뢰하지 않아 패스키를 사용할 수 없습니다.',
     passkeyFailed: '브라우저에서 패스키를 사용하지 못했습니다. 다시 시도하거나 코드를 사용하세요.',
     oneMoreStep: '한 단계 남았습니다',
     stepLead: (name) => `${name} 계정의 비밀번호가 확인되었습니다. 이제 본인임을 인증하세요.`,

@@ -1411,6 +1411,8 @@ export const portuguese: Words = {
     logInWithPasskey: 'Entrar com chave de acesso',
     noPasskeyChosen: 'Nenhuma chave de acesso foi escolhida.',
     passkeyIsThere: 'Este dispositivo já tem uma chave de acesso da sua conta.',
+    passkeyCertificate:
+      'O navegador não confia no certificado deste servidor, por isso não oferece chaves de acesso.',
     passkeyFailed: 'O navegador não conseguiu usar uma chave de acesso aqui. Tente de novo ou use um código.',
     oneMoreStep: 'Só mais um passo',
     stepLead: (name) => `A senha de ${name} está certa. Agora confirme que é você.`,

@@ -1430,6 +1430,7 @@ export const turkish: Words = {
     logInWithPasskey: 'Geçiş anahtarıyla giriş yap',
     noPasskeyChosen: 'Geçiş anahtarı seçilmedi.',
     passkeyIsThere: 'Bu cihazda hesabınız için zaten bir geçiş anahtarı var.',
+    passkeyCertificate: 'Tarayıcı bu sunucunun sertifikasına güvenmediği için geçiş anahtarı sunmuyor.',
     passkeyFailed: 'Tarayıcı burada geçiş anahtarı kullanamadı. Tekrar deneyin veya kod kullanın.',
     oneMoreStep: 'Bir adım daha',
     stepLead: (username) => `${username} hesabının şifresi doğru. Şimdi kimliğinizi doğrulayın.`,

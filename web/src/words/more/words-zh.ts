@@ -1339,6 +1339,7 @@ export const chinese: Words = {
     logInWithPasskey: '使用通行密钥登录',
     noPasskeyChosen: '未选择通行密钥。',
     passkeyIsThere: '此设备上已有你账号的通行密钥。',
+    passkeyCertificate: '浏览器不信任此服务器的证书，因此无法使用通行密钥。',
     passkeyFailed: '浏览器无法在此使用通行密钥。请重试或使用验证码。',
     oneMoreStep: '还差一步',
     stepLead: (name) => `${name} 的密码正确。请验证是你本人。`,

@@ -92,13 +92,14 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
   }, [selecting]);
 
   // The field keeps the old name until its text has the new one. Empty for a moment, it would lose the caret's place.
-  const [draftId, setDraftId] = useState(id);
+  const newestDraft = draftName({ ...target, ...(id !== undefined && { conversationId: id }) });
+  const [draft, setDraft] = useState(newestDraft);
   useLayoutEffect(() => {
     const { username } = target;
     if (id !== undefined && username !== undefined)
       drafts.rename(draftName({ username }), draftName({ conversationId: id }));
-    setDraftId(id);
-  }, [id, target.username, drafts]);
+    setDraft(newestDraft);
+  }, [id, target.username, drafts, newestDraft]);
 
   useBlocked();
   // Before the first message, only the list of blocked people has this information.
@@ -236,7 +237,7 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
           <Composer
             key={editing?.key ?? ''}
             partner={partner}
-            draft={draftName({ ...target, ...(draftId !== undefined && { conversationId: draftId }) })}
+            draft={draft}
             timeline={timeline}
             snapshot={snapshot}
             editing={editing}

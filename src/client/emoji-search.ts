@@ -1,3 +1,4 @@
+import { bareEmoji } from '../model/bare-emoji.js';
 import { foldName } from '../model/name-match.js';
 
 /** An emoji with its search words in lower case. */
@@ -25,11 +26,6 @@ function fold(text: string): string {
   return foldName(text).replace(/[ァ-ヶ]/g, (kana) => String.fromCharCode(kana.charCodeAt(0) - 0x60));
 }
 
-/** Without skin tones, and without the sign that asks for colour. */
-function bare(emoji: string): string {
-  return emoji.replace(/\p{Emoji_Modifier}|\ufe0f/gu, '');
-}
-
 /** Each key searches tens of thousands of words, so they are folded once. */
 const folded = new WeakMap<NamedEmoji, readonly string[]>();
 
@@ -54,10 +50,10 @@ export function findEmoji(
     .split(/[\s_]+/)
     .filter(Boolean);
   const wanted = typed.map(fold);
-  const pasted = bare(query.trim());
+  const pasted = bareEmoji(query.trim());
   const found = all.filter(
     (one) =>
-      bare(one.emoji) === pasted ||
+      bareEmoji(one.emoji) === pasted ||
       wanted.every((part) => foldedWords(one).some((word) => word.startsWith(part))),
   );
   const distance = (one: NamedEmoji) => {

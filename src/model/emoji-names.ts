@@ -1,3 +1,5 @@
+import { bareEmoji } from './bare-emoji.js';
+
 /** Finds an emoji by its name in Slack or Mattermost, such as `wave` or `+1::skin-tone-3`; undefined: there is none. */
 export type EmojiNames = (name: string) => string | undefined;
 
@@ -30,10 +32,9 @@ export async function loadEmojiNames(): Promise<EmojiNames> {
 /** `more`: further names. Those in the list come first. */
 function namesOf(all: readonly Listed[], more: Readonly<Record<string, string>>): EmojiNames {
   const byName = new Map(all.flatMap((one) => one.short_names.map((name) => [name, one] as const)));
-  const bare = (emoji: string) => emoji.replaceAll('\ufe0f', '');
-  const byEmoji = new Map(all.map((one) => [bare(fromCodes(one.unified)), one]));
+  const byEmoji = new Map(all.map((one) => [bareEmoji(fromCodes(one.unified)), one]));
   for (const [name, emoji] of Object.entries(more)) {
-    const one = byEmoji.get(bare(emoji));
+    const one = byEmoji.get(bareEmoji(emoji));
     if (one && !byName.has(name)) byName.set(name, one);
   }
   return (name) => {

@@ -9,7 +9,7 @@ import { writeBigExport } from '../testkit/big-export.js';
 import { TestBrowser } from '../testkit/browser.js';
 import type { Person } from '../testkit/browser.js';
 import { eventually } from '../../harness/deadline.js';
-import { onDevice } from '../testkit/on-device.js';
+import { keptOnDevice, onDevice } from '../testkit/on-device.js';
 import { ServerProcess, program } from '../testkit/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -32,6 +32,7 @@ it(
     await eventually('the first one is in sight', () => isInSight(ann, 1));
     await ann.messages('ben').nth(1).hover();
     await scroll(ann, 1, async () => ((await shown(ann)).at(-1) ?? 0) > 1_000);
+    await placeIsKept(ann);
     await openByAddress(ann.page, `${server.webAddress}/#/with/ben`);
     // Some messages before the place where she was reading.
     const [first = 0] = await shown(ann);
@@ -52,6 +53,15 @@ it(
   },
   limit,
 );
+
+/** The device writes once a second. Until then it has earlier messages, and the page would begin with those. */
+async function placeIsKept(person: Person): Promise<void> {
+  await eventually('the device keeps the place in sight', async () => {
+    const [, seq] = /"place":\{"seq":(\d+)/.exec(await keptOnDevice(person.page)) ?? [];
+    // The first message on the screen may begin above it.
+    return seq !== undefined && isInSight(person, Number(seq) + 2);
+  });
+}
 
 async function openByAddress(page: Page, address: string): Promise<void> {
   // Another address of the page that is open would not load it.

@@ -12,11 +12,14 @@ const keptTexts = `(async () => {
   return (await Promise.all(sealed.map(unseal))).join();
 })()`;
 
-/** Waits until what the device keeps of the conversations, as JSON, contains this text. */
+/** What the device keeps of the conversations, as JSON. */
+export async function keptOnDevice(page: Page): Promise<string> {
+  return page.evaluate<string>(keptTexts);
+}
+
+/** Waits until what the device keeps contains this text. */
 export async function onDevice(page: Page, text: string): Promise<void> {
-  await eventually(`the device keeps ${text}`, async () =>
-    (await page.evaluate<string>(keptTexts)).includes(text),
-  );
+  await eventually(`the device keeps ${text}`, async () => (await keptOnDevice(page)).includes(text));
 }
 
 /** Waits until the outbox has stored a message of one line. The page shows it earlier, and keeps it as a draft until then. */

@@ -64,7 +64,13 @@ export type Commit = {
   readonly reserve?: boolean;
 };
 
-export type CommitResult = { readonly ok: true; readonly revision: Revision } | { readonly ok: false };
+export type CommitResult =
+  | { readonly ok: true; readonly revision: Revision }
+  | {
+      readonly ok: false;
+      /** If known: a revision that includes what made the check fail, and every commit acknowledged before the call. */
+      readonly revision?: Revision;
+    };
 
 export type Change =
   | { readonly type: 'put'; readonly key: Key; readonly value: Uint8Array }
@@ -93,8 +99,8 @@ export type ReadOptions = CallOptions & {
 export interface Store {
   /** Reads from one snapshot, which contains every commit acknowledged before the call, or up to `atLeast`. */
   read(requests: readonly ReadRequest[], options?: ReadOptions): Promise<Snapshot>;
-  /** Number of keys in the range at some moment during the call. */
-  count(range: KeyRange, options?: CallOptions): Promise<number>;
+  /** Number of keys in the range at some moment during the call, or at `atLeast` or later. */
+  count(range: KeyRange, options?: ReadOptions): Promise<number>;
   /**
    * Applies all writes in their order if all checks succeed, otherwise none. Resolves once the writes are
    * durable. A failed check is a return value. Throws `UNKNOWN_OUTCOME` if the commit may or may not have

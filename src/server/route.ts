@@ -11,6 +11,7 @@ import type {
 } from '@bufbuild/protobuf';
 import type { Chat } from '../chat/chat.js';
 import type { TakenStream } from '../chat/delivery/delivery.js';
+import { withReadBarrier } from '../kv/read-barrier.js';
 import { CallTime } from './call-time.js';
 import type { CallKind } from './call-time.js';
 import type { CallLimits } from './call-limits.js';
@@ -151,7 +152,7 @@ export function unary<I extends DescMessage, O extends DescMessage>(
     method,
     handle: async (call, request) => {
       call.method = method.name;
-      const work = () => handle(call, request as MessageShape<I>);
+      const work = () => withReadBarrier(() => handle(call, request as MessageShape<I>));
       return create(method.output, await call.time.apply(kind, work));
     },
   };
@@ -166,7 +167,7 @@ export function upload<I extends DescMessage, O extends DescMessage>(
     method,
     handle: async (call, requests) => {
       call.method = method.name;
-      return create(method.output, await handle(call, requests));
+      return create(method.output, await withReadBarrier(() => handle(call, requests)));
     },
   };
 }
@@ -188,7 +189,7 @@ export function stream<I extends DescMessage, O extends DescMessage, T>(
     method,
     open: (call, request) => {
       call.method = method.name;
-      return open(call, request as MessageShape<I>);
+      return withReadBarrier(() => open(call, request as MessageShape<I>));
     },
     encode: toMessage,
     toBytes: (item) => toBytes?.(item as T) ?? Buffer.from(toBinary(method.output, toMessage(item))),

@@ -1,4 +1,5 @@
 import { decodeKey } from '../kv/key-codec.js';
+import { outsideCall } from '../kv/read-barrier.js';
 import type { KeyRange } from '../kv/store.js';
 import type { ChatContext } from './chat-context.js';
 import { importUnfinished } from './import-state.js';
@@ -107,7 +108,8 @@ export class LeftWork {
 
   /** Runs actions one after the other, so that closing can wait for them. */
   private work(action: () => Promise<void>): void {
-    this.working = this.working.then(action).catch((error: unknown) => {
+    // The timer of retries is set by one call, and serves later ones too.
+    this.working = this.working.then(() => outsideCall(action)).catch((error: unknown) => {
       if (!this.closed) this.warn(error);
     });
   }

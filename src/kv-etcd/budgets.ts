@@ -6,8 +6,8 @@ export const budgets = {
   commitLeft: 500,
   /** Total time of a read with all its attempts. */
   read: 3_000,
-  /** Time for an answer of this node's own member, before the others are asked. */
-  near: 200,
+  /** Time for this node's member to apply a revision that a read needs, before the others are asked. */
+  apply: 200,
   /** Pause between two attempts to read. */
   readPause: 50,
   /** Time for opening the store, until the feed has started. */

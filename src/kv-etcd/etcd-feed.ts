@@ -64,6 +64,18 @@ export class EtcdFeed {
     yield* ring.read(seen, signal);
   }
 
+  /**
+   * Waits until the member has applied a revision, for at most `timeout` milliseconds. The feed does not show
+   * revisions that change none of the store's keys.
+   */
+  async reach(revision: Revision, timeout: number): Promise<void> {
+    if (!this.ring || this.ring.revision >= revision) return;
+    const batches = this.ring.read(revision - 1, AbortSignal.timeout(timeout));
+    // A ring that has restarted or closed ends the wait too.
+    await batches.next().catch(() => undefined);
+    await batches.return(undefined);
+  }
+
   /** Ends every feed with CLOSED. Idempotent. */
   async close(): Promise<void> {
     this.stopping.abort();

@@ -57,9 +57,8 @@ export class EtcdStore implements Store {
   private closing: Promise<void> | undefined;
   private asking = false;
   private readonly reads = new Set<Promise<unknown>>();
-  private readonly gathered = new GatheredReads(async (requests) =>
-    this.attempt({}, async (call) => this.readOnce(requests, call)),
-  );
+  private readonly gathered = this.gather(false);
+  private readonly gatheredNear = this.gather(true);
   private readonly leader: LeaderWatch;
   private readonly space: Space;
   private readonly group: GroupCommit;
@@ -122,30 +121,42 @@ export class EtcdStore implements Store {
   async read(requests: readonly ReadRequest[], options: ReadOptions = {}): Promise<Snapshot> {
     this.requireServing(options);
     validateRead(requests);
-    const { atLeast } = options;
-    const near = atLeast === undefined ? undefined : await this.track(this.readNear(requests, options));
-    if (near && near.revision >= (atLeast ?? 0)) return near;
-    // Whoever may give up needs a call of its own.
-    if (!options.signal) return this.track(this.gathered.submit(requests));
-    return this.attempt(options, async (call) => this.readOnce(requests, call));
+    return this.track(
+      this.atLeast(options, (near) =>
+        // Whoever may give up needs a call of its own.
+        options.signal
+          ? this.attempt(options, near, async (call) => this.readOnce(requests, call, near))
+          : (near ? this.gatheredNear : this.gathered).submit(requests),
+      ),
+    );
   }
 
-  /**
-   * Reads from this node's member without asking the others. Undefined if it does not answer. The answer does
-   * not prove that there is a majority, so it does not count for `leader`.
-   */
-  private async readNear(
-    requests: readonly ReadRequest[],
-    { signal }: CallOptions,
-  ): Promise<Snapshot | undefined> {
-    const call = { deadline: budgets.near, ...(signal && { signal }) };
-    return this.readOnce(requests, call, true).catch(() => undefined);
+  /** Reads from this node's member alone (`near`) if it has applied `atLeast`, or does so soon. Otherwise asks a quorum. */
+  private async atLeast<T extends { readonly revision: Revision }>(
+    options: ReadOptions,
+    read: (near: boolean) => Promise<T>,
+  ): Promise<T> {
+    const { atLeast } = options;
+    if (atLeast === undefined) return read(false);
+    const first = await read(true);
+    if (first.revision >= atLeast) return first;
+    // The leader's node can report a commit just before this member applies it.
+    await this.feed.reach(atLeast, budgets.apply);
+    if (options.signal?.aborted) throw new StoreError('UNAVAILABLE', 'the wait for a read was given up');
+    const second = await read(true);
+    return second.revision >= atLeast ? second : read(false);
+  }
+
+  private gather(near: boolean): GatheredReads {
+    return new GatheredReads(async (requests) =>
+      this.attempt({}, near, async (call) => this.readOnce(requests, call, near)),
+    );
   }
 
   private async readOnce(
     requests: readonly ReadRequest[],
     call: EtcdCallOptions,
-    near = false,
+    near: boolean,
   ): Promise<Snapshot> {
     // An empty transaction would be answered by this member alone. Add a range, so that the majority confirms
     // the revision.
@@ -161,11 +172,17 @@ export class EtcdStore implements Store {
     return { revision: Number(header?.revision ?? 0n), results };
   }
 
-  async count(range: KeyRange, options: CallOptions = {}): Promise<number> {
+  async count(range: KeyRange, options: ReadOptions = {}): Promise<number> {
     this.requireServing(options);
     validateRange(range);
     const request = { ...this.keyspace.rangeToEtcd(range), countOnly: true };
-    return this.attempt(options, async (call) => Number((await this.client.range(request, call)).count));
+    const counting = this.atLeast(options, (near) =>
+      this.attempt(options, near, async (call) => {
+        const { header, count } = await this.client.range({ ...request, serializable: near }, call);
+        return { revision: Number(header?.revision ?? 0n), count: Number(count) };
+      }),
+    );
+    return (await this.track(counting)).count;
   }
 
   async commit(commit: Commit, options: CallOptions = {}): Promise<CommitResult> {
@@ -232,11 +249,6 @@ export class EtcdStore implements Store {
     if (this.leader.lost) throw leaderless();
   }
 
-  /** Repeats a read after errors that can pass, within the time budget. */
-  private async attempt<T>(options: CallOptions, read: (call: EtcdCallOptions) => Promise<T>): Promise<T> {
-    return this.track(this.attempts(options, read));
-  }
-
   /** Registers a running read, so that `close` waits for it. */
   private async track<T>(reading: Promise<T>): Promise<T> {
     this.reads.add(reading);
@@ -247,8 +259,10 @@ export class EtcdStore implements Store {
     }
   }
 
-  private async attempts<T>(
+  /** Repeats a read after errors that can pass, within the time budget. */
+  private async attempt<T>(
     { signal }: CallOptions,
+    near: boolean,
     read: (call: EtcdCallOptions) => Promise<T>,
   ): Promise<T> {
     const end = performance.now() + budgets.read;
@@ -258,7 +272,8 @@ export class EtcdStore implements Store {
       signal?.addEventListener('abort', call.abort, { once: true });
       try {
         const result = await read({ deadline: end - performance.now(), signal: call.signal });
-        call.answered();
+        // A response of this member alone does not prove that there is a majority.
+        if (!near) call.answered();
         return result;
       } catch (cause) {
         const error = readError(cause);

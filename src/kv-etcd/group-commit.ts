@@ -1,7 +1,7 @@
 import type { EtcdClient } from '../etcd/etcd-client.js';
 import { EtcdError } from '../etcd/etcd-error.js';
 import { StoreError } from '../kv/store-error.js';
-import type { Commit, CommitResult } from '../kv/store.js';
+import type { Commit, CommitResult, Revision } from '../kv/store.js';
 import { batchLimits, budgets } from './budgets.js';
 import { Effects } from './effects.js';
 import { Footprint, Footprints } from './footprint.js';
@@ -148,11 +148,11 @@ export class GroupCommit {
    * correct if they were submitted before the batch was sent. So of many commits that check the same key,
    * only one is sent, whether it was applied or not.
    */
-  private refute(effects: Effects, submitted: number): void {
+  private refute(effects: Effects, submitted: number, revision: Revision): void {
     const waiting = new Footprints();
     this.queue = this.queue.filter(({ commit, footprint, number, resolve }) => {
       if (number <= submitted && effects.refutes(commit) && !waiting.conflicts(footprint)) {
-        resolve({ ok: false });
+        resolve({ ok: false, revision });
         return false;
       }
       waiting.add(footprint);
@@ -189,7 +189,7 @@ export class GroupCommit {
       batch.forEach(({ resolve }, i) => resolve(results[i] ?? { ok: false }));
       const ended = (ok: boolean) =>
         batch.filter((_, i) => (results[i]?.ok ?? false) === ok).map(({ commit }) => commit);
-      this.refute(new Effects(ended(true), header.revision, ended(false)), submitted);
+      this.refute(new Effects(ended(true), header.revision, ended(false)), submitted, header.revision);
       ok = true;
     } catch (cause) {
       if (cause instanceof EtcdError && cause.code === 'NO_SPACE') space.onFull();

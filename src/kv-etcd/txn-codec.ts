@@ -51,7 +51,7 @@ export function decodeBatch(
   });
   if (!header || succeeded.length !== count) throw new Error('etcd answered to another number of commits');
   const { revision } = header;
-  return { header, results: succeeded.map((ok) => (ok ? { ok, revision } : { ok })) };
+  return { header, results: succeeded.map((ok) => ({ ok, revision })) };
 }
 
 export function hasPuts({ writes }: Commit): boolean {

@@ -15,19 +15,21 @@ import type {
   Store,
 } from './store.js';
 
-/** A reset replaces the object, so that a request that began before the reset cannot pass the new barrier. */
-type Barrier = {
-  passed: boolean;
-  /** The linearizable read in flight. Resolves with its error if the reads that wait for it would fail too. */
-  pending?: Promise<StoreError | undefined> | undefined;
-};
-
 type Scope = {
-  barrier: Barrier;
+  /** The value of `arrivals` with this call. A quorum operation that begins at this value or later is its barrier. */
+  arrival: number;
+  /** The call's linearizable read, while it is in flight. */
+  pending: Promise<Snapshot> | undefined;
   /** The call's reads include this revision. */
   revision: Revision;
   ended: boolean;
 };
+
+/** Runs work in a scope. Once the work has settled, the timers and promises that it leaves read linearizably. */
+export type ScopeRunner = <T>(work: () => Promise<T>) => Promise<T>;
+
+/** Counts calls, to tell without a clock whether an operation began after a call arrived. */
+let arrivals = 0;
 
 /** Created with the first `BarrierStore`, because tracking slows down every promise of the process. */
 let scopes: AsyncLocalStorage<Scope | undefined> | undefined;
@@ -37,13 +39,9 @@ function currentScope(): Scope | undefined {
   return scope?.ended ? undefined : scope;
 }
 
-/**
- * Runs `work` as a new call, also within another call. Its reads include every commit that was acknowledged before
- * now, and its own commits. Once `work` has settled, the timers and promises that it leaves read linearizably.
- */
-export function withReadBarrier<T>(work: () => Promise<T>): Promise<T> {
+function runScope<T>(arrival: number, revision: Revision, work: () => Promise<T>): Promise<T> {
   if (!scopes) return work();
-  const scope: Scope = { barrier: { passed: false }, revision: 0, ended: false };
+  const scope: Scope = { arrival, pending: undefined, revision, ended: false };
   return scopes.run(scope, async () => {
     try {
       return await work();
@@ -51,6 +49,24 @@ export function withReadBarrier<T>(work: () => Promise<T>): Promise<T> {
       scope.ended = true;
     }
   });
+}
+
+/**
+ * Runs `work` as a new call, also within another call. Its reads include every commit that was acknowledged before
+ * now, and its own commits.
+ */
+export const withReadBarrier: ScopeRunner = (work) => runScope((arrivals += 1), 0, work);
+
+/**
+ * For work that follows the feed. Its reads need no quorum. They include all that this node has read, committed or
+ * received from the feed, but can miss what another node has just acknowledged.
+ */
+export const withLocalReads: ScopeRunner = (work) => runScope(0, 0, work);
+
+/** For a part of the current call that runs after its scope has ended, such as the start of a stream. */
+export function continueCall(): ScopeRunner {
+  const scope = currentScope();
+  return scope ? (work) => runScope(scope.arrival, scope.revision, work) : withReadBarrier;
 }
 
 /** Runs `work` in no call: each of its reads is linearizable. */
@@ -67,7 +83,9 @@ export function observeRevision(revision: Revision): void {
 /** Makes the current call's next read take a new barrier. */
 export function resetBarrier(): void {
   const scope = currentScope();
-  if (scope) scope.barrier = { passed: false };
+  if (!scope) return;
+  scope.arrival = arrivals += 1;
+  scope.pending = undefined;
 }
 
 /** Passes at most one read of each call to `store` without `atLeast`. Outside calls it changes nothing. */
@@ -77,6 +95,8 @@ export class BarrierStore implements Store {
    * it, so that a call with an old barrier cannot refill a cache with what the node has already invalidated.
    */
   private latest: Revision = 0;
+  /** Calls up to this arrival have their barrier: `latest` includes all that was acknowledged before them. */
+  private confirmed = 0;
 
   constructor(private readonly store: Store) {
     scopes ??= new AsyncLocalStorage();
@@ -84,34 +104,36 @@ export class BarrierStore implements Store {
 
   async read(requests: readonly ReadRequest[], options?: ReadOptions): Promise<Snapshot> {
     const scope = currentScope();
-    while (scope && options?.atLeast === undefined && !scope.barrier.passed) {
-      if (!scope.barrier.pending) return this.takeBarrier(scope.barrier, requests, options);
-      const error = await scope.barrier.pending;
-      if (error) throw error;
+    if (!scope) return this.readStore(requests, options);
+    while (this.needsBarrier(scope, options)) {
+      // A read that can be aborted neither waits for others nor makes them wait.
+      if (options?.signal) return this.readStore(requests, options);
+      if (!scope.pending) return this.takeBarrier(scope, requests);
+      await scope.pending.catch((error: unknown) => {
+        // One attempt after the other would delay the refusal (G9). Other errors concern only that read.
+        if (error instanceof StoreError && error.retryable) throw error;
+      });
     }
-    const snapshot = await this.store.read(requests, scope ? this.local(scope, options) : options);
-    this.advance(snapshot.revision);
-    return snapshot;
+    return this.readStore(requests, this.local(scope, options));
   }
 
   async count(range: KeyRange, options?: ReadOptions): Promise<number> {
     const scope = currentScope();
     if (!scope) return this.store.count(range, options);
     // A count has no revision, so it cannot be the barrier.
-    if (options?.atLeast === undefined && !scope.barrier.passed) await this.read([], options);
+    if (this.needsBarrier(scope, options)) await this.read([], options);
     return this.store.count(range, this.local(scope, options));
   }
 
   async commit(commit: Commit, options?: CallOptions): Promise<CommitResult> {
-    const barrier = currentScope()?.barrier;
+    const arrived = arrivals;
     try {
       const result = await this.store.commit(commit, options);
       if (result.revision === undefined) resetBarrier();
       else {
-        this.advance(result.revision);
-        observeRevision(result.revision);
         // A commit is ordered after all that were acknowledged before it began, just as a linearizable read is.
-        if (barrier) barrier.passed = true;
+        this.advance(result.revision, arrived);
+        observeRevision(result.revision);
       }
       return result;
     } catch (error) {
@@ -131,31 +153,34 @@ export class BarrierStore implements Store {
     return this.store.close();
   }
 
-  private takeBarrier(
-    barrier: Barrier,
-    requests: readonly ReadRequest[],
-    options: ReadOptions | undefined,
-  ): Promise<Snapshot> {
-    const reading = this.store.read(requests, options);
-    barrier.pending = reading.then(
-      ({ revision }) => {
-        this.advance(revision);
-        barrier.passed = true;
-        return undefined;
-      },
-      (error: unknown) => {
-        barrier.pending = undefined;
-        return error instanceof StoreError && error.retryable && !options?.signal?.aborted ? error : undefined;
-      },
-    );
-    return reading;
+  private needsBarrier(scope: Scope, options: ReadOptions | undefined): boolean {
+    return options?.atLeast === undefined && scope.arrival > this.confirmed;
+  }
+
+  private async takeBarrier(scope: Scope, requests: readonly ReadRequest[]): Promise<Snapshot> {
+    const reading = this.readStore(requests, undefined);
+    scope.pending = reading;
+    try {
+      return await reading;
+    } finally {
+      if (scope.pending === reading) scope.pending = undefined;
+    }
+  }
+
+  private async readStore(requests: readonly ReadRequest[], options: ReadOptions | undefined): Promise<Snapshot> {
+    const arrived = options?.atLeast === undefined ? arrivals : 0;
+    const snapshot = await this.store.read(requests, options);
+    this.advance(snapshot.revision, arrived);
+    return snapshot;
   }
 
   private local(scope: Scope, options: ReadOptions | undefined): ReadOptions {
     return { ...options, atLeast: Math.max(scope.revision, options?.atLeast ?? this.latest) };
   }
 
-  private advance(revision: Revision): void {
+  /** `arrived`: for a quorum operation, the value of `arrivals` when it began. */
+  private advance(revision: Revision, arrived = 0): void {
+    if (arrived > this.confirmed) this.confirmed = arrived;
     if (revision > this.latest) this.latest = revision;
   }
 }

@@ -18,6 +18,7 @@ import type { MemberStatus } from '../engine/member-status.js';
 import type { ClusterMember } from '../engine/membership.js';
 import type { SpaceLevel as EngineLevel } from '../engine/space.js';
 import { EtcdStore } from '../kv-etcd/etcd-store.js';
+import { BarrierStore } from '../kv/read-barrier.js';
 import { StoreError } from '../kv/store-error.js';
 import type { Store } from '../kv/store.js';
 import type { Backend, OwnAddresses } from './backend.js';
@@ -171,7 +172,7 @@ export class ClusterBackend implements Backend, Cluster {
     await this.awaitSchema(this.store);
     await awaitTime(this.end.signal, this.clock, this.logger);
     await this.meet();
-    return this.store;
+    return new BarrierStore(this.store);
   }
 
   get identity(): NodeIdentity {

@@ -10,6 +10,7 @@ import type { UniversalHandler } from '@connectrpc/connect/protocol';
 import { errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
 import type { Logger } from 'pino';
 import { ChatError } from '../chat/chat-error.js';
+import { withReadBarrier } from '../kv/read-barrier.js';
 import { placeForGuess } from './guessed-paths.js';
 import type { Reason } from '../chat/chat-error.js';
 import type { CallLog } from './call-log.js';
@@ -130,22 +131,22 @@ export class WebServer {
         const call = new Call(this.base, request.headers.authorization, undefined, () =>
           this.addressOf(request),
         );
-        await this.files.answer(call, request, response);
+        await withReadBarrier(() => this.files.answer(call, request, response));
         return;
       }
       if (path.startsWith(webhookPath)) {
         const call = new Call(this.base, undefined, undefined, () => this.addressOf(request));
-        await answerWebhook({ call, log: this.log, hold }, request, response);
+        await withReadBarrier(() => answerWebhook({ call, log: this.log, hold }, request, response));
         return;
       }
       if (path.startsWith(mailPath)) {
         hold.end();
-        await answerMailLink(this.base, request, response);
+        await withReadBarrier(() => answerMailLink(this.base, request, response));
         return;
       }
       if (isSignInPath(path)) {
         hold.end();
-        await answerSignIn(this.base, request, response);
+        await withReadBarrier(() => answerSignIn(this.base, request, response));
         return;
       }
       const method = this.methods.get(path);

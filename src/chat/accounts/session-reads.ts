@@ -1,4 +1,5 @@
 import { limits } from '../../kv/limits.js';
+import { outsideCall } from '../../kv/read-barrier.js';
 import type { Key, Store } from '../../kv/store.js';
 import { requireFinished } from '../import-state.js';
 import { keys } from '../keys.js';
@@ -44,7 +45,8 @@ export class SessionReads {
     this.timer = undefined;
     const reads = this.waiting;
     this.waiting = [];
-    if (reads.length > 0) void this.read(reads);
+    // The current call's barrier may be older than the other calls. This read becomes the barrier of them all.
+    if (reads.length > 0) void outsideCall(() => this.read(reads));
   }
 
   private async add(key: Key): Promise<Stored<SessionRecord> | undefined> {

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeKey } from '../../kv/key-codec.js';
+import { withReadBarrier } from '../../kv/read-barrier.js';
 import type { ChangeBatch } from '../../kv/store.js';
 import type { ChatContext } from '../chat-context.js';
 import { readPages } from '../read-pages.js';
@@ -151,7 +152,8 @@ export class HookDuty {
   private async work(hook: Followed): Promise<void> {
     const { context, sender } = this.parts;
     const { groupId, id } = hook;
-    const due = await sender.step(groupId, id, this.stopping.signal).catch((error: unknown) => {
+    const step = withReadBarrier(() => sender.step(groupId, id, this.stopping.signal));
+    const due = await step.catch((error: unknown) => {
       if (!this.stopping.signal.aborted)
         context.logger.warn({ err: error }, 'a hook cannot be served for the moment');
       return context.now() + pause;

@@ -1,3 +1,5 @@
+import { continueCall, withLocalReads, withReadBarrier } from '../../kv/read-barrier.js';
+import type { ScopeRunner } from '../../kv/read-barrier.js';
 import type { CallSignal } from '../../model/calls.js';
 import type { Accesses } from '../conversations/access.js';
 import { changedLists, joinAll, readOwn } from './catch-up-scope.js';
@@ -116,7 +118,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     this.threads = request.threads ?? false;
     this.liveAccount = request.live ? caller.accountId : undefined;
     this.readersFor = request.readers ? caller.accountId : undefined;
-    this.delivering = this.begin(request);
+    this.delivering = this.begin(request, continueCall());
     signal?.addEventListener('abort', this);
     if (signal?.aborted) this.finish();
   }
@@ -233,7 +235,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     let told: Next | undefined;
     let failure: { readonly error: unknown } | undefined;
     try {
-      const event = await this.find();
+      const event = await withLocalReads(() => this.find());
       if (event) told = { done: false, value: event };
       else if (this.over) told = { done: true, value: undefined };
     } catch (error) {
@@ -261,7 +263,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
         if (this.ended) throw this.ended;
         // The session may have been extended by its use: read it again.
         if (this.parts.context.now() >= this.expireTime) {
-          this.expireTime = await this.parts.sessions.check(this.caller);
+          this.expireTime = await this.recheck();
         }
         this.delivering = this.more();
         if (!this.delivering) return undefined;
@@ -305,25 +307,31 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     this.parts.registry.leave(this, this.caller);
   }
 
-  private async *begin(request: SubscribeRequest): AsyncGenerator<Event> {
+  /** `inCall` gives the start the barrier of the call that subscribes, so all later reads include it too (G6). */
+  private async *begin(request: SubscribeRequest, inCall: ScopeRunner): AsyncGenerator<Event> {
     const { context, sessions, registry } = this.parts;
-    const { position, starts, resync } = await registry.enter(this, this.caller, request);
+    const { position, starts, resync } = await inCall(() => registry.enter(this, this.caller, request));
     this.starts = starts;
     // The subscription ended while it was being registered. Remove it, because nobody else will.
     if (this.over) {
       registry.leave(this, this.caller);
       return;
     }
-    this.expireTime = await sessions.check(this.caller);
+    this.expireTime = await inCall(() => sessions.check(this.caller));
     this.position = position ?? Position.at((await context.store.read([])).revision);
     yield this.event({ type: 'heartbeat' }, this.position);
     if (resync) yield this.event({ type: 'resync', conversationId: undefined }, this.position);
   }
 
+  /** Takes a new barrier, so it also ends the subscription on a node that is cut off. Returns when the session expires. */
+  private recheck(): Promise<Time> {
+    return withReadBarrier(() => this.parts.sessions.check(this.caller));
+  }
+
   private async *heartbeat(): AsyncGenerator<Event> {
     this.heartbeatDue = false;
     const { position } = this;
-    this.expireTime = await this.parts.sessions.check(this.caller);
+    this.expireTime = await this.recheck();
     yield this.event({ type: 'heartbeat' }, position);
   }
 
@@ -345,11 +353,11 @@ export class Subscription implements Subscriber, TakenStream<Event> {
 
   /** Delivers everything that the store has up to one revision. Later changes arrive in the queue. */
   private async *catchUp(): AsyncGenerator<Event> {
-    const { sessions, catchingUp } = this.parts;
+    const { catchingUp } = this.parts;
     this.behind = false;
     if (this.unsure) {
       this.unsure = false;
-      await sessions.check(this.caller);
+      await this.recheck();
     }
     const before = this.position ?? Position.at(0);
     // Register first, so that no change after the revision read below is missed.

@@ -1,3 +1,4 @@
+import { withReadBarrier } from '../../kv/read-barrier.js';
 import { cleanFileName } from '../../model/file-name.js';
 import { fileSize } from '../../model/file-size.js';
 import type { Contents } from '../../contents/contents.js';
@@ -288,7 +289,7 @@ export class FileStore implements Files {
     const end = this.transfers.begin(caller.accountId);
     try {
       for (let at = from; at < to; at += checkEvery) {
-        if (at > from) await this.requireAccess(caller, place);
+        if (at > from) await withReadBarrier(() => this.requireAccess(caller, place));
         yield* content(at, Math.min(at + checkEvery, to));
       }
     } catch (error) {

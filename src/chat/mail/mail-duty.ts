@@ -1,6 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeKey } from '../../kv/key-codec.js';
+import { withReadBarrier } from '../../kv/read-barrier.js';
 import { StoreError } from '../../kv/store-error.js';
 import type { Entry } from '../../kv/store.js';
 import type { ChatContext } from '../chat-context.js';
@@ -155,7 +156,7 @@ export class MailDuty {
     }
     // A suspended person may have left the organisation, or may only need a reason to sign in again.
     const showsText = withText && !(await isSuspended(context.store, accountId));
-    const content = await digests.since(accountId, awayTime, showsText);
+    const content = await withReadBarrier(() => digests.since(accountId, awayTime, showsText));
     if (content.listed.length === 0) return;
     if (this.isRoundSpent) {
       this.looked.delete(accountId);

@@ -1,3 +1,4 @@
+import { withReadBarrier } from '../../kv/read-barrier.js';
 import type { Write } from '../../kv/store.js';
 import type { ChatContext } from '../chat-context.js';
 import { confirmedTime } from '../confirmed-time.js';
@@ -171,7 +172,8 @@ export class PushSender {
     let pause: number;
     try {
       await this.pace.turn(this.tasks.size);
-      pause = await this.act(task);
+      // Text leaves the service here, so the logouts and deletions of all nodes must be known.
+      pause = await withReadBarrier(() => this.act(task));
     } catch (error) {
       pause = this.pauseAfter(error, task);
     }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { withLocalReads } from '../../kv/read-barrier.js';
 import type { ChatContext } from '../chat-context.js';
 import type { NewMessage, PushAudience } from './push-audience.js';
 import type { PushEvent } from './push-events.js';
@@ -101,7 +102,7 @@ export class PushSpreader {
       this.changed.delete(id);
       this.current = changed.revision;
       try {
-        await this.spread(id, changed);
+        await withLocalReads(() => this.spread(id, changed));
       } catch (error) {
         this.add(id, changed);
         this.context.logger.warn({ err: error }, 'the store cannot be read for notifications');

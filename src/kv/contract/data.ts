@@ -68,11 +68,11 @@ export function dataContract(store: () => Store): void {
   it('applies a commit only when every check holds', async () => {
     const revision = await write(store(), put('a', '1'));
     const attempt = (...checks: Check[]) => store().commit({ checks, writes: [put('b', 'written')] });
-    expect(await attempt({ key: bytes('a'), revision: null })).toEqual({ ok: false });
-    expect(await attempt({ key: bytes('a'), revision: revision + 1 })).toEqual({ ok: false });
-    expect(await attempt({ key: bytes('none'), revision })).toEqual({ ok: false });
-    expect(await attempt({ key: bytes('none'), revision: 0 })).toEqual({ ok: false });
-    expect(await attempt({ key: bytes('a'), revision }, { key: bytes('a'), revision: revision - 1 })).toEqual(
+    expect(await attempt({ key: bytes('a'), revision: null })).toMatchObject({ ok: false });
+    expect(await attempt({ key: bytes('a'), revision: revision + 1 })).toMatchObject({ ok: false });
+    expect(await attempt({ key: bytes('none'), revision })).toMatchObject({ ok: false });
+    expect(await attempt({ key: bytes('none'), revision: 0 })).toMatchObject({ ok: false });
+    expect(await attempt({ key: bytes('a'), revision }, { key: bytes('a'), revision: revision - 1 })).toMatchObject(
       { ok: false },
     );
     expect(await list(store(), 'a', 'z')).toEqual({ a: '1' });
@@ -80,6 +80,15 @@ export function dataContract(store: () => Store): void {
       true,
     );
     expect(await list(store(), 'a', 'z')).toEqual({ a: '1', b: 'written' });
+  });
+
+  it('includes earlier commits in the revision of a failed check, and of a commit without writes', async () => {
+    const revision = await write(store(), put('a', '1'));
+    const failed = await store().commit({ checks: [{ key: bytes('a'), revision: null }], writes: [] });
+    expect(failed.ok).toBe(false);
+    expect(failed.revision ?? revision).toBeGreaterThanOrEqual(revision);
+    expect((await store().commit({ checks: [], writes: [] })).revision).toBeGreaterThanOrEqual(revision);
+    expect(await store().count(range('a', 'b'), { atLeast: revision })).toBe(1);
   });
 
   it('applies the writes of a commit in order', async () => {

@@ -109,9 +109,11 @@ export class LeftWork {
   /** Runs actions one after the other, so that closing can wait for them. */
   private work(action: () => Promise<void>): void {
     // The timer of retries is set by one call, and serves later ones too.
-    this.working = this.working.then(() => outsideCall(action)).catch((error: unknown) => {
-      if (!this.closed) this.warn(error);
-    });
+    this.working = this.working
+      .then(() => outsideCall(action))
+      .catch((error: unknown) => {
+        if (!this.closed) this.warn(error);
+      });
   }
 
   /** Yields nothing during an import, which may have created only a part of the data. */

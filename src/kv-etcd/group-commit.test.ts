@@ -195,7 +195,7 @@ describe('group commit', () => {
     await turn();
     client.sent[0]?.answer();
     await sent;
-    expect(await Promise.all(waiting.slice(0, 3))).toEqual([{ ok: false }, { ok: false }, { ok: false }]);
+    expect(await Promise.all(waiting.slice(0, 3))).toEqual(Array(3).fill({ ok: false, revision: 100 }));
     await turn();
     expect(client.sent[1]?.keys).toEqual([['d/r2'], ['d/a']]);
     client.sent[1]?.answer();
@@ -217,7 +217,7 @@ describe('group commit', () => {
     await turn();
     expect(client.sent).toHaveLength(2);
     client.sent[1]?.answer(false);
-    expect(await Promise.all(names.slice(0, 3))).toEqual([{ ok: false }, { ok: false }, { ok: false }]);
+    expect(await Promise.all(names.slice(0, 3))).toEqual(Array(3).fill({ ok: false, revision: 101 }));
     await turn();
     // This one checks for something else.
     expect(client.sent).toHaveLength(3);

@@ -93,7 +93,11 @@ describe('batches as transactions of etcd', () => {
     const revision = 2 ** 40;
     expect(decodeBatch(encoded, 3)).toEqual({
       header: { revision, raftTerm: 3n },
-      results: [{ ok: true, revision }, { ok: false, revision }, { ok: true, revision }],
+      results: [
+        { ok: true, revision },
+        { ok: false, revision },
+        { ok: true, revision },
+      ],
     });
     expect(() => decodeBatch(encoded, 2)).toThrow('another number');
     expect(() => decodeBatch(Buffer.alloc(0), 0)).toThrow('another number');

@@ -167,7 +167,10 @@ export class BarrierStore implements Store {
     }
   }
 
-  private async readStore(requests: readonly ReadRequest[], options: ReadOptions | undefined): Promise<Snapshot> {
+  private async readStore(
+    requests: readonly ReadRequest[],
+    options: ReadOptions | undefined,
+  ): Promise<Snapshot> {
     const arrived = options?.atLeast === undefined ? arrivals : 0;
     const snapshot = await this.store.read(requests, options);
     this.advance(snapshot.revision, arrived);

@@ -49,14 +49,16 @@ export function encodeOutcome(
   outcome: CommitResult | StoreError,
 ): MessageInitShape<typeof CommitOutcomeSchema> {
   if (outcome instanceof StoreError) return { number, error: outcome.code, message: outcome.message };
-  return { number, revision: outcome.ok ? BigInt(outcome.revision) : 0n };
+  const revision = BigInt(outcome.revision ?? 0);
+  return outcome.ok ? { number, revision } : { number, failedRevision: revision };
 }
 
 /** Throws StoreError. */
-export function decodeOutcome({ revision, error, message }: CommitOutcome): CommitResult {
+export function decodeOutcome({ revision, failedRevision, error, message }: CommitOutcome): CommitResult {
   // A newer node may send a code that this program does not know. The outcome is unknown then.
   if (error !== '')
     throw new StoreError(codes.has(error) ? (error as StoreErrorCode) : 'UNKNOWN_OUTCOME', message);
+  if (failedRevision > 0n) return { ok: false, revision: Number(failedRevision) };
   return revision === 0n ? { ok: false } : { ok: true, revision: Number(revision) };
 }
 

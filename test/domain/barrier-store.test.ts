@@ -1,7 +1,14 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { bytes, list, put, range, take, write } from '../../src/kv/contract/fixture.js';
-import { BarrierStore, observeRevision, outsideCall, resetBarrier, withLocalReads, withReadBarrier } from '../../src/kv/read-barrier.js';
+import {
+  BarrierStore,
+  observeRevision,
+  outsideCall,
+  resetBarrier,
+  withLocalReads,
+  withReadBarrier,
+} from '../../src/kv/read-barrier.js';
 import { StoreError } from '../../src/kv/store-error.js';
 import type { Store } from '../../src/kv/store.js';
 import { LaggingReplica } from '../testkit/lagging-replica.js';

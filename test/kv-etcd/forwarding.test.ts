@@ -96,8 +96,8 @@ describe('a stream of commits between two nodes', () => {
     const outcomes = [1, 2, 3].map(() => line.commit(commit, endless));
     await eventually('all have arrived', () => there.commits.length === 3);
     expect(wire.said.length).toBe(before + 1);
-    for (const _ of outcomes) there.answer({ ok: false });
-    await Promise.all(outcomes);
+    for (const _ of outcomes) there.answer({ ok: false, revision: 7 });
+    expect(await Promise.all(outcomes)).toEqual(Array(3).fill({ ok: false, revision: 7 }));
     expect(wire.said.length).toBe(before + 2);
   });
 

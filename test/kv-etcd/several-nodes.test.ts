@@ -1,6 +1,7 @@
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { bytes, list, put, take, text, write } from '../../src/kv/contract/fixture.js';
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { bytes, list, put, range, take, text, write } from '../../src/kv/contract/fixture.js';
 import { EtcdStore } from '../../src/kv-etcd/etcd-store.js';
+import { eventually } from '../../harness/deadline.js';
 import { EtcdCluster } from '../testkit/etcd-cluster.js';
 
 describe('etcd: several nodes', () => {
@@ -34,15 +35,36 @@ describe('etcd: several nodes', () => {
         reader.read([{ key: bytes(`k${i}`) }]),
         reader.count({ start: bytes('a'), end: bytes('z') }),
         reader.read([{ key: bytes(`k${i}`) }], { atLeast: revision }),
+        reader.count(range('a', 'z'), { atLeast: revision }),
       ]);
       cluster.member(behind).resume();
-      const [empty, full, count, enough] = await reading;
+      const [empty, full, count, enough, localCount] = await reading;
       expect(empty.revision).toBeGreaterThanOrEqual(revision);
       expect(full.revision).toBeGreaterThanOrEqual(revision);
       expect(full.results[0]).toHaveLength(1);
       expect(count).toBe(i + 1);
+      expect(localCount).toBe(i + 1);
       expect(enough.results[0]).toHaveLength(1);
     }
+  });
+
+  it('wait for their member to apply a revision, and ask a quorum only if that takes too long', async () => {
+    const [reader, writer] = stores;
+    if (!writer || !reader) throw new Error('no store');
+    const { revision } = await reader.read([]);
+    onTestFinished(() => void vi.restoreAllMocks());
+    const txn = vi.spyOn(cluster.member(0).client, 'txn');
+    const areLocal = () =>
+      txn.mock.calls.map(([{ success }]) => 'serializable' in (success?.[0]?.request?.value ?? {}));
+    const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal);
+    const reading = reader.read([{ key: bytes('a') }], { atLeast: revision + 1 });
+    await eventually('the read waits', () => timeout.mock.calls.length > 0);
+    await write(writer, put('a', ''));
+    expect((await reading).results[0]).toHaveLength(1);
+    expect(areLocal().slice(0, 2)).toEqual([true, true]);
+    timeout.mockRestore();
+    await reader.read([], { atLeast: revision + 2 });
+    expect(areLocal().at(-1)).toBe(false);
   });
 
   it('lose none of 100 increments that each of them makes of the same', async () => {

@@ -1,7 +1,18 @@
 import type { Chat } from '../../src/chat/chat.js';
 import { withReadBarrier } from '../../src/kv/read-barrier.js';
 import { StoreError } from '../../src/kv/store-error.js';
-import type { CallOptions, ChangeBatch, Commit, CommitResult, KeyRange, ReadOptions, ReadRequest, Revision, Snapshot, Store } from '../../src/kv/store.js';
+import type {
+  CallOptions,
+  ChangeBatch,
+  Commit,
+  CommitResult,
+  KeyRange,
+  ReadOptions,
+  ReadRequest,
+  Revision,
+  Snapshot,
+  Store,
+} from '../../src/kv/store.js';
 import { withRevision } from '../../src/kv-lmdb/batch.js';
 import { Memory } from './memory-store.js';
 

@@ -72,9 +72,9 @@ export function dataContract(store: () => Store): void {
     expect(await attempt({ key: bytes('a'), revision: revision + 1 })).toMatchObject({ ok: false });
     expect(await attempt({ key: bytes('none'), revision })).toMatchObject({ ok: false });
     expect(await attempt({ key: bytes('none'), revision: 0 })).toMatchObject({ ok: false });
-    expect(await attempt({ key: bytes('a'), revision }, { key: bytes('a'), revision: revision - 1 })).toMatchObject(
-      { ok: false },
-    );
+    expect(
+      await attempt({ key: bytes('a'), revision }, { key: bytes('a'), revision: revision - 1 }),
+    ).toMatchObject({ ok: false });
     expect(await list(store(), 'a', 'z')).toEqual({ a: '1' });
     expect((await attempt({ key: bytes('a'), revision }, { key: bytes('none'), revision: null })).ok).toBe(
       true,

@@ -49,6 +49,7 @@ import { PieceCalls } from './piece-calls.js';
 import type { Addresses } from './route.js';
 import { SharedContents } from './shared-contents.js';
 import type { OtherNodes } from './shared-contents.js';
+import { siteStatus } from './site-status.js';
 import type { StoreMetrics } from './store-metrics.js';
 import { build, version } from './version.js';
 
@@ -114,7 +115,7 @@ export class ClusterBackend implements Backend, Cluster {
     { grpc, raft }: PortCertificates,
     readonly clock: ServiceClock,
   ) {
-    this.directory = new NodeDirectory(engine.client);
+    this.directory = new NodeDirectory(engine.client, settings.sites);
     this.calls = new NodeCalls({ grpc: grpc?.current.ca, raft: raft?.current.ca });
     grpc?.onChange(({ ca }) => this.calls.trust({ grpc: ca }));
     raft?.onChange(({ ca }) => this.calls.trust({ raft: ca }));
@@ -289,6 +290,7 @@ export class ClusterBackend implements Backend, Cluster {
       nodes: nodes.map(({ status }) => status).sort((a, b) => (a.id < b.id ? -1 : 1)),
       faultsToleratedNow: quorum ? faultsToleratedNow(voters.length, healthy) : 0,
       faultsToleratedMax: faultsTolerated(voters.length),
+      ...siteStatus(nodes),
     };
   }
 
@@ -298,7 +300,11 @@ export class ClusterBackend implements Backend, Cluster {
       this.engine.status(),
       sleep(memberPatience, undefined, { ref: false }),
     ]);
-    return this.ownStatus(fresh ?? { member: this.member });
+    return fresh ? this.ownStatus(fresh) : this.cachedNode;
+  }
+
+  get cachedNode(): NodeStatus {
+    return this.ownStatus({ member: this.member });
   }
 
   async close(): Promise<void> {
@@ -480,7 +486,8 @@ export class ClusterBackend implements Backend, Cluster {
       health: NodeHealth.UNREACHABLE,
     };
     const node = this.peers.addresses.get(id);
-    return (node && (await this.calls.getNode(node))) ?? silent;
+    const status = node && (await this.calls.getNode(node));
+    return status?.site ? status : { ...(status ?? silent), site: this.directory.siteOf(id) };
   }
 
   private ownStatus({ member }: Pick<EngineStatus, 'member'>): NodeStatus {
@@ -500,6 +507,8 @@ export class ClusterBackend implements Backend, Cluster {
     };
     const base = {
       id: nodeId,
+      site: this.settings.sites?.get(nodeId) ?? '',
+      roundTrips: this.peers.roundTrips,
       ...addresses,
       version,
       build,

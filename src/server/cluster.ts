@@ -6,10 +6,11 @@ import type { ServiceClock } from './clock/service-clock.js';
 import type { NodeIdentity } from './peers/peer-headers.js';
 import type { SharedContents } from './shared-contents.js';
 import type { ForOthers } from './for-others.js';
+import type { SiteStatus } from './site-status.js';
 
 export type NodeStatus = MessageInitShape<typeof NodeSchema> & { readonly id: string };
 
-export type ClusterStatus = {
+export type ClusterStatus = Partial<SiteStatus> & {
   /** The id of this node. */
   readonly nodeId: string;
   /** Sorted by id. */
@@ -23,6 +24,10 @@ export interface Cluster {
   status(): Promise<ClusterStatus>;
   /** The state of this node. */
   node(): Promise<NodeStatus>;
+  /** The same as of the last check of its member. Undefined for a single server. */
+  readonly cachedNode?: NodeStatus;
+  /** Whether reads and writes reach the store now. */
+  readonly ready: boolean;
   readonly clock: ServiceClock;
   /** Undefined for a single server. */
   readonly identity?: NodeIdentity;

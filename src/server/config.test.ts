@@ -371,6 +371,16 @@ describe('readConfig', () => {
   });
 
   it.each([
+    ['zürich', '', { node2: 'zürich' }],
+    [{ node1: 'a', node2: 'b' }, '', { node1: 'a', node2: 'b' }],
+    [{ node1: 'a', node2: 'b' }, 'c', { node1: 'a', node2: 'c' }],
+    [undefined, 'c', { node2: 'c' }],
+  ])('reads the site %j with HOLDFAST_SITE=%s', (site, own, expected) => {
+    const config = readConfig(cluster({ site }), { HOLDFAST_SITE: own }, 'node2');
+    expect(Object.fromEntries(config.cluster?.sites ?? [])).toEqual(expected);
+  });
+
+  it.each([
     [{}, {}, undefined, '--node-id: is missing; it is one of node1, node2'],
     [{}, {}, 'node3', '--node-id: node3 is not among the peers node1, node2'],
     [{ distributed_mode: false }, {}, 'node1', 'distributed_mode: must be true'],
@@ -386,6 +396,11 @@ describe('readConfig', () => {
     [{ raft_tls: { cert: 'a', key: 'b' } }, {}, 'node1', 'raft_tls.ca: is missing'],
     [{ store_quota_bytes: 5 }, {}, 'node1', 'store_quota_bytes: must be at least'],
     [{ server_addresses: ['a.example'] }, {}, 'node1', 'server_addresses.0: must be HOST:PORT'],
+    [{ site: '' }, {}, 'node1', 'site: must be a name of up to 63'],
+    [{ site: ['a'] }, {}, 'node1', 'site: must be a name, or a name for each node'],
+    [{ site: { node2: 5 } }, {}, 'node1', 'site.node2: must be a name of up to 63'],
+    [{ site: { berlin: ['node1'] } }, {}, 'node1', 'site.berlin: is not among the peers node1, node2'],
+    [{}, { HOLDFAST_SITE: 'a\nb' }, 'node1', 'HOLDFAST_SITE: must be a name'],
     [{}, { RAFT_PORT: '0' }, 'node1', 'RAFT_PORT: must be'],
   ])('refuses the cluster %j with %j as %s in one line', (fields, env, nodeId, expected) => {
     const read = () => readConfig(cluster(fields), env, nodeId);

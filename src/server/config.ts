@@ -23,6 +23,7 @@ import { pushSchema, readPush } from './push-config.js';
 import type { PushConfig } from './push-config.js';
 import { readSignIn, signInSchema } from './sign-in-config.js';
 import type { SignInConfig } from './sign-in-config.js';
+import { readSites, siteSchema } from './site-config.js';
 
 export { ConfigError };
 
@@ -40,6 +41,8 @@ export type ClusterConfig = {
   readonly nodeId: string;
   /** The Raft addresses, HOST:PORT, by node id. RAFT_PORT is applied to this node's. */
   readonly peers: Readonly<Record<string, string>>;
+  /** The sites by node id, as far as they are configured here. What another node announces comes first. */
+  readonly sites?: ReadonlyMap<string, string> | undefined;
   /** Address that the Raft port listens on; undefined: the host of this node's own peer address. */
   readonly raftHost: string | undefined;
   /** Path of the etcd program; undefined: searched for. */
@@ -148,6 +151,7 @@ const fileSchema = section(
     server_data: filled.default('server_data'),
     distributed_mode: flag.optional(),
     peers: peers.optional(),
+    site: siteSchema.optional(),
     peer_port: port.optional(),
     raft_host: filled.trim().optional(),
     etcd_program: filled.optional(),
@@ -215,7 +219,7 @@ export function readConfig(path: string | undefined, env: Environment, nodeId?: 
     mail: file.mail && readMail(source, file.mail, env),
     signIn: file.sign_in && readSignIn(source, file.sign_in, env),
     trustedProxies: file.trusted_proxies,
-    cluster: readCluster(source, file, nodeId, raftPort),
+    cluster: readCluster(source, file, nodeId, raftPort, env),
   };
   if (config.port !== 0 && config.port === config.webPort) {
     throw source.error(['web_port'], `is the same as port, ${config.port}; choose another one`);
@@ -257,6 +261,7 @@ function readCluster(
   file: z.infer<typeof fileSchema>,
   nodeId: string | undefined,
   raftPort: number | undefined,
+  env: Environment,
 ): ClusterConfig | undefined {
   if (file.distributed_mode !== true) {
     // A single server keeps acknowledged data on one disk only, so a forgotten key must not start one.
@@ -286,6 +291,7 @@ function readCluster(
   return {
     nodeId,
     peers: all,
+    sites: readSites(source, file.site, env, { nodeId, peers }),
     raftHost: file.raft_host,
     etcdProgram: file.etcd_program,
     quotaBytes: file.store_quota_bytes,

@@ -23,6 +23,7 @@ const recordSchema = z.object({
   web: z.string(),
   /** Its port for other nodes, if that is not the one of `server`. */
   peer: z.object({ port: z.int(), raftTls: z.boolean() }).optional(),
+  site: z.string().optional(),
   /** The newest schema that the node's program knows. Programs that know only schema 1 announce none. */
   schema: z.int().min(1).default(1),
 });
@@ -42,7 +43,16 @@ export class NodeDirectory {
   private shared: string | undefined;
   private proven: string | undefined;
 
-  constructor(private readonly client: EtcdClient) {}
+  /** `configuredSites`: by node id, from this node's configuration. */
+  constructor(
+    private readonly client: EtcdClient,
+    private readonly configuredSites?: ReadonlyMap<string, string>,
+  ) {}
+
+  /** The site that a node has announced, or else the configured one. Empty if unknown. */
+  siteOf(nodeId: string): string {
+    return this.records.get(nodeId)?.site ?? this.configuredSites?.get(nodeId) ?? '';
+  }
 
   /** The state of the last `refresh`. */
   get(nodeId: string): NodeRecord | undefined {
@@ -63,9 +73,10 @@ export class NodeDirectory {
     return this.proven;
   }
 
-  /** Announces this node's addresses and the newest schema that its program knows. Throws EtcdError. */
+  /** Announces this node's addresses, its site and the newest schema that its program knows. Throws EtcdError. */
   async announce(nodeId: string, addresses: OwnAddresses): Promise<void> {
-    const own = { ...addresses, schema: newestSchema };
+    const site = this.configuredSites?.get(nodeId);
+    const own = { ...addresses, ...(site !== undefined && { site }), schema: newestSchema };
     if (isDeepStrictEqual(this.records.get(nodeId), own)) return;
     const record = Buffer.from(JSON.stringify(own));
     const key = Buffer.from(`${nodePrefix}${nodeId}`);

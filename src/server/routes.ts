@@ -21,6 +21,7 @@ import { getProfiles } from './routes/get-profiles.js';
 import { getRegistration } from './routes/get-registration.js';
 import { resetPassword } from './routes/reset-password.js';
 import { getStatus } from './routes/get-status.js';
+import { ping } from './routes/ping.js';
 import { threadRoutes } from './routes/threads/routes.js';
 import { fileRoutes } from './routes/files/routes.js';
 import { mailRoutes } from './routes/mail/routes.js';
@@ -179,6 +180,7 @@ export const routes: readonly Route[] = [
   unblock,
   listBlocked,
   getStatus,
+  ping,
   signalTyping,
   signalPresence,
   getPresence,

@@ -545,6 +545,7 @@ const rules: Record<string, Rule> = {
     request: (_, conversationId) => ({ conversationId }),
   },
   'holdfast.v1.ClusterService.GetStatus': { may: loggedIn },
+  'holdfast.v1.ClusterService.Ping': { may: everybody },
   'holdfast.internal.v1.NodeService.GetNode': { may: nodes },
   'holdfast.internal.v1.NodeService.ShareLive': { may: nodes },
   'holdfast.internal.v1.NodeService.TakePiece': { may: nodes },

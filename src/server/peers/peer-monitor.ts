@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
+import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
+import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
 import type { ClusterMember } from '../../engine/membership.js';
 import type { PeerClient } from '../../engine/peer-client.js';
 import { hostOf } from '../bind-address.js';
@@ -10,8 +12,9 @@ import type { NodeDirectory } from '../node-directory.js';
 import { peerEndpoints } from './peer-endpoints.js';
 import type { PeerEndpoint } from './peer-endpoints.js';
 import type { NodeIdentity } from './peer-headers.js';
+import { RoundTripWindow } from './round-trip-window.js';
 
-/** Milliseconds between rounds: until the time is known, while something is wrong, and otherwise. */
+/** Milliseconds between rounds: until the time is known, while something is wrong or unmeasured, and otherwise. */
 const intervals = { starting: 200, troubled: 1_000, steady: 5_000 };
 /** Milliseconds for an answer on the Raft port. */
 const raftTimeout = 2_000;
@@ -23,13 +26,15 @@ const maxRoundTrip = 4_000;
 /** A node whose Raft port answers, but not its port for files and other requests between nodes. */
 export type BrokenLink = { readonly nodeId: string; readonly address: string; readonly reason: string };
 
+export type RoundTrip = { readonly nodeId: string; readonly milliseconds: number };
+
 type Member = Pick<ClusterMember, 'name' | 'address' | 'learner'>;
 
 export type PeerMonitorDependencies = {
   readonly identity: () => NodeIdentity;
   readonly members: () => readonly Member[];
   readonly directory: Pick<NodeDirectory, 'get' | 'secret' | 'refresh'>;
-  readonly calls: Pick<NodeCalls, 'probe' | 'keepOnly'>;
+  readonly calls: Pick<NodeCalls, 'probe' | 'ask' | 'keepOnly'>;
   readonly raft: Pick<PeerClient, 'clock'>;
   readonly clock: ServiceClock;
   /** Called when a node answers that did not before. */
@@ -41,12 +46,18 @@ type PeerState = {
   /** Where the node has last answered as itself. */
   endpoint?: PeerEndpoint;
   reachable?: boolean;
+  /** From the last probe, if that has succeeded. */
+  status?: Node | undefined;
+  readonly roundTrip: RoundTripWindow;
   /** On the monotonic clock. */
   brokenSince?: number | undefined;
   broken?: BrokenLink | undefined;
 };
 
-/** Probes the other nodes in rounds: finds the address at which each answers as itself, and reads its clock. */
+/**
+ * Probes the other nodes in rounds: finds the address at which each answers as itself, reads its clock and its status,
+ * and measures the round-trip time.
+ */
 export class PeerMonitor {
   private readonly states = new Map<string, PeerState>();
 
@@ -63,13 +74,29 @@ export class PeerMonitor {
     return this.others.flatMap(({ name }) => this.stateOf(name).broken ?? []);
   }
 
+  /** This node's round-trip times to the nodes that answer, sorted by id. */
+  get roundTrips(): RoundTrip[] {
+    return [...this.statuses.keys()].sort().flatMap((nodeId) => {
+      const { milliseconds } = this.stateOf(nodeId).roundTrip;
+      return milliseconds === undefined ? [] : [{ nodeId, milliseconds }];
+    });
+  }
+
+  /** The status of each other node that has answered its last probe, by node id. It can be one round old. */
+  get statuses(): ReadonlyMap<string, Node> {
+    const statuses = this.others.flatMap(({ name }) => this.stateOf(name).status ?? []);
+    return new Map(statuses.map((status) => [status.id, status]));
+  }
+
   async run(signal: AbortSignal): Promise<void> {
     const { calls, clock, directory } = this.dependencies;
     while (!signal.aborted) {
       await this.round(signal);
       calls.keepOnly(this.others.flatMap((member) => this.addressesOf(member)));
       const isWhole = this.others.every(({ name }) => this.stateOf(name).reachable);
-      const usual = isWhole && clock.confirmedNow() !== undefined ? intervals.steady : intervals.troubled;
+      const isMeasured = this.roundTrips.length === this.others.length;
+      const usual =
+        isWhole && isMeasured && clock.confirmedNow() !== undefined ? intervals.steady : intervals.troubled;
       await sleep(clock.known ? usual : intervals.starting, undefined, { signal }).catch(() => undefined);
       // A node may have returned at another port.
       if (!isWhole) await directory.refresh().catch(() => undefined);
@@ -101,11 +128,16 @@ export class PeerMonitor {
       if (signal?.aborted) return undefined;
       try {
         const begin = clock.machine.monotonic();
-        const { clock: other } = await calls.probe(node);
+        const { clock: other, node: status } = await calls.probe(node);
         const { middle, error } = this.since(begin);
         this.noteReachable(state, node);
+        state.status = status;
         // Older versions do not tell their time.
-        if (!other) return await this.probeRaft(member, signal);
+        if (!other) {
+          void this.timeOlder(state, node);
+          return await this.probeRaft(member, signal);
+        }
+        state.roundTrip.add(begin, middle + error);
         const service = other.serviceTime === undefined ? undefined : other.serviceTime - middle;
         return { wall: other.wallTime - middle, service, confirmed: other.confirmed, error };
       } catch (error) {
@@ -113,9 +145,20 @@ export class PeerMonitor {
       }
     }
     state.reachable = false;
+    state.status = undefined;
     const sample = await this.probeRaft(member, signal);
     this.noteBroken(state, sample && failure);
     return sample;
+  }
+
+  /** Nodes up to 0.3.0 wait for their member in a probe, but respond at once to an empty `ShareLive`. Never throws. */
+  private async timeOlder({ roundTrip }: PeerState, node: NodeAddress): Promise<void> {
+    const { calls, clock } = this.dependencies;
+    const begin = clock.machine.monotonic();
+    await calls.ask(NodeService.method.shareLive, node, Buffer.alloc(0), maxRoundTrip).then(
+      () => roundTrip.add(begin, clock.machine.monotonic()),
+      () => undefined,
+    );
   }
 
   /** etcd dates its responses, so clocks can be compared wherever Raft works. */
@@ -180,7 +223,7 @@ export class PeerMonitor {
   }
 
   private stateOf(nodeId: string): PeerState {
-    const state = this.states.get(nodeId) ?? {};
+    const state = this.states.get(nodeId) ?? { roundTrip: new RoundTripWindow() };
     this.states.set(nodeId, state);
     return state;
   }

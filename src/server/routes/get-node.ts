@@ -5,9 +5,9 @@ import { unary } from '../route.js';
 export const getNode = unary(NodeService.method.getNode, 'read', async (call, { probe }) => {
   requireNode(call);
   if (!probe) return { node: await call.cluster.node() };
-  const { identity, clock } = call.cluster;
+  const { cachedNode, clock } = call.cluster;
   return {
-    node: { id: identity?.nodeId ?? '' },
+    node: cachedNode ?? {},
     clock: {
       wallTime: clock.machine.wall(),
       ...(clock.anchored && { serviceTime: clock.now() }),

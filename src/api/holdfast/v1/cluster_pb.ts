@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/cluster.proto.
  */
 export const file_holdfast_v1_cluster: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9jbHVzdGVyLnByb3RvEgtob2xkZmFzdC52MSI+CgpCcm9rZW5MaW5rEg8KB25vZGVfaWQYASABKAkSDwoHYWRkcmVzcxgCIAEoCRIOCgZyZWFzb24YAyABKAkilQUKBE5vZGUSCgoCaWQYASABKAkSFgoOc2VydmVyX2FkZHJlc3MYAiABKAkSEwoLd2ViX2FkZHJlc3MYAyABKAkSFAoMcmFmdF9hZGRyZXNzGAQgASgJEiMKBHJvbGUYBSABKA4yFS5ob2xkZmFzdC52MS5Ob2RlUm9sZRInCgZoZWFsdGgYBiABKA4yFy5ob2xkZmFzdC52MS5Ob2RlSGVhbHRoEg8KB3ZlcnNpb24YByABKAkSGAoQYXBwbGllZF9yZXZpc2lvbhgIIAEoBBIWCg5kYXRhYmFzZV9ieXRlcxgJIAEoBBIdChVkYXRhYmFzZV9ieXRlc19pbl91c2UYCiABKAQSJgoFc3BhY2UYCyABKA4yFy5ob2xkZmFzdC52MS5TcGFjZUxldmVsEg0KBWJ1aWxkGAwgASgJEhAKCGRpdmVyZ2VkGA0gASgIEhcKD2Rpc2tfZnJlZV9ieXRlcxgOIAEoBBIaChJtaXNzaW5nX2ZpbGVfYnl0ZXMYDyABKAQSGgoSdW5pbmRleGVkX21lc3NhZ2VzGBAgASgEEiUKBWZhdWx0GBEgASgOMhYuaG9sZGZhc3QudjEuTm9kZUZhdWx0EiwKC2Nsb2NrX3N0YXRlGBIgASgOMhcuaG9sZGZhc3QudjEuQ2xvY2tTdGF0ZRIXCg9jbG9ja19vZmZzZXRfbXMYEyABKBISLQoMYnJva2VuX2xpbmtzGBQgAygLMhcuaG9sZGZhc3QudjEuQnJva2VuTGluaxIeChZ1bmRlcl9yZXBsaWNhdGVkX2ZpbGVzGBUgASgNEh4KFnVuZGVyX3JlcGxpY2F0ZWRfcGFja3MYFiABKA0SFwoPY2hlY2tpbmdfY29waWVzGBcgASgIIkkKC1N0b3JlTGltaXRzEhMKC3F1b3RhX2J5dGVzGAEgASgEEhIKCnRleHRfYnl0ZXMYAiABKA0SEQoJcGFnZV9zaXplGAMgASgNIkIKBVBhY2tzEhAKCG1lc3NhZ2VzGAEgASgEEg0KBWJ5dGVzGAIgASgEEhgKEHdhaXRpbmdfbWVzc2FnZXMYAyABKAQiEgoQR2V0U3RhdHVzUmVxdWVzdCLPAQoRR2V0U3RhdHVzUmVzcG9uc2USIAoFbm9kZXMYASADKAsyES5ob2xkZmFzdC52MS5Ob2RlEhwKFGZhdWx0c190b2xlcmF0ZWRfbm93GAIgASgNEhwKFGZhdWx0c190b2xlcmF0ZWRfbWF4GAMgASgNEigKBmxpbWl0cxgEIAEoCzIYLmhvbGRmYXN0LnYxLlN0b3JlTGltaXRzEg8KB25vZGVfaWQYBSABKAkSIQoFcGFja3MYBiABKAsyEi5ob2xkZmFzdC52MS5QYWNrcyqEAQoITm9kZVJvbGUSGQoVTk9ERV9ST0xFX1VOU1BFQ0lGSUVEEAASGAoUTk9ERV9ST0xFX1NUQU5EQUxPTkUQARIUChBOT0RFX1JPTEVfTEVBREVSEAISFgoSTk9ERV9ST0xFX0ZPTExPV0VSEAMSFQoRTk9ERV9ST0xFX0xFQVJORVIQBCp6CgpOb2RlSGVhbHRoEhsKF05PREVfSEVBTFRIX1VOU1BFQ0lGSUVEEAASFwoTTk9ERV9IRUFMVEhfSEVBTFRIWRABEhkKFU5PREVfSEVBTFRIX05PX1FVT1JVTRACEhsKF05PREVfSEVBTFRIX1VOUkVBQ0hBQkxFEAMqXgoJTm9kZUZhdWx0EhoKFk5PREVfRkFVTFRfVU5TUEVDSUZJRUQQABIYChROT0RFX0ZBVUxUX0RJU0tfRlVMTBABEhsKF05PREVfRkFVTFRfRElTS19GQUlMSU5HEAIqaAoKU3BhY2VMZXZlbBIbChdTUEFDRV9MRVZFTF9VTlNQRUNJRklFRBAAEhIKDlNQQUNFX0xFVkVMX09LEAESEwoPU1BBQ0VfTEVWRUxfTE9XEAISFAoQU1BBQ0VfTEVWRUxfRlVMTBADKpMBCgpDbG9ja1N0YXRlEhsKF0NMT0NLX1NUQVRFX1VOU1BFQ0lGSUVEEAASGQoVQ0xPQ0tfU1RBVEVfQ09ORklSTUVEEAESGAoUQ0xPQ0tfU1RBVEVfT1VUVk9URUQQAhIbChdDTE9DS19TVEFURV9VTkNPTkZJUk1FRBADEhYKEkNMT0NLX1NUQVRFX0pVTVBFRBAEMlwKDkNsdXN0ZXJTZXJ2aWNlEkoKCUdldFN0YXR1cxIdLmhvbGRmYXN0LnYxLkdldFN0YXR1c1JlcXVlc3QaHi5ob2xkZmFzdC52MS5HZXRTdGF0dXNSZXNwb25zZWIGcHJvdG8z");
+  fileDesc("Chlob2xkZmFzdC92MS9jbHVzdGVyLnByb3RvEgtob2xkZmFzdC52MSI+CgpCcm9rZW5MaW5rEg8KB25vZGVfaWQYASABKAkSDwoHYWRkcmVzcxgCIAEoCRIOCgZyZWFzb24YAyABKAkiMgoJUm91bmRUcmlwEg8KB25vZGVfaWQYASABKAkSFAoMbWlsbGlzZWNvbmRzGAIgASgBItAFCgROb2RlEgoKAmlkGAEgASgJEhYKDnNlcnZlcl9hZGRyZXNzGAIgASgJEhMKC3dlYl9hZGRyZXNzGAMgASgJEhQKDHJhZnRfYWRkcmVzcxgEIAEoCRIjCgRyb2xlGAUgASgOMhUuaG9sZGZhc3QudjEuTm9kZVJvbGUSJwoGaGVhbHRoGAYgASgOMhcuaG9sZGZhc3QudjEuTm9kZUhlYWx0aBIPCgd2ZXJzaW9uGAcgASgJEhgKEGFwcGxpZWRfcmV2aXNpb24YCCABKAQSFgoOZGF0YWJhc2VfYnl0ZXMYCSABKAQSHQoVZGF0YWJhc2VfYnl0ZXNfaW5fdXNlGAogASgEEiYKBXNwYWNlGAsgASgOMhcuaG9sZGZhc3QudjEuU3BhY2VMZXZlbBINCgVidWlsZBgMIAEoCRIQCghkaXZlcmdlZBgNIAEoCBIXCg9kaXNrX2ZyZWVfYnl0ZXMYDiABKAQSGgoSbWlzc2luZ19maWxlX2J5dGVzGA8gASgEEhoKEnVuaW5kZXhlZF9tZXNzYWdlcxgQIAEoBBIlCgVmYXVsdBgRIAEoDjIWLmhvbGRmYXN0LnYxLk5vZGVGYXVsdBIsCgtjbG9ja19zdGF0ZRgSIAEoDjIXLmhvbGRmYXN0LnYxLkNsb2NrU3RhdGUSFwoPY2xvY2tfb2Zmc2V0X21zGBMgASgSEi0KDGJyb2tlbl9saW5rcxgUIAMoCzIXLmhvbGRmYXN0LnYxLkJyb2tlbkxpbmsSHgoWdW5kZXJfcmVwbGljYXRlZF9maWxlcxgVIAEoDRIeChZ1bmRlcl9yZXBsaWNhdGVkX3BhY2tzGBYgASgNEhcKD2NoZWNraW5nX2NvcGllcxgXIAEoCBIMCgRzaXRlGBggASgJEisKC3JvdW5kX3RyaXBzGBkgAygLMhYuaG9sZGZhc3QudjEuUm91bmRUcmlwIoQBCgRTaXRlEgwKBG5hbWUYASABKAkSEAoIbm9kZV9pZHMYAiADKAkSDgoGdm90ZXJzGAMgASgNEiMKBGxvc3MYBCABKA4yFS5ob2xkZmFzdC52MS5TaXRlTG9zcxInCghsb3NzX25vdxgFIAEoDjIVLmhvbGRmYXN0LnYxLlNpdGVMb3NzIkkKC1N0b3JlTGltaXRzEhMKC3F1b3RhX2J5dGVzGAEgASgEEhIKCnRleHRfYnl0ZXMYAiABKA0SEQoJcGFnZV9zaXplGAMgASgNIkIKBVBhY2tzEhAKCG1lc3NhZ2VzGAEgASgEEg0KBWJ5dGVzGAIgASgEEhgKEHdhaXRpbmdfbWVzc2FnZXMYAyABKAQiDQoLUGluZ1JlcXVlc3QiQgoMUGluZ1Jlc3BvbnNlEg0KBXJlYWR5GAEgASgIEg8KB25vZGVfaWQYAiABKAkSEgoKY2x1c3Rlcl9pZBgDIAEoCSISChBHZXRTdGF0dXNSZXF1ZXN0IskCChFHZXRTdGF0dXNSZXNwb25zZRIgCgVub2RlcxgBIAMoCzIRLmhvbGRmYXN0LnYxLk5vZGUSHAoUZmF1bHRzX3RvbGVyYXRlZF9ub3cYAiABKA0SHAoUZmF1bHRzX3RvbGVyYXRlZF9tYXgYAyABKA0SKAoGbGltaXRzGAQgASgLMhguaG9sZGZhc3QudjEuU3RvcmVMaW1pdHMSDwoHbm9kZV9pZBgFIAEoCRIhCgVwYWNrcxgGIAEoCzISLmhvbGRmYXN0LnYxLlBhY2tzEiAKBXNpdGVzGAcgAygLMhEuaG9sZGZhc3QudjEuU2l0ZRIoCglzaXRlX2xvc3MYCCABKA4yFS5ob2xkZmFzdC52MS5TaXRlTG9zcxIsCg1zaXRlX2xvc3Nfbm93GAkgASgOMhUuaG9sZGZhc3QudjEuU2l0ZUxvc3MqhAEKCE5vZGVSb2xlEhkKFU5PREVfUk9MRV9VTlNQRUNJRklFRBAAEhgKFE5PREVfUk9MRV9TVEFOREFMT05FEAESFAoQTk9ERV9ST0xFX0xFQURFUhACEhYKEk5PREVfUk9MRV9GT0xMT1dFUhADEhUKEU5PREVfUk9MRV9MRUFSTkVSEAQqegoKTm9kZUhlYWx0aBIbChdOT0RFX0hFQUxUSF9VTlNQRUNJRklFRBAAEhcKE05PREVfSEVBTFRIX0hFQUxUSFkQARIZChVOT0RFX0hFQUxUSF9OT19RVU9SVU0QAhIbChdOT0RFX0hFQUxUSF9VTlJFQUNIQUJMRRADKl4KCU5vZGVGYXVsdBIaChZOT0RFX0ZBVUxUX1VOU1BFQ0lGSUVEEAASGAoUTk9ERV9GQVVMVF9ESVNLX0ZVTEwQARIbChdOT0RFX0ZBVUxUX0RJU0tfRkFJTElORxACKmgKClNwYWNlTGV2ZWwSGwoXU1BBQ0VfTEVWRUxfVU5TUEVDSUZJRUQQABISCg5TUEFDRV9MRVZFTF9PSxABEhMKD1NQQUNFX0xFVkVMX0xPVxACEhQKEFNQQUNFX0xFVkVMX0ZVTEwQAyqTAQoKQ2xvY2tTdGF0ZRIbChdDTE9DS19TVEFURV9VTlNQRUNJRklFRBAAEhkKFUNMT0NLX1NUQVRFX0NPTkZJUk1FRBABEhgKFENMT0NLX1NUQVRFX09VVFZPVEVEEAISGwoXQ0xPQ0tfU1RBVEVfVU5DT05GSVJNRUQQAxIWChJDTE9DS19TVEFURV9KVU1QRUQQBCpZCghTaXRlTG9zcxIZChVTSVRFX0xPU1NfVU5TUEVDSUZJRUQQABIWChJTSVRFX0xPU1NfU1VSVklWRUQQARIaChZTSVRFX0xPU1NfTk9UX1NVUlZJVkVEEAIymQEKDkNsdXN0ZXJTZXJ2aWNlEkoKCUdldFN0YXR1cxIdLmhvbGRmYXN0LnYxLkdldFN0YXR1c1JlcXVlc3QaHi5ob2xkZmFzdC52MS5HZXRTdGF0dXNSZXNwb25zZRI7CgRQaW5nEhguaG9sZGZhc3QudjEuUGluZ1JlcXVlc3QaGS5ob2xkZmFzdC52MS5QaW5nUmVzcG9uc2ViBnByb3RvMw");
 
 /**
  * Another node whose Raft port answers, but not its port for files and other requests between nodes.
@@ -44,6 +44,32 @@ export type BrokenLink = Message<"holdfast.v1.BrokenLink"> & {
  */
 export const BrokenLinkSchema: GenMessage<BrokenLink> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_cluster, 0);
+
+/**
+ * The time from one node to another and back.
+ *
+ * @generated from message holdfast.v1.RoundTrip
+ */
+export type RoundTrip = Message<"holdfast.v1.RoundTrip"> & {
+  /**
+   * @generated from field: string node_id = 1;
+   */
+  nodeId: string;
+
+  /**
+   * The minimum of the last minute, so that it shows the network and not the load.
+   *
+   * @generated from field: double milliseconds = 2;
+   */
+  milliseconds: number;
+};
+
+/**
+ * Describes the message holdfast.v1.RoundTrip.
+ * Use `create(RoundTripSchema)` to create a new message.
+ */
+export const RoundTripSchema: GenMessage<RoundTrip> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_cluster, 1);
 
 /**
  * @generated from message holdfast.v1.Node
@@ -205,6 +231,20 @@ export type Node = Message<"holdfast.v1.Node"> & {
    * @generated from field: bool checking_copies = 23;
    */
   checkingCopies: boolean;
+
+  /**
+   * Where the node stands, also while it is unreachable. Empty if no site is configured.
+   *
+   * @generated from field: string site = 24;
+   */
+  site: string;
+
+  /**
+   * To the other nodes that it reaches, sorted by id. Empty in its first seconds, and if it runs 0.3.0 or older.
+   *
+   * @generated from field: repeated holdfast.v1.RoundTrip round_trips = 25;
+   */
+  roundTrips: RoundTrip[];
 };
 
 /**
@@ -212,7 +252,54 @@ export type Node = Message<"holdfast.v1.Node"> & {
  * Use `create(NodeSchema)` to create a new message.
  */
 export const NodeSchema: GenMessage<Node> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_cluster, 1);
+  messageDesc(file_holdfast_v1_cluster, 2);
+
+/**
+ * Nodes that can fail together, such as those in one data centre.
+ *
+ * @generated from message holdfast.v1.Site
+ */
+export type Site = Message<"holdfast.v1.Site"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * Sorted.
+   *
+   * @generated from field: repeated string node_ids = 2;
+   */
+  nodeIds: string[];
+
+  /**
+   * Number of these nodes that have a vote.
+   *
+   * @generated from field: uint32 voters = 3;
+   */
+  voters: number;
+
+  /**
+   * If all other nodes are up.
+   *
+   * @generated from field: holdfast.v1.SiteLoss loss = 4;
+   */
+  loss: SiteLoss;
+
+  /**
+   * With the nodes that are healthy now.
+   *
+   * @generated from field: holdfast.v1.SiteLoss loss_now = 5;
+   */
+  lossNow: SiteLoss;
+};
+
+/**
+ * Describes the message holdfast.v1.Site.
+ * Use `create(SiteSchema)` to create a new message.
+ */
+export const SiteSchema: GenMessage<Site> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_cluster, 3);
 
 /**
  * @generated from message holdfast.v1.StoreLimits
@@ -245,7 +332,7 @@ export type StoreLimits = Message<"holdfast.v1.StoreLimits"> & {
  * Use `create(StoreLimitsSchema)` to create a new message.
  */
 export const StoreLimitsSchema: GenMessage<StoreLimits> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_cluster, 2);
+  messageDesc(file_holdfast_v1_cluster, 4);
 
 /**
  * Old messages move from the database into compressed files. These figures can be some seconds out of date, and
@@ -281,7 +368,53 @@ export type Packs = Message<"holdfast.v1.Packs"> & {
  * Use `create(PacksSchema)` to create a new message.
  */
 export const PacksSchema: GenMessage<Packs> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_cluster, 3);
+  messageDesc(file_holdfast_v1_cluster, 5);
+
+/**
+ * @generated from message holdfast.v1.PingRequest
+ */
+export type PingRequest = Message<"holdfast.v1.PingRequest"> & {
+};
+
+/**
+ * Describes the message holdfast.v1.PingRequest.
+ * Use `create(PingRequestSchema)` to create a new message.
+ */
+export const PingRequestSchema: GenMessage<PingRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_cluster, 6);
+
+/**
+ * @generated from message holdfast.v1.PingResponse
+ */
+export type PingResponse = Message<"holdfast.v1.PingResponse"> & {
+  /**
+   * Whether the server reaches its store: in a cluster, as a voting node with a majority.
+   *
+   * @generated from field: bool ready = 1;
+   */
+  ready: boolean;
+
+  /**
+   * Empty on a single server.
+   *
+   * @generated from field: string node_id = 2;
+   */
+  nodeId: string;
+
+  /**
+   * Opaque, and the same on all nodes of a cluster. Empty on a single server.
+   *
+   * @generated from field: string cluster_id = 3;
+   */
+  clusterId: string;
+};
+
+/**
+ * Describes the message holdfast.v1.PingResponse.
+ * Use `create(PingResponseSchema)` to create a new message.
+ */
+export const PingResponseSchema: GenMessage<PingResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_cluster, 7);
 
 /**
  * @generated from message holdfast.v1.GetStatusRequest
@@ -294,7 +427,7 @@ export type GetStatusRequest = Message<"holdfast.v1.GetStatusRequest"> & {
  * Use `create(GetStatusRequestSchema)` to create a new message.
  */
 export const GetStatusRequestSchema: GenMessage<GetStatusRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_cluster, 4);
+  messageDesc(file_holdfast_v1_cluster, 8);
 
 /**
  * @generated from message holdfast.v1.GetStatusResponse
@@ -339,6 +472,27 @@ export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
    * @generated from field: holdfast.v1.Packs packs = 6;
    */
   packs?: Packs | undefined;
+
+  /**
+   * Sorted by name. Empty if no node has a site.
+   *
+   * @generated from field: repeated holdfast.v1.Site sites = 7;
+   */
+  sites: Site[];
+
+  /**
+   * The worst `loss` of all sites: whether the loss of any one site is survived.
+   *
+   * @generated from field: holdfast.v1.SiteLoss site_loss = 8;
+   */
+  siteLoss: SiteLoss;
+
+  /**
+   * The worst `loss_now` of all sites.
+   *
+   * @generated from field: holdfast.v1.SiteLoss site_loss_now = 9;
+   */
+  siteLossNow: SiteLoss;
 };
 
 /**
@@ -346,7 +500,7 @@ export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
  * Use `create(GetStatusResponseSchema)` to create a new message.
  */
 export const GetStatusResponseSchema: GenMessage<GetStatusResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_cluster, 5);
+  messageDesc(file_holdfast_v1_cluster, 9);
 
 /**
  * @generated from enum holdfast.v1.NodeRole
@@ -537,6 +691,36 @@ export const ClockStateSchema: GenEnum<ClockState> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_cluster, 4);
 
 /**
+ * Whether a majority of the voting nodes remains when all nodes of a site fail.
+ *
+ * @generated from enum holdfast.v1.SiteLoss
+ */
+export enum SiteLoss {
+  /**
+   * Unknown, because nodes have no site.
+   *
+   * @generated from enum value: SITE_LOSS_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: SITE_LOSS_SURVIVED = 1;
+   */
+  SURVIVED = 1,
+
+  /**
+   * @generated from enum value: SITE_LOSS_NOT_SURVIVED = 2;
+   */
+  NOT_SURVIVED = 2,
+}
+
+/**
+ * Describes the enum holdfast.v1.SiteLoss.
+ */
+export const SiteLossSchema: GenEnum<SiteLoss> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_cluster, 5);
+
+/**
  * @generated from service holdfast.v1.ClusterService
  */
 export const ClusterService: GenService<{
@@ -549,6 +733,16 @@ export const ClusterService: GenService<{
     methodKind: "unary";
     input: typeof GetStatusRequestSchema;
     output: typeof GetStatusResponseSchema;
+  },
+  /**
+   * Responds at once, without a login and without reading the store, so that clients can find a near node.
+   *
+   * @generated from rpc holdfast.v1.ClusterService.Ping
+   */
+  ping: {
+    methodKind: "unary";
+    input: typeof PingRequestSchema;
+    output: typeof PingResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_holdfast_v1_cluster, 0);

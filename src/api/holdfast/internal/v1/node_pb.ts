@@ -23,7 +23,7 @@ export const file_holdfast_internal_v1_node: GenFile = /*@__PURE__*/
  */
 export type GetNodeRequest = Message<"holdfast.internal.v1.GetNodeRequest"> & {
   /**
-   * Asks only for the node's id and its clock.
+   * Asks for the node's clock and its last known status, which it returns without waiting for its member.
    *
    * @generated from field: bool probe = 1;
    */

@@ -120,6 +120,22 @@ describeOnBed('a test bed', () => {
     expect(onBeta.output).not.toContain('late');
   });
 
+  it('blocks an inbound port, but not the same port outbound', async () => {
+    const { bed, alpha, beta } = await twoHosts();
+    const [onAlpha] = await Promise.all([serve(alpha), serve(beta)]);
+    for (const mode of ['reject', 'close'] as const) {
+      await bed.blockPort(alpha, 80, mode);
+      await expect(beta.run(['bash', '-c', 'LC_ALL=C; : > /dev/tcp/alpha/80'])).rejects.toThrow('refused');
+      expect(await request(await alpha.forward('beta', 80))).toMatchObject({ name: 'beta' });
+    }
+    await bed.blockPort(alpha, 53, 'drop');
+    await sendDatagram(beta, alpha, 'lost');
+    await bed.blockPort(alpha, 53, undefined);
+    await sendDatagram(beta, alpha, 'open');
+    await onAlpha.printed(/open/);
+    expect(onAlpha.output).not.toContain('lost');
+  });
+
   it('carries 50 MB from a distant client', async () => {
     const { bed, alpha, beta } = await twoHosts();
     await serve(alpha);

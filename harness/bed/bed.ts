@@ -5,6 +5,7 @@ import { Host } from './host.js';
 import type { HostOptions } from './host.js';
 import { whyNoBed } from './requirements.js';
 import { Router } from './router.js';
+import type { BlockMode } from './router.js';
 
 /**
  * Separate machines on this one, in a network with no way out (docs/test-bed.md). Changes of links are in force when
@@ -84,10 +85,25 @@ export class Bed {
 
   /** Undoes one `cut` with the same arguments. Open connections continue with their next retransmission. */
   async heal(from: Host, to: Host, port: number | 'all' = 'all'): Promise<void> {
-    await this.router.change(from.address, to.address, ({ delay, cuts }) => ({
-      delay,
+    await this.router.change(from.address, to.address, ({ cuts, ...link }) => ({
+      ...link,
       cuts: cuts.filter((_, index) => index !== cuts.indexOf(port)),
     }));
+  }
+
+  /**
+   * Blocks one inbound port for all other hosts. The host's own connections to that port elsewhere still work.
+   * `mode`: undefined opens the port again.
+   */
+  async blockPort(host: Host, port: number, mode: BlockMode | undefined): Promise<void> {
+    const others = [...this.hosts.values()].filter((other) => other !== host);
+    const changes = others.map(async ({ address }) =>
+      this.router.change(address, host.address, (link) => ({
+        ...link,
+        blocked: { ...link.blocked, [port]: mode },
+      })),
+    );
+    await Promise.all(changes);
   }
 
   /** Number of packets in one direction that were delayed or dropped so far. */

@@ -27,6 +27,7 @@ CLONE_NEWUSER, CLONE_NEWNET = 0x10000000, 0x40000000
 SOL_PACKET, PACKET_VNET_HDR, ETH_P_IP = 263, 15, 0x0800
 # A packet begins with a virtio header and an Ethernet header.
 IP_OFFSET = 10 + 14
+RST, ACK = 0x04, 0x10
 
 
 def write(path, text):
@@ -78,6 +79,39 @@ def ports_of(packet):
         return ()
     start = IP_OFFSET + 4 * (packet[IP_OFFSET] & 15)
     return struct.unpack_from("!HH", packet, start) if len(packet) >= start + 4 else ()
+
+
+def checksum(data):
+    return struct.pack("!H", -int.from_bytes(data, "big") % 0xFFFF)
+
+
+def reset_for(packet):
+    """The response of a closed port to a TCP segment. None for a reset, and for other protocols."""
+    if packet[IP_OFFSET + 9] != socket.IPPROTO_TCP:
+        return None
+    start = IP_OFFSET + 4 * (packet[IP_OFFSET] & 15)
+    source, destination, seq, ack, flags = struct.unpack_from("!HHIIxB", packet, start)
+    if flags & RST:
+        return None
+    seq, ack, flags = (ack, 0, RST) if flags & ACK else (0, (seq + 1) % 2**32, RST | ACK)
+    addresses = b"".join(reversed(struct.unpack_from("4s4s", packet, IP_OFFSET + 12)))
+    tcp = struct.pack("!HHIIBBH", destination, source, seq, ack, 5 << 4, flags, 0)
+    tcp += checksum(addresses + struct.pack("!HH", socket.IPPROTO_TCP, 20) + tcp) + bytes(2)
+    header = struct.pack("!BxH4xBB", 0x45, 40, 64, socket.IPPROTO_TCP)
+    return bytes(10) + packet[10:IP_OFFSET] + header + checksum(header + addresses) + addresses + tcp
+
+
+def filtered(packet, blocked):
+    """What travels on instead of the packet, if anything. `blocked`: see `Link` in router.ts."""
+    ports = ports_of(packet)
+    mode = blocked.get(str(ports[1])) if ports else None
+    if mode == "drop":
+        return None
+    if mode == "reject":
+        return reset_for(packet)
+    if mode == "close":
+        return reset_for(packet) or packet
+    return packet
 
 
 class Router:
@@ -135,7 +169,7 @@ class Router:
             is_cut = any(port == "all" or port in ports_of(packet) for port in link["cuts"])
             if is_cut or link["delay"]:
                 self.counts[pair] += 1
-            if not is_cut:
+            if not is_cut and (packet := filtered(packet, link.get("blocked", {}))):
                 heapq.heappush(self.queue, (time.monotonic() + link["delay"] / 1000, next(self.sequence), packet))
 
     def handle(self, request):

@@ -2,8 +2,19 @@ import { readlink } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { LineProcess } from './line-process.js';
 
+/**
+ * What happens to TCP segments for a blocked port. `drop`: they vanish. `reject`: their sender gets a reset, and the port's
+ * host notices nothing. `close`: both ends get a reset, as if a proxy in front of the port had ended.
+ */
+export type BlockMode = 'drop' | 'reject' | 'close';
+
 /** One direction between two hosts. `delay`: milliseconds. `cuts`: a port for each cut that is in force. */
-export type Link = { readonly delay: number; readonly cuts: readonly (number | 'all')[] };
+export type Link = {
+  readonly delay: number;
+  readonly cuts: readonly (number | 'all')[];
+  /** By destination port. */
+  readonly blocked?: Readonly<Record<number, BlockMode | undefined>>;
+};
 
 type Request = {
   /** Commands of `ip`. */
@@ -56,7 +67,8 @@ export class Router {
   async change(from: string, to: string, change: (link: Link) => Link): Promise<void> {
     const pair = `${from} to ${to}`;
     const link = change(this.links.get(pair) ?? { delay: 0, cuts: [] });
-    if (link.delay === 0 && link.cuts.length === 0) this.links.delete(pair);
+    const isOpen = link.cuts.length === 0 && !Object.values(link.blocked ?? {}).some(Boolean);
+    if (link.delay === 0 && isOpen) this.links.delete(pair);
     else this.links.set(pair, link);
     // Lets simultaneous changes take effect together, with the first of their requests.
     await Promise.resolve();

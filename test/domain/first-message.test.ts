@@ -1,48 +1,73 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
-import { expect, it, onTestFinished } from 'vitest';
+// A first message starts from the node's own replica, which may be outdated. test/round-trips counts its operations.
+import { expect, it } from 'vitest';
 import { raiseSchema } from '../../src/chat/schema.js';
-import type { Store } from '../../src/kv/store.js';
-import { LmdbStore } from '../../src/kv-lmdb/lmdb-store.js';
+import { BarrierStore } from '../../src/kv/read-barrier.js';
+import { operator, reasonOf } from '../testkit/admin.js';
+import { checkStore } from '../testkit/check-store.js';
+import { LaggingReplica, withBarriers } from '../testkit/lagging-replica.js';
+import { MemoryStore } from '../testkit/memory-store.js';
 import { storeOver } from '../testkit/store-over.js';
-import { temporaryFolder } from '../testkit/temporary-folder.js';
-import { say, startChat } from '../testkit/test-chat.js';
+import { password, say, startChat } from '../testkit/test-chat.js';
 
-/** The steps that a call has waited for. What the chat does besides is not counted. */
-const counted = new AsyncLocalStorage<Set<Promise<void>>>();
-
-async function stepsOf(call: () => Promise<unknown>): Promise<number> {
-  const steps = new Set<Promise<void>>();
-  await counted.run(steps, call);
-  return steps.size;
-}
-
-/** Answers together what is asked at the same time. */
-function inSteps(store: Store): Store {
-  let next: Promise<void> | undefined;
-  const step = async () => {
-    next ??= new Promise((resolve) => {
-      setTimeout(() => {
-        next = undefined;
-        resolve();
-      }, 20);
-    });
-    counted.getStore()?.add(next);
-    await next;
-  };
-  return storeOver(store, {
-    read: async (requests, options) => step().then(() => store.read(requests, options)),
-    commit: async (commit, options) => step().then(() => store.commit(commit, options)),
-  });
-}
-
-it('stores the first message to somebody in five steps, and the next one in one', async () => {
-  const store = await LmdbStore.open({ folder: await temporaryFolder() });
-  onTestFinished(() => store.close());
+/** Two nodes. After `freeze`, reads of the lagging one that accept any revision see nothing newer. */
+async function start() {
+  const store = new MemoryStore();
   await raiseSchema(store);
-  const { chat, join } = await startChat({ store: inSteps(store) });
-  const ann = await join('ann');
-  await join('ben');
-  // The account; the conversation; both people's profiles and lists; a row in each list; the message.
-  expect(await stepsOf(() => say(chat, ann, 'ben', 'hello'))).toBe(5);
-  expect(await stepsOf(() => say(chat, ann, 'ben', 'again'))).toBe(1);
+  const { chat, join } = await startChat({ store });
+  const [ann, ben] = [await join('ann'), await join('ben')];
+  const replica = new LaggingReplica(store);
+  const freeze = async () => replica.read([], { atLeast: (await store.read([])).revision });
+  await freeze();
+  const stale = storeOver(store, {
+    read: (requests, options) => (options?.atLeast === 0 ? replica : store).read(requests, options),
+  });
+  const lagging = withBarriers((await startChat({ store: new BarrierStore(stale) })).chat);
+  return { store, chat, lagging, freeze, join, ann, ben };
+}
+
+it('reaches an account that the replica does not have yet', async () => {
+  const { lagging, join, ann } = await start();
+  await join('cat');
+  expect(await say(lagging, ann, 'cat', 'hello')).toMatchObject({ seq: 1 });
+});
+
+it('continues a conversation that the replica does not have yet, and keeps its read cursor', async () => {
+  const { chat, lagging, ann, ben } = await start();
+  await chat.conversations.markRead(ann, await say(chat, ben, 'ann', 'hello'));
+  expect(await say(lagging, ann, 'ben', 'hello')).toMatchObject({ seq: 2 });
+  expect((await chat.messages.listUnread(ann, { pageSize: 0, pageToken: '' })).items).toEqual([]);
+});
+
+it.each([
+  ['ben', 'ACCOUNT_NOT_FOUND'],
+  ['ann', 'SESSION_ENDED'],
+] as const)('is refused if %s was deleted on another node', async (who, reason) => {
+  const { store, chat, lagging, ...people } = await start();
+  await chat.accounts.delete(people[who], { password });
+  expect(await reasonOf(say(lagging, people.ann, 'ben', 'hello'))).toBe(reason);
+  expect(await checkStore(store)).toEqual([]);
+});
+
+it.each([false, true])(
+  'is refused if the recipient was disabled on another node (entries exist: %s)',
+  async (hasEntries) => {
+    const { chat, lagging, freeze, ann } = await start();
+    if (hasEntries)
+      await chat.conversations.setNotifications(ann, { username: 'ben', notifications: undefined });
+    await freeze();
+    await chat.administration.disable(operator, { username: 'ben' });
+    expect(await reasonOf(say(lagging, ann, 'ben', 'hello'))).toBe('ACCOUNT_NOT_FOUND');
+  },
+);
+
+it('reaches the new owner of a name', async () => {
+  const { chat, lagging, freeze, join, ann, ben } = await start();
+  await say(chat, ben, 'ann', 'goodbye');
+  await freeze();
+  await chat.accounts.delete(ben, { password });
+  const successor = await join('ben');
+  await say(chat, successor, 'ann', 'hello');
+  const { conversationId, seq } = await say(chat, successor, 'ann', 'I am new');
+  const request = { target: { username: 'ben' }, text: 'welcome', clientMessageId: 'a', knownSeq: seq };
+  expect(await lagging.messages.send(ann, request)).toMatchObject({ conversationId, seq: 3 });
 });

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { resetBarrier } from '../../kv/read-barrier.js';
 import type { Check, Write } from '../../kv/store.js';
 import type { ChatContext } from '../chat-context.js';
 import { ChatError } from '../chat-error.js';
@@ -61,11 +62,16 @@ export class LoginGuard {
     const gate = this.gates.get(name) ?? new Gate(1);
     this.gates.set(name, gate);
     if (gate.waiting >= maxWaiting) throw new ChatError('LOGIN_DELAYED', { retryDelay: 1_000 });
+    const isQueued = !gate.idle;
     try {
       return await gate.run(async () => {
+        // Other nodes may have counted wrong passwords while this attempt has waited.
+        if (isQueued) resetBarrier();
         await this.requireNow(from);
         const right = await compare();
-        if (!right) await this.note(from);
+        // A comparison can take seconds, and the caller's commit cannot check other partitions, such as a suspension.
+        if (right) resetBarrier();
+        else await this.note(from);
         return right;
       });
     } finally {

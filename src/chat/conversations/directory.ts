@@ -1,16 +1,24 @@
+import type { ReadOptions } from '../../kv/store.js';
 import type { ChatContext } from '../chat-context.js';
 import { ChatError } from '../chat-error.js';
 import { encodeEntry } from './conversation-entries.js';
 import { checkConversationId, directConversationId, directMembers } from '../ids.js';
 import { keys } from '../keys.js';
-import { applied, optimistically, readRecord } from '../optimistic.js';
+import { optimistically, readRecord, storedRecord } from '../optimistic.js';
+import type { Stored } from '../optimistic.js';
 import { activeProfile, callerProfile, profileCheck } from '../people/profiles.js';
 import { recent } from '../recent.js';
 import { records } from '../records.js';
-import type { InfoRecord } from '../records.js';
+import type { InfoRecord, ProfileRecord } from '../records.js';
 import { requireMember } from '../standing.js';
 import type { Caller, Target } from '../types.js';
 import { foldUsername, validateUsername } from '../accounts/username.js';
+
+/** Reads this node's replica as it is, without a quorum. */
+const local: ReadOptions = { atLeast: 0 };
+
+/** An active account, and whether its partition lists the conversation. */
+type Member = { readonly id: string; readonly profile: Stored<ProfileRecord>; readonly hasEntry: boolean };
 
 /** Finds the direct conversation for a username or id, and creates it if needed. */
 export class Directory {
@@ -19,18 +27,30 @@ export class Directory {
    * to the conversation of a deleted account, which accepts no messages.
    */
   private readonly known = recent<string, { conversationId: string; peerId: string }>(50_000);
+  /** Conversations that `openIfNew` has seen, so that later messages need no read. */
+  private readonly seen = recent<string, 1>(50_000);
 
   constructor(private readonly context: ChatContext) {}
 
   /**
    * Finds a conversation to send a message to. It need not exist yet, but the account must. The result may
-   * come from the cache and then belong to an earlier account of that name.
+   * come from the cache or an outdated replica, and then belong to an earlier account of that name.
    */
   async resolveForSending(caller: Caller, target: Target | undefined) {
     if (!target || !('username' in target)) return this.resolve(caller, target);
     // Validate first: folding could turn an invalid name into a known one.
     validateUsername(target.username);
-    return this.known.get(nameOf(caller, target.username)) ?? this.resolve(caller, target);
+    const name = nameOf(caller, target.username);
+    const known = this.known.get(name);
+    if (known) return known;
+    const key = keys.account(foldUsername(target.username));
+    const { results } = await this.context.store.read([{ key }], local);
+    const account = storedRecord(results[0]?.[0], records.account)?.record;
+    // A refusal needs the current state.
+    if (caller.scope || account?.state !== 'active') return this.resolve(caller, target);
+    const found = { conversationId: directConversationId(caller.accountId, account.id), peerId: account.id };
+    this.known.set(name, found);
+    return found;
   }
 
   /**
@@ -73,17 +93,24 @@ export class Directory {
     requireMember(caller);
     const { accountId } = caller;
     const conversationId = directConversationId(accountId, peerId);
-    const [peerName, ownName] = await Promise.all(
-      [peerId, accountId].map(async (id) => this.enter(id, conversationId)),
-    );
-    if (peerName === undefined) throw new ChatError('ACCOUNT_NOT_FOUND');
-    if (ownName === undefined) throw new ChatError('SESSION_ENDED');
     const memberIds = directMembers(accountId, peerId);
-    return {
-      memberIds,
-      memberNames: memberIds.map((id) => (id === accountId ? ownName : peerName)),
-      memberDeleted: memberIds.map(() => false),
-    };
+    const members = await this.enterAll(memberIds, conversationId);
+    if (!members.some(({ id }) => id === peerId)) throw new ChatError('ACCOUNT_NOT_FOUND');
+    if (members.length < memberIds.length) throw new ChatError('SESSION_ENDED');
+    return infoOf(members);
+  }
+
+  /**
+   * Like `open` for a conversation that neither user has, without a quorum read: the commits check all that was
+   * read. Undefined in every other case, including those that `open` refuses.
+   */
+  async openIfNew(caller: Caller, peerId: string, conversationId: string): Promise<InfoRecord | undefined> {
+    if (caller.guest || caller.scope || this.seen.get(conversationId)) return undefined;
+    const memberIds = directMembers(caller.accountId, peerId);
+    const members = await this.readMembers(memberIds, conversationId, local);
+    this.seen.set(conversationId, 1);
+    if (members.length < memberIds.length || members.some(({ hasEntry }) => hasEntry)) return undefined;
+    return (await this.addEntries(members, conversationId)) ? infoOf(members) : undefined;
   }
 
   /**
@@ -91,29 +118,66 @@ export class Directory {
    * account is gone.
    */
   async enter(accountId: string, conversationId: string): Promise<string | undefined> {
-    const { store } = this.context;
-    const key = keys.entry(accountId, conversationId);
-    const outcome = await optimistically(async () => {
-      const { results } = await store.read([{ key: keys.profile(accountId) }, { key }]);
-      const [stored, entry] = [results[0]?.[0], results[1]?.[0]];
-      const profile = stored && activeProfile(stored);
-      if (!profile) return { username: undefined };
-      const { username } = profile.record;
-      if (entry) return { username };
-      const value = encodeEntry({ readSeq: 0, readOthers: 0, hiddenUnread: 0 });
-      const result = await store.commit({
-        checks: [profileCheck(accountId, profile), { key, revision: null }],
-        writes: [{ type: 'put', key, value }],
-      });
-      return applied(result) && { username };
-    });
-    return outcome.username;
+    const [member] = await this.enterAll([accountId], conversationId);
+    return member?.profile.record.username;
   }
 
   /** Throws SESSION_ENDED when the caller's account is gone. */
   async requireCaller(caller: Caller): Promise<void> {
     await callerProfile(this.context.store, caller.accountId);
   }
+
+  /** Returns the active accounts. Writes nothing unless all are active. */
+  private async enterAll(accountIds: readonly string[], conversationId: string): Promise<readonly Member[]> {
+    return optimistically(async () => {
+      const members = await this.readMembers(accountIds, conversationId);
+      if (members.length < accountIds.length) return members;
+      return (await this.addEntries(members, conversationId)) ? members : undefined;
+    });
+  }
+
+  private async readMembers(
+    accountIds: readonly string[],
+    conversationId: string,
+    options?: ReadOptions,
+  ): Promise<readonly Member[]> {
+    const requests = accountIds.flatMap((id) => [
+      { key: keys.profile(id) },
+      { key: keys.entry(id, conversationId) },
+    ]);
+    const { results } = await this.context.store.read(requests, options);
+    return accountIds.flatMap((id, i) => {
+      const stored = results[2 * i]?.[0];
+      const profile = stored && activeProfile(stored);
+      return profile ? [{ id, profile, hasEntry: results[2 * i + 1]?.[0] !== undefined }] : [];
+    });
+  }
+
+  /**
+   * One commit for each partition. They begin in the same turn of the event loop, so that a cluster sends them in
+   * one batch. False if a check has failed.
+   */
+  private async addEntries(members: readonly Member[], conversationId: string): Promise<boolean> {
+    const value = encodeEntry({ readSeq: 0, readOthers: 0, hiddenUnread: 0 });
+    const commits = members
+      .filter(({ hasEntry }) => !hasEntry)
+      .map(async ({ id, profile }) => {
+        const key = keys.entry(id, conversationId);
+        return this.context.store.commit({
+          checks: [profileCheck(id, profile), { key, revision: null }],
+          writes: [{ type: 'put', key, value }],
+        });
+      });
+    return (await Promise.all(commits)).every(({ ok }) => ok);
+  }
+}
+
+function infoOf(members: readonly Member[]): InfoRecord {
+  return {
+    memberIds: members.map(({ id }) => id),
+    memberNames: members.map(({ profile }) => profile.record.username),
+    memberDeleted: members.map(() => false),
+  };
 }
 
 function nameOf(caller: Caller, username: string): string {

@@ -3,6 +3,7 @@ import { Holds } from '../admin/holds.js';
 import type { Accesses } from '../conversations/access.js';
 import type { ChatContext } from '../chat-context.js';
 import { ChatError } from '../chat-error.js';
+import type { Reason } from '../chat-error.js';
 import type { ConversationWriters } from './conversation-writers.js';
 import { checkConversationId, isGroupId } from '../ids.js';
 import type { Attachments } from '../files/attachments.js';
@@ -25,6 +26,7 @@ import type {
   SendRequest,
 } from './messages.js';
 import { Paging } from '../paging.js';
+import type { InfoRecord } from '../records.js';
 import { isReadable, readableFrom, readableUpTo } from '../conversations/readable.js';
 import { firstSchemaWith, requirePeople, requireSchema } from '../schema.js';
 import { SendOrder } from './send-order.js';
@@ -41,6 +43,12 @@ import type { ThreadedPages } from '../threads/threaded-pages.js';
 const maxDeleted = 100;
 /** Higher than every message number. */
 const endOfLog = Number.MAX_SAFE_INTEGER;
+/** What a send can end with if the username has led to a former account. */
+const staleNameReasons: readonly Reason[] = [
+  'CONVERSATION_CLOSED',
+  'ACCOUNT_NOT_FOUND',
+  'KNOWN_SEQ_NOT_FOUND',
+];
 
 function validateSend({ text, clientMessageId, forward, fileIds = [] }: SendRequest): void {
   const isEmpty = text === '' && fileIds.length === 0;
@@ -77,25 +85,25 @@ export class MessageStore implements Messages {
     requireVoice(caller);
     validateSend(request);
     const { target } = request;
+    const resolved = await this.directory.resolveForSending(caller, target);
     try {
-      return await this.sendOnce(caller, request);
+      return await this.sendOnce(caller, request, resolved);
     } catch (error) {
-      const gone =
-        error instanceof ChatError &&
-        (error.reason === 'CONVERSATION_CLOSED' || error.reason === 'ACCOUNT_NOT_FOUND');
+      const gone = error instanceof ChatError && staleNameReasons.includes(error.reason);
       if (!gone || !target || !('username' in target)) throw error;
       // The name may belong to a new account by now.
       this.directory.forget(caller, target.username);
-      return await this.sendOnce(caller, request);
+      return await this.sendOnce(caller, request, await this.directory.resolve(caller, target));
     }
   }
 
-  private async sendOnce(caller: Caller, request: SendRequest): Promise<Message> {
+  private async sendOnce(
+    caller: Caller,
+    request: SendRequest,
+    resolved: { readonly conversationId: string; readonly peerId: string | undefined },
+  ): Promise<Message> {
     const { accountId } = caller;
-    const { conversationId, peerId = request.peerId } = await this.directory.resolveForSending(
-      caller,
-      request.target,
-    );
+    const { conversationId, peerId = request.peerId } = resolved;
     const { clientMessageId, knownSeq, limit, turn, replyTo = 0, quietly = false, fileIds = [] } = request;
     const isPlain = replyTo === 0 && !request.forward && fileIds.length === 0;
     if (!isPlain) await requirePeople(this.context.store);
@@ -118,17 +126,28 @@ export class MessageStore implements Messages {
       const mentioned = request.forward ? [] : await this.mentioned.in(caller, conversationId, text);
       return this.writers.group(conversationId).append({ ...message, sender, mentioned, opening: undefined });
     }
-    const writer = this.writers.direct(conversationId);
-    const state = await writer.state();
-    let opening;
+    const opening = await this.openingOf(caller, conversationId, peerId);
+    const sender = { accountId, folded: '' };
+    return this.writers.direct(conversationId).append({ ...message, sender, mentioned: [], opening });
+  }
+
+  /** Prepares a direct conversation that has no message yet, and returns the info record for the first one. */
+  private async openingOf(
+    caller: Caller,
+    id: string,
+    peerId: string | undefined,
+  ): Promise<InfoRecord | undefined> {
+    const opening = peerId === undefined ? undefined : await this.directory.openIfNew(caller, peerId, id);
+    if (opening) return opening;
+    const state = await this.writers.direct(id).state();
     if (!state || isUnopened(state)) {
       // If the conversation has no message yet, the known state may be outdated. The writer checks it again.
       if (!state && peerId === undefined) throw new ChatError('CONVERSATION_NOT_FOUND');
-      if (peerId !== undefined) opening = await this.directory.open(caller, peerId);
-    } else if (peerId === undefined && !state.info.memberIds.includes(accountId)) {
+      if (peerId !== undefined) return this.directory.open(caller, peerId);
+    } else if (peerId === undefined && !state.info.memberIds.includes(caller.accountId)) {
       throw new ChatError('CONVERSATION_NOT_FOUND');
     }
-    return writer.append({ ...message, sender: { accountId, folded: '' }, mentioned: [], opening });
+    return undefined;
   }
 
   /** The thread or the title that the sender has asked for. */

@@ -1,5 +1,7 @@
 // All figures, in the order of measurement.
 import type { Figure } from './figure.js';
+import { busyGroup } from './figures/busy-group.js';
+import { busySites } from './figures/busy-sites.js';
 import { changeCosts } from './figures/change-costs.js';
 import { clusterLatency } from './figures/cluster-latency.js';
 import { clusterSends } from './figures/cluster-sends.js';
@@ -29,6 +31,8 @@ import { threads } from './figures/threads.js';
 
 export const figures: readonly Figure[] = [
   sends,
+  busyGroup,
+  busySites,
   clusterSends,
   everyday,
   clusterLatency,

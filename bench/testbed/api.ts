@@ -58,7 +58,7 @@ export function messageIn(conversationId: string, said = text): Buffer {
   });
 }
 
-function encode<Desc extends DescMessage>(schema: Desc, fields: MessageInitShape<Desc>): Buffer {
+export function encode<Desc extends DescMessage>(schema: Desc, fields: MessageInitShape<Desc>): Buffer {
   return Buffer.from(toBinary(schema, create(schema, fields)));
 }
 

@@ -11,8 +11,8 @@ import { nodeFlags } from '../../src/launcher/node-flags.js';
 import { stopProgram } from './node-program.js';
 import { measured } from './server.js';
 
-/** A host of the test bed for each node. `delay`: milliseconds in each direction between any two. */
-export type Hosts = { readonly delay: number };
+/** A host of the test bed for each node. `delay`: milliseconds in each direction between any two. `sites`: one for each node. */
+export type Hosts = { readonly delay: number; readonly sites?: readonly string[] };
 
 /** Real nodes on this machine, connected directly or on hosts. */
 export class MeasuredCluster extends Cluster<ClusterNode, Network> {
@@ -28,7 +28,10 @@ export class MeasuredCluster extends Cluster<ClusterNode, Network> {
     const flags = [...measured.flags, ...nodeFlags];
     const env = { HOLDFAST_LOG: 'error' };
     const setup = { ...measured, size, folder, flags, env, config };
-    const makeNode = (node: NodeSetup) => new ClusterNode(node);
+    const makeNode = (node: NodeSetup) => {
+      const site = hosts?.sites?.[node.number];
+      return new ClusterNode({ ...node, config: { ...node.config, ...(site !== undefined && { site }) } });
+    };
     const [nodes, network] = hosts
       ? await placeOnHosts({ ...setup, ...hosts, realClock: true }, makeNode)
       : await placeNodes({ ...setup, direct: true }, makeNode);

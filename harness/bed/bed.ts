@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { cpuTime } from '../process-tree.js';
 import { Host } from './host.js';
 import type { HostOptions } from './host.js';
 import { whyNoBed } from './requirements.js';
@@ -109,6 +110,11 @@ export class Bed {
   /** Number of packets in one direction that were delayed or dropped so far. */
   async affectedPackets(from: Host, to: Host): Promise<number> {
     return this.router.affectedPackets(from.address, to.address);
+  }
+
+  /** Milliseconds of processor time that delays and cuts have cost so far. */
+  routerCpuTime(): number {
+    return cpuTime(this.router.pid);
   }
 
   /** Kills all processes on the hosts, and deletes the hosts' files. Idempotent. */

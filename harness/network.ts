@@ -4,6 +4,10 @@ export interface Network {
   block(from: number, to: number): Promise<void> | void;
   /** Undoes one `block`. */
   unblock(from: number, to: number): Promise<void> | void;
+  /** Holds back what the programs send each other, while Raft passes. */
+  hold(from: number, to: number): Promise<void> | void;
+  /** Ends a `hold`. What was held back arrives late, on the connections that are still open. */
+  release(from: number, to: number): Promise<void> | void;
   /** `delay`: additional milliseconds; 0: none. */
   slow(from: number, to: number, delay: number): Promise<void> | void;
   /** Number of chunks or packets that were blocked or delayed. */

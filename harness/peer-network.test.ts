@@ -62,6 +62,35 @@ it('meets what a node says to the client port of another one', async () => {
   expect(network.held(1, 0)).toBe(0);
 });
 
+it('holds back what a node sends to another one until the release, and lets Raft pass', async () => {
+  const received: string[] = [];
+  const ports = await Promise.all(
+    [0, 1, 2, 3].map(async () => {
+      const server = await member();
+      server.on('connection', (socket) => socket.on('data', (bytes) => received.push(String(bytes))));
+      onTestFinished(() => void server.close());
+      return (server.address() as AddressInfo).port;
+    }),
+  );
+  const network = new PeerNetwork(ports.slice(0, 2), ports.slice(2));
+  await network.open();
+  onTestFinished(() => network.close());
+  const { own: localAddress, host } = network.settingOf(0);
+  const send = (text: string, port = 0) => {
+    const caller = connect({ host, port, localAddress });
+    onTestFinished(() => void caller.destroy());
+    caller.write(text);
+  };
+  network.hold(0, 1);
+  send('an operation', ports[3]);
+  await eventually('the operation is held back', () => network.held(0, 1) === 1);
+  send('a heartbeat', ports[1]);
+  await eventually('the heartbeat arrives', () => received.length === 1);
+  network.release(0, 1);
+  await eventually('the operation arrives', () => received.length === 2);
+  expect(received).toEqual(['a heartbeat', 'an operation']);
+});
+
 it('keeps a node cut off from one that was, too, and is back', async () => {
   const { network, request } = await threeMembers();
   network.isolate(0);

@@ -9,6 +9,7 @@ import { Pipe } from './pipe.js';
 type Link = {
   from: number | undefined;
   readonly to: number;
+  readonly isRaft: boolean;
   readonly requests: Pipe;
   readonly answers: Pipe;
   readonly close: () => void;
@@ -27,6 +28,7 @@ export class PeerNetwork implements Network {
   private readonly servers: Server[] = [];
   /** How often each direction is blocked, because several faults can block the same one. */
   private readonly blocked = new Map<string, number>();
+  private readonly holds = new Set<string>();
   private readonly delays = new Map<string, number>();
   /** Number of chunks that faults have held back or delayed, by direction. */
   private readonly touched = new Map<string, number>();
@@ -94,6 +96,17 @@ export class PeerNetwork implements Network {
     for (const link of this.links) if (joins(link, from, to)) link.close();
   }
 
+  hold(from: number, to: number): void {
+    this.mustExist();
+    this.holds.add(way(from, to));
+    this.applyToAll();
+  }
+
+  release(from: number, to: number): void {
+    this.holds.delete(way(from, to));
+    this.applyToAll();
+  }
+
   /** `delay`: milliseconds by which all bytes are delayed; 0: none. */
   slow(from: number, to: number, delay: number): void {
     this.mustExist();
@@ -142,6 +155,7 @@ export class PeerNetwork implements Network {
     const link: Link = {
       from: known < 0 ? undefined : known,
       to,
+      isRaft: this.ports.includes(port),
       requests: new Pipe(incoming, outgoing, () => touch(link.from, to)),
       answers: new Pipe(outgoing, incoming, () => touch(to, link.from)),
       close,
@@ -165,11 +179,11 @@ export class PeerNetwork implements Network {
     for (const link of this.links) this.apply(link);
   }
 
-  private apply({ from, to, requests, answers }: Link): void {
+  private apply({ from, to, isRaft, requests, answers }: Link): void {
     const others = this.ports.map((_, node) => node).filter((node) => node !== to);
     const callers = from === undefined ? others : [from];
     const blocked = (ways: readonly string[]) =>
-      ways.length > 0 && ways.every((one) => this.blocked.has(one));
+      ways.length > 0 && ways.every((one) => this.blocked.has(one) || (!isRaft && this.holds.has(one)));
     const delay = (ways: readonly string[]) => Math.max(0, ...ways.map((one) => this.delays.get(one) ?? 0));
     for (const [pipe, ways] of [
       [requests, callers.map((caller) => way(caller, to))],

@@ -4,11 +4,12 @@ import type { Host } from './host.js';
 
 /** The links of a test bed, by the numbers of the nodes on its hosts. Closes the bed with the cluster. */
 export class BedNetwork implements Network {
-  /** `delay`: milliseconds in each direction between any two nodes, without faults. */
+  /** `delay`: milliseconds in each direction between any two nodes, without faults. `peerPort`: where nodes call each other. */
   constructor(
     readonly bed: Bed,
     private readonly hosts: readonly Host[],
     private readonly delay: number,
+    private readonly peerPort: number,
   ) {}
 
   host(node: number): Host {
@@ -28,6 +29,14 @@ export class BedNetwork implements Network {
 
   async unblock(from: number, to: number): Promise<void> {
     await this.bed.heal(this.host(from), this.host(to));
+  }
+
+  async hold(from: number, to: number): Promise<void> {
+    await this.bed.cut(this.host(from), this.host(to), this.peerPort);
+  }
+
+  async release(from: number, to: number): Promise<void> {
+    await this.bed.heal(this.host(from), this.host(to), this.peerPort);
   }
 
   async slow(from: number, to: number, delay: number): Promise<void> {

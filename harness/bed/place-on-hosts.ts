@@ -70,7 +70,7 @@ export async function placeOnHosts<Node extends ClusterNode>(
         config: { server_data: place.host.path('data'), ...all, port, web_port: webPort },
       }),
     );
-    return [nodes, new BedNetwork(bed, hosts, delay)];
+    return [nodes, new BedNetwork(bed, hosts, delay, port)];
   } catch (error) {
     await bed.close();
     throw error;

@@ -54,6 +54,9 @@ const operations: readonly OperationName[] = [
   'lookAtNews',
   'schedule',
   'lookAtScheduled',
+  'pipelinedSend',
+  'setFlag',
+  'readFlag',
 ];
 
 /**
@@ -130,7 +133,8 @@ export function checkAssumptions(history: History, expected: Expected, findings:
 
 /** Returns the kinds of faults that were in force at some time. */
 export function kindsHeld(history: History): Set<string> {
-  return new Set(history.faults.filter(({ phase }) => phase === 'held').map(({ kind }) => kind));
+  const held = history.faults.filter(({ phase }) => phase === 'held');
+  return new Set(held.flatMap(({ kind, ofWriter }) => (ofWriter ? [kind, 'writer'] : [kind])));
 }
 
 /**

@@ -4,6 +4,7 @@ import { checkAdministration } from './administration.js';
 import { checkAssumptions } from './assumptions.js';
 import type { Expected } from './assumptions.js';
 import { checkAvailability } from './availability.js';
+import { checkBusyGroup } from './busy-group.js';
 import { checkChanges } from './changes.js';
 import { checkClocks } from './clocks.js';
 import { checkConversationLists } from './conversation-lists.js';
@@ -59,6 +60,7 @@ export function checkPromises(history: History, nodes: number, findings: Finding
   checkRefusals(history, nodes, findings);
   checkGroups(history, findings);
   checkChanges(history, findings);
+  checkBusyGroup(history, findings);
   checkFiles(history, findings);
   checkFileCopies(history, nodes, findings);
   checkClocks(history, findings);

@@ -5,13 +5,17 @@ import type { Random } from '../random.js';
 
 /** All kinds of faults, as in the option `--faults`. */
 export const faultKinds = [
+  'writer',
   'kill',
+  'crash',
   'pause',
   'halt',
   'cut',
   'cut-out',
   'cut-in',
+  'hold',
   'slow',
+  'handover',
   'clock',
   'clock-start',
   'clock-leader',
@@ -24,6 +28,8 @@ export const faultKinds = [
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
+/** `writer` is no fault by itself: it aims others at the leader's node. */
+export type PlainKind = Exclude<FaultKind, 'writer'>;
 
 export const clockKinds: readonly FaultKind[] = ['clock', 'clock-start', 'clock-leader'];
 

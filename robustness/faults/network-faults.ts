@@ -29,6 +29,35 @@ export function cut({ cluster }: FaultParts, number: number, kind: 'cut' | 'cut-
   };
 }
 
+/**
+ * Holds back what the other nodes' programs send to the node's, or its responses, and delivers it late. Raft passes, so
+ * a leader stays the leader.
+ */
+export function hold({ cluster, random }: FaultParts, number: number): Fault {
+  const { network } = cluster;
+  const isInbound = random.chance(0.7);
+  const ways = waysOf(number, cluster.nodes.length).filter(
+    ([from, to]) => (isInbound ? to : from) === number,
+  );
+  const met = countOn(network, ways);
+  return {
+    kind: 'hold',
+    nodes: [number],
+    // The node can neither store files nor fetch packs.
+    stops: true,
+    async begin() {
+      await met.begin();
+      await Promise.all(ways.map(async ([from, to]) => network.hold(from, to)));
+      return `${ways.length} ways ${isInbound ? 'to' : 'from'} the program are held`;
+    },
+    async heal() {
+      const evidence = await met.told();
+      await Promise.all(ways.map(async ([from, to]) => network.release(from, to)));
+      return evidence;
+    },
+  };
+}
+
 /** Delays everything between the node and the others. */
 export function slow({ cluster, random }: FaultParts, number: number): Fault {
   const { network } = cluster;

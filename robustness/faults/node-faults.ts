@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { eventually } from '../../harness/deadline.js';
+import { processTree } from '../../harness/process-tree.js';
 import type { Fault, FaultParts } from './fault.js';
 
 /** Kills a node and its etcd member at the same moment. */
@@ -18,6 +19,24 @@ export function kill({ cluster }: FaultParts, number: number): Fault {
     async heal() {
       await node.start();
       return `started as process ${node.pid}`;
+    },
+  };
+}
+
+/** Kills the node's program alone. Its etcd member must end with it. */
+export function crash(parts: FaultParts, number: number): Fault {
+  const node = parts.cluster.node(number);
+  return {
+    ...kill(parts, number),
+    kind: 'crash',
+    async begin() {
+      const pids = processTree(node.pid);
+      node.signal('SIGKILL');
+      await eventually(`the processes of ${node.id} end`, () =>
+        pids.every((pid) => ['', 'Z'].includes(stateOf(pid))),
+      );
+      await node.ended();
+      return `processes ${pids.join(', ')} have ended`;
     },
   };
 }

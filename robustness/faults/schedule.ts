@@ -2,10 +2,11 @@ import type { HistoryWriter } from '../history/history-writer.js';
 import type { Random } from '../random.js';
 import { clockJump, clockLeader, clockStart } from './clock-faults.js';
 import { clockKinds } from './fault.js';
-import type { Fault, FaultKind, FaultParts } from './fault.js';
-import { cut, slow } from './network-faults.js';
-import { clock, halt, kill, pause, replace, restart, rollingRestart } from './node-faults.js';
+import type { Fault, FaultKind, FaultParts, PlainKind } from './fault.js';
+import { cut, hold, slow } from './network-faults.js';
+import { clock, crash, halt, kill, pause, replace, restart, rollingRestart } from './node-faults.js';
 import { compact, defragment, findLeader, quota } from './store-faults.js';
+import { handover, unansweredOperations, writerKinds } from './writer-faults.js';
 
 /** Faults that affect one node. Several of them can happen at the same time. */
 const ofOneNode = [
@@ -38,7 +39,9 @@ export type ScheduleOptions = {
 export class Schedule {
   private count = 0;
   /** Kinds of faults that have not been made yet, so that each kind is used. */
-  private readonly due: FaultKind[];
+  private readonly due: PlainKind[];
+  private readonly dueOfWriter: PlainKind[] = [];
+  private readonly plainKinds: readonly PlainKind[];
 
   constructor(
     private readonly parts: FaultParts,
@@ -46,27 +49,41 @@ export class Schedule {
     private readonly random: Random,
     private readonly options: ScheduleOptions,
   ) {
-    this.due = random.pickSome(options.kinds, options.kinds.length);
+    this.plainKinds = options.kinds.filter((kind) => kind !== 'writer');
+    this.due = random.pickSome(this.plainKinds, this.plainKinds.length);
   }
 
   async run(): Promise<void> {
-    const { now, until } = this.options;
-    while (now() < until) {
+    const { now, until, kinds } = this.options;
+    for (let turn = 0; now() < until; turn += 1) {
       await sleep(this.random.int(1_000, 3_000));
-      const faults = await this.next();
-      await Promise.all(faults.map(async (fault) => this.strike(fault)));
+      if (kinds.includes('writer') && (turn % 2 === 0 || this.plainKinds.length === 0))
+        await this.strikeWriter();
+      else await Promise.all((await this.next()).map(async (fault) => this.strike(fault)));
       await this.parts.allHealthy();
     }
+  }
+
+  private async strikeWriter(): Promise<void> {
+    const { parts, random, dueOfWriter } = this;
+    const writer = await findLeader(parts.cluster.nodes);
+    if (writer === undefined) return;
+    if (dueOfWriter.length === 0) dueOfWriter.push(...random.pickSome(writerKinds, writerKinds.length));
+    const before = await unansweredOperations(parts, writer);
+    await this.strike(this.create(dueOfWriter.pop() ?? 'hold', writer), true);
+    const met = (await unansweredOperations(parts, writer)) - before;
+    if (!Number.isNaN(met))
+      this.options.tell(`  the writer has left ${met} forwarded operations without a result`);
   }
 
   /** Chooses the next faults, which happen at the same time. */
   private async next(): Promise<Fault[]> {
     const { cluster } = this.parts;
-    const kind = this.due.shift() ?? this.random.pick(this.options.kinds);
+    const kind = this.due.shift() ?? this.random.pick(this.plainKinds);
     if (!isOfOneNode(kind)) {
       // The leader's node writes the packs, so its disk is the one to lose.
-      const leader =
-        kind === 'replace' && this.random.chance(0.6) ? await findLeader(cluster.nodes) : undefined;
+      const hitsLeader = kind === 'replace' ? this.random.chance(0.6) : writerKinds.includes(kind);
+      const leader = hitsLeader ? await findLeader(cluster.nodes) : undefined;
       return [this.create(kind, leader ?? this.random.int(0, cluster.nodes.length))];
     }
     const size = cluster.nodes.length;
@@ -89,11 +106,13 @@ export class Schedule {
     return this.options.onHosts ? faults.filter((fault) => !surplus.includes(fault)) : faults;
   }
 
-  private create(kind: FaultKind, number: number): Fault {
+  private create(kind: PlainKind, number: number): Fault {
     const { parts } = this;
     switch (kind) {
       case 'kill':
         return kill(parts, number);
+      case 'crash':
+        return crash(parts, number);
       case 'pause':
         return pause(parts, number);
       case 'halt':
@@ -102,6 +121,10 @@ export class Schedule {
       case 'cut-out':
       case 'cut-in':
         return cut(parts, number, kind);
+      case 'hold':
+        return hold(parts, number);
+      case 'handover':
+        return handover(parts, number);
       case 'slow':
         return slow(parts, number);
       case 'clock':
@@ -125,10 +148,10 @@ export class Schedule {
     }
   }
 
-  private async strike(fault: Fault): Promise<void> {
+  private async strike(fault: Fault, ofWriter = false): Promise<void> {
     this.count += 1;
     const { kind, nodes, stops } = fault;
-    const record = { type: 'fault' as const, id: `fault-${this.count}`, kind, nodes, stops };
+    const record = { type: 'fault' as const, id: `fault-${this.count}`, kind, nodes, stops, ofWriter };
     await sleep(this.random.int(0, 800));
     // Some faults end before clients or nodes run into timeouts.
     const held = this.random.chance(0.4) ? this.random.int(800, 5_000) : this.random.int(5_000, 12_000);

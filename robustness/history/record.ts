@@ -1,4 +1,5 @@
 import type { AdminRequest } from './admin-record.js';
+import type { BusyRequest, BusyResult } from './busy-record.js';
 import type { ChangeRequest, ChangeResult, ChangeStreamEvent } from './change-record.js';
 import type { FileRequest, FileResult } from './file-record.js';
 import type { GroupRequest, GroupResult, GroupStreamEvent } from './group-record.js';
@@ -15,7 +16,7 @@ export type Outcome = 'ok' | 'refused' | 'unknown';
 export type CallRecord = {
   readonly type: 'call';
   readonly id: string;
-  /** Name of the client. Each client makes one call at a time. */
+  /** Name of the client. Each client makes one call at a time, except in the busy group. */
   readonly client: string;
   /** Index of the called node; -1 if the client library chooses it. */
   readonly node: number;
@@ -50,6 +51,8 @@ export type FaultRecord = {
   readonly nodes: readonly number[];
   /** Whether the fault prevents these nodes from serving. */
   readonly stops: boolean;
+  /** Whether the fault was drawn as the kind `writer`. Default: false. */
+  readonly ofWriter?: boolean;
   readonly at: number;
   /**
    * `begin`: before anything is done. `held`: the fault is in force. `heal`: before it is undone. `end`:
@@ -97,6 +100,7 @@ type As = { readonly account: string; readonly session: string };
 export type Request =
   | (GroupRequest & As)
   | (ChangeRequest & As)
+  | (BusyRequest & As)
   | (FileRequest & As)
   | (AdminRequest & As)
   | (SearchRequest & As)
@@ -163,6 +167,7 @@ export type PagePosition = { readonly listing: string; readonly number: number }
 
 export type Result = GroupResult &
   ChangeResult &
+  BusyResult &
   FileResult &
   ThreadResult &
   ScheduledResult &

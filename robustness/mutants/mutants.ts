@@ -101,6 +101,13 @@ export const mutants: readonly Mutant[] = [
     ],
   },
   {
+    name: 'no-read-barrier',
+    does: 'serves the reads of a request from its own member without a barrier',
+    breaks: ['G6', 'G9', 'G11'],
+    faults: ['cut', 'cut-in', 'slow'],
+    edits: [{ file: 'kv/read-barrier.js', find: 'scope.arrival > this.confirmed', replace: 'false' }],
+  },
+  {
     name: 'ignore-head-check',
     does: 'appends without checking that the head is still the one it was numbered upon',
     breaks: ['G1', 'G3', 'G4'],

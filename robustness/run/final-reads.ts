@@ -1,6 +1,7 @@
 import { lastText } from '../clients/follower.js';
 import { nextPage } from '../clients/caller.js';
 import type { Caller, Login, PageOf, Way } from '../clients/caller.js';
+import type { FileKeeper } from '../clients/file-keeper.js';
 import { untilOk } from './people.js';
 
 const pageSize = 200;
@@ -34,7 +35,7 @@ export async function readEverything(
   logins: ReadonlyMap<string, Login>,
   nodes: number,
 ): Promise<void> {
-  for (let node = 0; node < nodes; node += 1) {
+  const reads = Array.from({ length: nodes }, async (_, node) => {
     for (const login of logins.values()) {
       const ids = await conversations(caller, login, node);
       for (const id of ids) {
@@ -46,7 +47,16 @@ export async function readEverything(
     const [first] = logins.values();
     if (first)
       await pages(caller, node, async (way, page) => caller.listAccounts(way, first, '*', pageSize, page));
-  }
+  });
+  await Promise.all(reads);
+}
+
+/** Reads each file through one of the nodes. Returns what has gone wrong. */
+export async function readFiles(files: FileKeeper, nodes: number): Promise<string[]> {
+  const trouble: string[] = [];
+  for (const [i, file] of files.kept.entries())
+    if (!(await files.read(file, i % nodes))) trouble.push(`file ${file.file} can't be read at the end`);
+  return trouble;
 }
 
 async function conversations(caller: Caller, login: Login, node: number): Promise<string[]> {

@@ -20,13 +20,12 @@ export async function followEverything(
   logins: ReadonlyMap<string, Login>,
   conversations: Readonly<Record<string, readonly string[]>>,
 ): Promise<string[]> {
-  const missing: string[] = [];
-  for (const [i, [username, login]] of [...logins].entries()) {
+  const missing = [...logins].map(async ([username, login], i) => {
     const own = conversations[username] ?? [];
     const left = await follow(parts, i % parts.recorder.nodeCount, login, own);
-    missing.push(...left.map((conversation) => `${username} in ${conversation}`));
-  }
-  return missing;
+    return left.map((conversation) => `${username} in ${conversation}`);
+  });
+  return (await Promise.all(missing)).flat();
 }
 
 /** Returns the conversations whose last message was not received. */

@@ -23,9 +23,10 @@ import { moment } from '../moment.js';
 import type { Options } from '../options.js';
 import { Random } from '../random.js';
 import { enableAll, makeOwner } from './administration.js';
+import { BusyGroup } from './busy-group.js';
 import { openChanging, postLast, readChanging } from './changing.js';
 import { ClientProcesses } from './client-processes.js';
-import { readEverything, sendLast } from './final-reads.js';
+import { readEverything, readFiles, sendLast } from './final-reads.js';
 import { createGroups, readGroups, sendLastToGroups } from './groups.js';
 import { Health } from './health.js';
 import { followEverything } from './last-followers.js';
@@ -64,6 +65,8 @@ const editors = 3;
  * Average milliseconds between two calls of one client. All clients together make about 80 calls per second.
  */
 const pause = 130;
+/** Average milliseconds between two sends to the busy group through one node. */
+const busyPause = 800;
 /** Small enough to be filled within seconds. */
 const smallQuota = 20 * 1_024 * 1_024;
 
@@ -76,6 +79,7 @@ export class Round {
   private readonly paths: string[];
   private readonly clients = new ClientProcesses();
   private readonly connections: NodeConnection[] = [];
+  private readonly busyConnections: NodeConnection[] = [];
   private readonly trouble: string[] = [];
   /** Clients in this process. */
   private readonly workloads: { end(): Promise<unknown> }[] = [];
@@ -138,12 +142,17 @@ export class Round {
       logInAll(caller, identities),
       logInAll(caller, editing),
     ]);
-    const keepers = await logInAll(caller, await createPeople(caller, 'f', 1));
-    const searchers = await logInAll(caller, await createPeople(caller, 'w', 2));
-    const talkers = await logInAll(caller, await createPeople(caller, 't', 4));
-    const [planning] = await logInAll(caller, await createPeople(caller, 'l', 1));
+    const enrol = async (letter: string, count: number) =>
+      logInAll(caller, await createPeople(caller, letter, count));
+    const [keepers, searchers, talkers, [planning], [[, busyOwner] = []]] = await Promise.all([
+      enrol('f', 1),
+      enrol('w', 2),
+      enrol('t', 4),
+      enrol('l', 1),
+      enrol('b', 1),
+    ]);
     const [watcher] = logins.values();
-    if (!watcher || !planning) throw new Error('there is nobody');
+    if (!watcher || !planning || !busyOwner) throw new Error('there is nobody');
     const health = new Health(this.connections, watcher.token);
     await health.all();
     const packing = await preparePacking(caller, this.connections, random.fork('packs'));
@@ -186,7 +195,11 @@ export class Round {
     const threading = await Threading.start(recorder, talkers, random.fork('threads'));
     const planner = new Planner(recorder, ...planning, random.fork('plans'));
     planner.start();
-    this.workloads.push(keeper, searching, threading, planner, packing);
+    this.busyConnections.push(...addresses.map((address) => new NodeConnection(address)));
+    const busyRecorder = new Recorder('busy', this.history, this.busyConnections);
+    const busy = new BusyGroup(busyRecorder, busyOwner, random.fork('busy'), busyPause);
+    this.workloads.push(keeper, searching, threading, planner, packing, busy);
+    await busy.start();
     const until = moment() + duration;
     const schedule = new Schedule(parts, this.history, random.fork('schedule'), {
       kinds: faults,
@@ -197,11 +210,8 @@ export class Round {
     });
     await schedule.run();
     this.note('healed');
+    await Promise.all(this.workloads.map(async (workload) => workload.end()));
     const files = await keeper.end();
-    await searching.end();
-    await threading.end();
-    await planner.end();
-    await packing.end();
     await this.clients.all(() => ({ order: 'calm' }));
     this.note('calm');
     const ownerLogins = await logInAll(caller, [owner]);
@@ -223,16 +233,19 @@ export class Round {
       readEverything(caller, logins, nodes),
       readGroups(groupCaller, logins, { groups, nodes }),
       readChanging(changeCaller, editorLogins, { conversations: changing, nodes }),
+      busy.readEverything(),
     ]);
     tell(`${await packing.read()} messages are packed`);
-    for (const [i, file] of files.kept.entries())
-      if (!(await files.read(file, i % nodes)))
-        this.trouble.push(`file ${file.file} can't be read at the end`);
-    for (const node of await searching.findEverything())
-      this.trouble.push(`${node} can't search all messages at the end`);
-    this.trouble.push(...(await threading.readEverything()), ...(await planner.lookAtEverything()));
-    const parties = { recorder, history: this.history };
-    for (const one of await followEverything(parties, logins, conversations))
+    const [unsearchable, missed, ...trouble] = await Promise.all([
+      searching.findEverything(),
+      followEverything({ recorder, history: this.history }, logins, conversations),
+      readFiles(files, nodes),
+      threading.readEverything(),
+      planner.lookAtEverything(),
+    ]);
+    this.trouble.push(...trouble.flat());
+    for (const node of unsearchable) this.trouble.push(`${node} can't search all messages at the end`);
+    for (const one of missed)
       this.trouble.push(`who followed from the start has waited in vain for the last message: ${one}`);
     this.note('end');
   }
@@ -263,7 +276,7 @@ export class Round {
     // After a failure, they would go on beside the next round.
     for (const workload of this.workloads) workload.end().catch(() => undefined);
     await this.clients.close();
-    for (const connection of this.connections) connection.close();
+    for (const connection of [...this.connections, ...this.busyConnections]) connection.close();
     await this.cluster?.close();
     await this.history.close();
   }

@@ -10,6 +10,7 @@ even by SIGKILL. The router then kills the processes of its user namespace, and 
 
 import collections
 import ctypes
+import functools
 import heapq
 import itertools
 import json
@@ -103,7 +104,7 @@ def reset_for(packet):
 
 def filtered(packet, blocked):
     """What travels on instead of the packet, if anything. `blocked`: see `Link` in router.ts."""
-    ports = ports_of(packet)
+    ports = ports_of(packet) if blocked else ()
     mode = blocked.get(str(ports[1])) if ports else None
     if mode == "drop":
         return None
@@ -114,12 +115,18 @@ def filtered(packet, blocked):
     return packet
 
 
+@functools.lru_cache(maxsize=None)
+def pair_of(addresses):
+    return f"{socket.inet_ntoa(addresses[:4])} to {socket.inet_ntoa(addresses[4:])}"
+
+
 class Router:
     def __init__(self):
         # Both by "SOURCE to DESTINATION".
         self.links = {}
         self.counts = collections.Counter()
         self.queue = []
+        self.buffer = memoryview(bytearray(1 << 17))
         self.sequence = itertools.count()
         write("/proc/sys/net/ipv4/ip_forward", "1")
         for devices in ("all", "default"):
@@ -147,7 +154,8 @@ class Router:
         while True:
             timeout = max(0, self.queue[0][0] - time.monotonic()) if self.queue else None
             readable, _, _ = select.select([0, self.relay], [], [], timeout)
-            self.receive()
+            if self.relay in readable:
+                self.receive()
             if self.queue and self.queue[0][0] <= time.monotonic():
                 self.relay.send(heapq.heappop(self.queue)[2])
             if 0 in readable:
@@ -161,12 +169,13 @@ class Router:
     def receive(self):
         for _ in range(256):
             try:
-                packet = self.relay.recv(1 << 17, socket.MSG_DONTWAIT)
+                size = self.relay.recv_into(self.buffer, 0, socket.MSG_DONTWAIT)
             except BlockingIOError:
                 return
-            pair = " to ".join(map(socket.inet_ntoa, struct.unpack_from("4s4s", packet, IP_OFFSET + 12)))
+            packet = bytes(self.buffer[:size])
+            pair = pair_of(packet[IP_OFFSET + 12 : IP_OFFSET + 20])
             link = self.links.get(pair, {"delay": 0, "cuts": []})
-            is_cut = any(port == "all" or port in ports_of(packet) for port in link["cuts"])
+            is_cut = link["cuts"] and any(port == "all" or port in ports_of(packet) for port in link["cuts"])
             if is_cut or link["delay"]:
                 self.counts[pair] += 1
             if not is_cut and (packet := filtered(packet, link.get("blocked", {}))):

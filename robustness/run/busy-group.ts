@@ -13,6 +13,9 @@ import type { Recorder } from '../clients/recorder.js';
 import type { Random } from '../random.js';
 import { patientWay, untilOk } from './people.js';
 
+/** Sends through one node. Without a limit, a slow machine would never catch up. */
+const maxInFlight = 5;
+
 /** A group with operations in flight through all nodes: pipelined sends, reactions, pins and changes of members. */
 export class BusyGroup {
   private readonly stop = new AbortController();
@@ -80,6 +83,7 @@ export class BusyGroup {
     const sends: Promise<void>[] = [];
     while (!this.stop.signal.aborted) {
       sends.push(deliver(randomUUID(), random.int(0, this.recorder.nodeCount)));
+      if (sends.length === maxInFlight) await sends.shift();
       await sleep(random.int(5, random.chance(0.5) ? 30 : 4 * this.pause));
     }
     await Promise.all(sends);

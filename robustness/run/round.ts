@@ -165,22 +165,6 @@ export class Round {
       makeOwner(this.cluster.node(0), owner.username),
       this.clients.launch(processes),
     ]);
-    await this.clients.all((index) => ({
-      order: 'start',
-      history: this.paths[index + 1] ?? '',
-      seed: random.int(0, 2 ** 31),
-      name: `clients${index + 1}`,
-      addresses,
-      people: identities,
-      visitors,
-      groups,
-      editors: editing.map((identity) => ({
-        ...identity,
-        conversations: changing.filter((one) => one.people.includes(identity.username)).map(({ id }) => id),
-      })),
-      ...{ owner, subject: subjects[index] ?? owner },
-      pause,
-    }));
     this.note('calls');
     const filler = new StoreFiller(caller, async () => Promise.resolve(watcher), 'p1', nodes);
     const parts = {
@@ -200,6 +184,23 @@ export class Round {
     const busy = new BusyGroup(busyRecorder, busyOwner, random.fork('busy'), busyPause);
     this.workloads.push(keeper, searching, threading, planner, packing, busy);
     await busy.start();
+    // Last, because their load would slow down the preparations of the others.
+    await this.clients.all((index) => ({
+      order: 'start',
+      history: this.paths[index + 1] ?? '',
+      seed: random.int(0, 2 ** 31),
+      name: `clients${index + 1}`,
+      addresses,
+      people: identities,
+      visitors,
+      groups,
+      editors: editing.map((identity) => ({
+        ...identity,
+        conversations: changing.filter((one) => one.people.includes(identity.username)).map(({ id }) => id),
+      })),
+      ...{ owner, subject: subjects[index] ?? owner },
+      pause,
+    }));
     const until = moment() + duration;
     const schedule = new Schedule(parts, this.history, random.fork('schedule'), {
       kinds: faults,

@@ -56,7 +56,7 @@ export function readOptions(args: readonly string[]): Options {
   if (onHosts && values.notifications)
     throw new Error('--notifications: does not run with --hosts or --delay');
   const isPossible = (kind: FaultKind) =>
-    !clockKinds.includes(kind) || (onHosts ? nodes >= 3 : kind === 'clock');
+    ![...clockKinds, 'block-raft'].includes(kind) || (onHosts ? nodes >= 3 : kind === 'clock');
   const hasTime = minutes >= minutesForLongFaults || values.check !== undefined;
   const faults =
     readFaults(values.faults) ??

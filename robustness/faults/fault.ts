@@ -13,6 +13,7 @@ export const faultKinds = [
   'cut',
   'cut-out',
   'cut-in',
+  'block-raft',
   'hold',
   'slow',
   'handover',

@@ -1,3 +1,4 @@
+import { BedNetwork } from '../../harness/bed/bed-network.js';
 import { waysOf } from '../../harness/network.js';
 import type { Network, Way } from '../../harness/network.js';
 import type { Fault, FaultParts } from './fault.js';
@@ -54,6 +55,27 @@ export function hold({ cluster, random }: FaultParts, number: number): Fault {
       const evidence = await met.told();
       await Promise.all(ways.map(async ([from, to]) => network.release(from, to)));
       return evidence;
+    },
+  };
+}
+
+/** Blocks the node's inbound Raft port, as a firewall would. Its own connections to the others still work. */
+export function blockRaft({ cluster, random }: FaultParts, number: number): Fault {
+  const { network } = cluster;
+  if (!(network instanceof BedNetwork)) throw new Error('only the test bed blocks a port');
+  const { host, raftPort } = cluster.node(number);
+  const mode = random.pick(['drop', 'reject', 'close'] as const);
+  return {
+    kind: 'block-raft',
+    nodes: [number],
+    stops: true,
+    async begin() {
+      await network.bed.blockPort(host, raftPort, mode);
+      return `port ${raftPort} is blocked: ${mode}`;
+    },
+    async heal() {
+      await network.bed.blockPort(host, raftPort, undefined);
+      return `port ${raftPort} is open`;
     },
   };
 }

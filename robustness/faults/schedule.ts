@@ -3,7 +3,7 @@ import type { Random } from '../random.js';
 import { clockJump, clockLeader, clockStart } from './clock-faults.js';
 import { clockKinds } from './fault.js';
 import type { Fault, FaultKind, FaultParts, PlainKind } from './fault.js';
-import { cut, hold, slow } from './network-faults.js';
+import { blockRaft, cut, hold, slow } from './network-faults.js';
 import { clock, crash, halt, kill, pause, replace, restart, rollingRestart } from './node-faults.js';
 import { compact, defragment, findLeader, quota } from './store-faults.js';
 import { handover, unansweredOperations, writerKinds } from './writer-faults.js';
@@ -24,6 +24,9 @@ const ofOneNode = [
   'defragment',
 ] as const;
 type OfOneNode = (typeof ofOneNode)[number];
+
+/** Faults that always hit the leader's node, and happen alone. */
+const ofLeader: readonly FaultKind[] = ['crash', 'hold', 'handover', 'block-raft'];
 
 export type ScheduleOptions = {
   readonly kinds: readonly FaultKind[];
@@ -82,7 +85,7 @@ export class Schedule {
     const kind = this.due.shift() ?? this.random.pick(this.plainKinds);
     if (!isOfOneNode(kind)) {
       // The leader's node writes the packs, so its disk is the one to lose.
-      const hitsLeader = kind === 'replace' ? this.random.chance(0.6) : writerKinds.includes(kind);
+      const hitsLeader = kind === 'replace' ? this.random.chance(0.6) : ofLeader.includes(kind);
       const leader = hitsLeader ? await findLeader(cluster.nodes) : undefined;
       return [this.create(kind, leader ?? this.random.int(0, cluster.nodes.length))];
     }
@@ -121,6 +124,8 @@ export class Schedule {
       case 'cut-out':
       case 'cut-in':
         return cut(parts, number, kind);
+      case 'block-raft':
+        return blockRaft(parts, number);
       case 'hold':
         return hold(parts, number);
       case 'handover':

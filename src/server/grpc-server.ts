@@ -34,6 +34,8 @@ import { notingWatches } from './health-watches.js';
 import type { HealthWatch } from './health-watches.js';
 import { maxRequestBytes, parseBinary } from './parse-request.js';
 import { peerHeaders } from './peers/peer-headers.js';
+import { PskAcceptor } from './peers/psk-acceptor.js';
+import type { SecretSource } from './peers/psk.js';
 import { Call } from './route.js';
 import type { CallBase, ExchangeRoute, Route, StreamRoute, UnaryRoute, UploadRoute } from './route.js';
 import { TcpPort } from './tcp-port.js';
@@ -74,6 +76,7 @@ export class GrpcServer {
   });
   // grpc-js cannot close a connection that its client keeps open, so the server manages the port itself.
   private readonly port: TcpPort;
+  private readonly psk: PskAcceptor | undefined;
   /** Undefined until the first health check. */
   private health: healthLibrary.HealthImplementation | undefined;
   private readonly services: readonly string[];
@@ -130,8 +133,12 @@ export class GrpcServer {
     const take = (socket: Socket) => {
       if (!socket.destroyed) injector.injectConnection(socket);
     };
+    const own = certificates ? createTlsServer(certificates, take) : createServer({ noDelay: true }, take);
+    const nodeSecret = nodeSecretOf(base);
+    const psk = nodeSecret && new PskAcceptor(nodeSecret, take, (socket) => own.emit('connection', socket));
+    this.psk = psk;
     this.port = new TcpPort(
-      certificates ? createTlsServer(certificates, take) : createServer({ noDelay: true }, take),
+      psk ? createServer({ noDelay: true }, (socket) => psk.accept(socket)) : own,
       // The connections of a proxy belong to many clients.
       (address) => base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)),
     );
@@ -156,6 +163,7 @@ export class GrpcServer {
     // They have been told the last state, and would go on until the connection is cut.
     for (const watch of this.watches) watch.end();
     const closed = this.port.close(grace);
+    this.psk?.close();
     // Asks every client to open no more streams, and closes its connection after the last one.
     this.server.tryShutdown(() => undefined);
     await closed;
@@ -253,6 +261,11 @@ export class GrpcServer {
     const peer = call.getPeer().replace(/:\d+$/, '');
     return this.addresses.of(peer, call.metadata.get('x-forwarded-for').join(','));
   }
+}
+
+/** Undefined for a single server. */
+function nodeSecretOf({ cluster }: Partial<CallBase>): SecretSource | undefined {
+  return cluster?.forOthers && (() => cluster.forOthers?.commitSecret);
 }
 
 function define({ kind, method }: Route): MethodDefinition<Bytes, Bytes> {

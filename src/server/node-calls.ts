@@ -16,6 +16,7 @@ import type { Node } from '../api/holdfast/v1/cluster_pb.js';
 import { hostOf, isLoopback } from './bind-address.js';
 import { peerHeaders } from './peers/peer-headers.js';
 import type { NodeIdentity } from './peers/peer-headers.js';
+import { PskCredentials } from './peers/psk-credentials.js';
 
 /** Milliseconds after which a node counts as unreachable. */
 const deadline = 1_000;
@@ -38,11 +39,13 @@ export type NodeAddress = NodeIdentity & {
   readonly raftHost: string;
   /** Whether the port shows the certificate of the Raft port. Otherwise it is like this node's gRPC port. */
   readonly raftTls?: boolean;
+  /** The source of the key for TLS without certificates. Never sent. Undefined for nodes up to 0.3.0. */
+  readonly pskSecret?: string | undefined;
   /** The secret that all nodes share. */
   readonly secret: string;
 };
 
-/** The authorities, as PEM, that have signed the certificates of each kind of port. Undefined: plain text. */
+/** The authorities, as PEM, that have signed the certificates of each kind of port. Undefined: it has none. */
 export type Authorities = { readonly grpc?: Buffer | undefined; readonly raft?: Buffer | undefined };
 
 type Connection = {
@@ -58,8 +61,8 @@ type Connection = {
 /** `named`: the response names the expected node as its sender. */
 type Response = { readonly bytes: Buffer; readonly named: boolean };
 
-function keyOf({ nodeId, address, raftHost, raftTls = false }: NodeAddress): string {
-  return `${nodeId} ${address} ${raftHost} ${raftTls}`;
+function keyOf({ nodeId, address, raftHost, raftTls = false, pskSecret }: NodeAddress): string {
+  return `${nodeId} ${address} ${raftHost} ${raftTls} ${pskSecret !== undefined}`;
 }
 
 function metadataOf({ secret, clusterId, nodeId }: NodeAddress): Metadata {
@@ -81,8 +84,9 @@ export class NodeCalls {
 
   /** Whether nobody else can read or change calls to the node: they use TLS, or don't leave this machine. */
   isPrivate(node: NodeAddress): boolean {
+    if (node.pskSecret !== undefined || this.authorityOf(node)) return true;
     const host = hostOf(node.address);
-    return this.authorityOf(node) !== undefined || host === 'localhost' || isLoopback(host);
+    return host === 'localhost' || isLoopback(host);
   }
 
   /** Replaces these authorities. */
@@ -231,9 +235,9 @@ export class NodeCalls {
   }
 
   private credentials(host: string, node: NodeAddress): ChannelCredentials {
-    const { raftHost } = node;
+    const { raftHost, pskSecret } = node;
     const ca = this.authorityOf(node);
-    if (!ca) return credentials.createInsecure();
+    if (!ca) return pskSecret === undefined ? credentials.createInsecure() : new PskCredentials(pskSecret);
     const identify = (_: string, certificate: PeerCertificate) =>
       checkServerIdentity(host, certificate) && checkServerIdentity(raftHost, certificate);
     return credentials.createSsl(ca, null, null, { checkServerIdentity: identify });

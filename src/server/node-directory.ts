@@ -23,6 +23,8 @@ const recordSchema = z.object({
   web: z.string(),
   /** Its port for other nodes, if that is not the one of `server`. */
   peer: z.object({ port: z.int(), raftTls: z.boolean() }).optional(),
+  /** Whether its ports accept TLS with the nodes' pre-shared key. */
+  psk: z.boolean().optional(),
   site: z.string().optional(),
   /** The newest schema that the node's program knows. Programs that know only schema 1 announce none. */
   schema: z.int().min(1).default(1),
@@ -76,7 +78,7 @@ export class NodeDirectory {
   /** Announces this node's addresses, its site and the newest schema that its program knows. Throws EtcdError. */
   async announce(nodeId: string, addresses: OwnAddresses): Promise<void> {
     const site = this.configuredSites?.get(nodeId);
-    const own = { ...addresses, ...(site !== undefined && { site }), schema: newestSchema };
+    const own = { ...addresses, ...(site !== undefined && { site }), psk: true, schema: newestSchema };
     if (isDeepStrictEqual(this.records.get(nodeId), own)) return;
     const record = Buffer.from(JSON.stringify(own));
     const key = Buffer.from(`${nodePrefix}${nodeId}`);

@@ -6,7 +6,7 @@ import type { Server, TLSSocket } from 'node:tls';
 import type { Certificates } from './certificates.js';
 
 /** Milliseconds that a client has for the handshake. */
-const handshakeTimeout = 10_000;
+export const handshakeTimeout = 10_000;
 /** Maximum of simultaneous requests on one connection of a browser. The default of Node.js is unlimited. */
 const maxConcurrentStreams = 250;
 

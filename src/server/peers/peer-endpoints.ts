@@ -2,19 +2,24 @@ import { formatAddress, parseAddress } from '../../engine/peers.js';
 import type { NodeAddress } from '../node-calls.js';
 import type { NodeRecord } from '../node-directory.js';
 
-export type PeerEndpoint = Pick<NodeAddress, 'address' | 'raftTls'>;
+export type PeerEndpoint = Pick<NodeAddress, 'address' | 'raftTls' | 'pskSecret'>;
 
 /**
  * Where a node may be reached, best first. The host in `peers` is known to lead to its machine. The address for
  * clients is a fallback: it can be `localhost`, or a name that all nodes share.
  */
-export function peerEndpoints(raftHost: string, { server, peer }: NodeRecord): readonly PeerEndpoint[] {
+export function peerEndpoints(
+  raftHost: string,
+  { server, peer, psk }: NodeRecord,
+  commitSecret: string | undefined,
+): readonly PeerEndpoint[] {
   const port = peer?.port ?? parseAddress(server)?.port;
-  if (port === undefined) return [];
+  if (port === undefined || (psk && commitSecret === undefined)) return [];
+  const pskSecret = psk ? commitSecret : undefined;
   const address = formatAddress({ host: raftHost, port });
   const raftTls = peer?.raftTls ?? false;
   return [
-    { address, raftTls },
-    ...(address === server && !raftTls ? [] : [{ address: server, raftTls: false }]),
+    { address, raftTls, pskSecret },
+    ...(address === server && !raftTls ? [] : [{ address: server, raftTls: false, pskSecret }]),
   ];
 }

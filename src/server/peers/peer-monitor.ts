@@ -33,7 +33,7 @@ type Member = Pick<ClusterMember, 'name' | 'address' | 'learner'>;
 export type PeerMonitorDependencies = {
   readonly identity: () => NodeIdentity;
   readonly members: () => readonly Member[];
-  readonly directory: Pick<NodeDirectory, 'get' | 'secret' | 'refresh'>;
+  readonly directory: Pick<NodeDirectory, 'get' | 'secret' | 'commitSecret' | 'refresh'>;
   readonly calls: Pick<NodeCalls, 'probe' | 'ask' | 'keepOnly'>;
   readonly raft: Pick<PeerClient, 'clock'>;
   readonly clock: ServiceClock;
@@ -212,7 +212,7 @@ export class PeerMonitor {
     const { endpoint: last } = this.stateOf(nodeId);
     const rank = (one: PeerEndpoint): number =>
       one.address === last?.address && one.raftTls === last.raftTls ? 0 : 1;
-    return peerEndpoints(raftHost, record)
+    return peerEndpoints(raftHost, record, directory.commitSecret)
       .map((endpoint) => ({ ...endpoint, nodeId, clusterId: identity().clusterId, raftHost, secret }))
       .sort((a, b) => rank(a) - rank(b));
   }

@@ -30,7 +30,7 @@ export const mutants: readonly Mutant[] = [
     faults: ['kill'],
     edits: [
       {
-        file: 'chat/messages/conversation-writer.js',
+        file: 'chat/messages/commit-queue.js',
         find: 'const begin = performance.now();',
         replace: 'draft.settle(); const begin = performance.now();',
       },
@@ -71,12 +71,12 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'chat/messages/conversation-writer.js',
+        file: 'chat/messages/cached-log.js',
         find: 'await index.addStored(before.head.seq, state.head.seq);',
         replace: 'index.from = state.head.seq + 1;',
       },
       {
-        file: 'chat/messages/conversation-writer.js',
+        file: 'chat/messages/message-appender.js',
         find: 'await index.extendTo(near);',
         replace: 'index.from = Math.min(index.from, near);',
       },
@@ -114,7 +114,7 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'chat/messages/conversation-writer.js',
+        file: 'chat/messages/commit-queue.js',
         find: 'context.store.commit({ checks, writes, reserve });',
         replace: 'context.store.commit({ checks: [], writes, reserve });',
       },
@@ -179,21 +179,21 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'chat/messages/conversation-writer.js',
-        find: "import { readMessages } from './message-log.js';",
-        replace: "import { putMessage, readMessages } from './message-log.js';",
+        file: 'chat/messages/commit-queue.js',
+        find: 'import { FairTurns } from',
+        replace: "import { putMessage } from './message-log.js'; import { FairTurns } from",
       },
       {
-        file: 'chat/messages/conversation-writer.js',
-        find: 'const unsure = unknown.length > 0;',
+        file: 'chat/messages/commit-queue.js',
+        find: 'const unsure = batch.unknown !== undefined;',
         replace:
-          'const unsure = unknown.length > 0; for (const message of named.messages.values()) if (message.record.text !== null) this.buried = message;',
+          'const unsure = batch.unknown !== undefined; for (const message of named.messages.values()) if (message.record.text !== null) this.buried = message;',
       },
       {
-        file: 'chat/messages/conversation-writer.js',
+        file: 'chat/messages/commit-queue.js',
         find: 'if (!draft.changed) {',
         replace:
-          "if (this.buried && draft.changed && batch.every(({ type }) => type === 'append')) draft.writes.push(putMessage(conversationId, this.buried.seq, this.buried.record));\n            if (!draft.changed) {",
+          "if (this.buried && draft.changed && batch.operations.every(({ type }) => type === 'append')) draft.writes.push(putMessage(conversationId, this.buried.seq, this.buried.record));\n            if (!draft.changed) {",
       },
     ],
   },
@@ -332,9 +332,9 @@ export const mutants: readonly Mutant[] = [
     faults: ['cut-in'],
     edits: [
       {
-        file: 'chat/messages/conversation-writer.js',
-        find: "throw cause ? new ChatError('OUTCOME_UNKNOWN', { cause }) : error;",
-        replace: "throw cause ? new ChatError('CONTENDED', { cause }) : error;",
+        file: 'chat/messages/commit-queue.js',
+        find: "cause ? new ChatError('OUTCOME_UNKNOWN', { cause }) : error",
+        replace: "cause ? new ChatError('CONTENDED', { cause }) : error",
       },
     ],
   },

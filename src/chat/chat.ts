@@ -1,3 +1,4 @@
+import type { ExecuteForwarded } from './forwarding/remote-writer.js';
 import type { Accounts, AccountFiles, Profiles } from './accounts/accounts.js';
 import type { Administration } from './admin/administration.js';
 import type { AuditLog } from './admin/audit-log.js';
@@ -78,6 +79,7 @@ export interface Chat {
   readonly packer: Pick<Packer, 'survey' | 'follow'>;
   /** Copies the files and packs that this node is known to lack, without waiting for the next attempt. */
   repairCopies(): void;
+  readonly executeForwarded: ExecuteForwarded;
   readonly search: Search;
   /** Asks only this node's search index, for another node. */
   readonly askIndex: (query: IndexQuery) => Promise<IndexAnswer>;

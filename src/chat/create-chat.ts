@@ -24,6 +24,8 @@ import { BlockStore } from './people/block-store.js';
 import type { ChatContext } from './chat-context.js';
 import type { Chat } from './chat.js';
 import { ConversationStore } from './conversations/conversation-store.js';
+import type { WriterOptions } from './forwarding/remote-writer.js';
+import { WriterCoordinator } from './forwarding/writer-coordinator.js';
 import { ConversationWriters } from './messages/conversation-writers.js';
 import { DirectViews } from './conversations/direct-views.js';
 import { Directory } from './conversations/directory.js';
@@ -137,6 +139,8 @@ export type ChatOptions = {
   readonly share?: (share: LiveShare) => void;
   /** Called when a conversation has changed, through this node or another one. Must not throw. Default: does nothing. */
   readonly onWritten?: () => void;
+  /** Default: this node commits all operations by itself. */
+  readonly writers?: WriterOptions;
   /** How long messages are kept. Default: for ever. */
   readonly retention?: RetentionOptions;
   /** Default: there can be no files. */
@@ -202,10 +206,11 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const usernames = new Usernames(store);
   const people = new GroupPeople(store);
   const accesses = new Accesses(store, usernames, people);
-  const writers = new ConversationWriters(context, people);
+  const coordinator = new WriterCoordinator(context, options.writers);
+  const writers = new ConversationWriters(context, people, { coordinator });
   const handles = new Handles(context);
   const invitations = new GroupInvitations(context, writers, accesses, usernames, people);
-  const members = new GroupMembers(context, writers, accesses, usernames, handles, invitations);
+  const members = new GroupMembers(context, writers, accesses, usernames, handles);
   const deletion = new GroupDeletion(context, writers, handles);
   const sent = new SentMessages(context, writers);
   const steps = new TaskSteps(context, sessions, members, deletion, sent);
@@ -276,6 +281,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     },
     (batch) => {
       packs.take(batch);
+      if (batch) coordinator.take(batch);
       newPieces.take(batch);
       duty?.take(batch);
       bots.duty?.take(batch);
@@ -413,6 +419,8 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     threads,
     files,
     packer: packs.packer,
+    executeForwarded: async (forwarded, isExpired) =>
+      writers.get(forwarded.conversationId).executeForwarded(forwarded, isExpired),
     repairCopies: () => patrol.retry(),
     search,
     askIndex: async (query) => orUnavailable(indexer.find(query)),
@@ -435,6 +443,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     async start() {
       incarnation = await readIncarnation(context);
       await feed.start();
+      await coordinator.start();
       live.start();
       await tasks.start();
       await orders.start();
@@ -455,6 +464,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       // End streams first, so that clients move to another server at once.
       delivery.close();
       live.close();
+      coordinator.close();
       owners.stop();
       collector.close();
       newPieces.close();

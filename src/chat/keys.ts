@@ -111,6 +111,8 @@ export const keys = {
 
   incarnation: (): Key => encodeKey(['z', 'incarnation']),
   schema: (): Key => encodeKey(['z', 'schema']),
+  /** The last request to yield. Only its change in the feed counts (forwarding/writer-coordinator.ts). */
+  yieldRequest: (): Key => encodeKey(['z', 'yield']),
   retained: (conversationId: string): Key => encodeKey(['z', 'retained', conversationId]),
   ownersProvided: (): Key => encodeKey(['z', 'owners']),
   linkSecret: (): Key => encodeKey(['z', 'links']),

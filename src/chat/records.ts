@@ -150,6 +150,8 @@ export type HeadRecord = {
   readonly blockers: readonly string[];
   /** The messages that each of the `blockers` may read. */
   readonly readable: readonly Readable[];
+  /** Forwarded operations with a lower epoch are not applied (src/chat/forwarding/fence.ts). */
+  readonly epoch: number;
 };
 
 /** Partition conversation: a message. */
@@ -333,7 +335,7 @@ export const records = {
   }),
   head: defineRecord<HeadRecord>(
     'head',
-    2,
+    3,
     {
       seq: number,
       lastTime: number,
@@ -342,8 +344,13 @@ export const records = {
       deletions: number,
       blockers: listOf(text),
       readable: listOf(listOf(number)),
+      epoch: number,
     },
-    { blockers: { since: 2, before: [] }, readable: { since: 2, before: [] } },
+    {
+      blockers: { since: 2, before: [] },
+      readable: { since: 2, before: [] },
+      epoch: { since: 3, before: 0 },
+    },
   ),
   message: defineRecord<MessageRecord>(
     'message',

@@ -26,6 +26,7 @@ export const firstSchemaWith = {
   scheduled: 5,
   suspensions: 6,
   extendedScheduledIds: 6,
+  forwarding: 6,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

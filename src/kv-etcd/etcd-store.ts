@@ -20,9 +20,9 @@ import type {
 import { validateCommit, validateRange, validateRead } from '../kv/validate.js';
 import { budgets } from './budgets.js';
 import { EtcdFeed } from './etcd-feed.js';
-import { Forwarding } from './forwarding.js';
+import { Forwarding, supervise } from './forwarding.js';
 import { GatheredReads } from './gathered-reads.js';
-import type { LeaderNode } from './forwarding.js';
+import type { ForwardOptions, LeaderNode } from './forwarding.js';
 import { GroupCommit } from './group-commit.js';
 import type { BatchReport } from './group-commit.js';
 import { Keyspace } from './keyspace.js';
@@ -199,6 +199,11 @@ export class EtcdStore implements Store {
     // full.
     const permitted = { ...commit, reserve: true };
     return this.commitWith((one) => this.group.submit(one, latest), permitted, {});
+  }
+
+  /** Runs another request to the leader's node under the limits of a forwarded commit. */
+  async supervise<T>(request: (options: ForwardOptions) => Promise<T>): Promise<T> {
+    return supervise(this.leader, request);
   }
 
   private async commitWith(

@@ -52,19 +52,29 @@ export class Forwarding {
 
   private async forward(commit: Commit): Promise<CommitResult> {
     const expires = performance.now() + budgets.commit;
-    // `answered` is never called, because an answer from the leader's node says nothing about this node's own
-    // member.
-    const call = this.leader.begin();
-    const timer = setTimeout(call.abort, budgets.commit);
     try {
-      return await this.node.commit(commit, { expires, signal: call.signal });
+      return await supervise(this.leader, async (options) => this.node.commit(commit, options));
     } catch (error) {
       if (!(error instanceof StoreError) || (error.code !== 'UNAVAILABLE' && error.code !== 'CLOSED'))
         throw error;
-    } finally {
-      clearTimeout(timer);
-      call.end();
     }
     return this.group.submit(commit, expires);
+  }
+}
+
+/** Gives a request to the leader's node the time of a commit, and aborts it if the leader changes or is lost. */
+export async function supervise<T>(
+  leader: Pick<LeaderWatch, 'begin'>,
+  request: (options: ForwardOptions) => Promise<T>,
+): Promise<T> {
+  // `answered` is never called, because an answer from the leader's node says nothing about this node's own
+  // member.
+  const call = leader.begin();
+  const timer = setTimeout(call.abort, budgets.commit);
+  try {
+    return await request({ expires: performance.now() + budgets.commit, signal: call.signal });
+  } finally {
+    clearTimeout(timer);
+    call.end();
   }
 }

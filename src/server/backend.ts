@@ -1,4 +1,5 @@
 import type { MissingContent } from '../chat/files/content-patrol.js';
+import type { ExecuteForwarded, RemoteWriter } from '../chat/forwarding/remote-writer.js';
 import type { LiveShare } from '../chat/delivery/live-signals.js';
 import type { IndexAnswer, IndexQuery } from '../chat/search/search-index.js';
 import type { Contents } from '../contents/contents.js';
@@ -27,6 +28,10 @@ export interface Backend {
   missing: MissingContent | undefined;
   /** The IP address that the Raft port listens on; undefined for a single server. */
   readonly raftHost?: string;
+  /** As `WriterOptions.remote`; undefined for a single server. */
+  readonly remoteWriter?: () => RemoteWriter | undefined;
+  /** Set once this server can execute the operations of other nodes. */
+  executeForwarded?: ExecuteForwarded;
   /** Called when another node can be reached again. */
   onPeerBack?: () => void;
   /** Messages that are missing in this server's search index, for its status. */

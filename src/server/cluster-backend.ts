@@ -6,6 +6,7 @@ import type { Logger } from 'pino';
 import { NodeFault, NodeHealth, NodeRole, SpaceLevel } from '../api/holdfast/v1/cluster_pb.js';
 import type { LiveShare } from '../chat/delivery/live-signals.js';
 import { nothingMissing } from '../chat/files/content-patrol.js';
+import type { ExecuteForwarded, RemoteWriter } from '../chat/forwarding/remote-writer.js';
 import { readIncarnation } from '../chat/incarnation.js';
 import { newestSchema, requireKnownSchema } from '../chat/schema.js';
 import type { IndexAnswer, IndexQuery } from '../chat/search/search-index.js';
@@ -95,6 +96,7 @@ export class ClusterBackend implements Backend, Cluster {
   leaderChanges = 0;
   missing: Backend['missing'];
   onPeerBack = (): void => undefined;
+  executeForwarded?: ExecuteForwarded;
   unindexedMessages = 0;
   packs: Cluster['packs'];
   /** Free bytes on the disk; 0: unknown. */
@@ -247,10 +249,18 @@ export class ClusterBackend implements Backend, Cluster {
     return this.directory.secret;
   }
 
+  /** A node without a majority or without space refuses by itself. */
+  readonly remoteWriter = (): RemoteWriter | undefined => {
+    const { store } = this;
+    if (!store?.answering || this.engine.maintenance.space?.level === 'full') return undefined;
+    return this.leaderLink.writer(async (request) => store.supervise(request));
+  };
+
   get forOthers(): ForOthers {
     const { commitSecret } = this.directory;
     return {
       commitSecret,
+      writer: () => this.executeForwarded,
       commit: async (commit, expires) => {
         if (!this.store) throw new StoreError('UNAVAILABLE', 'the node is still starting');
         return this.store.commitHere(commit, expires);

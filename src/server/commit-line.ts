@@ -2,11 +2,14 @@ import { randomBytes } from 'node:crypto';
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { CommitRequestSchema, CommitResponseSchema } from '../api/holdfast/internal/v1/node_pb.js';
+import { operationsVersion } from '../chat/forwarding/operation.js';
+import type { ForwardedOperation, ForwardedOutcome } from '../chat/forwarding/remote-writer.js';
 import { StoreError } from '../kv/store-error.js';
 import type { Commit, CommitResult } from '../kv/store.js';
 import type { ForwardOptions } from '../kv-etcd/forwarding.js';
 import { sizeOf } from '../kv-etcd/group-commit.js';
 import { decodeOutcome, encodeCommit } from './forwarded-commits.js';
+import { decodeOperationOutcome, encodeOperation } from './forwarded-operations.js';
 import { isProof, nonceBytes, proofOf } from './node-proof.js';
 
 /** After this many milliseconds without an answer, no more commits are forwarded until the next answer. */
@@ -20,7 +23,7 @@ const lookInterval = 250;
  */
 const looksInVain = 6;
 /** Approximate maximum of bytes of keys and values in one message. */
-const messageBytes = 512 * 1_024;
+export const messageBytes = 512 * 1_024;
 
 /** The methods of a gRPC stream that a `CommitLine` uses. */
 export interface CommitStream {
@@ -33,15 +36,15 @@ export interface CommitStream {
   on(event: 'end', listener: () => void): unknown;
 }
 
-type Waiting = {
-  readonly commit: Commit;
-  readonly expires: number;
-  readonly resolve: (result: CommitResult) => void;
-  readonly reject: (error: StoreError) => void;
-};
+type Request = { readonly reject: (error: StoreError) => void } & (
+  | { readonly commit: Commit; readonly resolve: (result: CommitResult) => void }
+  | { readonly operation: ForwardedOperation; readonly resolve: (outcome: ForwardedOutcome) => void }
+);
+
+type Waiting = Request & { readonly expires: number };
 
 /**
- * Forwards commits to another node over one stream. Its states:
+ * Forwards commits and operations to another node over one stream. Its states:
  *
  * - `proving`: the nodes are proving to each other that they belong to the same cluster.
  * - `open`: accepts commits.
@@ -53,8 +56,8 @@ export class CommitLine {
   private readonly nonce = randomBytes(nonceBytes);
   /** Commits without an answer, by number, oldest first. */
   private readonly waiting = new Map<number, Waiting>();
-  /** Numbers of the commits that have not been written to the stream yet. */
-  private unsent: number[] = [];
+  /** The requests that have not been written to the stream yet. */
+  private unsent = new Map<number, Waiting>();
   private count = 0;
   /**
    * Time since which requests are unanswered and nothing has been received; undefined if no answer is
@@ -68,6 +71,8 @@ export class CommitLine {
    * arrive.
    */
   private clockAhead = 0;
+  /** Whether the other node has said that it executes operations of this version. */
+  takesOperations = false;
 
   /** `onOver`: called once when the stream has ended, with the error if there was one. */
   constructor(
@@ -100,20 +105,28 @@ export class CommitLine {
   }
 
   /** Throws StoreError: UNAVAILABLE if the commit was not sent. */
-  async commit(commit: Commit, { expires, signal }: ForwardOptions): Promise<CommitResult> {
+  async commit(commit: Commit, options: ForwardOptions): Promise<CommitResult> {
+    return new Promise((resolve, reject) => this.submit({ commit, resolve, reject }, options));
+  }
+
+  /** Throws StoreError: UNAVAILABLE if the operation was not sent. */
+  async execute(operation: ForwardedOperation, options: ForwardOptions): Promise<ForwardedOutcome> {
+    return new Promise((resolve, reject) => this.submit({ operation, resolve, reject }, options));
+  }
+
+  private submit(request: Request, { expires, signal }: ForwardOptions): void {
     if (this.state !== 'open') throw notSent();
-    return new Promise((resolve, reject) => {
-      this.count += 1;
-      const number = this.count;
-      this.waiting.set(number, { commit, expires, resolve, reject });
-      this.silentSince ??= performance.now();
-      signal.addEventListener('abort', () => this.settle(number)?.reject(givenUp(String(signal.reason))), {
-        once: true,
-      });
-      // Send all commits of this turn of the event loop together.
-      if (this.unsent.length === 0) setImmediate(() => this.send());
-      this.unsent.push(number);
+    this.count += 1;
+    const number = this.count;
+    const waiting = { ...request, expires };
+    this.waiting.set(number, waiting);
+    this.silentSince ??= performance.now();
+    signal.addEventListener('abort', () => this.settle(number)?.reject(givenUp(String(signal.reason))), {
+      once: true,
     });
+    // Send all requests of this turn of the event loop together.
+    if (this.unsent.size === 0) setImmediate(() => this.send());
+    this.unsent.set(number, waiting);
   }
 
   /**
@@ -161,27 +174,35 @@ export class CommitLine {
   }
 
   private send(): void {
-    const numbers = this.unsent;
-    this.unsent = [];
+    const { unsent } = this;
+    this.unsent = new Map();
     if (this.state !== 'open') return;
     let commits: ReturnType<typeof encodeCommit>[] = [];
+    let operations: ReturnType<typeof encodeOperation>[] = [];
     let bytes = 0;
-    for (const number of numbers) {
-      const waiting = this.waiting.get(number);
-      if (!waiting) continue;
-      const { commit, expires } = waiting;
-      commits.push(encodeCommit(number, expires + this.clockAhead, commit));
-      bytes += sizeOf(commit);
+    for (const [number, waiting] of unsent) {
+      // An operation is sent even if it was given up. Otherwise the ones after it would overtake its retry.
+      if ('commit' in waiting && !this.waiting.has(number)) continue;
+      const expires = waiting.expires + this.clockAhead;
+      if ('commit' in waiting) {
+        commits.push(encodeCommit(number, expires, waiting.commit));
+        bytes += sizeOf(waiting.commit);
+      } else {
+        const encoded = encodeOperation(number, expires, waiting.operation);
+        operations.push(encoded);
+        bytes += Buffer.byteLength(encoded.operation ?? '');
+      }
       if (bytes < messageBytes) continue;
-      this.write({ commits });
-      commits = [];
-      bytes = 0;
+      this.write({ commits, operations });
+      [commits, operations, bytes] = [[], [], 0];
     }
-    if (commits.length > 0) this.write({ commits });
+    if (commits.length + operations.length > 0) this.write({ commits, operations });
   }
 
   private take(bytes: Buffer): void {
-    const { nonce, proof, outcomes, leaving, clock } = fromBinary(CommitResponseSchema, bytes);
+    const response = fromBinary(CommitResponseSchema, bytes);
+    const { nonce, proof, outcomes, leaving, clock } = response;
+    this.takesOperations = response.operationsVersion === operationsVersion;
     this.clockAhead = clock - performance.now();
     this.inVain = 0;
     if (this.state === 'proving') {
@@ -192,12 +213,17 @@ export class CommitLine {
     }
     for (const outcome of outcomes) {
       const waiting = this.settle(outcome.number);
-      if (!waiting) continue;
+      if (!waiting || !('commit' in waiting)) continue;
       try {
         waiting.resolve(decodeOutcome(outcome));
       } catch (error) {
         waiting.reject(error as StoreError);
       }
+    }
+    for (const outcome of response.operationOutcomes) {
+      const decoded = decodeOperationOutcome(outcome);
+      const waiting = this.settle(outcome.number);
+      if (waiting && 'operation' in waiting) waiting.resolve(decoded);
     }
     // Commits that their callers have given up also count as unanswered, until the next answer.
     this.silentSince = this.waiting.size > 0 ? performance.now() : undefined;
@@ -213,7 +239,7 @@ export class CommitLine {
    * were not sent.
    */
   private fail(cause: Error | undefined): void {
-    const unsent = new Set(this.unsent);
+    const { unsent } = this;
     for (const [number, { reject }] of this.waiting) reject(unsent.has(number) ? notSent() : lost(cause));
     this.waiting.clear();
   }

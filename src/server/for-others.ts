@@ -1,3 +1,4 @@
+import type { ExecuteForwarded } from '../chat/forwarding/remote-writer.js';
 import type { Commit, CommitResult } from '../kv/store.js';
 
 /** What a node does for the others of its cluster. */
@@ -9,4 +10,6 @@ export interface ForOthers {
    * `performance.now`. Throws StoreError.
    */
   commit(commit: Commit, expires: number): Promise<CommitResult>;
+  /** What executes forwarded operations. Returns undefined until the node serves. */
+  readonly writer?: () => ExecuteForwarded | undefined;
 }

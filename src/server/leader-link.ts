@@ -4,6 +4,8 @@ import { StoreError } from '../kv/store-error.js';
 import type { Commit, CommitResult } from '../kv/store.js';
 import type { ForwardOptions, LeaderNode } from '../kv-etcd/forwarding.js';
 import { CommitLine } from './commit-line.js';
+import { LineWriter } from './line-writer.js';
+import type { Supervise } from './line-writer.js';
 import type { NodeAddress, NodeCalls } from './node-calls.js';
 
 /**
@@ -19,11 +21,12 @@ const olderPause = 30_000;
 /** `commitSecret`: the secret that the nodes share and never send. */
 export type LeaderAddress = NodeAddress & { readonly commitSecret: string };
 
-/** Keeps a stream open to the leader's node, over which this node forwards commits. */
+/** Keeps a stream open to the leader's node, over which this node forwards commits and operations. */
 export class LeaderLink implements LeaderNode {
   private line: CommitLine | undefined;
   /** All streams that have not ended, including those to earlier leaders. */
   private readonly lines = new Set<CommitLine>();
+  private lineWriter: LineWriter | undefined;
   private address = '';
   /** Earliest time of the next attempt at this address, from `performance.now`. */
   private next = 0;
@@ -32,6 +35,14 @@ export class LeaderLink implements LeaderNode {
 
   get taking(): boolean {
     return this.line?.taking ?? false;
+  }
+
+  /** The same object for as long as the stream lasts; undefined while it takes no operations. */
+  writer(supervise: Supervise): LineWriter | undefined {
+    const { line } = this;
+    if (!line?.taking || !line.takesOperations) return undefined;
+    if (this.lineWriter?.line !== line) this.lineWriter = new LineWriter(line, supervise);
+    return this.lineWriter;
   }
 
   async commit(commit: Commit, options: ForwardOptions): Promise<CommitResult> {

@@ -298,6 +298,7 @@ export class HoldfastServer implements CallBase {
     await this.startChat(chat);
     await this.noteBackup(chat);
     this.serving = chat;
+    this.backend.executeForwarded = chat.executeForwarded;
     this.showReady();
     this.showing = setInterval(() => this.showReady(), readyInterval);
   }
@@ -351,6 +352,7 @@ export class HoldfastServer implements CallBase {
         config.linkPreviews &&
         webPictures &&
         new WebLinkReader({ ...config.linkPreviews, pictures: webPictures }),
+      writers: { remote: this.backend.remoteWriter, ...this.metrics.writers },
       share: (share) => this.backend.share(share),
       onWritten: () => this.turns.noteMessage(),
     });

@@ -1,17 +1,37 @@
 import { Counter, Gauge, Histogram } from 'prom-client';
 import type { Registry } from 'prom-client';
+import type { WriterOptions } from '../chat/forwarding/remote-writer.js';
 import { StoreError } from '../kv/store-error.js';
 import type { ChangeBatch, Commit, CommitResult, Store } from '../kv/store.js';
 
 /** Maximum of own commits that are tracked until the feed delivers them. */
 const maxAwaited = 10_000;
 const seconds = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5];
+const forwardedOutcomes = {
+  done: 'answered',
+  refused: 'answered',
+  fenced: 'declined',
+  declined: 'declined',
+  unknown: 'unknown',
+} as const;
 
 /** Metrics of the store, as this node uses it. */
 export class StoreMetrics {
   private readonly commits = new Counter({
     name: 'holdfast_commits_total',
     help: 'Finished commits of this node by outcome: ok, conflict (retried with current data), unknown, error',
+    labelNames: ['outcome'] as const,
+    registers: [],
+  });
+  private readonly conversationCommits = new Counter({
+    name: 'holdfast_conversation_commits_total',
+    help: 'Commits of this node to conversations by outcome: applied, conflict (the head had changed), unknown',
+    labelNames: ['outcome'] as const,
+    registers: [],
+  });
+  private readonly forwarded = new Counter({
+    name: 'holdfast_forwarded_operations_total',
+    help: "Operations that this node has forwarded to the leader's node by outcome: answered, declined, unknown",
     labelNames: ['outcome'] as const,
     registers: [],
   });
@@ -73,7 +93,16 @@ export class StoreMetrics {
     this.batchSeconds.observe(milliseconds / 1_000);
   };
 
+  readonly writers: WriterOptions = {
+    onCommit: (outcome) => this.conversationCommits.inc({ outcome }),
+    onForwarded: (status) => this.forwarded.inc({ outcome: forwardedOutcomes[status] }),
+  };
+
   addTo(registry: Registry): void {
+    for (const outcome of ['applied', 'conflict', 'unknown']) this.conversationCommits.inc({ outcome }, 0);
+    for (const outcome of Object.values(forwardedOutcomes)) this.forwarded.inc({ outcome }, 0);
+    registry.registerMetric(this.conversationCommits);
+    registry.registerMetric(this.forwarded);
     const { commits, commitSeconds, waiting, batchSize, batchSeconds, feedRevision, feedLag } = this;
     for (const outcome of ['ok', 'conflict', 'unknown', 'error']) commits.inc({ outcome }, 0);
     for (const metric of [commits, commitSeconds, waiting, batchSize, batchSeconds, feedRevision, feedLag]) {

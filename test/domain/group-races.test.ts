@@ -254,8 +254,8 @@ it('takes a member for one no longer than it is, however late a row is read', as
       return snapshot;
     },
   });
-  const log = new GroupLog(late, id, new GroupPeople(store));
-  const state = await log.read(undefined);
+  const log = new GroupLog(late, late, id, new GroupPeople(store));
+  const state = await log.read(late, undefined);
   if (!state) throw new Error('there is no group');
   slow = true;
   const sender = log.senderOf(state, { accountId, folded: 'cleo' });

@@ -18,6 +18,7 @@ import type { Fate } from '../testkit/faulty-store.js';
 import { auditGroups, storedGroups } from '../testkit/group-audit.js';
 import type { StoredGroup } from '../testkit/group-audit.js';
 import { groupOf } from '../testkit/group-calls.js';
+import { WriterLink } from '../testkit/writer-link.js';
 import { MemoryStore, unevenly } from '../testkit/memory-store.js';
 import { eachStorm } from '../testkit/storms.js';
 import { StreamLog } from '../testkit/stream-log.js';
@@ -165,7 +166,7 @@ async function auditCounts(chat: Chat, store: Store, caller: Caller, stored: Sto
   expect([shown.unreadCount, shown.group?.mentionCount]).toEqual([unread.length, mentions.length]);
 }
 
-async function storm(seed: number): Promise<void> {
+async function storm(seed: number, forwards = false): Promise<void> {
   const chance = new Random(seed);
   const random = () => chance.next();
   const pick = <T>(from: readonly T[]): T => chance.pick(from);
@@ -175,9 +176,22 @@ async function storm(seed: number): Promise<void> {
   // In every other storm, some commits go wrong.
   const fate = (): Fate => (storming && seed % 2 === 0 && chance.chance(0.04) ? pick(fates) : 'done');
   const stores = [new FaultyStore(store, fate), new FaultyStore(store, fate)] as const;
-  const first = await startChat({ store: unevenly(stores[0], random), retry: 1, sweep: 20 });
+  const [own, link] = forwards ? [new WriterLink(), new WriterLink()] : [];
+  const first = await startChat({
+    store: unevenly(stores[0], random),
+    writers: own?.options,
+    retry: 1,
+    sweep: 20,
+  });
   const { clock, join } = first;
-  const second = await startChat({ store: unevenly(stores[1], random), clock, retry: 1, sweep: 20 });
+  const second = await startChat({
+    store: unevenly(stores[1], random),
+    clock,
+    writers: link?.options,
+    retry: 1,
+    sweep: 20,
+  });
+  await link?.connect(first.chat);
   const nodes = [first.chat, second.chat];
   const people = await Promise.all(names.map(join));
   const [ann, ben] = people;
@@ -203,6 +217,7 @@ async function storm(seed: number): Promise<void> {
     ...logs.map(async (log) => {
       for (let i = 0; i < 3; i += 1) {
         for (let turns = chance.int(10, 300); turns > 0; turns -= 1) await setImmediate();
+        link?.giveUp();
         await log.cut();
         log.follow(pick(nodes));
       }
@@ -241,5 +256,11 @@ async function storm(seed: number): Promise<void> {
 }
 
 it('keeps groups whole while everybody changes them at once, on two nodes', { timeout: 600_000 }, async () =>
-  eachStorm(storm),
+  eachStorm(async (seed) => storm(seed)),
+);
+
+it(
+  'keeps them whole when one node forwards to the other, and often gives up',
+  { timeout: 600_000 },
+  async () => eachStorm(async (seed) => storm(seed, true)),
 );

@@ -97,10 +97,13 @@ async function givers(node: TestNode): Promise<number> {
   return Number(/^holdfast_calls_running\{method="Commit"\} (\d+)/m.exec(metrics)?.[1] ?? 0);
 }
 
-/** How many commits of a node have got no answer. It looks up what became of them, so its clients may notice nothing. */
+/** How many commits and operations of a node have got no answer. It looks up what became of them, so its clients may notice nothing. */
 async function unanswered(node: TestNode): Promise<number> {
   const metrics = await (await fetch(`${node.webAddress}/metrics`)).text();
-  return Number(/^holdfast_commits_total\{outcome="unknown"\} (\d+)/m.exec(metrics)?.[1]);
+  const counts = metrics.matchAll(
+    /^holdfast_(?:commits|forwarded_operations)_total\{outcome="unknown"\} (\d+)/gm,
+  );
+  return [...counts].reduce((sum, [, count]) => sum + Number(count), 0);
 }
 
 /** The node that leads, once all others hand it their commits, and one of these. */

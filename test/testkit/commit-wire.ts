@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events';
+import type { ExecuteForwarded } from '../../src/chat/forwarding/remote-writer.js';
 import { CommitLine } from '../../src/server/commit-line.js';
 import type { CommitStream } from '../../src/server/commit-line.js';
 import { CommitTaker } from '../../src/server/commit-taker.js';
@@ -27,10 +28,14 @@ export class CommitWire extends EventEmitter implements CommitStream {
   private readonly waiting: { readonly way: 'requests' | 'answers'; readonly act: () => void }[] = [];
   private broken = false;
 
-  constructor(store: ForOthers['commit'], secrets = { giver: commitSecret, taker: commitSecret }) {
+  constructor(
+    store: ForOthers['commit'],
+    secrets = { giver: commitSecret, taker: commitSecret },
+    writer?: ExecuteForwarded,
+  ) {
     super();
     this.taker = new CommitTaker(
-      { commit: async (commit, expires) => store(commit, expires - ahead) },
+      { commit: async (commit, expires) => store(commit, expires - ahead), writer: () => writer },
       secrets.taker,
       (bytes) => this.pass('answers', bytes, () => this.emit('data', bytes)),
       () => performance.now() + ahead,
@@ -41,7 +46,7 @@ export class CommitWire extends EventEmitter implements CommitStream {
   /** What is said from now on waits; without arguments, all that waits goes on. */
   hold(held: Partial<CommitWire['held']> = {}): void {
     this.held = { requests: false, answers: false, ...held };
-    for (const { way, act } of this.waiting.splice(0)) this.later(way, act);
+    setImmediate(() => this.release());
   }
 
   /** Nothing that is still on its way arrives. */
@@ -77,9 +82,17 @@ export class CommitWire extends EventEmitter implements CommitStream {
 
   private later(way: 'requests' | 'answers', act: () => void): void {
     setImmediate(() => {
-      if (this.broken) return;
-      if (this.held[way]) this.waiting.push({ way, act });
-      else act();
+      this.waiting.push({ way, act });
+      this.release();
     });
+  }
+
+  /** Nothing overtakes what was held back. */
+  private release(): void {
+    for (const one of this.waiting.splice(0)) {
+      if (this.broken) return;
+      if (this.held[one.way]) this.waiting.push(one);
+      else one.act();
+    }
   }
 }

@@ -42,7 +42,7 @@ export class Moderation {
     });
     const writer = this.writers.get(conversationId);
     await afterCommit(async () => {
-      const head = (await writer.state())?.head;
+      const head = (await writer.currentState())?.head;
       if (!head) throw new ChatError('CONVERSATION_NOT_FOUND');
       if (seqs.some((seq) => seq < 1 || seq > head.seq)) throw new ChatError('MESSAGE_NOT_FOUND');
       await writer.delete(undefined, seqs);

@@ -18,17 +18,17 @@ const mostParts = 190;
 
 const none: Blocks = { blockers: [], readable: [] };
 
-/**
- * Uses the version that programs before schema 3 can read, unless one of the two has ever blocked the other.
- */
-export function encodeHead(record: Omit<HeadRecord, keyof Blocks> & Partial<Blocks>): Uint8Array {
-  const whole = { ...none, ...record };
-  return records.head.encode(whole, whole.blockers.length === 0 ? 1 : 2);
+/** Uses the oldest version that can hold the head, because older programs may read it. */
+export function encodeHead(
+  record: Omit<HeadRecord, keyof Blocks | 'epoch'> & Partial<HeadRecord>,
+): Uint8Array {
+  const whole = { ...none, epoch: 0, ...record };
+  return records.head.encode(whole, whole.epoch > 0 ? 3 : whole.blockers.length === 0 ? 1 : 2);
 }
 
 export function emptyHead(members: number): HeadRecord {
   const counts = Array.from({ length: members }, () => 0);
-  return { seq: 0, lastTime: 0, closed: false, counts, deletions: 0, ...none };
+  return { seq: 0, lastTime: 0, closed: false, counts, deletions: 0, ...none, epoch: 0 };
 }
 
 /** Which messages of the conversation a member may read. */

@@ -47,15 +47,12 @@ export function isUnopened({ info, head }: DirectState): boolean {
 export class DirectLog implements LogKind<DirectState, DirectOperation> {
   readonly headKey: Key;
 
-  constructor(
-    private readonly store: Store,
-    private readonly conversationId: string,
-  ) {
+  constructor(private readonly conversationId: string) {
     this.headKey = keys.head(conversationId);
   }
 
-  async read(): Promise<DirectState | undefined> {
-    const { results } = await this.store.read([
+  async read(store: Pick<Store, 'read'>): Promise<DirectState | undefined> {
+    const { results } = await store.read([
       { key: keys.info(this.conversationId) },
       { key: keys.head(this.conversationId) },
     ]);
@@ -242,6 +239,10 @@ class DirectDraft extends LogDraft<DirectOperation, DirectState> {
 
   protected noteLogged(deletions: number): void {
     if (this.head) this.head = { ...this.head, deletions };
+  }
+
+  protected setEpoch(epoch: number): void {
+    if (this.head) this.head = { ...this.head, epoch };
   }
 
   protected headWrite(): readonly Write[] {

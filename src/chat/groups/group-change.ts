@@ -1,4 +1,5 @@
 import { ChatError } from '../chat-error.js';
+import type { Attempt } from '../messages/conversation-writer.js';
 import type { GroupWriter } from '../messages/conversation-writers.js';
 import type { GroupDraft } from './group-draft.js';
 import type { GroupState } from './group-state.js';
@@ -34,32 +35,42 @@ export type Change<T> = {
   readonly apply: (draft: GroupDraft, unsure: boolean) => T;
 };
 
-/** Changes the members or settings of a group, in one commit with other waiting operations. */
-export async function changeGroup<T>(writer: GroupWriter, change: Change<T>): Promise<T> {
+/**
+ * Changes a group through this node, in one commit with other waiting operations. What people do often in a busy group
+ * belongs in group-requests.ts instead, so that it can be forwarded.
+ */
+export async function changeGroup<T>(writer: GroupWriter, change: Change<T>, attempt?: Attempt): Promise<T> {
   for (let i = 1; ; i += 1) {
     try {
-      return await tryToChange(writer, change);
+      return await tryToChange(writer, change, attempt);
     } catch (error) {
       if (!(error instanceof Overtaken) || i === attempts) throw error;
     }
   }
 }
 
-async function tryToChange<T>(writer: GroupWriter, change: Change<T>): Promise<T> {
+async function tryToChange<T>(
+  writer: GroupWriter,
+  change: Change<T>,
+  attempt: Attempt | undefined,
+): Promise<T> {
   const { names, weight = 6, frees = false, threads, prepare, apply } = change;
-  return writer.change<T>((resolve, reject) => ({
-    type: 'change',
-    names,
-    weight,
-    frees,
-    threads,
-    prepare,
-    apply(draft, unsure) {
-      const outcome = apply(draft, unsure);
-      draft.onDone(() => {
-        resolve(outcome);
-      });
-    },
-    reject,
-  }));
+  return writer.change<T>(
+    (resolve, reject) => ({
+      type: 'change',
+      names,
+      weight,
+      frees,
+      threads,
+      prepare,
+      apply(draft, unsure) {
+        const outcome = apply(draft, unsure || attempt?.unsure === true);
+        draft.onDone(() => {
+          resolve(outcome);
+        });
+      },
+      reject,
+    }),
+    attempt?.fence,
+  );
 }

@@ -81,6 +81,7 @@ export const emptyGroupHead: GroupHeadRecord = {
   senders: noSenders,
   reports: 0,
   threadTurn: 0,
+  epoch: 0,
 };
 
 /** Builds one commit to a group. */
@@ -414,6 +415,10 @@ export class GroupDraft extends LogDraft<GroupOperation, GroupState> implements 
 
   protected noteLogged(deletions: number): void {
     if (this.head) this.head = { ...this.head, deletions };
+  }
+
+  protected setEpoch(epoch: number): void {
+    if (this.head) this.head = { ...this.head, epoch };
   }
 
   protected headWrite(): readonly Write[] {

@@ -96,6 +96,12 @@ export class GroupEntries {
     return results.every(([entry]) => entry && records.profile.decode(entry.value).state === 'active');
   }
 
+  /** Throws ACCOUNT_NOT_FOUND unless all their accounts are active. */
+  async requireActive(newcomers: readonly Newcomer[]): Promise<void> {
+    if (newcomers.length > 0 && !(await this.active(newcomers.map(({ accountId }) => accountId))))
+      throw new ChatError('ACCOUNT_NOT_FOUND');
+  }
+
   /** Those of these accounts that block `blockedId`. */
   async blocking(accountIds: readonly string[], blockedId: string): Promise<ReadonlySet<string>> {
     const { results } = await this.store.read(accountIds.map((id) => ({ key: keys.block(id, blockedId) })));

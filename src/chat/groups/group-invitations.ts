@@ -7,22 +7,18 @@ import { confirmedTime } from '../confirmed-time.js';
 import { ChatError } from '../chat-error.js';
 import type { ConversationWriters } from '../messages/conversation-writers.js';
 import { changeGroup } from './group-change.js';
-import type { GroupDraft } from './group-draft.js';
 import type { GroupPeople } from './group-people.js';
-import type { GroupRecord, InvitationRecord, MemberRecord } from './group-records.js';
-import { refusal } from './group-rights.js';
+import type { InvitationRecord } from './group-records.js';
 import { readGroup, readMembers } from './group-state.js';
 import type { GroupState } from './group-state.js';
 import type { Groups } from './groups.js';
+import { isCreatorActive, lets, readInvitation, works } from './invitation-use.js';
+import type { UsedInvitation } from './invitation-use.js';
 import { keys } from '../keys.js';
 import { readRecord } from '../optimistic.js';
-import { findProfile } from '../people/profiles.js';
-import { intersection } from '../conversations/readable.js';
-import type { Readable } from '../conversations/readable.js';
 import { shownReceipts } from './read-receipts.js';
 import { records } from '../records.js';
-import { isSuspended } from '../sign-in/suspension.js';
-import type { Caller, Invitation, InvitedGroup, Time } from '../types.js';
+import type { Caller, Invitation, InvitedGroup } from '../types.js';
 import { foldUsername } from '../accounts/username.js';
 import type { Usernames } from '../accounts/usernames.js';
 
@@ -33,14 +29,6 @@ const longestLife = 30 * day;
 const clockSlack = day;
 const maxInvitations = 100;
 const maxUses = 1_000_000;
-
-/** An invitation that somebody is using to join. */
-export type UsedInvitation = {
-  readonly id: string;
-  readonly record: InvitationRecord;
-  /** Folded username of its creator. */
-  readonly creator: string;
-};
 
 /**
  * Manages the links through which people join a group. The commit that admits a person also counts the use.
@@ -82,7 +70,9 @@ export class GroupInvitations {
       prepare: async (state) => {
         known = state ? await this.all(groupId, state) : [];
         if (state && known.length >= maxInvitations)
-          active = await Promise.all(known.map(async ({ creator }) => this.isActive(state, creator)));
+          active = await Promise.all(
+            known.map(async ({ creator }) => isCreatorActive(this.context.store, state, creator)),
+          );
       },
       apply: (draft) => {
         const { number, readable } = draft.actor(actor, 'add');
@@ -120,7 +110,7 @@ export class GroupInvitations {
     const { store, now } = this.context;
     const { groupId, id } = this.parse(text);
     const state = await readGroup(store, groupId);
-    const { record, creator: folded } = await this.read(groupId, id, state);
+    const { record, creator: folded } = await readInvitation(store, this.people, groupId, id, state);
     const creator = state?.members.get(folded);
     if (!state?.group || !lets(record, creator, state.group, now())) throw new ChatError('INVITATION_ENDED');
     const self = await this.usernames.of(caller.accountId);
@@ -146,7 +136,9 @@ export class GroupInvitations {
         lets(record, state.members.get(creator), group, now) &&
         (member.role !== 'member' || record.creator === self),
     );
-    const active = await Promise.all(shown.map(async ({ creator }) => this.isActive(state, creator)));
+    const active = await Promise.all(
+      shown.map(async ({ creator }) => isCreatorActive(this.context.store, state, creator)),
+    );
     const working = shown.filter((_, i) => active[i]);
     const views = await Promise.all(working.map(async ({ id, record }) => this.view(groupId, id, record)));
     return views.sort((a, b) => b.createTime - a.createTime);
@@ -175,46 +167,6 @@ export class GroupInvitations {
     });
   }
 
-  /** Reads an invitation for `grant`. Throws INVITATION_ENDED. */
-  async read(groupId: string, id: string, state: GroupState | undefined): Promise<UsedInvitation> {
-    const { store } = this.context;
-    const found = await readRecord(store, keys.invitation(groupId, id), records.invitation);
-    if (!found || !state) throw new ChatError('INVITATION_ENDED');
-    const { record } = found;
-    const people = await this.people.of(groupId, [], [record.creator]);
-    const creator = foldUsername(people(record.creator).username);
-    await readMembers(store, groupId, state.members, [creator]);
-    if (!(await this.isActive(state, creator))) throw new ChatError('INVITATION_ENDED');
-    return { id, record, creator };
-  }
-
-  /** The older messages that the invitation makes readable. Throws INVITATION_ENDED. */
-  grant(draft: GroupDraft, { id, record, creator }: UsedInvitation): Readable {
-    const invitation = draft.invitations.has(id) ? draft.invitations.get(id) : record;
-    const member = draft.member(creator);
-    if (!invitation || !member || !lets(invitation, member, draft.group, draft.now)) {
-      throw new ChatError('INVITATION_ENDED');
-    }
-    // Newcomers can't read more than the creator of the invitation can read now.
-    return intersection(invitation.readable, member.readable);
-  }
-
-  /** Counts one more use. */
-  count(draft: GroupDraft, { id, record }: UsedInvitation): void {
-    const invitation = draft.invitations.get(id) ?? record;
-    const used = { ...invitation, uses: invitation.uses + 1 };
-    draft.invitations.set(id, used);
-    draft.putRow(keys.invitation(draft.groupId, id), records.invitation.encode(used));
-  }
-
-  /** A disabled or suspended account stays a member, but must not come back under another name with its own invitation. */
-  private async isActive({ members }: GroupState, creator: string): Promise<boolean> {
-    const member = members.get(creator);
-    const { store } = this.context;
-    if (!member || !(await findProfile(store, member.accountId))) return false;
-    return !(await isSuspended(store, member.accountId));
-  }
-
   /** Also reads the creators into `state`. */
   private async all(groupId: string, { members }: GroupState): Promise<readonly UsedInvitation[]> {
     const { store } = this.context;
@@ -240,24 +192,4 @@ export class GroupInvitations {
     const { username } = (await this.people.of(groupId, [], [creator]))(creator);
     return { id, code: `${groupId}.${id}`, createTime, expireTime, maxUses: most, uses, creator: username };
   }
-}
-
-/**
- * Whether an invitation still works. `creator`: the member who has the creator's username now. The group keeps the
- * invitations of somebody who leaves, as it keeps the role, until a moderator ends them. Those of people who were
- * removed or banned do not work.
- */
-function lets(
-  invitation: InvitationRecord,
-  creator: MemberRecord | undefined,
-  group: GroupRecord,
-  now: Time,
-): boolean {
-  if (creator?.number !== invitation.creator) return false;
-  const invites = creator.state === 'in' || creator.state === 'left';
-  return invites && works(invitation, now) && !refusal(creator, 'add', group);
-}
-
-function works({ expireTime, maxUses: most, uses }: InvitationRecord, now: Time): boolean {
-  return expireTime > now && (most === 0 || uses < most);
 }

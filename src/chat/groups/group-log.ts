@@ -30,6 +30,8 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
 
   constructor(
     private readonly store: Store,
+    /** For the group's own rows, which the check of the head covers. */
+    private readonly replica: Pick<Store, 'read'>,
     private readonly groupId: string,
     private readonly people: GroupPeople,
   ) {
@@ -41,8 +43,8 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
     return true;
   }
 
-  async read(before: GroupState | undefined): Promise<GroupState | undefined> {
-    return readGroup(this.store, this.groupId, before);
+  async read(store: Pick<Store, 'read'>, before: GroupState | undefined): Promise<GroupState | undefined> {
+    return readGroup(store, this.groupId, before);
   }
 
   async prepare(
@@ -53,14 +55,14 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
   ): Promise<readonly GroupOperation[]> {
     if (state) {
       if (state.members.size > keptMembers) state.members.clear();
-      await readMembers(this.store, this.groupId, state.members, operations.flatMap(namesIn));
+      await readMembers(this.replica, this.groupId, state.members, operations.flatMap(namesIn));
       const needsOf = operations.map((one) => threadNeeds(one, state, named));
       const needs = needsOf.flat();
       await this.readSenders(state, [
         ...operations.flatMap((one) => (one.type === 'delete' ? one.seqs : [])),
         ...needs.flatMap(({ seq, leaves }) => (leaves ? [seq] : [])),
       ]);
-      const threads = await readThreadBase(this.store, this.groupId, state, needs, named.messages);
+      const threads = await readThreadBase(this.replica, this.groupId, state, needs, named.messages);
       const calls = operations.flatMap((one, i) => threadCalls(one, state, named, needsOf[i] ?? [], threads));
       const peopleOf = async (numbers: readonly number[]) =>
         this.people.of(this.groupId, [], numbers, state.head.changes);
@@ -143,7 +145,7 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
     const whole = Math.floor(head.seq / senderBlock);
     const wanted = [...new Set(seqs.map(blockOf))].filter((block) => block < whole);
     if (wanted.length === 0) return;
-    const { results } = await this.store.read(
+    const { results } = await this.replica.read(
       wanted.map((block) => ({ key: keys.senders(this.groupId, block) })),
     );
     wanted.forEach((block, i) => {

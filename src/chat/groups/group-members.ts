@@ -6,20 +6,9 @@ import type { ConversationWriters } from '../messages/conversation-writers.js';
 import { changeGroup } from './group-change.js';
 import { GroupEntries } from './group-entries.js';
 import type { Newcomer } from './group-entries.js';
-import type { GroupInvitations, UsedInvitation } from './group-invitations.js';
 import type { MemberRecord } from './group-records.js';
-import { authorize, outranks } from './group-rights.js';
-import {
-  admit,
-  dismiss,
-  findHeir,
-  heirOf,
-  introduce,
-  isLastPerson,
-  promote,
-  setRole,
-  turnAway,
-} from './group-roster.js';
+import { authorize } from './group-rights.js';
+import { dismiss, findHeir, heirOf, isLastPerson, promote } from './group-roster.js';
 import type { Heir } from './group-roster.js';
 import type { Groups } from './groups.js';
 import type { Handles } from './handles.js';
@@ -45,7 +34,6 @@ export class GroupMembers {
     private readonly accesses: Accesses,
     private readonly usernames: Usernames,
     private readonly handles: Handles,
-    private readonly invitations: GroupInvitations,
   ) {
     this.entries = new GroupEntries(context.store);
   }
@@ -89,8 +77,7 @@ export class GroupMembers {
    * head, and the commit fails. Throws ACCOUNT_NOT_FOUND.
    */
   async requireActive(newcomers: readonly Newcomer[]): Promise<void> {
-    const active = await this.entries.active(newcomers.map(({ accountId }) => accountId));
-    if (!active) throw new ChatError('ACCOUNT_NOT_FOUND');
+    await this.entries.requireActive(newcomers);
   }
 
   /** `invitation`: id of the invitation to use. */
@@ -108,25 +95,7 @@ export class GroupMembers {
     if (known?.record.accountId === accountId && known.record.state === 'banned')
       throw new ChatError('BANNED');
     const newcomers = await this.enter([accountId], groupId);
-    let used: UsedInvitation | undefined;
-    await changeGroup(this.writers.group(groupId), {
-      names: [folded],
-      prepare: async (state) => {
-        await this.requireActive(newcomers);
-        if (invitation !== undefined) used = await this.invitations.read(groupId, invitation, state);
-      },
-      apply: (draft) => {
-        const before = draft.member(folded);
-        if (before?.accountId === accountId && before.state === 'in') return;
-        if (before?.accountId === accountId && before.state === 'banned') throw new ChatError('BANNED');
-        if (!used && draft.group.join !== 'open') throw new ChatError('GROUP_NOT_FOUND');
-        const granted = used ? this.invitations.grant(draft, used) : [];
-        const [number] = admit(draft, newcomers, granted);
-        if (number === undefined) return;
-        if (used) this.invitations.count(draft, used);
-        draft.announce(number, 'joined');
-      },
-    });
+    await this.writers.group(groupId).request({ accountId, folded }, { type: 'join', newcomers, invitation });
   }
 
   async add(caller: Caller, request: Parameters<Groups['addMembers']>[1]): Promise<void> {
@@ -138,33 +107,7 @@ export class GroupMembers {
     if (group) authorize(member, 'add', group);
     const ids = await this.findAccounts(caller, request.usernames);
     const newcomers = await this.enter(ids, groupId);
-    let unwilling: ReadonlySet<string> = new Set();
-    const gone = await changeGroup(this.writers.group(groupId), {
-      names: [actor.folded, ...newcomers.map(({ folded }) => folded)],
-      weight: 4 + 3 * ids.length,
-      prepare: async () => {
-        await this.requireActive(newcomers);
-        unwilling = await this.unwilling(ids, caller);
-      },
-      apply: (draft) => {
-        const { number, role, readable } = draft.actor(actor, 'add');
-        for (const { accountId, folded, username } of newcomers) {
-          const member = draft.member(folded);
-          const banned = member?.accountId === accountId && member.state === 'banned';
-          if (banned && role === 'member') throw new ChatError('MEMBER_BANNED', { about: username });
-        }
-        const willing = newcomers.filter(({ accountId }) => !unwilling.has(accountId));
-        const added = admit(draft, willing, allHistory ? readable : []);
-        const away = turnAway(
-          draft,
-          newcomers.filter(({ accountId }) => unwilling.has(accountId)),
-        );
-        const subjects = [...added, ...away.map((member) => member.number)];
-        if (subjects.length > 0) draft.announce(number, 'added', { subjects });
-        for (const member of away) draft.announce(member.number, 'left');
-        return away;
-      },
-    });
+    const gone = await this.writers.group(groupId).request(actor, { type: 'add', newcomers, allHistory });
     await this.noteTurnedAway(gone, groupId);
   }
 
@@ -178,30 +121,10 @@ export class GroupMembers {
   }
 
   async leave(caller: Caller, groupId: string): Promise<string | undefined> {
-    const { accountId } = caller;
     const actor = await this.usernames.writer(caller);
-    let heir: Heir | undefined;
-    let owner: MemberRecord | undefined;
-    const gone = await changeGroup(this.writers.group(groupId), {
-      names: [actor.folded],
-      frees: true,
-      prepare: async (state) => {
-        heir = await findHeir(this.context.store, groupId, state, actor.folded);
-      },
-      apply: (draft, unsure) => {
-        const known = draft.member(actor.folded);
-        if (unsure && known?.accountId === accountId && known.state !== 'in') return known;
-        const member = draft.actor(actor);
-        if (isLastPerson(draft, heir)) throw new ChatError('LAST_MEMBER');
-        owner = heirOf(draft, member, heir);
-        promote(draft, member.number, owner);
-        const dismissed = dismiss(draft, member, 'left');
-        draft.announce(member.number, 'left');
-        return dismissed;
-      },
-    });
+    const { gone, owner } = await this.writers.group(groupId).request(actor, { type: 'leave' });
     await this.noteLeft(gone, groupId);
-    return owner?.username;
+    return owner;
   }
 
   async remove(caller: Caller, request: Parameters<Groups['removeMember']>[1]): Promise<void> {
@@ -212,30 +135,7 @@ export class GroupMembers {
     const { member: self } = await this.accesses.requireGroup(caller, groupId);
     authorize(self, 'moderate');
     const stranger = ban ? await this.findStranger(username, groupId) : undefined;
-    const gone = await changeGroup(this.writers.group(groupId), {
-      names: [actor.folded, folded],
-      frees: true,
-      prepare: async () => this.requireActive(stranger ? [stranger] : []),
-      apply: (draft, unsure): MemberRecord => {
-        const { number: own, role } = draft.actor(actor, 'moderate');
-        if (folded === actor.folded) throw new ChatError('NOT_YOURSELF');
-        const member = draft.member(folded) ?? (stranger && introduce(draft, stranger));
-        if (!member || (member.state !== 'in' && !ban)) {
-          if (member && unsure) return member;
-          throw new ChatError('MEMBER_NOT_FOUND');
-        }
-        // Also check the role of a former member, who would get it back when joining again.
-        if (role !== 'owner' && !outranks(role, member.role)) throw new ChatError('OWNERS_ONLY');
-        if (member.state !== 'in') {
-          const banned: MemberRecord = { ...member, role: 'member', state: 'banned' };
-          draft.setMember(banned);
-          return banned;
-        }
-        const dismissed = dismiss(draft, member, ban ? 'banned' : 'removed');
-        draft.announce(own, 'removed', { subjects: [member.number] });
-        return dismissed;
-      },
-    });
+    const gone = await this.writers.group(groupId).request(actor, { type: 'remove', folded, ban, stranger });
     await this.noteLeft(gone, groupId);
   }
 
@@ -249,19 +149,7 @@ export class GroupMembers {
     else validateAnyName(username);
     const folded = foldUsername(username);
     const actor = await this.usernames.writer(caller);
-    await changeGroup(this.writers.group(groupId), {
-      names: [actor.folded, folded],
-      frees: role === 'member',
-      apply: (draft) => {
-        const { number } = draft.actor(actor, 'own');
-        const member = draft.member(folded);
-        if (member?.state !== 'in') throw new ChatError('MEMBER_NOT_FOUND');
-        if (member.role === role) return;
-        if (member.role === 'owner' && draft.group.owners.length === 1) throw new ChatError('LAST_OWNER');
-        setRole(draft, member, role);
-        draft.announce(number, 'role', { subjects: [member.number], text: role });
-      },
-    });
+    await this.writers.group(groupId).request(actor, { type: 'role', folded, role });
   }
 
   /**

@@ -92,6 +92,8 @@ export type GroupHeadRecord = {
   readonly reports: number;
   /** Increases with each activity in a thread; 0: the group has never had one. */
   readonly threadTurn: number;
+  /** Forwarded operations with a lower epoch are not applied (src/chat/forwarding/fence.ts). */
+  readonly epoch: number;
 };
 
 /** Partition conversation: a present or former member of a group. The key has the folded username. */
@@ -212,7 +214,7 @@ export const groupRecords = {
   ),
   groupHead: defineRecord<GroupHeadRecord>(
     'head of a group',
-    3,
+    4,
     {
       seq: number,
       lastTime: number,
@@ -225,8 +227,9 @@ export const groupRecords = {
       senders: bytes,
       reports: number,
       threadTurn: number,
+      epoch: number,
     },
-    { reports: { since: 2, before: 0 }, threadTurn: { since: 3, before: 0 } },
+    { reports: { since: 2, before: 0 }, threadTurn: { since: 3, before: 0 }, epoch: { since: 4, before: 0 } },
   ),
   member: defineRecord<MemberRecord>(
     'member',

@@ -31,8 +31,9 @@ export type GroupState = LogState & {
 
 const nothingReported: ReportedRecord = { seqs: [], first: [] };
 
-/** Uses the version that programs before schema 3 can read, unless there are reports or threads. */
+/** Uses the oldest version that can hold the head, because older programs may read it. */
 export function encodeGroupHead(head: GroupHeadRecord): Uint8Array {
+  if (head.epoch > 0) return records.groupHead.encode(head, 4);
   return records.groupHead.encode(head, head.threadTurn > 0 ? 3 : head.reports === 0 ? 1 : 2);
 }
 

@@ -47,7 +47,7 @@ export class ImportedDirects {
     const memberIds = pair.map(({ accountId }) => accountId);
     const people = request.people.map((one) => ({ ...one, number: memberIds.indexOf(one.accountId) }));
     requireValid(people.every(({ number }) => number >= 0));
-    const state = await new DirectLog(store, id).read();
+    const state = await new DirectLog(id).read(store);
     const before = state?.head ?? emptyHead(pair.length);
     if (isShut(before)) throw new ChatError('CONVERSATION_CLOSED');
     if (before.seq !== afterSeq) return notStored;

@@ -8,7 +8,7 @@ import { introduce } from '../groups/group-roster.js';
 import { newGroup } from '../groups/group-settings.js';
 import type { GroupState } from '../groups/group-state.js';
 import type { Handles } from '../groups/handles.js';
-import { CommitTooLarge } from '../messages/conversation-writer.js';
+import { CommitTooLarge } from '../messages/commit-queue.js';
 import type { ConversationWriters } from '../messages/conversation-writers.js';
 import { optimistically } from '../optimistic.js';
 import { announce, rowOf } from './imported-members.js';

@@ -58,7 +58,7 @@ export async function readImported(
 }
 
 async function ofDirect(store: Store, id: string) {
-  const head = (await new DirectLog(store, id).read())?.head;
+  const head = (await new DirectLog(id).read(store))?.head;
   const closed = head !== undefined && isShut(head);
   return {
     closed,

@@ -11,9 +11,8 @@ import { markOf } from './edit-marks.js';
 import { checkConversationId, isGroupId } from '../ids.js';
 import { keys, reactorRange } from '../keys.js';
 import type { Mentioned } from './mentioned.js';
-import type { Writer, ChangedMessage } from './message-operations.js';
+import type { Writer } from './message-operations.js';
 import { checkText } from './message-text.js';
-import { withAnnotation } from './message-views.js';
 import type { MessageViews } from './message-views.js';
 import { Paging } from '../paging.js';
 import { isReadable } from '../conversations/readable.js';
@@ -50,15 +49,10 @@ export class ChangeStore implements Changes {
     const writer = this.writers.get(id);
     const mentioned = isGroupId(id) ? await this.mentioned.in(caller, id, text, seq) : [];
     const mark = markOf(clientEditId, text);
-    const { stored, annotation, own } = await writer.changeMessage<ChangedMessage>((resolve, reject) => ({
-      type: 'edit',
-      ...{ sender, seq, text, mark, base, mentioned, resolve, reject },
-    }));
-    const reacted = new Set(own.map((emoji) => `${seq} ${emoji}`));
-    return afterCommit(async () => {
-      const message = withAnnotation(await writer.show(stored), annotation, reacted);
-      return (await this.ignored.without(caller.accountId, id, [message]))[0] ?? message;
-    });
+    const message = await writer.edit({ type: 'edit', sender, seq, text, mark, base, mentioned });
+    return afterCommit(
+      async () => (await this.ignored.without(caller.accountId, id, [message]))[0] ?? message,
+    );
   }
 
   async listVersions(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<MessageVersion[]> {
@@ -85,10 +79,7 @@ export class ChangeStore implements Changes {
     const emoji = parseEmoji(request.emoji);
     if (emoji === undefined) throw new ChatError('EMOJI_INVALID');
     const sender = await this.writerIn(caller, id);
-    await this.writers.get(id).changeMessage<undefined>((done, reject) => ({
-      type: 'react',
-      ...{ sender, seq, emoji, remove, resolve: () => done(undefined), reject },
-    }));
+    await this.writers.get(id).toggle({ type: 'react', sender, seq, emoji, remove });
   }
 
   async listReactions(
@@ -129,10 +120,7 @@ export class ChangeStore implements Changes {
   async pin(caller: Caller, request: MessageRequest & { readonly remove: boolean }): Promise<void> {
     const { conversationId: id, seq, remove } = request;
     const sender = await this.writerIn(caller, id);
-    await this.writers.get(id).changeMessage<undefined>((done, reject) => ({
-      type: 'pin',
-      ...{ sender, seq, remove, resolve: () => done(undefined), reject },
-    }));
+    await this.writers.get(id).toggle({ type: 'pin', sender, seq, remove });
   }
 
   async listPinned(caller: Caller, id: string): Promise<readonly PinnedMessage[]> {

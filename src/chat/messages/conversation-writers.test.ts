@@ -17,7 +17,7 @@ async function startWriters(maxIdleSize?: number) {
     random: (count: number) => new Uint8Array(count),
     logger: silentLogger,
   };
-  const writers = new ConversationWriters(context, new GroupPeople(store), maxIdleSize);
+  const writers = new ConversationWriters(context, new GroupPeople(store), { maxIdleSize });
   const writer = writers.get(conversationId);
   const append = async (text: string) =>
     writer.append({

@@ -1,6 +1,12 @@
 import { LRUCache } from 'lru-cache';
 import type { ChatContext } from '../chat-context.js';
 import { ConversationWriter } from './conversation-writer.js';
+import type { WriterParts } from './conversation-writer.js';
+import { WriterCoordinator } from '../forwarding/writer-coordinator.js';
+import { changeGroup } from '../groups/group-change.js';
+import { changeFor } from '../groups/group-requests.js';
+import { ReplicaReader } from './replica-reader.js';
+import { SendOrder } from './send-order.js';
 import { DirectLog } from '../conversations/direct-log.js';
 import type { DirectOperation, DirectState } from '../conversations/direct-log.js';
 import { Gate } from '../gate.js';
@@ -32,14 +38,24 @@ export class ConversationWriters {
     if (!this.held.get(id)?.deref()) this.held.delete(id);
   });
 
-  private readonly scans = new Gate(scans);
+  private readonly parts: WriterParts;
 
   /** `maxIdleSize`: of the idle writers, in index entries. */
   constructor(
     private readonly context: ChatContext,
     private readonly people: GroupPeople,
-    maxIdleSize = idleSize,
+    { maxIdleSize = idleSize, coordinator = new WriterCoordinator(context) } = {},
   ) {
+    this.parts = {
+      context,
+      coordinator,
+      scans: new Gate(scans),
+      order: new SendOrder(),
+      changeGroup: async (groupId, by, request, attempt) => {
+        const change = changeFor({ store: context.store, people, groupId }, by, request);
+        return changeGroup(this.group(groupId), change, attempt);
+      },
+    };
     this.idle = new LRUCache({ maxSize: maxIdleSize, sizeCalculation: (writer) => writer.size });
   }
 
@@ -76,7 +92,7 @@ export class ConversationWriters {
   }
 
   private create(id: string): DirectWriter | GroupWriter {
-    const { context, scans: gate } = this;
+    const { context, parts } = this;
     const onIdle = (writer: DirectWriter | GroupWriter) => {
       this.busy.delete(id);
       // The cache measures a writer only when it is added, and writers grow: add it again.
@@ -84,11 +100,12 @@ export class ConversationWriters {
       this.idle.set(id, writer);
     };
     const { store } = context;
+    const replica = new ReplicaReader(store);
     if (isGroupId(id)) {
-      const log = new GroupLog(store, id, this.people);
-      return new ConversationWriter<GroupState, GroupOperation>(context, id, log, gate, onIdle);
+      const log = new GroupLog(store, replica, id, this.people);
+      return new ConversationWriter<GroupState, GroupOperation>(parts, id, log, replica, onIdle);
     }
-    const log = new DirectLog(store, id);
-    return new ConversationWriter<DirectState, DirectOperation>(context, id, log, gate, onIdle);
+    const log = new DirectLog(id);
+    return new ConversationWriter<DirectState, DirectOperation>(parts, id, log, replica, onIdle);
   }
 }

@@ -16,7 +16,7 @@ const longest = 200;
 const [firstRow, longestRow] = [8, 64];
 
 /**
- * Shares a conversation fairly between nodes that write to it at the same time. A node that has just
+ * Shares a conversation fairly with nodes before schema 6, which do not forward operations. A node that has just
  * committed knows the new head and would win every race, while the others still have to read it. So it waits
  * before its next commit: every time if another node has won recently, otherwise now and then. Messages that
  * arrive during the wait join the next commit.

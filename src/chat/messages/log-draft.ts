@@ -26,6 +26,7 @@ export type LogHead = {
   readonly lastTime: Time;
   readonly closed: boolean;
   readonly deletions: number;
+  readonly epoch: number;
 };
 
 /** A conversation as stored at one revision of its head. */
@@ -82,6 +83,7 @@ export abstract class LogDraft<Operation extends { readonly reject: (error: unkn
   protected abstract editMentions(operation: Edit, message: StoredMessage): readonly number[];
   /** Stores the number of the last change log entry in the head. */
   protected abstract noteLogged(number: number): void;
+  protected abstract setEpoch(epoch: number): void;
   /** Writes that are shared by all operations, such as that of the head. */
   protected abstract headWrite(): readonly Write[];
   /** The conversation after the commit, which got this revision. */
@@ -95,6 +97,11 @@ export abstract class LogDraft<Operation extends { readonly reject: (error: unkn
         operation.reject(error);
       });
     }
+  }
+
+  /** Stores a higher epoch in the head, even if the operations change nothing. */
+  raiseEpoch(epoch: number): void {
+    if (this.head && !this.head.closed && this.head.epoch < epoch) this.setEpoch(epoch);
   }
 
   /** Whether there is anything to commit. */

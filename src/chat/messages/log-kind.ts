@@ -1,4 +1,4 @@
-import type { Key } from '../../kv/store.js';
+import type { Key, Store } from '../../kv/store.js';
 import type { DraftBase, LogDraft, LogState } from './log-draft.js';
 import type { StoredMessage } from './message-log.js';
 import type { Append } from './message-operations.js';
@@ -16,7 +16,7 @@ export interface LogKind<
   /** Key of the conversation's head. Every commit checks its revision. */
   readonly headKey: Key;
   /** Reads the state from the store. `before`: the last known state, from which caches can be reused. */
-  read(before: State | undefined): Promise<State | undefined>;
+  read(store: Pick<Store, 'read'>, before: State | undefined): Promise<State | undefined>;
   /**
    * Reads further data that the operations need. Every change to this data also changes the head, so the data
    * is valid if the commit succeeds. Rejects operations that can't be done and returns the others. `unsure`:

@@ -20,7 +20,7 @@ export class SentIndex {
   from: number;
 
   constructor(
-    private readonly store: Store,
+    private readonly store: Pick<Store, 'read'>,
     private readonly conversationId: string,
     headSeq: number,
   ) {

@@ -6,7 +6,6 @@ import { ChatError } from '../chat-error.js';
 import type { Accesses } from '../conversations/access.js';
 import { encodeGroupEntry } from '../conversations/conversation-entries.js';
 import { isReadable, readableFrom, readableUpTo } from '../conversations/readable.js';
-import { changeGroup } from '../groups/group-change.js';
 import { checkConversationId, isGroupId } from '../ids.js';
 import { keys } from '../keys.js';
 import type { ConversationWriters } from '../messages/conversation-writers.js';
@@ -20,7 +19,6 @@ import { firstSchemaWith, requireSchema } from '../schema.js';
 import { requireVoice } from '../standing.js';
 import type { Caller, Message, Page } from '../types.js';
 import { firstAnswers, lastAnswers } from './answer-rows.js';
-import { following, moving, titling } from './thread-changes.js';
 import { threadKeys } from './thread-keys.js';
 import { ThreadList } from './thread-list.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
@@ -124,7 +122,7 @@ export class ThreadStore implements Threads {
   async follow(caller: Caller, request: ThreadRequest & { readonly leave: boolean }): Promise<ThreadState> {
     const { conversationId: id, threadSeq, leave } = request;
     const by = await this.writerIn(caller, id);
-    const root = await changeGroup(this.parts.writers.group(id), following(by, threadSeq, leave));
+    const root = await this.parts.writers.group(id).request(by, { type: 'follow', seq: threadSeq, leave });
     return afterCommit(async () => this.state(caller, id, root));
   }
 
@@ -133,7 +131,7 @@ export class ThreadStore implements Threads {
     const { conversationId: id, seq, threadSeq } = request;
     const by = await this.writerIn(caller, id);
     await this.requireMessage(caller, id, seq);
-    await changeGroup(this.parts.writers.group(id), moving(by, seq, threadSeq));
+    await this.parts.writers.group(id).request(by, { type: 'move', seq, threadSeq });
     return afterCommit(async () => this.requireMessage(caller, id, seq));
   }
 
@@ -143,7 +141,7 @@ export class ThreadStore implements Threads {
     const title = checkedTitle(request.title);
     const by = await this.writerIn(caller, id);
     await this.requireMessage(caller, id, seq);
-    await changeGroup(this.parts.writers.group(id), titling(by, seq, title));
+    await this.parts.writers.group(id).request(by, { type: 'title', seq, title });
     return afterCommit(async () => this.requireMessage(caller, id, seq));
   }
 

@@ -4,8 +4,8 @@
 
 // What the nodes of a cluster ask each other, with the secret that they share. Not for clients.
 
-import type { GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
-import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
+import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
+import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
 import type { Node } from "../../v1/cluster_pb.js";
 import { file_holdfast_v1_cluster } from "../../v1/cluster_pb.js";
 import type { CallSignal, Typing } from "../../v1/message_pb.js";
@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/internal/v1/node.proto.
  */
 export const file_holdfast_internal_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSIfCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCCJeCg9HZXROb2RlUmVzcG9uc2USHwoEbm9kZRgBIAEoCzIRLmhvbGRmYXN0LnYxLk5vZGUSKgoFY2xvY2sYAiABKAsyGy5ob2xkZmFzdC5pbnRlcm5hbC52MS5DbG9jayJZCgVDbG9jaxIRCgl3YWxsX3RpbWUYASABKAESGQoMc2VydmljZV90aW1lGAIgASgBSACIAQESEQoJY29uZmlybWVkGAMgASgIQg8KDV9zZXJ2aWNlX3RpbWUijwEKEFNoYXJlTGl2ZVJlcXVlc3QSLgoHcHJlc2VudBgBIAMoCzIdLmhvbGRmYXN0LmludGVybmFsLnYxLlByZXNlbnQSIwoGdHlwaW5nGAIgAygLMhMuaG9sZGZhc3QudjEuVHlwaW5nEiYKBWNhbGxzGAMgAygLMhcuaG9sZGZhc3QudjEuQ2FsbFNpZ25hbCJICgdQcmVzZW50EhIKCmFjY291bnRfaWQYASABKAkSEgoKYWN0aXZlX2ZvchgCIAEoDRIVCg1jb25uZWN0ZWRfZm9yGAMgASgNIhMKEVNoYXJlTGl2ZVJlc3BvbnNlImUKDUNvbW1pdFJlcXVlc3QSDQoFbm9uY2UYASABKAwSDQoFcHJvb2YYAiABKAwSNgoHY29tbWl0cxgDIAMoCzIlLmhvbGRmYXN0LmludGVybmFsLnYxLkZvcndhcmRlZENvbW1pdCKSAQoPRm9yd2FyZGVkQ29tbWl0Eg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEi4KBmNoZWNrcxgDIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleUNoZWNrEi4KBndyaXRlcxgEIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleVdyaXRlIikKCEtleUNoZWNrEgsKA2tleRgBIAEoDBIQCghyZXZpc2lvbhgCIAEoAyJBCghLZXlXcml0ZRILCgNrZXkYASABKAwSDwoFdmFsdWUYAiABKAxIABINCgNlbmQYAyABKAxIAEIICgZjaGFuZ2UihQEKDkNvbW1pdFJlc3BvbnNlEg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjUKCG91dGNvbWVzGAMgAygLMiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0T3V0Y29tZRIPCgdsZWF2aW5nGAQgASgIEg0KBWNsb2NrGAUgASgBImoKDUNvbW1pdE91dGNvbWUSDgoGbnVtYmVyGAEgASgNEhAKCHJldmlzaW9uGAIgASgDEg0KBWVycm9yGAMgASgJEg8KB21lc3NhZ2UYBCABKAkSFwoPZmFpbGVkX3JldmlzaW9uGAUgASgDIjMKBVBpZWNlEgwKBG5hbWUYASABKAkSDAoEc2l6ZRgCIAEoDRIOCgZoYXNoZXMYAyABKAwiTgoQVGFrZVBpZWNlUmVxdWVzdBIqCgVwaWVjZRgBIAEoCzIbLmhvbGRmYXN0LmludGVybmFsLnYxLlBpZWNlEg4KBmhvbGRlchgCIAEoCSITChFUYWtlUGllY2VSZXNwb25zZSJYChBSZWFkUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDAoEZnJvbRgCIAEoDRIKCgJ0bxgDIAEoDSIhChFSZWFkUGllY2VSZXNwb25zZRIMCgRkYXRhGAEgASgMIiQKE1JlbW92ZVBpZWNlc1JlcXVlc3QSDQoFbmFtZXMYASADKAkiFgoUUmVtb3ZlUGllY2VzUmVzcG9uc2UiIwoSU2VhcmNoSW5kZXhSZXF1ZXN0Eg0KBXF1ZXJ5GAEgASgJIiUKE1NlYXJjaEluZGV4UmVzcG9uc2USDgoGYW5zd2VyGAEgASgJMqUFCgtOb2RlU2VydmljZRJWCgdHZXROb2RlEiQuaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Tm9kZVJlcXVlc3QaJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXROb2RlUmVzcG9uc2USXAoJU2hhcmVMaXZlEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2hhcmVMaXZlUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLlNoYXJlTGl2ZVJlc3BvbnNlElcKBkNvbW1pdBIjLmhvbGRmYXN0LmludGVybmFsLnYxLkNvbW1pdFJlcXVlc3QaJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRSZXNwb25zZSgBMAESXAoJVGFrZVBpZWNlEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuVGFrZVBpZWNlUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLlRha2VQaWVjZVJlc3BvbnNlEl4KCVJlYWRQaWVjZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlJlYWRQaWVjZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkUGllY2VSZXNwb25zZTABEmUKDFJlbW92ZVBpZWNlcxIpLmhvbGRmYXN0LmludGVybmFsLnYxLlJlbW92ZVBpZWNlc1JlcXVlc3QaKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZW1vdmVQaWVjZXNSZXNwb25zZRJiCgtTZWFyY2hJbmRleBIoLmhvbGRmYXN0LmludGVybmFsLnYxLlNlYXJjaEluZGV4UmVxdWVzdBopLmhvbGRmYXN0LmludGVybmFsLnYxLlNlYXJjaEluZGV4UmVzcG9uc2ViBnByb3RvMw", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
+  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSIfCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCCJeCg9HZXROb2RlUmVzcG9uc2USHwoEbm9kZRgBIAEoCzIRLmhvbGRmYXN0LnYxLk5vZGUSKgoFY2xvY2sYAiABKAsyGy5ob2xkZmFzdC5pbnRlcm5hbC52MS5DbG9jayJZCgVDbG9jaxIRCgl3YWxsX3RpbWUYASABKAESGQoMc2VydmljZV90aW1lGAIgASgBSACIAQESEQoJY29uZmlybWVkGAMgASgIQg8KDV9zZXJ2aWNlX3RpbWUijwEKEFNoYXJlTGl2ZVJlcXVlc3QSLgoHcHJlc2VudBgBIAMoCzIdLmhvbGRmYXN0LmludGVybmFsLnYxLlByZXNlbnQSIwoGdHlwaW5nGAIgAygLMhMuaG9sZGZhc3QudjEuVHlwaW5nEiYKBWNhbGxzGAMgAygLMhcuaG9sZGZhc3QudjEuQ2FsbFNpZ25hbCJICgdQcmVzZW50EhIKCmFjY291bnRfaWQYASABKAkSEgoKYWN0aXZlX2ZvchgCIAEoDRIVCg1jb25uZWN0ZWRfZm9yGAMgASgNIhMKEVNoYXJlTGl2ZVJlc3BvbnNlIqMBCg1Db21taXRSZXF1ZXN0Eg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjYKB2NvbW1pdHMYAyADKAsyJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRDb21taXQSPAoKb3BlcmF0aW9ucxgEIAMoCzIoLmhvbGRmYXN0LmludGVybmFsLnYxLkZvcndhcmRlZE9wZXJhdGlvbiKAAQoSRm9yd2FyZGVkT3BlcmF0aW9uEg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEhcKD2NvbnZlcnNhdGlvbl9pZBgDIAEoCRINCgVlcG9jaBgEIAEoDRIOCgZ1bnN1cmUYBSABKAgSEQoJb3BlcmF0aW9uGAYgASgJItUBChBPcGVyYXRpb25PdXRjb21lEg4KBm51bWJlchgBIAEoDRI1CgZzdGF0dXMYAiABKA4yJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25TdGF0dXMSDQoFZXBvY2gYAyABKA0SEAoIcmV2aXNpb24YBCABKAMSDgoGcmVzdWx0GAUgASgJEg4KBnJlYXNvbhgGIAEoCRIPCgdtZXNzYWdlGAcgASgJEhgKC3JldHJ5X2RlbGF5GAggASgNSACIAQFCDgoMX3JldHJ5X2RlbGF5IpIBCg9Gb3J3YXJkZWRDb21taXQSDgoGbnVtYmVyGAEgASgNEg8KB2V4cGlyZXMYAiABKAESLgoGY2hlY2tzGAMgAygLMh4uaG9sZGZhc3QuaW50ZXJuYWwudjEuS2V5Q2hlY2sSLgoGd3JpdGVzGAQgAygLMh4uaG9sZGZhc3QuaW50ZXJuYWwudjEuS2V5V3JpdGUiKQoIS2V5Q2hlY2sSCwoDa2V5GAEgASgMEhAKCHJldmlzaW9uGAIgASgDIkEKCEtleVdyaXRlEgsKA2tleRgBIAEoDBIPCgV2YWx1ZRgCIAEoDEgAEg0KA2VuZBgDIAEoDEgAQggKBmNoYW5nZSLlAQoOQ29tbWl0UmVzcG9uc2USDQoFbm9uY2UYASABKAwSDQoFcHJvb2YYAiABKAwSNQoIb3V0Y29tZXMYAyADKAsyIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRPdXRjb21lEg8KB2xlYXZpbmcYBCABKAgSDQoFY2xvY2sYBSABKAESGgoSb3BlcmF0aW9uc192ZXJzaW9uGAYgASgNEkIKEm9wZXJhdGlvbl9vdXRjb21lcxgHIAMoCzImLmhvbGRmYXN0LmludGVybmFsLnYxLk9wZXJhdGlvbk91dGNvbWUiagoNQ29tbWl0T3V0Y29tZRIOCgZudW1iZXIYASABKA0SEAoIcmV2aXNpb24YAiABKAMSDQoFZXJyb3IYAyABKAkSDwoHbWVzc2FnZRgEIAEoCRIXCg9mYWlsZWRfcmV2aXNpb24YBSABKAMiMwoFUGllY2USDAoEbmFtZRgBIAEoCRIMCgRzaXplGAIgASgNEg4KBmhhc2hlcxgDIAEoDCJOChBUYWtlUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDgoGaG9sZGVyGAIgASgJIhMKEVRha2VQaWVjZVJlc3BvbnNlIlgKEFJlYWRQaWVjZVJlcXVlc3QSKgoFcGllY2UYASABKAsyGy5ob2xkZmFzdC5pbnRlcm5hbC52MS5QaWVjZRIMCgRmcm9tGAIgASgNEgoKAnRvGAMgASgNIiEKEVJlYWRQaWVjZVJlc3BvbnNlEgwKBGRhdGEYASABKAwiJAoTUmVtb3ZlUGllY2VzUmVxdWVzdBINCgVuYW1lcxgBIAMoCSIWChRSZW1vdmVQaWVjZXNSZXNwb25zZSIjChJTZWFyY2hJbmRleFJlcXVlc3QSDQoFcXVlcnkYASABKAkiJQoTU2VhcmNoSW5kZXhSZXNwb25zZRIOCgZhbnN3ZXIYASABKAkqqAEKD09wZXJhdGlvblN0YXR1cxIgChxPUEVSQVRJT05fU1RBVFVTX1VOU1BFQ0lGSUVEEAASGQoVT1BFUkFUSU9OX1NUQVRVU19ET05FEAESHAoYT1BFUkFUSU9OX1NUQVRVU19SRUZVU0VEEAISGwoXT1BFUkFUSU9OX1NUQVRVU19GRU5DRUQQAxIdChlPUEVSQVRJT05fU1RBVFVTX0RFQ0xJTkVEEAQypQUKC05vZGVTZXJ2aWNlElYKB0dldE5vZGUSJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXROb2RlUmVxdWVzdBolLmhvbGRmYXN0LmludGVybmFsLnYxLkdldE5vZGVSZXNwb25zZRJcCglTaGFyZUxpdmUSJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5TaGFyZUxpdmVSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2hhcmVMaXZlUmVzcG9uc2USVwoGQ29tbWl0EiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0UmVxdWVzdBokLmhvbGRmYXN0LmludGVybmFsLnYxLkNvbW1pdFJlc3BvbnNlKAEwARJcCglUYWtlUGllY2USJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlUGllY2VSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuVGFrZVBpZWNlUmVzcG9uc2USXgoJUmVhZFBpZWNlEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVhZFBpZWNlUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLlJlYWRQaWVjZVJlc3BvbnNlMAESZQoMUmVtb3ZlUGllY2VzEikuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVtb3ZlUGllY2VzUmVxdWVzdBoqLmhvbGRmYXN0LmludGVybmFsLnYxLlJlbW92ZVBpZWNlc1Jlc3BvbnNlEmIKC1NlYXJjaEluZGV4EiguaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXF1ZXN0GikuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXNwb25zZWIGcHJvdG8z", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
 
 /**
  * @generated from message holdfast.internal.v1.GetNodeRequest
@@ -184,11 +184,18 @@ export type CommitRequest = Message<"holdfast.internal.v1.CommitRequest"> & {
   proof: Uint8Array;
 
   /**
-   * A later message without any asks whether the other node is there. It answers at once.
+   * A later message without commits and operations asks whether the other node is there. It answers at once.
    *
    * @generated from field: repeated holdfast.internal.v1.ForwardedCommit commits = 3;
    */
   commits: ForwardedCommit[];
+
+  /**
+   * Only for a node that has named the same operations_version. It begins them in this order.
+   *
+   * @generated from field: repeated holdfast.internal.v1.ForwardedOperation operations = 4;
+   */
+  operations: ForwardedOperation[];
 };
 
 /**
@@ -197,6 +204,118 @@ export type CommitRequest = Message<"holdfast.internal.v1.CommitRequest"> & {
  */
 export const CommitRequestSchema: GenMessage<CommitRequest> = /*@__PURE__*/
   messageDesc(file_holdfast_internal_v1_node, 6);
+
+/**
+ * A change to a conversation, which the other node authorises, orders and commits.
+ *
+ * @generated from message holdfast.internal.v1.ForwardedOperation
+ */
+export type ForwardedOperation = Message<"holdfast.internal.v1.ForwardedOperation"> & {
+  /**
+   * As in ForwardedCommit. Commits and operations share the numbers.
+   *
+   * @generated from field: uint32 number = 1;
+   */
+  number: number;
+
+  /**
+   * @generated from field: double expires = 2;
+   */
+  expires: number;
+
+  /**
+   * @generated from field: string conversation_id = 3;
+   */
+  conversationId: string;
+
+  /**
+   * It is not applied once the conversation has a higher epoch.
+   *
+   * @generated from field: uint32 epoch = 4;
+   */
+  epoch: number;
+
+  /**
+   * An earlier attempt may have been applied.
+   *
+   * @generated from field: bool unsure = 5;
+   */
+  unsure: boolean;
+
+  /**
+   * An Operation of src/chat/forwarding/operation.ts as JSON.
+   *
+   * @generated from field: string operation = 6;
+   */
+  operation: string;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.ForwardedOperation.
+ * Use `create(ForwardedOperationSchema)` to create a new message.
+ */
+export const ForwardedOperationSchema: GenMessage<ForwardedOperation> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 7);
+
+/**
+ * @generated from message holdfast.internal.v1.OperationOutcome
+ */
+export type OperationOutcome = Message<"holdfast.internal.v1.OperationOutcome"> & {
+  /**
+   * @generated from field: uint32 number = 1;
+   */
+  number: number;
+
+  /**
+   * @generated from field: holdfast.internal.v1.OperationStatus status = 2;
+   */
+  status: OperationStatus;
+
+  /**
+   * The highest epoch of the conversation that the node knows.
+   *
+   * @generated from field: uint32 epoch = 3;
+   */
+  epoch: number;
+
+  /**
+   * A read at this revision includes the operation.
+   *
+   * @generated from field: int64 revision = 4;
+   */
+  revision: bigint;
+
+  /**
+   * With DONE: the result as JSON; empty if there is none.
+   *
+   * @generated from field: string result = 5;
+   */
+  result: string;
+
+  /**
+   * With REFUSED: what the client is told.
+   *
+   * @generated from field: string reason = 6;
+   */
+  reason: string;
+
+  /**
+   * @generated from field: string message = 7;
+   */
+  message: string;
+
+  /**
+   * @generated from field: optional uint32 retry_delay = 8;
+   */
+  retryDelay?: number | undefined;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.OperationOutcome.
+ * Use `create(OperationOutcomeSchema)` to create a new message.
+ */
+export const OperationOutcomeSchema: GenMessage<OperationOutcome> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 8);
 
 /**
  * @generated from message holdfast.internal.v1.ForwardedCommit
@@ -233,7 +352,7 @@ export type ForwardedCommit = Message<"holdfast.internal.v1.ForwardedCommit"> & 
  * Use `create(ForwardedCommitSchema)` to create a new message.
  */
 export const ForwardedCommitSchema: GenMessage<ForwardedCommit> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 7);
+  messageDesc(file_holdfast_internal_v1_node, 9);
 
 /**
  * @generated from message holdfast.internal.v1.KeyCheck
@@ -257,7 +376,7 @@ export type KeyCheck = Message<"holdfast.internal.v1.KeyCheck"> & {
  * Use `create(KeyCheckSchema)` to create a new message.
  */
 export const KeyCheckSchema: GenMessage<KeyCheck> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 8);
+  messageDesc(file_holdfast_internal_v1_node, 10);
 
 /**
  * @generated from message holdfast.internal.v1.KeyWrite
@@ -299,7 +418,7 @@ export type KeyWrite = Message<"holdfast.internal.v1.KeyWrite"> & {
  * Use `create(KeyWriteSchema)` to create a new message.
  */
 export const KeyWriteSchema: GenMessage<KeyWrite> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 9);
+  messageDesc(file_holdfast_internal_v1_node, 11);
 
 /**
  * @generated from message holdfast.internal.v1.CommitResponse
@@ -335,6 +454,18 @@ export type CommitResponse = Message<"holdfast.internal.v1.CommitResponse"> & {
    * @generated from field: double clock = 5;
    */
   clock: number;
+
+  /**
+   * The form of operations that the node takes; 0: none, or not yet.
+   *
+   * @generated from field: uint32 operations_version = 6;
+   */
+  operationsVersion: number;
+
+  /**
+   * @generated from field: repeated holdfast.internal.v1.OperationOutcome operation_outcomes = 7;
+   */
+  operationOutcomes: OperationOutcome[];
 };
 
 /**
@@ -342,7 +473,7 @@ export type CommitResponse = Message<"holdfast.internal.v1.CommitResponse"> & {
  * Use `create(CommitResponseSchema)` to create a new message.
  */
 export const CommitResponseSchema: GenMessage<CommitResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 10);
+  messageDesc(file_holdfast_internal_v1_node, 12);
 
 /**
  * @generated from message holdfast.internal.v1.CommitOutcome
@@ -385,7 +516,7 @@ export type CommitOutcome = Message<"holdfast.internal.v1.CommitOutcome"> & {
  * Use `create(CommitOutcomeSchema)` to create a new message.
  */
 export const CommitOutcomeSchema: GenMessage<CommitOutcome> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 11);
+  messageDesc(file_holdfast_internal_v1_node, 13);
 
 /**
  * @generated from message holdfast.internal.v1.Piece
@@ -414,7 +545,7 @@ export type Piece = Message<"holdfast.internal.v1.Piece"> & {
  * Use `create(PieceSchema)` to create a new message.
  */
 export const PieceSchema: GenMessage<Piece> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 12);
+  messageDesc(file_holdfast_internal_v1_node, 14);
 
 /**
  * @generated from message holdfast.internal.v1.TakePieceRequest
@@ -438,7 +569,7 @@ export type TakePieceRequest = Message<"holdfast.internal.v1.TakePieceRequest"> 
  * Use `create(TakePieceRequestSchema)` to create a new message.
  */
 export const TakePieceRequestSchema: GenMessage<TakePieceRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 13);
+  messageDesc(file_holdfast_internal_v1_node, 15);
 
 /**
  * @generated from message holdfast.internal.v1.TakePieceResponse
@@ -451,7 +582,7 @@ export type TakePieceResponse = Message<"holdfast.internal.v1.TakePieceResponse"
  * Use `create(TakePieceResponseSchema)` to create a new message.
  */
 export const TakePieceResponseSchema: GenMessage<TakePieceResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 14);
+  messageDesc(file_holdfast_internal_v1_node, 16);
 
 /**
  * @generated from message holdfast.internal.v1.ReadPieceRequest
@@ -480,7 +611,7 @@ export type ReadPieceRequest = Message<"holdfast.internal.v1.ReadPieceRequest"> 
  * Use `create(ReadPieceRequestSchema)` to create a new message.
  */
 export const ReadPieceRequestSchema: GenMessage<ReadPieceRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 15);
+  messageDesc(file_holdfast_internal_v1_node, 17);
 
 /**
  * @generated from message holdfast.internal.v1.ReadPieceResponse
@@ -497,7 +628,7 @@ export type ReadPieceResponse = Message<"holdfast.internal.v1.ReadPieceResponse"
  * Use `create(ReadPieceResponseSchema)` to create a new message.
  */
 export const ReadPieceResponseSchema: GenMessage<ReadPieceResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 16);
+  messageDesc(file_holdfast_internal_v1_node, 18);
 
 /**
  * @generated from message holdfast.internal.v1.RemovePiecesRequest
@@ -514,7 +645,7 @@ export type RemovePiecesRequest = Message<"holdfast.internal.v1.RemovePiecesRequ
  * Use `create(RemovePiecesRequestSchema)` to create a new message.
  */
 export const RemovePiecesRequestSchema: GenMessage<RemovePiecesRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 17);
+  messageDesc(file_holdfast_internal_v1_node, 19);
 
 /**
  * @generated from message holdfast.internal.v1.RemovePiecesResponse
@@ -527,7 +658,7 @@ export type RemovePiecesResponse = Message<"holdfast.internal.v1.RemovePiecesRes
  * Use `create(RemovePiecesResponseSchema)` to create a new message.
  */
 export const RemovePiecesResponseSchema: GenMessage<RemovePiecesResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 18);
+  messageDesc(file_holdfast_internal_v1_node, 20);
 
 /**
  * @generated from message holdfast.internal.v1.SearchIndexRequest
@@ -546,7 +677,7 @@ export type SearchIndexRequest = Message<"holdfast.internal.v1.SearchIndexReques
  * Use `create(SearchIndexRequestSchema)` to create a new message.
  */
 export const SearchIndexRequestSchema: GenMessage<SearchIndexRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 19);
+  messageDesc(file_holdfast_internal_v1_node, 21);
 
 /**
  * @generated from message holdfast.internal.v1.SearchIndexResponse
@@ -565,7 +696,49 @@ export type SearchIndexResponse = Message<"holdfast.internal.v1.SearchIndexRespo
  * Use `create(SearchIndexResponseSchema)` to create a new message.
  */
 export const SearchIndexResponseSchema: GenMessage<SearchIndexResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 20);
+  messageDesc(file_holdfast_internal_v1_node, 22);
+
+/**
+ * @generated from enum holdfast.internal.v1.OperationStatus
+ */
+export enum OperationStatus {
+  /**
+   * It may have been applied, or may still be.
+   *
+   * @generated from enum value: OPERATION_STATUS_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: OPERATION_STATUS_DONE = 1;
+   */
+  DONE = 1,
+
+  /**
+   * @generated from enum value: OPERATION_STATUS_REFUSED = 2;
+   */
+  REFUSED = 2,
+
+  /**
+   * Not applied, because of its epoch.
+   *
+   * @generated from enum value: OPERATION_STATUS_FENCED = 3;
+   */
+  FENCED = 3,
+
+  /**
+   * Not applied; the caller commits it by itself.
+   *
+   * @generated from enum value: OPERATION_STATUS_DECLINED = 4;
+   */
+  DECLINED = 4,
+}
+
+/**
+ * Describes the enum holdfast.internal.v1.OperationStatus.
+ */
+export const OperationStatusSchema: GenEnum<OperationStatus> = /*@__PURE__*/
+  enumDesc(file_holdfast_internal_v1_node, 0);
 
 /**
  * Each request names its recipient in the metadata holdfast-cluster and holdfast-node. Any other node refuses it with

@@ -1,0 +1,138 @@
+import { outsideCall } from '../../kv/read-barrier.js';
+import type { ChangeBatch, Key, Revision } from '../../kv/store.js';
+import type { ChatContext } from '../chat-context.js';
+import { isGroupId } from '../ids.js';
+import { keys } from '../keys.js';
+import { defineRecord, kinds } from '../record.js';
+import { firstSchemaWith, hasSchema } from '../schema.js';
+import type { RemoteWriter, WriterOptions } from './remote-writer.js';
+
+/** Milliseconds between reads of a schema that does not allow forwarding yet. */
+const schemaInterval = 2_000;
+/** Bounds of a pause, in milliseconds. */
+const [shortestPause, longestPause] = [100, 1_500];
+/** Length of a pause in commits of the node that asks: enough to read and commit twice. */
+const commitsPerPause = 8;
+
+/** A node that keeps losing the check of a conversation's head asks the others to let it commit. */
+type YieldRequest = { readonly conversationId: string; readonly node: string; readonly milliseconds: number };
+
+const yieldRecord = defineRecord<YieldRequest>('request to yield', 1, {
+  conversationId: kinds.text,
+  node: kinds.text,
+  milliseconds: kinds.number,
+});
+
+type Pause = {
+  readonly headKey: Key;
+  readonly timer: NodeJS.Timeout;
+  /** Of the head's last change since the request; 0: none. */
+  revision: Revision;
+  wake?: () => void;
+};
+
+/**
+ * Coordinates this node's writers with those of the other nodes: whether to forward, and when to yield. A busy writer
+ * knows each new head first, and would win every race against a node that commits by itself. That node may be unable
+ * to reach the writer, so it asks through the store.
+ */
+export class WriterCoordinator {
+  private schemaAllows = false;
+  private nextSchemaRead = 0;
+  private node = '';
+  private readonly yieldKey = keys.yieldRequest();
+  private readonly pauses = new Map<string, Pause>();
+
+  constructor(
+    private readonly context: ChatContext,
+    readonly options: WriterOptions = {},
+  ) {}
+
+  /** Whether all nodes know epochs and requests to yield. */
+  get enabled(): boolean {
+    if (!this.schemaAllows && this.options.remote && this.context.elapsed() >= this.nextSchemaRead)
+      void outsideCall(async () => this.readSchema());
+    return this.schemaAllows;
+  }
+
+  remote(): RemoteWriter | undefined {
+    return this.enabled ? this.options.remote?.() : undefined;
+  }
+
+  async start(): Promise<void> {
+    if (this.options.remote) await this.readSchema();
+  }
+
+  /** `commitTime`: milliseconds that this node's failed commit has taken. */
+  async requestYield(conversationId: string, commitTime: number): Promise<void> {
+    const { store, random } = this.context;
+    this.node ||= Buffer.from(random(9)).toString('base64url');
+    const milliseconds = Math.min(
+      Math.max(Math.ceil(commitsPerPause * commitTime), shortestPause),
+      longestPause,
+    );
+    const value = yieldRecord.encode({ conversationId, node: this.node, milliseconds });
+    const writes = [{ type: 'put' as const, key: this.yieldKey, value }];
+    // The next attempt meets the same trouble and reports it.
+    await store.commit({ reserve: true, checks: [], writes }).catch(() => undefined);
+  }
+
+  /**
+   * Undefined unless another node has asked to yield. Otherwise resolves with a revision of the head once it has changed
+   * after `own`, this node's last commit, or the pause is over.
+   */
+  pause(conversationId: string, own: Revision): Promise<Revision> | undefined {
+    const pause = this.pauses.get(conversationId);
+    return pause && this.wait(conversationId, pause, own);
+  }
+
+  /** Ends a pause, because another node has had its turn. */
+  resume(conversationId: string): void {
+    const pause = this.pauses.get(conversationId);
+    this.pauses.delete(conversationId);
+    clearTimeout(pause?.timer);
+    pause?.wake?.();
+  }
+
+  /** Receives every batch of the feed. */
+  take({ revision, changes }: ChangeBatch): void {
+    if (!this.options.remote) return;
+    for (const change of changes) {
+      if (change.type !== 'put') continue;
+      if (isSameKey(change.key, this.yieldKey)) this.begin(yieldRecord.decode(change.value));
+      for (const pause of this.pauses.values()) {
+        if (!isSameKey(change.key, pause.headKey)) continue;
+        pause.revision = revision;
+        pause.wake?.();
+      }
+    }
+  }
+
+  close(): void {
+    for (const id of this.pauses.keys()) this.resume(id);
+  }
+
+  private begin({ conversationId: id, node, milliseconds }: YieldRequest): void {
+    if (node === this.node || this.pauses.has(id)) return;
+    const timer = setTimeout(() => this.resume(id), milliseconds).unref();
+    this.pauses.set(id, { headKey: isGroupId(id) ? keys.groupHead(id) : keys.head(id), timer, revision: 0 });
+  }
+
+  private async wait(conversationId: string, pause: Pause, own: Revision): Promise<Revision> {
+    while (this.pauses.get(conversationId) === pause) {
+      if (pause.revision > own) this.resume(conversationId);
+      else await new Promise<void>((resolve) => (pause.wake = resolve));
+    }
+    return pause.revision;
+  }
+
+  private async readSchema(): Promise<void> {
+    this.nextSchemaRead = this.context.elapsed() + schemaInterval;
+    if (await hasSchema(this.context.store, firstSchemaWith.forwarding).catch(() => false))
+      this.schemaAllows = true;
+  }
+}
+
+function isSameKey(a: Key, b: Key): boolean {
+  return a.length === b.length && Buffer.compare(a, b) === 0;
+}

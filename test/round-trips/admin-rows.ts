@@ -1,0 +1,100 @@
+import { timestampFromMs, timestampNow } from '@bufbuild/protobuf/wkt';
+import { ServiceRole } from '../../src/api/holdfast/v1/admin_pb.js';
+import { password } from '../testkit/test-chat.js';
+import { byId, byName, codeIn, data, defined } from './fixture.js';
+import type { Fixture } from './fixture.js';
+import { reads, writes } from './row.js';
+import type { Row } from './row.js';
+
+const ben = () => ({ username: 'ben' });
+const source = 'slack';
+const place = { source, key: 'C1' };
+const createTime = timestampFromMs(1_600_000_000_000);
+const people = { source, people: [{ key: 'U1', username: 'ida' }] };
+
+async function importPerson(f: Fixture) {
+  return defined((await f.ann.importPeople(people)).outcomes[0]?.account);
+}
+
+async function groupRequest(f: Fixture) {
+  return { place, title: 'General', handle: 'general', createTime, creator: await importPerson(f) };
+}
+
+async function messagesRequest(f: Fixture) {
+  const group = await groupRequest(f);
+  await f.ann.importGroup(group);
+  const { headSeq } = await f.ann.getImported({ place });
+  const messages = [{ id: Buffer.alloc(8, 1), text: 'hello', createTime }];
+  return { place, afterSeq: headSeq, people: [group.creator], messages };
+}
+
+async function importMessage(f: Fixture) {
+  const request = await messagesRequest(f);
+  await f.ann.importMessages(request);
+  return { place, people: request.people, seq: request.afterSeq + 1n };
+}
+
+export const adminRows: readonly Row[] = [
+  reads('getStatus'),
+  reads('ping'),
+  reads('getServiceRole'),
+  writes('setServiceRole', [4, 4], () => ({ username: 'ben', role: ServiceRole.ADMINISTRATOR })),
+  reads('listManagedAccounts'),
+  writes('addAccount', [5, 5], () => ({ username: 'fay', password })),
+  writes('disableAccount', [6, 6], ben),
+  writes('enableAccount', [5, 5], (f) => f.ann.disableAccount(ben()).then(ben)),
+  writes('silenceAccount', [6, 6], () => ({ username: 'ben', silenced: true })),
+  writes('eraseMessages', [3, 3], (f) => ({ ...f.group, seqs: [f.unread.seq] })),
+  reads('listServiceReports'),
+  writes('dismissServiceReport', [2, 2], (f) => f.unreadDirect),
+  writes('acceptServiceInvitation', [4, 4], async (f) => {
+    f.token = f.logins.ben.token;
+    return { invitation: codeIn(await f.ann.createServiceInvitation({ role: ServiceRole.ADMINISTRATOR })) };
+  }),
+  reads('setLogLevel', () => ({ level: 'debug' })),
+  reads('confirmDate', () => ({ time: timestampNow() })),
+  reads('sendTestMail', () => ({ address: 'ann@chat.example' })),
+  reads('getLastBackup'),
+  writes('noteBackup', [2, 2]),
+  writes('endSessions', [5, 5], ben),
+  writes('removeAccount', [12, 12], ben),
+  writes('releaseUsername', [4, 4], (f) =>
+    f.ann.removeAccount({ username: 'dan' }).then(() => ({ username: 'dan' })),
+  ),
+  writes('createResetLink', [2, 2], ben),
+  writes('resetSecondFactor', [4, 4], ben),
+  reads('getServiceSettings'),
+  writes('updateServiceSettings', [2, 2], () => ({ settings: { logDays: 100 } })),
+  writes('createServiceInvitation', [2, 2]),
+  reads('listServiceInvitations'),
+  writes('revokeServiceInvitation', [2, 2], (f) => ({
+    invitationId: defined(f.serviceInvitation.invitation).id,
+  })),
+  reads('listAuditLog'),
+  writes('exportManagedAccount', [2, 2], ben),
+  writes('setLegalHold', [2, 2], () => ({ subject: byName('ben'), held: true })),
+  reads('listLegalHolds'),
+  reads('listManagedGroups'),
+  writes('setGroupRetention', [3, 3], (f) => ({ group: byId(f.group.conversationId), retentionDays: 30 })),
+
+  writes('importPeople', [7, 7], () => people),
+  reads('getImported', (f) => importMessage(f).then(() => ({ place }))),
+  writes('importGroup', [5, 6], groupRequest),
+  writes('importFile', [5, 6], async (f) => ({
+    source,
+    key: 'F1',
+    owner: await importPerson(f),
+    name: 'log.txt',
+    size: BigInt(data.length),
+    data,
+  })),
+  writes('importMessages', [2, 3], messagesRequest),
+  writes('importChanges', [2, 3], async (f) => ({
+    ...(await importMessage(f)),
+    reactions: [{ emoji: '👍', people: [0] }],
+  })),
+  writes('importMembers', [3, 4], async (f) => {
+    const { people: accounts, seq } = await importMessage(f);
+    return { place, members: accounts.map((account) => ({ account })), readSeq: seq, finish: true };
+  }),
+];

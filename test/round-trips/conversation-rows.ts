@@ -1,0 +1,158 @@
+import { BotScope, HookEvent } from '../../src/api/holdfast/v1/bot_pb.js';
+import {
+  GroupJoin,
+  ListSection,
+  MemberRole,
+  NotificationLevel,
+} from '../../src/api/holdfast/v1/conversation_pb.js';
+import { byId, byName, createFile, data, kinds, message, tomorrow, uploadFile } from './fixture.js';
+import type { Fixture } from './fixture.js';
+import { reads, writes } from './row.js';
+import type { Row } from './row.js';
+
+const group = (f: Fixture) => byId(f.group.conversationId);
+const events = { kinds, changes: true, live: true, personal: true, readers: true, threads: true };
+
+export const conversationRows: readonly Row[] = [
+  writes('sendMessage: direct', [1, 2], () => message(byName('ben'))),
+  writes('sendMessage: direct, by id', [1, 2], (f) =>
+    message(byId(f.ownDirect.conversationId), { knownSeq: 1n }),
+  ),
+  writes('sendMessage: direct reply', [1, 2], (f) =>
+    message(byName('ben'), { replyToSeq: f.unreadDirect.seq }),
+  ),
+  writes('sendMessage: group', [1, 2], (f) => message(group(f))),
+  writes('sendMessage: mentions', [2, 2], (f) => message(group(f), { text: '@cat @dan look' })),
+  // The commit cannot check who blocks the sender, so this read has to be current.
+  writes('sendMessage: @here', [2, 2], (f) => message(group(f), { text: '@here look' })),
+  writes('sendMessage: reply', [1, 2], (f) => message(group(f), { replyToSeq: f.unread.seq })),
+  writes('sendMessage: in a thread', [1, 2], (f) => message(group(f), { threadSeq: f.own.seq })),
+  writes('sendMessage: new thread', [1, 2], (f) => message(group(f), { threadSeq: f.file.place.seq })),
+  // Like @here, this reads who blocks the sender.
+  writes('sendMessage: mention in a thread', [2, 2], (f) =>
+    message(group(f), { threadSeq: f.own.seq, text: '@cat look' }),
+  ),
+  writes('sendMessage: file', [3, 3], async (f) => message(group(f), { fileIds: [await uploadFile(f.ann)] })),
+  writes('sendMessage: forward', [2, 2], (f) =>
+    message(byName('ben'), { text: '', forwardConversationId: f.own.conversationId, forwardSeq: f.own.seq }),
+  ),
+  // The guard against loops reads the last messages.
+  writes('sendMessage: bot', [2, 2], (f) => {
+    f.token = f.botToken.token;
+    return message(group(f));
+  }),
+  writes('sendMessage: first message', [2, 3], () => message(byName('dan'))),
+  writes('sendMessage: first note to oneself', [2, 3], () => message(byName('ann'))),
+  writes('sendMessage: first message after a block', [3, 3], async (f) => {
+    await f.ann.unblock({ username: 'eve' });
+    return message(byName('eve'));
+  }),
+  reads('sendMessage: repeated', async (f) => {
+    const request = message(group(f));
+    await f.ann.sendMessage(request);
+    return request;
+  }),
+  writes('editMessage: direct', [1, 2], (f) => ({ ...f.ownDirect, text: 'fixed', clientEditId: 'second' })),
+  writes('editMessage: group', [1, 2], (f) => ({ ...f.own, text: 'fixed', clientEditId: 'second' })),
+  writes('react: direct', [1, 2], (f) => ({ ...f.unreadDirect, emoji: '👍' })),
+  writes('react: group', [1, 2], (f) => ({ ...f.own, emoji: '👍' })),
+  writes('pinMessage', [1, 2], (f) => f.unread),
+  writes('deleteMessages: for oneself', [2, 2], (f) => ({ ...f.group, seqs: [f.unread.seq] })),
+  writes('deleteMessages: for everyone', [3, 3], (f) => ({
+    ...f.group,
+    seqs: [f.own.seq],
+    forEveryone: true,
+  })),
+  writes('reportMessage', [3, 3], (f) => ({ ...f.reply, reason: 'rude' })),
+  reads('listMessages: direct', () => ({ target: byName('ben') })),
+  reads('listMessages: group', (f) => ({ target: group(f) })),
+  reads('listMessages: with threads', (f) => ({ target: group(f), threads: true })),
+  reads('listUnread', () => ({ kinds, threads: true })),
+  reads('getMessages', (f) => ({ ...f.group, seqs: [f.own.seq, f.unread.seq] })),
+  reads('searchMessages', () => ({ query: 'pump' })),
+  reads('listVersions', (f) => f.own),
+  reads('listReactions', (f) => ({ ...f.own, emoji: '👍' })),
+  reads('listReaders: direct', (f) => f.ownDirect),
+  reads('listReaders: group', (f) => f.own),
+  reads('listPinned', (f) => f.group),
+  reads('listChanges', (f) => f.group),
+  reads('signalTyping', (f) => f.group),
+  reads('subscribe: from now', () => events),
+  reads('subscribe: catching up', (f) => ({ ...events, resumeToken: f.resumeToken })),
+
+  reads('listConversations', () => ({ kinds, pinnedFirst: true })),
+  reads('getConversation: direct', () => ({ target: byName('ben') })),
+  reads('getConversation: group', () => ({ target: { case: 'handle', value: 'pumps' } })),
+  // The cursor is in the user's partition, so its commit cannot check the conversation.
+  writes('markRead: direct', [2, 2], (f) => f.unreadDirect),
+  writes('markRead: group', [2, 2], (f) => ({ ...f.unread, threads: true })),
+  writes('setNotifications', [2, 2], (f) => ({ ...f.group, level: NotificationLevel.MENTIONS })),
+  writes('createGroup', [5, 5], () => ({ title: 'Valves', handle: 'valves', usernames: ['ben', 'cat'] })),
+  writes('updateGroup', [2, 2], (f) => ({ ...f.group, topic: 'All pumps' })),
+  writes('deleteGroup', [10, 10], (f) => f.group),
+  reads('listGroups'),
+  writes('joinGroup', [3, 3], async (f) => {
+    await f.ben.createGroup({ title: 'Valves', handle: 'valves', join: GroupJoin.OPEN });
+    return { target: { case: 'handle' as const, value: 'valves' } };
+  }),
+  writes('leaveGroup', [3, 3], (f) => f.group),
+  writes('addMembers', [3, 3], (f) => ({ ...f.group, usernames: ['dan'] })),
+  writes('removeMember', [3, 3], (f) => ({ ...f.group, username: 'cat' })),
+  writes('setRole', [2, 2], (f) => ({ ...f.group, username: 'cat', role: MemberRole.MODERATOR })),
+  reads('listMembers', (f) => f.group),
+  writes('createInvitation', [2, 2], (f) => f.group),
+  reads('getInvitation', (f) => ({ invitation: f.invitation.code })),
+  reads('listInvitations', (f) => f.group),
+  writes('revokeInvitation', [2, 2], (f) => ({ ...f.group, invitationId: f.invitation.id })),
+  reads('listReports', (f) => f.group),
+  writes('dismissReport', [2, 2], (f) => f.unread),
+
+  reads('listAnswers', (f) => f.thread),
+  reads('listThreads: of a group', (f) => f.group),
+  reads('listThreads: followed', () => ({ followed: true })),
+  reads('getThreads', (f) => ({ ...f.group, seqs: [f.own.seq] })),
+  writes('markThreadRead', [2, 2], (f) => ({ ...f.thread, seq: f.reply.seq })),
+  writes('followThread', [2, 2], (f) => ({ ...f.thread, leave: true })),
+  writes('moveMessage', [2, 2], (f) => ({ ...f.thread, seq: f.unread.seq })),
+  writes('setThreadTitle', [2, 2], (f) => ({ ...f.thread, title: 'Pump 2' })),
+
+  writes('markUnread', [2, 2], (f) => f.group),
+  writes('setSection', [2, 2], (f) => ({ ...f.group, section: ListSection.PINNED })),
+  writes('saveDraft', [2, 2], (f) => ({ ...f.group, text: 'Maybe' })),
+  reads('listDrafts'),
+  writes('saveMessage', [2, 2], (f) => f.unread),
+  reads('listSaved'),
+  writes('scheduleMessage', [4, 4], (f) => ({
+    id: 'new',
+    target: group(f),
+    text: 'hello',
+    sendTime: tomorrow,
+  })),
+  writes('updateScheduled', [5, 5], () => ({ id: 'later', text: 'good day' })),
+  writes('cancelScheduled', [3, 3], () => ({ id: 'later' })),
+  reads('listScheduled'),
+
+  writes('createFile', [3, 3], () => ({ name: 'log.txt', size: 10n, clientFileId: 'new' })),
+  writes('upload', [3, 3], async (f) => ({ fileId: await createFile(f.ann), data })),
+  writes('deleteFile', [3, 3], async (f) => ({ fileId: await uploadFile(f.ann) })),
+  reads('getFile', (f) => f.file),
+  reads('download', (f) => f.file),
+  reads('createFileLink', (f) => f.file),
+  reads('listFiles', (f) => f.group),
+  reads('getLinkPreview', (f) => ({ ...f.group, url: 'https://pumps.example/' })),
+  reads('getCallSettings'),
+  reads('signalCall', (f) => ({ signal: { conversationId: f.ownDirect.conversationId, content: '{}' } })),
+
+  writes('createBot', [7, 7], (f) => ({ ...f.group, name: 'builder' })),
+  reads('listBots', (f) => f.group),
+  writes('removeBot', [6, 6], (f) => f.bot),
+  writes('createBotToken', [3, 3], (f) => ({ ...f.bot, scope: BotScope.POST })),
+  writes('revokeBotToken', [3, 3], (f) => ({ ...f.bot, tokenId: f.botToken.info?.id ?? '' })),
+  writes('createHook', [3, 3], (f) => ({
+    ...f.bot,
+    url: 'https://hook.example/2',
+    events: [HookEvent.CHANGES],
+  })),
+  writes('deleteHook', [3, 3], (f) => f.hook),
+  writes('resumeHook', [2, 2], (f) => f.hook),
+];

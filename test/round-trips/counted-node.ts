@@ -1,0 +1,141 @@
+import { randomBytes } from 'node:crypto';
+import { createChat } from '../../src/chat/create-chat.js';
+import type { ChatOptions } from '../../src/chat/create-chat.js';
+import { noPictures } from '../../src/chat/files/pictures.js';
+import type { Letter } from '../../src/chat/mail/mail-service.js';
+import type { Contents } from '../../src/contents/contents.js';
+import { BarrierStore } from '../../src/kv/read-barrier.js';
+import type { Store } from '../../src/kv/store.js';
+import { CallLimits } from '../../src/server/call-limits.js';
+import { machineClock } from '../../src/server/clock/machine-clock.js';
+import { ServiceClock } from '../../src/server/clock/service-clock.js';
+import { defaultLimits } from '../../src/server/limits-config.js';
+import type { CallBase } from '../../src/server/route.js';
+import { directIndex } from '../testkit/search-index.js';
+import { plainHasher, silentLogger } from '../testkit/test-chat.js';
+import { CountingStore } from './counting-store.js';
+
+export const pageHost = 'chat.example';
+export const pageOrigin = `https://${pageHost}`;
+export const directoryPassword = 'known to the directory';
+
+/** What outlives a node. */
+export type Environment = {
+  readonly store: Store;
+  readonly contents: Contents;
+  readonly emails: Letter[];
+  readonly clock: { now: number };
+};
+
+export type CountedNode = CallBase & { readonly counter: CountingStore };
+
+/** A node with every feature switched on, and with empty caches. */
+export async function startNode({ store, contents, emails, clock }: Environment): Promise<CountedNode> {
+  const counter = new CountingStore(store);
+  const now = () => clock.now;
+  const chat = createChat(
+    {
+      store: new BarrierStore(counter),
+      hasher: plainHasher,
+      now,
+      elapsed: now,
+      random: (count) => randomBytes(count),
+      logger: silentLogger,
+      alone: false,
+    },
+    {
+      ...externalServices(emails),
+      files: { contents, pictures: noPictures, limits: { file: 1_000_000, person: 10_000_000 } },
+      search: { index: directIndex() },
+      // Another node runs the cluster's jobs.
+      retention: { isMyTurn: () => false },
+    },
+  );
+  await chat.start();
+  return {
+    chat,
+    counter,
+    cluster: {
+      status: () =>
+        Promise.resolve({ nodeId: 'node1', nodes: [], faultsToleratedNow: 0, faultsToleratedMax: 0 }),
+      node: () => Promise.resolve({ id: 'node1' }),
+      clock: new ServiceClock(machineClock(), true),
+      quotaBytes: 0,
+      leaderChanges: 0,
+      secret: undefined,
+    },
+    addresses: { servers: [], webServers: [pageOrigin] },
+    limits: new CallLimits(defaultLimits, now),
+    setLogLevel: () => true,
+  };
+}
+
+/** Fakes that agree at once. */
+function externalServices(emails: Letter[]): ChatOptions {
+  const organisation = { name: 'Work', rules: {}, newAccounts: true };
+  const person = (subject: string) => ({ subject, displayName: '', groups: [] });
+  return {
+    links: { read: () => Promise.resolve(undefined) },
+    hooks: {
+      caller: {
+        accepts: () => true,
+        call: () => Promise.resolve({ status: 200, problem: '', wait: 0, type: '', body: '' }),
+      },
+    },
+    mail: {
+      service: {
+        send: (email) => {
+          emails.push(email);
+          return Promise.resolve({ result: 'accepted', answer: '' });
+        },
+        close: () => undefined,
+      },
+      patience: 600_000,
+      pages: () => [pageOrigin],
+    },
+    push: {
+      accepts: () => true,
+      newKeyPair: () => ({ publicKey: randomBytes(65), privateKey: randomBytes(32) }),
+      isValid: () => true,
+      mayWithdraw: () => true,
+      pause: () => 0,
+      send: () => Promise.resolve('accepted'),
+      close: () => undefined,
+    },
+    directory: {
+      directory: {
+        ...organisation,
+        mostLeavers: 1,
+        prove: (name, password) =>
+          Promise.resolve(password === directoryPassword ? { ...person(name), name } : undefined),
+        present: (subjects) => Promise.resolve(new Set(subjects)),
+        hasPeople: () => Promise.resolve(true),
+      },
+    },
+    signIn: {
+      passwords: 'everybody',
+      providers: [
+        {
+          ...organisation,
+          id: 'work',
+          admits: [],
+          isExclusive: false,
+          suspends: false,
+          begin: ({ state }) => Promise.resolve(`https://id.example/?state=${state}`),
+          finish: () =>
+            Promise.resolve({
+              ...person('oda'),
+              issuer: 'https://id.example',
+              label: 'oda',
+              names: ['oda'],
+              sid: 'session',
+              refreshToken: 'token',
+              refreshExpireTime: 0,
+            }),
+          check: () => Promise.resolve({ result: 'unknown' }),
+          readNotice: () => Promise.reject(new Error('this provider sends no notices')),
+        },
+      ],
+    },
+  };
+}

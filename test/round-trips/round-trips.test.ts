@@ -1,0 +1,116 @@
+// Each sequential quorum operation costs a round trip between sites. The tables in `*-rows.ts` state how many every
+// method takes. Time stands still, so that no periodic job adds operations.
+import type * as Timers from 'node:timers/promises';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { keys } from '../../src/chat/keys.js';
+import { shared } from '../testkit/lifetime.js';
+import { MemoryStore } from '../testkit/memory-store.js';
+import { accountRows } from './account-rows.js';
+import { adminRows } from './admin-rows.js';
+import { conversationRows } from './conversation-rows.js';
+import { startNode } from './counted-node.js';
+import { CountingStore } from './counting-store.js';
+import type { Round } from './counting-store.js';
+import { byId, byName, createSeed, kinds, message, startFixture } from './fixture.js';
+import type { Fixture } from './fixture.js';
+import { publicRoutes, routeClient } from './route-client.js';
+import type { MethodName } from './route-client.js';
+import type { Row } from './row.js';
+
+// Fake timers do not reach this module. A pause ends only when its job is stopped.
+vi.mock('node:timers/promises', async (original) => {
+  const timers = await original<typeof Timers>();
+  const setTimeout: typeof timers.setTimeout = (_delay, ...rest) => timers.setTimeout(2 ** 31 - 1, ...rest);
+  return { ...timers, setTimeout };
+});
+beforeAll(
+  () => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] }),
+);
+afterAll(() => void vi.useRealTimers());
+
+const seed = shared(createSeed);
+const rows = [...conversationRows, ...accountRows, ...adminRows];
+/** These wait 100 ms for other sessions to read. */
+const batchedMethods: readonly MethodName[] = ['signalPresence', 'getPresence'];
+
+async function start(): Promise<Fixture> {
+  const fixture = await startFixture(seed());
+  onTestFinished(async () => {
+    await fixture.node.chat.close();
+    vi.clearAllTimers();
+  });
+  return fixture;
+}
+
+async function warmUp({ ann, group, reply }: Fixture): Promise<void> {
+  await ann.react({ ...reply, emoji: '🎉' });
+  await ann.listConversations({ kinds });
+  for (const target of [byName('ben'), byId(group.conversationId)]) {
+    await ann.listMessages({ target });
+    await ann.sendMessage(message(target));
+  }
+}
+
+async function measure({ method, prepare }: Row, caches: 'warm' | 'cold'): Promise<Round[]> {
+  const fixture = await start();
+  if (caches === 'warm') await warmUp(fixture);
+  const prepared = prepare(fixture);
+  const request = await prepared;
+  if (caches === 'warm') await fixture.node.chat.sessions.authenticate(fixture.token);
+  else if (prepared instanceof Promise) {
+    // The preparing calls have filled caches.
+    await fixture.node.chat.close();
+    fixture.node = await startNode(fixture);
+  }
+  const call = routeClient(() => fixture.node, fixture.token)[method];
+  return fixture.node.counter.measure(async () =>
+    Promise.all([
+      call(request as never),
+      batchedMethods.includes(method) && vi.advanceTimersByTimeAsync(100),
+    ]),
+  );
+}
+
+it('has a row for every public method', () => {
+  const methods = publicRoutes.map(({ method }) => method.localName);
+  expect([...new Set(rows.map(({ method }) => method))].sort()).toEqual(methods.sort());
+});
+
+it('counts parallel operations as one round, and local reads as none', async () => {
+  const store = new CountingStore(new MemoryStore());
+  const requests = [{ key: keys.schema() }];
+  const rounds = await store.measure(async () => {
+    await Promise.all([
+      store.read(requests),
+      store.read(requests, { atLeast: 0 }).then(async () => store.count(keys.users())),
+    ]);
+    await store.commit({ checks: [], writes: [{ type: 'delete', key: keys.schema() }] });
+  });
+  expect(rounds).toEqual([['read', 'read'], ['commit']]);
+});
+
+describe.each(['warm', 'cold'] as const)('with %s caches', (caches) => {
+  for (const row of rows) {
+    const depth = row.depth?.[caches === 'warm' ? 0 : 1];
+    it(row.title, async () => {
+      const rounds = await measure(row, caches);
+      const trace = rounds.map((round) => round.join('+')).join(', ');
+      if (depth === undefined) expect(trace).toMatch(/^(read)?$/);
+      else {
+        expect(trace).toContain('commit');
+        expect(rounds.length, trace).toBeLessThanOrEqual(depth);
+      }
+    });
+  }
+});
+
+it('never makes a steady sender wait for a read of the session', async () => {
+  const fixture = await start();
+  const { ann, clock, node } = fixture;
+  await warmUp(fixture);
+  for (let i = 0; i < 10; i += 1) {
+    clock.now += 300;
+    await vi.advanceTimersByTimeAsync(300);
+    expect(await node.counter.measure(async () => ann.sendMessage(message(byName('ben'))))).toHaveLength(1);
+  }
+});

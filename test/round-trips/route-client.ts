@@ -1,0 +1,91 @@
+import { Readable } from 'node:stream';
+import { create, isMessage, toBinary } from '@bufbuild/protobuf';
+import type { DescMethod, Message, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import type { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
+import type { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
+import type { BotService } from '../../src/api/holdfast/v1/bot_pb.js';
+import type { CallService } from '../../src/api/holdfast/v1/call_pb.js';
+import type { ClusterService } from '../../src/api/holdfast/v1/cluster_pb.js';
+import type { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
+import type { FileService } from '../../src/api/holdfast/v1/file_pb.js';
+import type { ImportService } from '../../src/api/holdfast/v1/import_pb.js';
+import type { MailService } from '../../src/api/holdfast/v1/mail_pb.js';
+import type { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
+import { SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
+import type { PeopleService } from '../../src/api/holdfast/v1/people_pb.js';
+import type { PersonalService } from '../../src/api/holdfast/v1/personal_pb.js';
+import type { PreviewService } from '../../src/api/holdfast/v1/preview_pb.js';
+import type { PushService } from '../../src/api/holdfast/v1/push_pb.js';
+import type { QuietService } from '../../src/api/holdfast/v1/quiet_pb.js';
+import type { ScheduledService } from '../../src/api/holdfast/v1/scheduled_pb.js';
+import type { SecurityService } from '../../src/api/holdfast/v1/security_pb.js';
+import type { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
+import type { SignInService } from '../../src/api/holdfast/v1/sign_in_pb.js';
+import type { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
+import { Call } from '../../src/server/route.js';
+import type { CallBase, Route, StreamRoute } from '../../src/server/route.js';
+import { nodeRoutes, routes } from '../../src/server/routes.js';
+
+export const publicRoutes: readonly Route[] = routes.filter((route) => !nodeRoutes.includes(route));
+
+type Methods = typeof AccountService.method &
+  typeof AdminService.method &
+  typeof BotService.method &
+  typeof CallService.method &
+  typeof ClusterService.method &
+  typeof ConversationService.method &
+  typeof FileService.method &
+  typeof ImportService.method &
+  typeof MailService.method &
+  typeof MessageService.method &
+  typeof PeopleService.method &
+  typeof PersonalService.method &
+  typeof PreviewService.method &
+  typeof PushService.method &
+  typeof QuietService.method &
+  typeof ScheduledService.method &
+  typeof SecurityService.method &
+  typeof SessionService.method &
+  typeof SignInService.method &
+  typeof ThreadService.method;
+
+export type MethodName = keyof Methods;
+export type RequestOf<Name extends MethodName> = MessageInitShape<Methods[Name]['input']>;
+
+/** Calls routes without a transport. Of a stream, it returns the last response before the end or the live events. */
+export type RouteClient = {
+  readonly [Name in MethodName]: (
+    request?: RequestOf<Name>,
+  ) => Promise<MessageShape<Methods[Name]['output']>>;
+};
+
+export function routeClient(server: () => CallBase, token: string): RouteClient {
+  const entries = publicRoutes.map((route) => [
+    route.method.localName,
+    async (init?: MessageInitShape<DescMethod['input']>) => {
+      const call = new Call(server(), `Bearer ${token}`, undefined, () => '192.0.2.1');
+      const { input } = route.method;
+      const request = create(input, init);
+      if (route.kind === 'unary') return route.handle(call, request);
+      if (route.kind === 'stream') return drain(route, call, request);
+      if (route.kind === 'upload')
+        return route.handle(call, Readable.from([Buffer.from(toBinary(input, request))]));
+      throw new Error(`${route.method.name} cannot be called without a transport`);
+    },
+  ]);
+  return Object.fromEntries(entries) as RouteClient;
+}
+
+async function drain(route: StreamRoute, call: Call, request: Message): Promise<Message | undefined> {
+  const { items, onEnd } = await route.open(call, request);
+  let last: Message | undefined;
+  let heartbeats = 0;
+  for await (const item of items) {
+    last = route.encode(item);
+    if (isMessage(last, SubscribeResponseSchema) && last.event.case === 'heartbeat') heartbeats += 1;
+    // The second heartbeat says that a subscriber has caught up.
+    if (heartbeats === 2) break;
+  }
+  onEnd?.();
+  return last;
+}

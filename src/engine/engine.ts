@@ -204,6 +204,11 @@ export class Engine {
     return divergedMembers(this.client, call).catch(() => new Set<string>());
   }
 
+  /** Kills the member's process, and starts another one. */
+  restartMember(reason: string): void {
+    this.member?.restart(this.flagsOf(planToResume(this.options.peers)), reason);
+  }
+
   /** Stops the member, which first hands over leadership if it leads, and releases the folder. Idempotent. */
   async close(): Promise<void> {
     this.closing ??= this.stop();
@@ -270,7 +275,7 @@ export class Engine {
   /** Called by `TlsMove`. */
   private async listenWithTls(): Promise<void> {
     await handOver(this.client, this.peers, 3_000, this.end.signal);
-    this.member?.restart(this.flagsOf(planToResume(this.options.peers)), 'it goes on with TLS');
+    this.restartMember('it goes on with TLS');
   }
 
   /** Path of the etcd program to run. */

@@ -40,6 +40,7 @@ import type { S3Config } from './files-config.js';
 import { fileReserve, filesFolder } from './files-folder.js';
 import { LeaderLink } from './leader-link.js';
 import type { LeaderAddress } from './leader-link.js';
+import { Leadership } from './leadership/leadership.js';
 import { LiveLink } from './live-link.js';
 import { NodeCalls } from './node-calls.js';
 import { NodeDirectory } from './node-directory.js';
@@ -85,6 +86,7 @@ export class ClusterBackend implements Backend, Cluster {
   private readonly live: LiveLink;
   private readonly leaderLink: LeaderLink;
   private readonly peers: PeerMonitor;
+  readonly leadership: Leadership;
   /** The members as this node's member has last listed them. */
   private members: readonly ClusterMember[] = [];
   private clusterId = '';
@@ -126,6 +128,12 @@ export class ClusterBackend implements Backend, Cluster {
       identity: () => this.identity,
       members: () => this.members,
       onReachable: () => this.onPeerBack(),
+    });
+    this.leadership = new Leadership({
+      ...{ nodeId: settings.nodeId, engine, peers: this.peers, calls: this.calls, logger },
+      members: () => this.members,
+      member: () => this.member,
+      isReady: () => this.ready,
     });
     this.live = new LiveLink(this.calls, () => this.peers.addresses);
     this.leaderLink = new LeaderLink(this.calls);
@@ -171,7 +179,7 @@ export class ClusterBackend implements Backend, Cluster {
     await this.requireSchema(this.store);
     await awaitCondition(this.end.signal, async () => this.join());
     this.reaching = true;
-    this.watching = Promise.all([this.watch(), this.peers.run(this.end.signal)]);
+    this.watching = Promise.all([this.watch(), this.peers.run(this.end.signal), this.leadership.run()]);
     await this.awaitSchema(this.store);
     await awaitTime(this.end.signal, this.clock, this.logger);
     await this.meet();
@@ -325,9 +333,11 @@ export class ClusterBackend implements Backend, Cluster {
   private async stop(): Promise<void> {
     this.reaching = false;
     this.end.abort();
+    this.leadership.withdraw();
     await this.watching;
     await this.store?.close();
     this.leaderLink.close();
+    await this.leadership.resign();
     this.calls.close();
     await this.engine.close();
   }

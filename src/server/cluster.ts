@@ -3,6 +3,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { NodeSchema } from '../api/holdfast/v1/cluster_pb.js';
 import type { PackTotals } from '../chat/packs/pack-records.js';
 import type { ServiceClock } from './clock/service-clock.js';
+import type { Leadership } from './leadership/leadership.js';
 import type { NodeIdentity } from './peers/peer-headers.js';
 import type { SharedContents } from './shared-contents.js';
 import type { ForOthers } from './for-others.js';
@@ -31,6 +32,8 @@ export interface Cluster {
   readonly clock: ServiceClock;
   /** Undefined for a single server. */
   readonly identity?: NodeIdentity;
+  /** Undefined for a single server. */
+  readonly leadership?: Leadership;
   /** Maximum size of a node's database in bytes; 0: the size of its disk. */
   readonly quotaBytes: number;
   /** How often the leader has changed or was elected again since this node started. */

@@ -62,6 +62,8 @@ import { reportMessage } from './routes/report-message.js';
 import { revokeInvitation } from './routes/revoke-invitation.js';
 import { revokeOtherSessions } from './routes/revoke-other-sessions.js';
 import { revokeSession } from './routes/revoke-session.js';
+import { getCandidacy } from './routes/get-candidacy.js';
+import { probeRaftPort } from './routes/probe-raft-port.js';
 import { searchIndex } from './routes/search-index.js';
 import { searchMessages } from './routes/search-messages.js';
 import { sendMessage } from './routes/send-message.js';
@@ -99,6 +101,8 @@ export const nodeRoutes: readonly Route[] = [
   readPiece,
   removePieces,
   searchIndex,
+  getCandidacy,
+  probeRaftPort,
 ];
 
 /** All methods of the API, and those for calls between nodes. */

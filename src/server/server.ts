@@ -41,6 +41,7 @@ import { ClientAddresses } from './client-address.js';
 import type { Cluster } from './cluster.js';
 import type { Config } from './config.js';
 import { GrpcServer } from './grpc-server.js';
+import { addLeadershipMetrics } from './leadership/leadership-metrics.js';
 import { addLimitMetrics, addNodeMetrics } from './node-metrics.js';
 import { addPackMetrics } from './pack-metrics.js';
 import { addSignInMetrics } from './sign-in-metrics.js';
@@ -112,6 +113,7 @@ export class HoldfastServer implements CallBase {
     this.log = log;
     this.limits = new CallLimits(config.limits, backend.cluster.clock.now);
     addNodeMetrics(log.registry, backend.cluster);
+    addLeadershipMetrics(log.registry, backend.cluster.leadership);
     addPackMetrics(log.registry, backend.cluster);
     addLimitMetrics(log.registry, this.limits);
     metrics.addTo(log.registry);
@@ -419,6 +421,7 @@ export class HoldfastServer implements CallBase {
 
   private async stop(): Promise<void> {
     this.stopping = true;
+    this.cluster.leadership?.withdraw();
     this.certificates.grpc?.close();
     this.certificates.raft?.close();
     this.clockMonitor.close();

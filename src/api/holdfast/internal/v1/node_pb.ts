@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/internal/v1/node.proto.
  */
 export const file_holdfast_internal_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSIfCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCCJeCg9HZXROb2RlUmVzcG9uc2USHwoEbm9kZRgBIAEoCzIRLmhvbGRmYXN0LnYxLk5vZGUSKgoFY2xvY2sYAiABKAsyGy5ob2xkZmFzdC5pbnRlcm5hbC52MS5DbG9jayJZCgVDbG9jaxIRCgl3YWxsX3RpbWUYASABKAESGQoMc2VydmljZV90aW1lGAIgASgBSACIAQESEQoJY29uZmlybWVkGAMgASgIQg8KDV9zZXJ2aWNlX3RpbWUijwEKEFNoYXJlTGl2ZVJlcXVlc3QSLgoHcHJlc2VudBgBIAMoCzIdLmhvbGRmYXN0LmludGVybmFsLnYxLlByZXNlbnQSIwoGdHlwaW5nGAIgAygLMhMuaG9sZGZhc3QudjEuVHlwaW5nEiYKBWNhbGxzGAMgAygLMhcuaG9sZGZhc3QudjEuQ2FsbFNpZ25hbCJICgdQcmVzZW50EhIKCmFjY291bnRfaWQYASABKAkSEgoKYWN0aXZlX2ZvchgCIAEoDRIVCg1jb25uZWN0ZWRfZm9yGAMgASgNIhMKEVNoYXJlTGl2ZVJlc3BvbnNlIqMBCg1Db21taXRSZXF1ZXN0Eg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjYKB2NvbW1pdHMYAyADKAsyJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRDb21taXQSPAoKb3BlcmF0aW9ucxgEIAMoCzIoLmhvbGRmYXN0LmludGVybmFsLnYxLkZvcndhcmRlZE9wZXJhdGlvbiKAAQoSRm9yd2FyZGVkT3BlcmF0aW9uEg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEhcKD2NvbnZlcnNhdGlvbl9pZBgDIAEoCRINCgVlcG9jaBgEIAEoDRIOCgZ1bnN1cmUYBSABKAgSEQoJb3BlcmF0aW9uGAYgASgJItUBChBPcGVyYXRpb25PdXRjb21lEg4KBm51bWJlchgBIAEoDRI1CgZzdGF0dXMYAiABKA4yJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25TdGF0dXMSDQoFZXBvY2gYAyABKA0SEAoIcmV2aXNpb24YBCABKAMSDgoGcmVzdWx0GAUgASgJEg4KBnJlYXNvbhgGIAEoCRIPCgdtZXNzYWdlGAcgASgJEhgKC3JldHJ5X2RlbGF5GAggASgNSACIAQFCDgoMX3JldHJ5X2RlbGF5IpIBCg9Gb3J3YXJkZWRDb21taXQSDgoGbnVtYmVyGAEgASgNEg8KB2V4cGlyZXMYAiABKAESLgoGY2hlY2tzGAMgAygLMh4uaG9sZGZhc3QuaW50ZXJuYWwudjEuS2V5Q2hlY2sSLgoGd3JpdGVzGAQgAygLMh4uaG9sZGZhc3QuaW50ZXJuYWwudjEuS2V5V3JpdGUiKQoIS2V5Q2hlY2sSCwoDa2V5GAEgASgMEhAKCHJldmlzaW9uGAIgASgDIkEKCEtleVdyaXRlEgsKA2tleRgBIAEoDBIPCgV2YWx1ZRgCIAEoDEgAEg0KA2VuZBgDIAEoDEgAQggKBmNoYW5nZSLlAQoOQ29tbWl0UmVzcG9uc2USDQoFbm9uY2UYASABKAwSDQoFcHJvb2YYAiABKAwSNQoIb3V0Y29tZXMYAyADKAsyIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRPdXRjb21lEg8KB2xlYXZpbmcYBCABKAgSDQoFY2xvY2sYBSABKAESGgoSb3BlcmF0aW9uc192ZXJzaW9uGAYgASgNEkIKEm9wZXJhdGlvbl9vdXRjb21lcxgHIAMoCzImLmhvbGRmYXN0LmludGVybmFsLnYxLk9wZXJhdGlvbk91dGNvbWUiagoNQ29tbWl0T3V0Y29tZRIOCgZudW1iZXIYASABKA0SEAoIcmV2aXNpb24YAiABKAMSDQoFZXJyb3IYAyABKAkSDwoHbWVzc2FnZRgEIAEoCRIXCg9mYWlsZWRfcmV2aXNpb24YBSABKAMiMwoFUGllY2USDAoEbmFtZRgBIAEoCRIMCgRzaXplGAIgASgNEg4KBmhhc2hlcxgDIAEoDCJOChBUYWtlUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDgoGaG9sZGVyGAIgASgJIhMKEVRha2VQaWVjZVJlc3BvbnNlIlgKEFJlYWRQaWVjZVJlcXVlc3QSKgoFcGllY2UYASABKAsyGy5ob2xkZmFzdC5pbnRlcm5hbC52MS5QaWVjZRIMCgRmcm9tGAIgASgNEgoKAnRvGAMgASgNIiEKEVJlYWRQaWVjZVJlc3BvbnNlEgwKBGRhdGEYASABKAwiJAoTUmVtb3ZlUGllY2VzUmVxdWVzdBINCgVuYW1lcxgBIAMoCSIWChRSZW1vdmVQaWVjZXNSZXNwb25zZSIjChJTZWFyY2hJbmRleFJlcXVlc3QSDQoFcXVlcnkYASABKAkiJQoTU2VhcmNoSW5kZXhSZXNwb25zZRIOCgZhbnN3ZXIYASABKAkqqAEKD09wZXJhdGlvblN0YXR1cxIgChxPUEVSQVRJT05fU1RBVFVTX1VOU1BFQ0lGSUVEEAASGQoVT1BFUkFUSU9OX1NUQVRVU19ET05FEAESHAoYT1BFUkFUSU9OX1NUQVRVU19SRUZVU0VEEAISGwoXT1BFUkFUSU9OX1NUQVRVU19GRU5DRUQQAxIdChlPUEVSQVRJT05fU1RBVFVTX0RFQ0xJTkVEEAQypQUKC05vZGVTZXJ2aWNlElYKB0dldE5vZGUSJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXROb2RlUmVxdWVzdBolLmhvbGRmYXN0LmludGVybmFsLnYxLkdldE5vZGVSZXNwb25zZRJcCglTaGFyZUxpdmUSJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5TaGFyZUxpdmVSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2hhcmVMaXZlUmVzcG9uc2USVwoGQ29tbWl0EiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0UmVxdWVzdBokLmhvbGRmYXN0LmludGVybmFsLnYxLkNvbW1pdFJlc3BvbnNlKAEwARJcCglUYWtlUGllY2USJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlUGllY2VSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuVGFrZVBpZWNlUmVzcG9uc2USXgoJUmVhZFBpZWNlEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVhZFBpZWNlUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLlJlYWRQaWVjZVJlc3BvbnNlMAESZQoMUmVtb3ZlUGllY2VzEikuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVtb3ZlUGllY2VzUmVxdWVzdBoqLmhvbGRmYXN0LmludGVybmFsLnYxLlJlbW92ZVBpZWNlc1Jlc3BvbnNlEmIKC1NlYXJjaEluZGV4EiguaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXF1ZXN0GikuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2VhcmNoSW5kZXhSZXNwb25zZWIGcHJvdG8z", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
+  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSIfCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCCJeCg9HZXROb2RlUmVzcG9uc2USHwoEbm9kZRgBIAEoCzIRLmhvbGRmYXN0LnYxLk5vZGUSKgoFY2xvY2sYAiABKAsyGy5ob2xkZmFzdC5pbnRlcm5hbC52MS5DbG9jayJZCgVDbG9jaxIRCgl3YWxsX3RpbWUYASABKAESGQoMc2VydmljZV90aW1lGAIgASgBSACIAQESEQoJY29uZmlybWVkGAMgASgIQg8KDV9zZXJ2aWNlX3RpbWUijwEKEFNoYXJlTGl2ZVJlcXVlc3QSLgoHcHJlc2VudBgBIAMoCzIdLmhvbGRmYXN0LmludGVybmFsLnYxLlByZXNlbnQSIwoGdHlwaW5nGAIgAygLMhMuaG9sZGZhc3QudjEuVHlwaW5nEiYKBWNhbGxzGAMgAygLMhcuaG9sZGZhc3QudjEuQ2FsbFNpZ25hbCJICgdQcmVzZW50EhIKCmFjY291bnRfaWQYASABKAkSEgoKYWN0aXZlX2ZvchgCIAEoDRIVCg1jb25uZWN0ZWRfZm9yGAMgASgNIhMKEVNoYXJlTGl2ZVJlc3BvbnNlIqMBCg1Db21taXRSZXF1ZXN0Eg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjYKB2NvbW1pdHMYAyADKAsyJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRDb21taXQSPAoKb3BlcmF0aW9ucxgEIAMoCzIoLmhvbGRmYXN0LmludGVybmFsLnYxLkZvcndhcmRlZE9wZXJhdGlvbiKAAQoSRm9yd2FyZGVkT3BlcmF0aW9uEg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEhcKD2NvbnZlcnNhdGlvbl9pZBgDIAEoCRINCgVlcG9jaBgEIAEoDRIOCgZ1bnN1cmUYBSABKAgSEQoJb3BlcmF0aW9uGAYgASgJItUBChBPcGVyYXRpb25PdXRjb21lEg4KBm51bWJlchgBIAEoDRI1CgZzdGF0dXMYAiABKA4yJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25TdGF0dXMSDQoFZXBvY2gYAyABKA0SEAoIcmV2aXNpb24YBCABKAMSDgoGcmVzdWx0GAUgASgJEg4KBnJlYXNvbhgGIAEoCRIPCgdtZXNzYWdlGAcgASgJEhgKC3JldHJ5X2RlbGF5GAggASgNSACIAQFCDgoMX3JldHJ5X2RlbGF5IpIBCg9Gb3J3YXJkZWRDb21taXQSDgoGbnVtYmVyGAEgASgNEg8KB2V4cGlyZXMYAiABKAESLgoGY2hlY2tzGAMgAygLMh4uaG9sZGZhc3QuaW50ZXJuYWwudjEuS2V5Q2hlY2sSLgoGd3JpdGVzGAQgAygLMh4uaG9sZGZhc3QuaW50ZXJuYWwudjEuS2V5V3JpdGUiKQoIS2V5Q2hlY2sSCwoDa2V5GAEgASgMEhAKCHJldmlzaW9uGAIgASgDIkEKCEtleVdyaXRlEgsKA2tleRgBIAEoDBIPCgV2YWx1ZRgCIAEoDEgAEg0KA2VuZBgDIAEoDEgAQggKBmNoYW5nZSLlAQoOQ29tbWl0UmVzcG9uc2USDQoFbm9uY2UYASABKAwSDQoFcHJvb2YYAiABKAwSNQoIb3V0Y29tZXMYAyADKAsyIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRPdXRjb21lEg8KB2xlYXZpbmcYBCABKAgSDQoFY2xvY2sYBSABKAESGgoSb3BlcmF0aW9uc192ZXJzaW9uGAYgASgNEkIKEm9wZXJhdGlvbl9vdXRjb21lcxgHIAMoCzImLmhvbGRmYXN0LmludGVybmFsLnYxLk9wZXJhdGlvbk91dGNvbWUiagoNQ29tbWl0T3V0Y29tZRIOCgZudW1iZXIYASABKA0SEAoIcmV2aXNpb24YAiABKAMSDQoFZXJyb3IYAyABKAkSDwoHbWVzc2FnZRgEIAEoCRIXCg9mYWlsZWRfcmV2aXNpb24YBSABKAMiMwoFUGllY2USDAoEbmFtZRgBIAEoCRIMCgRzaXplGAIgASgNEg4KBmhhc2hlcxgDIAEoDCJOChBUYWtlUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDgoGaG9sZGVyGAIgASgJIhMKEVRha2VQaWVjZVJlc3BvbnNlIlgKEFJlYWRQaWVjZVJlcXVlc3QSKgoFcGllY2UYASABKAsyGy5ob2xkZmFzdC5pbnRlcm5hbC52MS5QaWVjZRIMCgRmcm9tGAIgASgNEgoKAnRvGAMgASgNIiEKEVJlYWRQaWVjZVJlc3BvbnNlEgwKBGRhdGEYASABKAwiJAoTUmVtb3ZlUGllY2VzUmVxdWVzdBINCgVuYW1lcxgBIAMoCSIWChRSZW1vdmVQaWVjZXNSZXNwb25zZSIjChJTZWFyY2hJbmRleFJlcXVlc3QSDQoFcXVlcnkYASABKAkiJQoTU2VhcmNoSW5kZXhSZXNwb25zZRIOCgZhbnN3ZXIYASABKAkiFQoTR2V0Q2FuZGlkYWN5UmVxdWVzdCKDAQoUR2V0Q2FuZGlkYWN5UmVzcG9uc2USEAoIZWxpZ2libGUYASABKAgSFQoNYXBwbGllZF9pbmRleBgCIAEoBBIPCgd2ZXJzaW9uGAMgASgJEjEKCWxhc3RfbW92ZRgEIAEoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLkxhc3RNb3ZlIicKCExhc3RNb3ZlEgsKA2FnZRgBIAEoARIOCgZzdHJlYWsYAiABKA0iOAoUUHJvYmVSYWZ0UG9ydFJlcXVlc3QSDwoHbm9kZV9pZBgBIAEoCRIPCgd0aW1lb3V0GAIgASgNIj0KFVByb2JlUmFmdFBvcnRSZXNwb25zZRIWCglyZWFjaGFibGUYASABKAhIAIgBAUIMCgpfcmVhY2hhYmxlKqgBCg9PcGVyYXRpb25TdGF0dXMSIAocT1BFUkFUSU9OX1NUQVRVU19VTlNQRUNJRklFRBAAEhkKFU9QRVJBVElPTl9TVEFUVVNfRE9ORRABEhwKGE9QRVJBVElPTl9TVEFUVVNfUkVGVVNFRBACEhsKF09QRVJBVElPTl9TVEFUVVNfRkVOQ0VEEAMSHQoZT1BFUkFUSU9OX1NUQVRVU19ERUNMSU5FRBAEMvYGCgtOb2RlU2VydmljZRJWCgdHZXROb2RlEiQuaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Tm9kZVJlcXVlc3QaJS5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXROb2RlUmVzcG9uc2USXAoJU2hhcmVMaXZlEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuU2hhcmVMaXZlUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLlNoYXJlTGl2ZVJlc3BvbnNlElcKBkNvbW1pdBIjLmhvbGRmYXN0LmludGVybmFsLnYxLkNvbW1pdFJlcXVlc3QaJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRSZXNwb25zZSgBMAESXAoJVGFrZVBpZWNlEiYuaG9sZGZhc3QuaW50ZXJuYWwudjEuVGFrZVBpZWNlUmVxdWVzdBonLmhvbGRmYXN0LmludGVybmFsLnYxLlRha2VQaWVjZVJlc3BvbnNlEl4KCVJlYWRQaWVjZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlJlYWRQaWVjZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkUGllY2VSZXNwb25zZTABEmUKDFJlbW92ZVBpZWNlcxIpLmhvbGRmYXN0LmludGVybmFsLnYxLlJlbW92ZVBpZWNlc1JlcXVlc3QaKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZW1vdmVQaWVjZXNSZXNwb25zZRJiCgtTZWFyY2hJbmRleBIoLmhvbGRmYXN0LmludGVybmFsLnYxLlNlYXJjaEluZGV4UmVxdWVzdBopLmhvbGRmYXN0LmludGVybmFsLnYxLlNlYXJjaEluZGV4UmVzcG9uc2USZQoMR2V0Q2FuZGlkYWN5EikuaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Q2FuZGlkYWN5UmVxdWVzdBoqLmhvbGRmYXN0LmludGVybmFsLnYxLkdldENhbmRpZGFjeVJlc3BvbnNlEmgKDVByb2JlUmFmdFBvcnQSKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5Qcm9iZVJhZnRQb3J0UmVxdWVzdBorLmhvbGRmYXN0LmludGVybmFsLnYxLlByb2JlUmFmdFBvcnRSZXNwb25zZWIGcHJvdG8z", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
 
 /**
  * @generated from message holdfast.internal.v1.GetNodeRequest
@@ -699,6 +699,130 @@ export const SearchIndexResponseSchema: GenMessage<SearchIndexResponse> = /*@__P
   messageDesc(file_holdfast_internal_v1_node, 22);
 
 /**
+ * @generated from message holdfast.internal.v1.GetCandidacyRequest
+ */
+export type GetCandidacyRequest = Message<"holdfast.internal.v1.GetCandidacyRequest"> & {
+};
+
+/**
+ * Describes the message holdfast.internal.v1.GetCandidacyRequest.
+ * Use `create(GetCandidacyRequestSchema)` to create a new message.
+ */
+export const GetCandidacyRequestSchema: GenMessage<GetCandidacyRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 23);
+
+/**
+ * @generated from message holdfast.internal.v1.GetCandidacyResponse
+ */
+export type GetCandidacyResponse = Message<"holdfast.internal.v1.GetCandidacyResponse"> & {
+  /**
+   * It is a voter with a majority, is not stopping, full or defragmenting, and has not found its Raft port blocked.
+   *
+   * @generated from field: bool eligible = 1;
+   */
+  eligible: boolean;
+
+  /**
+   * In the Raft log.
+   *
+   * @generated from field: uint64 applied_index = 2;
+   */
+  appliedIndex: bigint;
+
+  /**
+   * Of the program.
+   *
+   * @generated from field: string version = 3;
+   */
+  version: string;
+
+  /**
+   * Missing if it knows of none within the last hour.
+   *
+   * @generated from field: holdfast.internal.v1.LastMove last_move = 4;
+   */
+  lastMove?: LastMove | undefined;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.GetCandidacyResponse.
+ * Use `create(GetCandidacyResponseSchema)` to create a new message.
+ */
+export const GetCandidacyResponseSchema: GenMessage<GetCandidacyResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 24);
+
+/**
+ * The last attempt to move leadership nearer to the majority.
+ *
+ * @generated from message holdfast.internal.v1.LastMove
+ */
+export type LastMove = Message<"holdfast.internal.v1.LastMove"> & {
+  /**
+   * Milliseconds since then.
+   *
+   * @generated from field: double age = 1;
+   */
+  age: number;
+
+  /**
+   * Its number since the cool-down was reset.
+   *
+   * @generated from field: uint32 streak = 2;
+   */
+  streak: number;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.LastMove.
+ * Use `create(LastMoveSchema)` to create a new message.
+ */
+export const LastMoveSchema: GenMessage<LastMove> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 25);
+
+/**
+ * @generated from message holdfast.internal.v1.ProbeRaftPortRequest
+ */
+export type ProbeRaftPortRequest = Message<"holdfast.internal.v1.ProbeRaftPortRequest"> & {
+  /**
+   * @generated from field: string node_id = 1;
+   */
+  nodeId: string;
+
+  /**
+   * Milliseconds to wait for the port.
+   *
+   * @generated from field: uint32 timeout = 2;
+   */
+  timeout: number;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.ProbeRaftPortRequest.
+ * Use `create(ProbeRaftPortRequestSchema)` to create a new message.
+ */
+export const ProbeRaftPortRequestSchema: GenMessage<ProbeRaftPortRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 26);
+
+/**
+ * @generated from message holdfast.internal.v1.ProbeRaftPortResponse
+ */
+export type ProbeRaftPortResponse = Message<"holdfast.internal.v1.ProbeRaftPortResponse"> & {
+  /**
+   * Missing if the node knows no such voter, or is too slow itself to tell.
+   *
+   * @generated from field: optional bool reachable = 1;
+   */
+  reachable?: boolean | undefined;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.ProbeRaftPortResponse.
+ * Use `create(ProbeRaftPortResponseSchema)` to create a new message.
+ */
+export const ProbeRaftPortResponseSchema: GenMessage<ProbeRaftPortResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 27);
+
+/**
  * @generated from enum holdfast.internal.v1.OperationStatus
  */
 export enum OperationStatus {
@@ -817,6 +941,26 @@ export const NodeService: GenService<{
     methodKind: "unary";
     input: typeof SearchIndexRequestSchema;
     output: typeof SearchIndexResponseSchema;
+  },
+  /**
+   * Whether this node can take over leadership now.
+   *
+   * @generated from rpc holdfast.internal.v1.NodeService.GetCandidacy
+   */
+  getCandidacy: {
+    methodKind: "unary";
+    input: typeof GetCandidacyRequestSchema;
+    output: typeof GetCandidacyResponseSchema;
+  },
+  /**
+   * Whether this node reaches the Raft port of another voter.
+   *
+   * @generated from rpc holdfast.internal.v1.NodeService.ProbeRaftPort
+   */
+  probeRaftPort: {
+    methodKind: "unary";
+    input: typeof ProbeRaftPortRequestSchema;
+    output: typeof ProbeRaftPortResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_holdfast_internal_v1_node, 0);

@@ -1,0 +1,97 @@
+import type { Logger } from 'pino';
+import type { MemberStatus } from '../../engine/member-status.js';
+import { PlacementPolicy } from './placement-policy.js';
+import type { LastMove } from './placement-policy.js';
+import { byQuorumTime, quorumTime, without } from './topology.js';
+import type { Topology } from './topology.js';
+
+/** Raft entries that a successor may lack. The leader accepts no writes while the successor catches up. */
+const maxBacklog = 100;
+
+/** See `GetCandidacyResponse` in node.proto. */
+export type Candidacy = {
+  readonly eligible: boolean;
+  readonly appliedIndex: bigint;
+  readonly version: string;
+  readonly lastMove?: LastMove | undefined;
+};
+
+type TransferReason = 'distance' | 'blocked' | 'shutdown';
+export type TransferCounts = Record<TransferReason, { moved: number; failed: number }>;
+
+type Member = Pick<MemberStatus, 'leads' | 'term' | 'appliedIndex'>;
+
+export type LeaderPlacementDependencies = {
+  readonly nodeId: string;
+  readonly version: string;
+  readonly topology: () => Topology;
+  /** Undefined if the node does not respond, or runs 0.3.0 or older. */
+  readonly candidacyOf: (nodeId: string) => Promise<Candidacy | undefined>;
+  /** Returns whether this node no longer leads. `to`: undefined for any voter. */
+  readonly transfer: (to: string | undefined) => Promise<boolean>;
+  /** Monotonic. */
+  readonly now: () => number;
+  readonly logger: Pick<Logger, 'info' | 'warn'>;
+};
+
+/** On the leader's node: chooses a successor among the nodes that can lead now, and transfers leadership to it. */
+export class LeaderPlacement {
+  readonly transfers: TransferCounts = {
+    distance: { moved: 0, failed: 0 },
+    blocked: { moved: 0, failed: 0 },
+    shutdown: { moved: 0, failed: 0 },
+  };
+  private readonly policy = new PlacementPolicy();
+
+  constructor(private readonly dependencies: LeaderPlacementDependencies) {}
+
+  get lastMove(): LastMove | undefined {
+    return this.policy.lastMove(this.dependencies.now());
+  }
+
+  /** Call this every second. `lag`: see `Observation`. */
+  async step(member: Member | undefined, lag: number): Promise<void> {
+    if (!member?.leads) return;
+    const { nodeId, now } = this.dependencies;
+    const topology = this.dependencies.topology();
+    const better = this.policy.observe({ leader: nodeId, term: member.term, topology, lag }, now());
+    if (better.length === 0) return;
+    const eligible = await this.eligible(without(topology, nodeId), member);
+    const to = better.find((id) => eligible.includes(id));
+    if (to === undefined || this.policy.isCoolingDown(now())) return;
+    this.policy.noteAttempt(now());
+    const time = (id: string): string => `${Math.round(quorumTime(topology, id))} ms`;
+    await this.transfer(to, 'distance', `it reaches a majority in ${time(to)}, this node in ${time(nodeId)}`);
+  }
+
+  /** Hands over at once, to the node that is nearest to a majority without this one. */
+  async resign(member: Member | undefined, reason: 'blocked' | 'shutdown'): Promise<void> {
+    if (!member?.leads) return;
+    const { nodeId, topology } = this.dependencies;
+    const [to] = await this.eligible(without(topology(), nodeId), member);
+    if (reason === 'blocked') await this.transfer(to, reason, "this node's Raft port is blocked");
+    // Otherwise etcd chooses a successor when it stops.
+    else if (to !== undefined) await this.transfer(to, reason, 'this node stops');
+  }
+
+  /** Nearest first. Also learns of the attempts of earlier leaders. */
+  private async eligible(others: Topology, member: Member): Promise<string[]> {
+    const { candidacyOf, version, now } = this.dependencies;
+    const checks = byQuorumTime(others).map(async (id) => {
+      const candidacy = await candidacyOf(id);
+      if (candidacy?.lastMove) this.policy.adopt(candidacy.lastMove, now());
+      if (!candidacy?.eligible || candidacy.appliedIndex < member.appliedIndex - maxBacklog) return [];
+      return candidacy.version.localeCompare(version, 'en', { numeric: true }) < 0 ? [] : [id];
+    });
+    return (await Promise.all(checks)).flat();
+  }
+
+  private async transfer(to: string | undefined, reason: TransferReason, why: string): Promise<void> {
+    const { transfer, logger } = this.dependencies;
+    const moved = await transfer(to);
+    this.transfers[reason][moved ? 'moved' : 'failed'] += 1;
+    const successor = to ?? 'another node';
+    if (moved) logger.info({ to, reason }, `leadership has moved to ${successor}: ${why}`);
+    else logger.warn({ to, reason }, `leadership could not move to ${successor}, although ${why}`);
+  }
+}

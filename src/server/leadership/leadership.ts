@@ -1,0 +1,218 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
+import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import type { Logger } from 'pino';
+import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
+import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
+import type { Engine } from '../../engine/engine.js';
+import { handOver } from '../../engine/leadership.js';
+import { ownAddress } from '../../engine/listen-address.js';
+import { memberStatus } from '../../engine/member-status.js';
+import type { MemberStatus } from '../../engine/member-status.js';
+import type { ClusterMember } from '../../engine/membership.js';
+import type { NodeCalls } from '../node-calls.js';
+import type { PeerMonitor } from '../peers/peer-monitor.js';
+import { version } from '../version.js';
+import { checkRaftPort } from './check-raft-port.js';
+import type { Witness } from './check-raft-port.js';
+import { LeaderPlacement } from './leader-placement.js';
+import type { Candidacy, TransferCounts } from './leader-placement.js';
+import { RaftPortGuard } from './raft-port-guard.js';
+import type { PortState } from './raft-port-guard.js';
+import type { Topology } from './topology.js';
+
+/** Milliseconds between steps. */
+const intervals = { guard: 400, placement: 1_000 };
+/** Milliseconds. `prompt`: for a healthy member. On long links, see `promptTime`. */
+const timeouts = { prompt: 400, candidacy: 1_000, transfer: 2_000, longestProbe: 10_000 };
+
+export type LeadershipDependencies = {
+  readonly nodeId: string;
+  readonly engine: Pick<Engine, 'client' | 'peers' | 'listen' | 'maintenance' | 'restartMember'>;
+  readonly peers: Pick<PeerMonitor, 'addresses' | 'statuses' | 'roundTrips'>;
+  readonly calls: Pick<NodeCalls, 'ask'>;
+  readonly members: () => readonly ClusterMember[];
+  /** At the last check. */
+  readonly member: () => MemberStatus | undefined;
+  /** False while the node starts, stops, defragments or reaches no majority. */
+  readonly isReady: () => boolean;
+  readonly logger: Pick<Logger, 'info' | 'warn'>;
+};
+
+/** Connects `LeaderPlacement` and `RaftPortGuard` to the member and to the other nodes. */
+export class Leadership {
+  private readonly placement: LeaderPlacement;
+  private readonly guard: RaftPortGuard;
+  private readonly end = new AbortController();
+  private routineChecks = 0;
+
+  constructor(private readonly dependencies: LeadershipDependencies) {
+    const { nodeId, engine, member, isReady, logger } = dependencies;
+    const now = (): number => performance.now();
+    this.placement = new LeaderPlacement({
+      ...{ nodeId, version, now, logger },
+      topology: () => this.topology,
+      candidacyOf: async (id) => this.request(id, NodeService.method.getCandidacy, {}, timeouts.candidacy),
+      transfer: async (to) => handOver(engine.client, engine.peers, timeouts.transfer, undefined, to),
+    });
+    this.guard = new RaftPortGuard({
+      ...{ now, logger },
+      state: () => ({ leads: member()?.leads ?? false, serving: isReady() }),
+      leadsNow: async () => (await this.memberNow())?.leads,
+      reachesQuorum: async () => this.reachesQuorum(),
+      checkPort: async (isRoutine) => this.checkPort(isRoutine),
+      restartMember: () => engine.restartMember('its Raft port is blocked'),
+      resign: async () => this.placement.resign(await this.memberNow(), 'blocked'),
+    });
+  }
+
+  get transfers(): TransferCounts {
+    return this.placement.transfers;
+  }
+
+  get isRaftPortBlocked(): boolean {
+    return this.guard.blocked;
+  }
+
+  /** Resolves after `withdraw`. */
+  async run(): Promise<void> {
+    const { engine, member } = this.dependencies;
+    await Promise.all([
+      this.repeat(intervals.placement, async (lag) => this.placement.step(member(), lag)),
+      this.repeat(intervals.guard, async () => {
+        if (!engine.maintenance.defragmenting && this.otherVoters.length > 0) await this.guard.step();
+      }),
+    ]);
+  }
+
+  /** Call this when the node begins to stop. Idempotent. */
+  withdraw(): void {
+    this.end.abort();
+  }
+
+  /** Call this before the member stops. */
+  async resign(): Promise<void> {
+    if (this.topology.healthy.size > 1) await this.placement.resign(await this.memberNow(), 'shutdown');
+  }
+
+  /** For the leader's node. */
+  async candidacy(): Promise<Candidacy> {
+    const { engine, isReady } = this.dependencies;
+    const member = await this.memberNow();
+    const isFull = engine.maintenance.space?.level === 'full';
+    const isServing = isReady() && !this.end.signal.aborted;
+    return {
+      eligible: member?.learner === false && isServing && !isFull && !this.guard.blocked,
+      appliedIndex: BigInt(member?.appliedIndex ?? 0),
+      version,
+      lastMove: this.placement.lastMove,
+    };
+  }
+
+  /** Whether another voter's Raft port responds. Undefined for other nodes, and if this node is too slow to tell. */
+  async probeRaftPort(nodeId: string, timeout: number): Promise<boolean | undefined> {
+    const { engine } = this.dependencies;
+    const address = this.otherVoters.find(({ name }) => name === nodeId)?.address;
+    if (address === undefined) return undefined;
+    const deadline = Math.min(timeout, timeouts.longestProbe);
+    const isPrompt = this.respondsLocally();
+    if (await engine.peers.answers(address, { deadline })) return true;
+    return (await isPrompt) ? false : undefined;
+  }
+
+  private async repeat(interval: number, step: (lag: number) => Promise<void>): Promise<void> {
+    const { signal } = this.end;
+    for (;;) {
+      const due = performance.now() + interval;
+      await sleep(interval, undefined, { signal }).catch(() => undefined);
+      if (signal.aborted) return;
+      await step(performance.now() - due);
+    }
+  }
+
+  private get otherVoters(): ClusterMember[] {
+    const { members, nodeId } = this.dependencies;
+    return members().filter(({ name, learner }) => !learner && name !== nodeId);
+  }
+
+  private get topology(): Topology {
+    const { nodeId, peers } = this.dependencies;
+    const { statuses, roundTrips } = peers;
+    const healthy = new Map([[nodeId, roundTrips]]);
+    for (const { name } of this.otherVoters) {
+      const status = statuses.get(name);
+      if (status?.health === NodeHealth.HEALTHY) healthy.set(name, status.roundTrips);
+    }
+    return { voters: this.otherVoters.length + 1, healthy };
+  }
+
+  /** A probe with TLS takes three round trips. */
+  private get promptTime(): number {
+    const times = this.dependencies.peers.roundTrips.map(({ milliseconds }) => milliseconds);
+    return Math.max(timeouts.prompt, Math.ceil(5 * Math.max(0, ...times)));
+  }
+
+  private async memberNow(): Promise<MemberStatus | undefined> {
+    const { client } = this.dependencies.engine;
+    return memberStatus(client, { deadline: timeouts.prompt }).catch(() => undefined);
+  }
+
+  private async reachesQuorum(): Promise<boolean> {
+    const { client } = this.dependencies.engine;
+    return client.range({ key: Buffer.of(0) }, { deadline: this.promptTime }).then(
+      () => true,
+      () => false,
+    );
+  }
+
+  /** No probe takes the node's signal: Node.js 20 leaks memory for each signal that is derived from a long-lived one. */
+  private async respondsLocally(): Promise<boolean> {
+    const { peers, listen } = this.dependencies.engine;
+    return peers.answers(ownAddress(listen), { deadline: timeouts.prompt, anyHost: true });
+  }
+
+  private async checkPort(isRoutine: boolean): Promise<PortState> {
+    if (this.end.signal.aborted) return 'unknown';
+    const witnesses = this.otherVoters.map((voter) => this.witness(voter));
+    if (isRoutine) {
+      const { statuses } = this.dependencies.peers;
+      const up = this.otherVoters.filter(({ name }) => statuses.has(name));
+      this.routineChecks += 1;
+      const voter = up[this.routineChecks % up.length];
+      const state = voter ? await this.witness(voter).probe() : 'unknown';
+      if (state !== 'blocked') return state;
+    }
+    return checkRaftPort(witnesses, async () => this.respondsLocally());
+  }
+
+  private witness({ name, address }: ClusterMember): Witness {
+    const { nodeId, engine } = this.dependencies;
+    const deadline = this.promptTime;
+    return {
+      isReachable: async () => engine.peers.answers(address, { deadline }),
+      probe: async () => {
+        const request = { nodeId, timeout: 2 * deadline };
+        const response = await this.request(name, NodeService.method.probeRaftPort, request, 4 * deadline);
+        if (response?.reachable === undefined) return 'unknown';
+        return response.reachable ? 'open' : 'blocked';
+      },
+    };
+  }
+
+  /** Returns undefined for every failure. */
+  private async request<I extends DescMessage, O extends DescMessage>(
+    nodeId: string,
+    method: DescMethodUnary<I, O>,
+    request: MessageInitShape<I>,
+    timeout: number,
+  ): Promise<MessageShape<O> | undefined> {
+    const { peers, calls } = this.dependencies;
+    const node = peers.addresses.get(nodeId);
+    if (!node) return undefined;
+    const bytes = Buffer.from(toBinary(method.input, create(method.input, request)));
+    return calls
+      .ask(method, node, bytes, timeout)
+      .then((response) => fromBinary(method.output, response))
+      .catch(() => undefined);
+  }
+}

@@ -133,7 +133,7 @@ export class ClusterBackend implements Backend, Cluster {
       ...{ nodeId: settings.nodeId, engine, peers: this.peers, calls: this.calls, logger },
       members: () => this.members,
       member: () => this.member,
-      isReady: () => this.ready,
+      isServing: () => this.serving,
     });
     this.live = new LiveLink(this.calls, () => this.peers.addresses);
     this.leaderLink = new LeaderLink(this.calls);
@@ -194,8 +194,13 @@ export class ClusterBackend implements Backend, Cluster {
     return this.engine.listen.host;
   }
 
-  /** False while the member is defragmented, because it does not answer then, and other nodes can. */
+  /** A node whose Raft port is blocked serves, but others do it faster. */
   get ready(): boolean {
+    return this.serving && !this.leadership.isRaftPortBlocked;
+  }
+
+  /** False while the member is defragmented, because it does not answer then, and other nodes can. */
+  private get serving(): boolean {
     return this.reaching && !this.engine.maintenance.defragmenting;
   }
 

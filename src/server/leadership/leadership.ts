@@ -35,7 +35,7 @@ export type LeadershipDependencies = {
   /** At the last check. */
   readonly member: () => MemberStatus | undefined;
   /** False while the node starts, stops, defragments or reaches no majority. */
-  readonly isReady: () => boolean;
+  readonly isServing: () => boolean;
   readonly logger: Pick<Logger, 'info' | 'warn'>;
 };
 
@@ -47,7 +47,7 @@ export class Leadership {
   private routineChecks = 0;
 
   constructor(private readonly dependencies: LeadershipDependencies) {
-    const { nodeId, engine, member, isReady, logger } = dependencies;
+    const { nodeId, engine, member, isServing, logger } = dependencies;
     const now = (): number => performance.now();
     this.placement = new LeaderPlacement({
       ...{ nodeId, version, now, logger },
@@ -57,7 +57,7 @@ export class Leadership {
     });
     this.guard = new RaftPortGuard({
       ...{ now, logger },
-      state: () => ({ leads: member()?.leads ?? false, serving: isReady() }),
+      state: () => ({ leads: member()?.leads ?? false, serving: isServing() }),
       leadsNow: async () => (await this.memberNow())?.leads,
       reachesQuorum: async () => this.reachesQuorum(),
       checkPort: async (isRoutine) => this.checkPort(isRoutine),
@@ -71,7 +71,7 @@ export class Leadership {
   }
 
   get isRaftPortBlocked(): boolean {
-    return this.guard.blocked;
+    return this.guard.blocked && this.otherVoters.length > 0;
   }
 
   /** Resolves after `withdraw`. */
@@ -97,12 +97,12 @@ export class Leadership {
 
   /** For the leader's node. */
   async candidacy(): Promise<Candidacy> {
-    const { engine, isReady } = this.dependencies;
+    const { engine, isServing } = this.dependencies;
     const member = await this.memberNow();
     const isFull = engine.maintenance.space?.level === 'full';
-    const isServing = isReady() && !this.end.signal.aborted;
+    const isAvailable = isServing() && !this.end.signal.aborted;
     return {
-      eligible: member?.learner === false && isServing && !isFull && !this.guard.blocked,
+      eligible: member?.learner === false && isAvailable && !isFull && !this.guard.blocked,
       appliedIndex: BigInt(member?.appliedIndex ?? 0),
       version,
       lastMove: this.placement.lastMove,

@@ -68,7 +68,15 @@ export class ServerChoice {
       this.isUsed = true;
       return create(...args);
     };
-    return ChatClient.create({ servers, createTransport, addresses: 'grpc', onServers, patience });
+    const preferNear = this.named ?? true;
+    return ChatClient.create({
+      servers,
+      createTransport,
+      addresses: 'grpc',
+      onServers,
+      patience,
+      preferNear,
+    });
   }
 
   close(): void {

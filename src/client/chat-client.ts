@@ -52,6 +52,11 @@ export type ChatClientOptions = {
   readonly onServers?: ((servers: readonly string[]) => void) | undefined;
   /** Milliseconds during which a call is repeated. A hanging server can add a few seconds. Default: 15,000. */
   readonly patience?: number | undefined;
+  /**
+   * Whether the client moves to a clearly nearer node while events are connected. A list names the only servers that it
+   * may move to. Default: true.
+   */
+  readonly preferNear?: boolean | readonly string[] | undefined;
   readonly clock?: Clock;
   readonly random?: Random;
 };
@@ -135,10 +140,10 @@ export class ChatClient {
 
   /** A client that is not logged in, for `signUp` and `logIn`. */
   static create(options: ChatClientOptions): ChatClient {
-    const { servers, createTransport, addresses, onServers } = options;
+    const { servers, createTransport, addresses, onServers, preferNear } = options;
     const { clock = systemClock, random = systemRandom } = options;
     const list = new ServerList(servers, { clock, random, ...(onServers && { onChange: onServers }) });
-    const parts = { servers: list, createTransport, addresses, clock, random };
+    const parts = { servers: list, createTransport, addresses, preferNear, clock, random };
     return new ChatClient(options, parts, new Failover(parts, { patience: options.patience }));
   }
 

@@ -102,8 +102,13 @@ export class EventStream {
       const began = clock.now();
       let error;
       try {
-        yield* this.connection(server, signal, firstDeadline * 2 ** Math.min(failures, 2));
+        const end = yield* this.connection(server, signal, firstDeadline * 2 ** Math.min(failures, 2));
         error = ClientError.lost();
+        if (end === 'moved' && !stopped()) {
+          // Some events are not resumed, so consumers have to load again as after any other gap.
+          this.options.onState?.({ state: 'reconnecting', server, error });
+          continue;
+        }
       } catch (cause) {
         if (stopped()) return;
         error = this.failover.judged(server, cause, signal);
@@ -131,14 +136,19 @@ export class EventStream {
     }
   }
 
-  /** The events of one connection, until it ends or breaks. */
-  private async *connection(server: string, outer: AbortSignal, patience: number): AsyncGenerator<ChatEvent> {
+  /** The events of one connection, until it ends, breaks, or the client moves to a nearer server. */
+  private async *connection(
+    server: string,
+    outer: AbortSignal,
+    patience: number,
+  ): AsyncGenerator<ChatEvent, 'ended' | 'moved'> {
     const { servers, clock } = this.failover.parts;
     const stop = new AbortController();
     const forward = () => stop.abort(outer.reason);
     outer.addEventListener('abort', forward);
-    const unwatch = servers.onFailed((failed) => {
-      if (failed === server) stop.abort(ClientError.lost());
+    const moved = ClientError.lost();
+    const unwatch = servers.onLeft((left, why) => {
+      if (left === server) stop.abort(why === 'moved' ? moved : ClientError.lost());
     });
     try {
       const { headers } = this.failover;
@@ -149,7 +159,7 @@ export class EventStream {
         const limit = first ? patience : (this.options.silence ?? defaultSilence);
         // The limit applies to the server, not to the consumer of the events.
         const next = await within(clock, limit, stop.signal, () => iterator.next());
-        if (next.done) return;
+        if (next.done) return 'ended';
         servers.answered(server);
         void this.failover.discovery.ask(server, stop.signal);
         const event = this.take(next.value);
@@ -162,6 +172,9 @@ export class EventStream {
         // What was missed stands between the first two heartbeats.
         if (next.value.event.case === 'heartbeat' && (heartbeats += 1) === 2) this.options.onCaughtUp?.();
       }
+    } catch (error) {
+      if (stop.signal.reason === moved) return 'moved';
+      throw error;
     } finally {
       outer.removeEventListener('abort', forward);
       unwatch();

@@ -60,7 +60,7 @@ describe('choosing a server', () => {
     const a = server('a', asked, () => clock.wait(5_000));
     const { clock, failover, list } = failoverTo([a, server('b', asked)]);
     const left: string[] = [];
-    list.onFailed((name) => left.push(name));
+    list.onLeft((name) => left.push(name));
     const call = get(failover);
     await clock.pass(1_000);
     list.answered('a');

@@ -20,6 +20,8 @@ export type FailoverParts = {
   readonly createTransport: (server: string) => Transport;
   /** The kind of addresses that `createTransport` takes. */
   readonly addresses: AddressKind;
+  /** See `ChatClientOptions`. */
+  readonly preferNear?: boolean | readonly string[] | undefined;
   readonly clock: Clock;
   readonly random: Random;
 };
@@ -65,6 +67,9 @@ export class Failover {
   /** Keeps the list of servers up to date. */
   readonly discovery = new ServerDiscovery(this);
   private readonly services = new Map<string, Services>();
+  /** Number of attempts in flight. */
+  private running = 0;
+  private onIdle: (() => void) | undefined;
 
   constructor(
     readonly parts: FailoverParts,
@@ -133,6 +138,12 @@ export class Failover {
     return services;
   }
 
+  /** Runs the action once no request is in flight. It replaces an action that still waits. */
+  whenIdle(action: () => void): void {
+    this.onIdle = this.running > 0 ? action : undefined;
+    if (this.running === 0) action();
+  }
+
   /** Headers for a call. */
   get headers(): Record<string, string> {
     const { token } = this.options;
@@ -173,7 +184,7 @@ export class Failover {
       const server = servers.pick();
       const began = clock.now();
       try {
-        const result = await attempt(server, round);
+        const result = await this.counted(attempt(server, round));
         servers.answered(server);
         return result;
       } catch (cause) {
@@ -205,6 +216,16 @@ export class Failover {
         round += 1;
         left = servers.all.length;
       }
+    }
+  }
+
+  private async counted<T>(attempt: Promise<T>): Promise<T> {
+    this.running += 1;
+    try {
+      return await attempt;
+    } finally {
+      this.running -= 1;
+      if (this.onIdle) this.whenIdle(this.onIdle);
     }
   }
 

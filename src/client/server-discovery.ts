@@ -1,22 +1,11 @@
-import type { CallOptions } from '@connectrpc/connect';
 import type { GetStatusResponse } from '../api/holdfast/v1/cluster_pb.js';
-import type { Clock } from './clock.js';
 import { decodeStatus } from './decode.js';
-import type { ServerList } from './server-list.js';
+import type { NearServer } from './near-server.js';
+import type { AddressKind, StatusCaller } from './status-caller.js';
 import type { ClusterStatus } from './types.js';
 import { within } from './within.js';
 
-/** Which of a node's addresses the transport takes: HOST:PORT for gRPC, or URLs. */
-export type AddressKind = 'grpc' | 'web';
-
-/** Makes the calls. `Failover` implements it. */
-export interface StatusCaller {
-  readonly parts: { readonly clock: Clock; readonly servers: ServerList; readonly addresses: AddressKind };
-  readonly headers: Record<string, string>;
-  on(server: string): {
-    readonly cluster: { getStatus(request: object, options: CallOptions): Promise<GetStatusResponse> };
-  };
-}
+export type { AddressKind };
 
 /** Milliseconds between two requests. */
 const pause = 300_000;
@@ -37,12 +26,20 @@ export function addressesIn({ nodes }: ClusterStatus, kind: AddressKind): readon
  */
 export class ServerDiscovery {
   private next = -Infinity;
+  private status: GetStatusResponse | undefined;
+  private near: NearServer | undefined;
+  /** The signal of the connection during which `near` runs. */
+  private nearSignal: AbortSignal | undefined;
 
   constructor(private readonly caller: StatusCaller) {}
 
-  /** Asks a server that has just answered another call, at most every 5 minutes. Never throws. */
+  /**
+   * Asks a server that has just answered another call, at most every 5 minutes, and looks for a nearer one until the
+   * signal aborts. Never throws.
+   */
   async ask(server: string, signal: AbortSignal): Promise<void> {
     const { clock, servers, addresses } = this.caller.parts;
+    this.seekNear(server, signal);
     if (clock.now() < this.next) return;
     this.next = clock.now() + pause;
     try {
@@ -51,8 +48,28 @@ export class ServerDiscovery {
         this.caller.on(server).cluster.getStatus({}, { headers, signal: limit }),
       );
       servers.learn(addressesIn(decodeStatus(reply), addresses));
+      this.status = reply;
+      this.seekNear(server, signal);
     } catch {
       this.next = clock.now() + pauseAfterFailure;
     }
+  }
+
+  private seekNear(server: string, signal: AbortSignal): void {
+    const { status } = this;
+    if (
+      !status ||
+      status.nodes.length < 2 ||
+      this.caller.parts.preferNear === false ||
+      this.nearSignal?.aborted === false
+    )
+      return;
+    this.nearSignal = signal;
+    // The page loads this part later. If it cannot, the client stays.
+    import('./near-server.js')
+      .then(async ({ NearServer }) =>
+        (this.near ??= new NearServer(this.caller, () => this.status ?? status)).run(server, signal),
+      )
+      .catch(() => undefined);
   }
 }

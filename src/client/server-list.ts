@@ -4,6 +4,8 @@ import type { Random } from './random.js';
 /** Milliseconds during which a failed server is avoided. */
 const memory = 30_000;
 
+type LeaveListener = (server: string, why: 'failed' | 'moved') => void;
+
 export type ServerListOptions = {
   readonly clock: Clock;
   readonly random: Random;
@@ -14,7 +16,7 @@ export type ServerListOptions = {
 /**
  * The known servers, and the one in use. A client stays with one server while it works. When that fails, the client
  * changes to another one, chosen at random so that the clients of a failed server spread over the others, and stays
- * with it.
+ * with it. Only `moveTo` leaves a server that works.
  */
 export class ServerList {
   private readonly servers: string[];
@@ -23,7 +25,7 @@ export class ServerList {
   private told: string;
   private readonly failures = new Map<string, number>();
   private readonly answers = new Map<string, number>();
-  private readonly listeners = new Set<(server: string) => void>();
+  private readonly listeners = new Set<LeaveListener>();
 
   /** The first one is used first. Throws when there is none. */
   constructor(
@@ -74,7 +76,15 @@ export class ServerList {
   failed(server: string): void {
     this.failures.set(server, this.options.clock.now());
     this.answers.delete(server);
-    for (const listener of [...this.listeners]) listener(server);
+    for (const listener of [...this.listeners]) listener(server, 'failed');
+  }
+
+  /** Uses this server from now on. It has just answered. */
+  moveTo(server: string): void {
+    const left = this.chosen;
+    this.chosen = server;
+    this.answered(server);
+    if (left !== server) for (const listener of [...this.listeners]) listener(left, 'moved');
   }
 
   /** Whether the server has answered, and not failed since, within so many milliseconds. */
@@ -83,8 +93,8 @@ export class ServerList {
     return at !== undefined && this.options.clock.now() - at <= lately;
   }
 
-  /** Calls the listener when a server fails. Returns a function that removes it. */
-  onFailed(listener: (server: string) => void): () => void {
+  /** Calls the listener when a server fails or the client moves away from it. Returns a function that removes it. */
+  onLeft(listener: LeaveListener): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }

@@ -12,6 +12,8 @@ export const getStatus = unary(ClusterService.method.getStatus, 'read', async (c
   return {
     ...status,
     nodes: [...status.nodes],
+    servers: [...call.addresses.servers],
+    webServers: [...call.addresses.webServers],
     ...(packs && {
       packs: {
         messages: BigInt(packs.messages),

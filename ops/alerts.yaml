@@ -35,6 +35,14 @@ groups:
           severity: warning
         annotations:
           summary: 'Fewer nodes may fail than with all of them up'
+      - alert: HoldfastSiteCritical
+        expr: >-
+          holdfast_sites > 1 and holdfast_sites_critical_now > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The loss of one site would stop the service: "holdfast status" names it'
       - alert: HoldfastNodeDiverged
         expr: >-
           max(holdfast_nodes_diverged) > 0

@@ -51,6 +51,11 @@ export function nodeJson(node: ClusterNode) {
     checking_copies: node.checkingCopies ?? false,
     under_replicated_files: node.underReplicatedFiles ?? 0,
     under_replicated_packs: node.underReplicatedPacks ?? 0,
+    site: node.site ?? null,
+    round_trips: (node.roundTrips ?? []).map(({ nodeId, milliseconds }) => ({
+      node_id: nodeId,
+      milliseconds,
+    })),
   };
 }
 
@@ -64,6 +69,15 @@ export function statusJson(status: ClusterStatus) {
     packed_messages: status.packs?.messages ?? 0,
     pack_bytes: status.packs?.bytes ?? 0,
     messages_to_pack: status.packs?.waiting ?? 0,
+    sites: (status.sites ?? []).map((site) => ({
+      name: site.name,
+      node_ids: site.nodeIds,
+      voters: site.voters,
+      loss_survived: site.lossSurvived ?? null,
+      loss_survived_now: site.lossSurvivedNow ?? null,
+    })),
+    site_loss_survived: status.siteLossSurvived ?? null,
+    site_loss_survived_now: status.siteLossSurvivedNow ?? null,
   };
 }
 

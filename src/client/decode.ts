@@ -1,4 +1,11 @@
-import { ClockState, NodeFault, NodeHealth, NodeRole, SpaceLevel } from '../api/holdfast/v1/cluster_pb.js';
+import {
+  ClockState,
+  NodeFault,
+  NodeHealth,
+  NodeRole,
+  SiteLoss,
+  SpaceLevel,
+} from '../api/holdfast/v1/cluster_pb.js';
 import type * as cluster from '../api/holdfast/v1/cluster_pb.js';
 import type * as account from '../api/holdfast/v1/account_pb.js';
 import { ConversationKind } from '../api/holdfast/v1/conversation_pb.js';
@@ -83,6 +90,11 @@ const clockStates: Partial<Record<ClockState, ClusterNode['clockState']>> = {
   [ClockState.JUMPED]: 'jumped',
 };
 
+const survivals: Partial<Record<SiteLoss, boolean>> = {
+  [SiteLoss.SURVIVED]: true,
+  [SiteLoss.NOT_SURVIVED]: false,
+};
+
 function decodeNode(node: cluster.Node): ClusterNode {
   const { id, serverAddress, webAddress, raftAddress, version, build } = node;
   return {
@@ -109,6 +121,8 @@ function decodeNode(node: cluster.Node): ClusterNode {
     checkingCopies: node.checkingCopies,
     underReplicatedFiles: node.underReplicatedFiles,
     underReplicatedPacks: node.underReplicatedPacks,
+    site: node.site || undefined,
+    roundTrips: node.roundTrips.map(({ nodeId, milliseconds }) => ({ nodeId, milliseconds })),
   };
 }
 
@@ -120,6 +134,15 @@ export function decodeStatus(status: cluster.GetStatusResponse): ClusterStatus {
     nodes: nodes.map(decodeNode),
     faultsToleratedNow,
     faultsToleratedMax,
+    sites: status.sites.map(({ name, nodeIds, voters, loss, lossNow }) => ({
+      name,
+      nodeIds,
+      voters,
+      lossSurvived: survivals[loss],
+      lossSurvivedNow: survivals[lossNow],
+    })),
+    siteLossSurvived: survivals[status.siteLoss],
+    siteLossSurvivedNow: survivals[status.siteLossNow],
     quotaBytes,
     ...(packs && {
       packs: {

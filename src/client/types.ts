@@ -254,6 +254,21 @@ export type ClusterNode = {
   readonly underReplicatedPacks?: number;
   /** These two numbers are not known yet, because it has just started. */
   readonly checkingCopies?: boolean;
+  /** Where it stands, if that is configured. */
+  readonly site?: string | undefined;
+  /** To the nodes that it reaches: the minimum of the last minute. */
+  readonly roundTrips?: readonly { readonly nodeId: string; readonly milliseconds: number }[];
+};
+
+export type ClusterSite = {
+  readonly name: string;
+  readonly nodeIds: readonly string[];
+  /** Number of these nodes that have a vote. */
+  readonly voters: number;
+  /** Whether a majority remains without this site if all other nodes are up. Undefined: nodes without a site decide. */
+  readonly lossSurvived: boolean | undefined;
+  /** The same with the nodes that are healthy now. */
+  readonly lossSurvivedNow: boolean | undefined;
 };
 
 export type ClusterStatus = {
@@ -263,6 +278,11 @@ export type ClusterStatus = {
   /** Number of further nodes that may fail now. */
   readonly faultsToleratedNow: number;
   readonly faultsToleratedMax: number;
+  /** Empty if no node has a site. */
+  readonly sites?: readonly ClusterSite[];
+  /** Whether the loss of any one site is survived if all other nodes are up, and now. Undefined if unknown. */
+  readonly siteLossSurvived?: boolean | undefined;
+  readonly siteLossSurvivedNow?: boolean | undefined;
   /** Maximum size of a node's database in bytes; 0: the size of its disk. */
   readonly quotaBytes: number;
   /** Old messages in compressed files, and those that are due. Missing until there is something to pack. */

@@ -1,8 +1,9 @@
 import { Counter, Gauge } from 'prom-client';
 import type { Registry } from 'prom-client';
-import { ClockState, NodeHealth, NodeRole, SpaceLevel } from '../api/holdfast/v1/cluster_pb.js';
+import { ClockState, NodeHealth, NodeRole, SiteLoss, SpaceLevel } from '../api/holdfast/v1/cluster_pb.js';
 import type { CallLimits } from './call-limits.js';
 import type { Cluster, ClusterStatus, NodeStatus } from './cluster.js';
+import { addSiteMetrics } from './site-metrics.js';
 
 /** Milliseconds for which the state of the cluster is cached. */
 const lookInterval = 1_000;
@@ -113,6 +114,26 @@ const clusterFigures: readonly Figure<ClusterStatus>[] = [
     help: "Nodes that have stopped because their data differs from the others'; all nodes while etcd's alarm CORRUPT prevents writing",
     of: ({ nodes }) => nodes.filter(({ diverged }) => diverged).length,
   },
+  {
+    name: 'holdfast_sites',
+    help: 'Sites that the nodes name',
+    of: ({ sites = [] }) => sites.length,
+  },
+  {
+    name: 'holdfast_sites_critical',
+    help: 'Sites whose loss stops the service even if all other nodes are up',
+    of: ({ sites = [] }) => sites.filter(({ loss }) => loss === SiteLoss.NOT_SURVIVED).length,
+  },
+  {
+    name: 'holdfast_sites_critical_now',
+    help: 'Sites whose loss would stop the service now',
+    of: ({ sites = [] }) => sites.filter(({ lossNow }) => lossNow === SiteLoss.NOT_SURVIVED).length,
+  },
+  {
+    name: 'holdfast_nodes_without_site',
+    help: 'Nodes whose site is unknown, and which can make further sites critical',
+    of: ({ nodes }) => nodes.filter(({ site }) => !site).length,
+  },
 ];
 
 /** Metrics of this node and its store, which are collected when Prometheus reads them. */
@@ -127,6 +148,7 @@ export function addNodeMetrics(registry: Registry, cluster: Cluster): void {
     clusterFigures,
     shared(async () => cluster.status()),
   );
+  addSiteMetrics(registry, cluster);
   new Counter({
     name: 'holdfast_leader_changes_total',
     help: 'Elections of a leader that this node has seen since it started',

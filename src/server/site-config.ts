@@ -26,7 +26,7 @@ export function readSites(
     if (typeof name !== 'string' || !namePattern.test(name)) throw source.error(path, nameForm);
     sites.set(id, name);
   }
-  const own = env['HOLDFAST_SITE'] ?? '';
+  const own = env.HOLDFAST_SITE ?? '';
   if (own !== '') {
     if (!namePattern.test(own)) throw new ConfigError(`environment: HOLDFAST_SITE: ${nameForm}`);
     sites.set(nodeId, own);

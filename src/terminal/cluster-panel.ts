@@ -2,6 +2,7 @@ import type { ChatClient } from '../client/chat-client.js';
 import { faultNames, faultText } from '../client/node-fault.js';
 import { printable } from '../client/printable.js';
 import { faultTolerance } from '../client/fault-tolerance.js';
+import { siteSentences } from '../client/site-text.js';
 import type { ClusterNode, ClusterStatus } from '../client/types.js';
 import { sentence } from './form.js';
 import type { Key } from './key-parser.js';
@@ -55,6 +56,8 @@ export class ClusterPanel implements Panel {
     for (const text of isStale ? [] : status.nodes.map(faultText))
       if (text !== undefined)
         rows.push(...wrap(printable(text), columns - 2).map((line) => row(` ${line}`, { tone: 'bad' })));
+    for (const text of isStale ? [] : siteSentences(status))
+      rows.push(...wrap(printable(text), columns - 2).map((line) => row(` ${line}`)));
     rows.push(row(''));
     const isWide = columns >= 70;
     if (isWide) rows.push(row(cut(headOf(), columns), { underline: true }));

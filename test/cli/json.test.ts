@@ -210,6 +210,9 @@ it('every command prints one object a line with --json, and nothing else', async
       'packed_messages',
       'pack_bytes',
       'messages_to_pack',
+      'sites',
+      'site_loss_survived',
+      'site_loss_survived_now',
     ],
   );
   await walk(

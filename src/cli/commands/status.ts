@@ -8,6 +8,7 @@ import type { CliSession } from '../session.js';
 import { withStatusHint } from '../status-hint.js';
 import { statusJson } from '../json.js';
 import { table } from '../lines.js';
+import { siteLines } from '../site-lines.js';
 import { faultNames, faultText } from '../../client/node-fault.js';
 import { nodeWarnings } from '../../client/node-warnings.js';
 import { printable } from '../../client/printable.js';
@@ -116,7 +117,7 @@ export function addStatusCommand(program: Command): void {
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
         const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultTolerance(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));
-        session.output.print([lines, ...warnings].join('\n'), statusJson(status));
+        session.output.print([lines, ...warnings, ...siteLines(status)].join('\n'), statusJson(status));
       }),
     );
 }

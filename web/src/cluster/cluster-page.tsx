@@ -10,6 +10,8 @@ import { Happenings } from './happenings.js';
 import { NodeCard } from './node-card.js';
 import { PackedMessages } from './packed-messages.js';
 import { Plots } from './plots.js';
+import { RoundTrips } from './round-trips.js';
+import { Sites } from './sites.js';
 import { formsWords } from '../words/forms.js';
 import styles from './cluster-page.module.css';
 import { useCluster } from './use-cluster.js';
@@ -35,6 +37,7 @@ export function ClusterPage() {
             <>
               <h2 className={styles.summary}>{problem === '' ? summaryOf(status) : clusterWords.lastSeen}</h2>
               <ClusterPicture status={status} stale={problem !== ''} />
+              <Sites status={status} stale={problem !== ''} />
               <Happenings
                 happenings={happenings}
                 canSpareOne={
@@ -50,6 +53,7 @@ export function ClusterPage() {
                     ))}
                   </ul>
                 </Section>
+                <RoundTrips status={status} />
                 <PackedMessages status={status} />
                 <Plots looks={looks} status={status} />
               </details>

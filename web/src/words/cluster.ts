@@ -75,6 +75,11 @@ export const clusterWords = worded('cluster', {
   toPack: (count: string) => `${count} are still to be packed.`,
   share: 'Share of the room',
 
+  sites: 'Sites',
+  roundTrips: 'Round-trip times',
+  roundTripsLead:
+    'Milliseconds from the node of each row to the others and back: the best of the last minute.',
+
   lastMinutes: 'The last five minutes',
   changes: 'Changes a second',
   spare: 'Nodes that may still fail',

@@ -78,6 +78,11 @@ export const cluster: typeof clusterWords = {
   toPack: (count) => `${count} sind noch zu packen.`,
   share: 'Anteil am Platz',
 
+  sites: 'Standorte',
+  roundTrips: 'Umlaufzeiten',
+  roundTripsLead:
+    'Millisekunden vom Knoten jeder Zeile zu den anderen und zurück: der beste Wert der letzten Minute.',
+
   lastMinutes: 'Die letzten fünf Minuten',
   changes: 'Änderungen pro Sekunde',
   spare: 'Knoten, die noch ausfallen dürfen',

@@ -6,6 +6,7 @@ import type { nodeWarningWords } from '../../../../src/client/node-warnings.js';
 import type { peopleWords } from '../../../../src/client/people-text.js';
 import type { readerWords } from '../../../../src/client/readers-text.js';
 import type { sessionWords } from '../../../../src/client/session-text.js';
+import type { siteWords } from '../../../../src/client/site-text.js';
 import type { timeWords } from '../../../../src/client/retention-text.js';
 import type { writingWords } from '../../../../src/client/writing-text.js';
 
@@ -72,6 +73,18 @@ export const nodeWarnings: typeof nodeWarningWords = {
     `${id} erreicht ${other} nicht unter ${address} (${reason}). Dateien und alte Nachrichten brauchen diesen Port.`,
   underReplicated: (id, files, packs) =>
     `Auf ${id} fehlen Kopien (Dateien: ${files}, Pakete alter Nachrichten: ${packs}). Bewahre die Platten der anderen Knoten auf, bis sie da sind.`,
+};
+
+export const sites: typeof siteWords = {
+  survived: 'Der Dienst übersteht den Ausfall jedes einzelnen Standorts.',
+  survivedIfUp: 'Wenn alle Knoten laufen, übersteht der Dienst den Ausfall jedes einzelnen Standorts.',
+  tooLarge: (site, voters) =>
+    `Den Ausfall des Standorts ${site} übersteht der Dienst nicht: Ohne ${voters === 1 ? 'den' : `die ${voters}`} Knoten dort bleibt keine Mehrheit.`,
+  spread: (max) => `Verteile die Knoten auf drei oder mehr Standorte, höchstens ${max} an jedem.`,
+  notNow: (names, nodes) =>
+    `Zurzeit würde der Ausfall des Standorts ${names.join(' oder ')} den Dienst anhalten. Bringe ${nodes} wieder zum Laufen.`,
+  unknown: 'Es ist unbekannt, ob der Dienst den Ausfall jedes einzelnen Standorts übersteht.',
+  unplaced: (nodes) => `Setze „site“ in der Konfiguration von ${nodes}.`,
 };
 
 export const faults: typeof faultWords = {

@@ -1,0 +1,48 @@
+import { create } from '@bufbuild/protobuf';
+import { expect, it } from 'vitest';
+import { GetStatusResponseSchema, NodeHealth } from '../../src/api/holdfast/v1/cluster_pb.js';
+import { decodeStatus } from '../../src/client/decode.js';
+import { siteSentences } from '../../src/client/site-text.js';
+import { faultsTolerated } from '../../src/server/cluster.js';
+import { siteStatus } from '../../src/server/site-status.js';
+
+/** `layout`: the site of n1, n2, …; `?` for none, with `-` if the node is down and `+` for a learner. */
+function statusOf(layout: string) {
+  const members = layout.split(' ').map((text, index) => ({
+    learner: text.includes('+'),
+    status: {
+      id: `n${index + 1}`,
+      site: text.replace(/\W/g, ''),
+      health: text.includes('-') ? NodeHealth.UNREACHABLE : NodeHealth.HEALTHY,
+    },
+  }));
+  const nodes = members.map(({ status }) => status);
+  const faultsToleratedMax = faultsTolerated(members.filter(({ learner }) => !learner).length);
+  return decodeStatus(create(GetStatusResponseSchema, { nodes, faultsToleratedMax, ...siteStatus(members) }));
+}
+
+it.each([
+  ['a a b b c', true, true, /^The loss of any one site is survived\.$/],
+  ['a a b b c-', true, false, /are up\. Right now, the loss of site a or b would .* Bring back n5\.$/],
+  ['a- a b b c', true, false, /the loss of site b would/],
+  ['a b c d e-', true, true, /survived\.$/],
+  ['a- b- c-', true, false, /when all nodes are up\.$/],
+  [
+    'a a a b c',
+    false,
+    false,
+    /^The loss of site a is not survived.* its 3 nodes\. Spread .* at most 2 in each\.$/,
+  ],
+  ['a a b b', false, false, /site a is not.*site b is not.*at most 1 in each\.$/],
+  ['a A b', false, false, /site a is not/],
+  ['a a+ b c', true, true, /survived\.$/],
+  ['a b c+', false, false, /site a is not/],
+  ['a a b b ?', undefined, undefined, /^It is unknown .* configuration of n5\.$/],
+  ['a b c d ?', true, true, /survived\. Set "site"/],
+  ['a a ?', false, false, /site a is not/],
+  ['? ? ?', undefined, undefined, /^$/],
+])('the layout %s survives the loss of a site: %s, now: %s', (layout, whenUp, now, text) => {
+  const status = statusOf(layout);
+  expect([status.siteLossSurvived, status.siteLossSurvivedNow]).toEqual([whenUp, now]);
+  expect(siteSentences(status).join(' ')).toMatch(text);
+});

@@ -27,7 +27,7 @@ const common = {
   isolate: false,
   // Only what never comes is late: a busy machine is no mistake.
   expect: { poll: { timeout: 30_000, interval: 50 } },
-  setupFiles: ['test/testkit/file-cost.ts', 'test/testkit/property-seed.ts'],
+  setupFiles: ['test/testkit/end-scopes.ts', 'test/testkit/file-cost.ts', 'test/testkit/property-seed.ts'],
   // The compiled program is run as it is. Node.js would refuse a library's JSON, because imports lose their attributes here.
   server: { deps: { external: [/\/dist\/(?!.*\.json$)/] } },
 };

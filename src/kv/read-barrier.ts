@@ -34,6 +34,12 @@ let arrivals = 0;
 /** Created with the first `BarrierStore`, because tracking slows down every promise of the process. */
 let scopes: AsyncLocalStorage<Scope | undefined> | undefined;
 
+/** Ends the tracking until the next `BarrierStore` is created. All reads are linearizable meanwhile. */
+export function disableScopes(): void {
+  scopes?.disable();
+  scopes = undefined;
+}
+
 function currentScope(): Scope | undefined {
   const scope = scopes?.getStore();
   return scope?.ended ? undefined : scope;

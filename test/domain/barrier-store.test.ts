@@ -1,5 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import type { ChatContext } from '../../src/chat/chat-context.js';
+import { LeftWork } from '../../src/chat/left-work.js';
 import { bytes, list, put, range, take, write } from '../../src/kv/contract/fixture.js';
 import {
   BarrierStore,
@@ -120,6 +122,20 @@ it('reads linearizably after a reset, outside the call, and in what outlives the
     return { left: setImmediate().then(value) };
   });
   expect(await left).toBe('3');
+});
+
+it('resumes unfinished work outside the call that has set the timer', async () => {
+  const { elsewhere, value } = start();
+  await withReadBarrier(async () => {
+    await value();
+    await elsewhere('1');
+    const seen = await new Promise((resolve) => {
+      const resume = () => value().then(resolve);
+      const kind = { range: range('a', 'b'), complete: resume, resume, warning: '' };
+      new LeftWork({} as ChatContext, kind, { sweep: 0, retry: 0 }).resumeSoon('a');
+    });
+    expect(seen).toBe('1');
+  });
 });
 
 it('never reads behind the feed or a commit of the same node, which may have invalidated a cache', async () => {

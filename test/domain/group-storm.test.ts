@@ -10,6 +10,7 @@ import { isReadable } from '../../src/chat/conversations/readable.js';
 import { raiseSchema } from '../../src/chat/schema.js';
 import type { Caller, MemberRole } from '../../src/chat/types.js';
 import { decodeKey, encodeKey } from '../../src/kv/key-codec.js';
+import { BarrierStore } from '../../src/kv/read-barrier.js';
 import type { Store } from '../../src/kv/store.js';
 import { StoreError } from '../../src/kv/store-error.js';
 import { eventually } from '../../harness/deadline.js';
@@ -19,6 +20,7 @@ import { auditGroups, storedGroups } from '../testkit/group-audit.js';
 import type { StoredGroup } from '../testkit/group-audit.js';
 import { groupOf } from '../testkit/group-calls.js';
 import { WriterLink } from '../testkit/writer-link.js';
+import { LaggingReplica, withBarriers } from '../testkit/lagging-replica.js';
 import { MemoryStore, unevenly } from '../testkit/memory-store.js';
 import { eachStorm } from '../testkit/storms.js';
 import { StreamLog } from '../testkit/stream-log.js';
@@ -185,14 +187,14 @@ async function storm(seed: number, forwards = false): Promise<void> {
   });
   const { clock, join } = first;
   const second = await startChat({
-    store: unevenly(stores[1], random),
+    store: new BarrierStore(unevenly(new LaggingReplica(stores[1]), random)),
     clock,
     writers: link?.options,
     retry: 1,
     sweep: 20,
   });
   await link?.connect(first.chat);
-  const nodes = [first.chat, second.chat];
+  const nodes = [first.chat, withBarriers(second.chat)];
   const people = await Promise.all(names.map(join));
   const [ann, ben] = people;
   if (!ann || !ben) throw new Error('nobody');

@@ -22,7 +22,7 @@ export const conversationRows: readonly Row[] = [
     message(byName('ben'), { replyToSeq: f.unreadDirect.seq }),
   ),
   writes('sendMessage: group', [1, 2], (f) => message(group(f))),
-  writes('sendMessage: mentions', [2, 2], (f) => message(group(f), { text: '@cat @dan look' })),
+  writes('sendMessage: mentions', [1, 2], (f) => message(group(f), { text: '@cat @dan look' })),
   // The commit cannot check who blocks the sender, so this read has to be current.
   writes('sendMessage: @here', [2, 2], (f) => message(group(f), { text: '@here look' })),
   writes('sendMessage: reply', [1, 2], (f) => message(group(f), { replyToSeq: f.unread.seq })),

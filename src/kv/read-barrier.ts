@@ -75,6 +75,24 @@ export function continueCall(): ScopeRunner {
   return scope ? (work) => runScope(scope.arrival, scope.revision, work) : withReadBarrier;
 }
 
+/** For a queue that serves many calls. Its work needs no quorum read if the newest of them has its barrier. */
+export class SharedBarrier {
+  private arrival = 0;
+  private revision: Revision = 0;
+
+  /** Makes later runs read all that the current call would. Work outside a call joins as a new call. */
+  join(): void {
+    const scope = currentScope();
+    const arrival = scope && scope.arrival > 0 ? scope.arrival : (arrivals += 1);
+    this.arrival = Math.max(this.arrival, arrival);
+    this.revision = Math.max(this.revision, scope?.revision ?? 0);
+  }
+
+  run<T>(work: () => Promise<T>): Promise<T> {
+    return runScope(this.arrival, this.revision, work);
+  }
+}
+
 /** Runs `work` in no call: each of its reads is linearizable. */
 export function outsideCall<T>(work: () => T): T {
   return scopes ? scopes.run(undefined, work) : work();

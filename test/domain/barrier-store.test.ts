@@ -5,6 +5,7 @@ import { LeftWork } from '../../src/chat/left-work.js';
 import { bytes, list, put, range, take, write } from '../../src/kv/contract/fixture.js';
 import {
   BarrierStore,
+  SharedBarrier,
   observeRevision,
   outsideCall,
   resetBarrier,
@@ -37,6 +38,24 @@ it('takes one barrier for all reads and counts of a call, and none for a call wi
   });
   expect(replica.quorumReads).toBe(1);
 });
+
+it.each([withReadBarrier, withLocalReads, outsideCall])(
+  'gives a queue the barrier of its newest call: %o',
+  async (scoped) => {
+    const { replica, elsewhere, value } = start();
+    const barrier = new SharedBarrier();
+    await withReadBarrier(async () => {
+      await value();
+      barrier.join();
+      await barrier.run(value);
+      expect(replica.quorumReads).toBe(1);
+      await elsewhere('1');
+      await scoped(() => Promise.resolve().then(() => barrier.join()));
+      barrier.join();
+      expect(await barrier.run(value)).toBe('1');
+    });
+  },
+);
 
 it('needs no barrier after a commit of the call, which its reads include with all earlier ones', async () => {
   const { store, replica, elsewhere } = start();

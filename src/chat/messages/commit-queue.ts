@@ -1,4 +1,4 @@
-import { outsideCall, resetBarrier, withReadBarrier } from '../../kv/read-barrier.js';
+import { SharedBarrier, outsideCall, resetBarrier } from '../../kv/read-barrier.js';
 import { StoreError } from '../../kv/store-error.js';
 import type { Check, Revision } from '../../kv/store.js';
 import { fitsInCommit } from '../../kv/validate.js';
@@ -49,6 +49,7 @@ type Batch<Operation> = { operations: readonly Operation[]; unknown: StoreError 
 export class CommitQueue<State extends LogState, Operation extends Queued> {
   readonly recent = new RecentMessages();
   private readonly queue: Operation[] = [];
+  private readonly barrier = new SharedBarrier();
   /** Of the operations that other nodes have forwarded. */
   private readonly fences = new WeakMap<Operation, Fence>();
   private fairTurns: FairTurns | undefined;
@@ -76,6 +77,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
       return;
     }
     this.queue.push(operation);
+    this.barrier.join();
     if (this.running) return;
     this.running = true;
     // The loop serves many calls, and must not read by the barrier of the first.
@@ -106,7 +108,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
   private async writeOrReject(operations: readonly Operation[]): Promise<void> {
     const batch: Batch<Operation> = { operations, unknown: undefined };
     try {
-      await withReadBarrier(async () => this.write(batch));
+      await this.barrier.run(async () => this.write(batch));
     } catch (error) {
       // After a commit with an unknown outcome, every error means an unknown outcome.
       const cause = batch.unknown;

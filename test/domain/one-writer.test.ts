@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { Random } from '../../robustness/random.js';
 import { raiseSchema } from '../../src/chat/schema.js';
-import { BarrierStore } from '../../src/kv/read-barrier.js';
+import type { Message } from '../../src/chat/types.js';
+import type { Store } from '../../src/kv/store.js';
+import type { Fate } from '../testkit/faulty-store.js';
 import { FaultyStore } from '../testkit/faulty-store.js';
 import { groupOf, membersOf, textsOf, write } from '../testkit/group-calls.js';
 import { MemoryStore, unevenly } from '../testkit/memory-store.js';
@@ -11,35 +13,43 @@ import { setSchema } from '../testkit/set-schema.js';
 import { storeOver } from '../testkit/store-over.js';
 import { eachStorm } from '../testkit/storms.js';
 import { say, startChat } from '../testkit/test-chat.js';
+import type { TestChat } from '../testkit/test-chat.js';
 import { WriterLink } from '../testkit/writer-link.js';
 
-async function turns(count) {
+type Around = (store: Store, node: number) => Store;
+type Nodes = Awaited<ReturnType<typeof startNodes>>;
+
+async function turns(count: number) {
   for (let i = 0; i < count; i += 1) await setImmediate();
 }
 
 /** A writer and two nodes that forward to it, with a group of ann and ben. Its second message is ann's. */
-async function startNodes({ schema = undefined, around = (store, _node) => store } = {}) {
+async function startNodes({ schema, around = (store) => store }: { schema?: number; around?: Around } = {}) {
   const store = new MemoryStore();
   await (schema ? setSchema(store, schema) : raiseSchema(store));
   const clock = { now: 1_700_000_000_000 };
-  const [writer, one, two] = await Promise.all(
-    [0, 1, 2].map(async (node) => {
-      const link = new WriterLink();
-      const commits = [];
-      const writers = { ...link.options, onCommit: (outcome) => commits.push(outcome) };
-      return { ...(await startChat({ store: around(store, node), clock, writers })), link, commits };
-    }),
-  );
+  const start = async (node: number) => {
+    const link = new WriterLink();
+    const commits: string[] = [];
+    const writers = { ...link.options, onCommit: (outcome: string) => commits.push(outcome) };
+    return { ...(await startChat({ store: around(store, node), clock, writers })), link, commits };
+  };
+  const [writer, one, two] = [await start(0), await start(1), await start(2)];
   const wire = await one.link.connect(writer.chat);
   await two.link.connect(writer.chat);
-  const [ann, ben, cleo] = await Promise.all(['ann', 'ben', 'cleo'].map(writer.join));
+  const [ann, ben, cleo] = [await writer.join('ann'), await writer.join('ben'), await writer.join('cleo')];
   const { id } = await writer.chat.groups.create(ann, groupOf({ usernames: ['ben'] }));
   const { seq } = await write(writer.chat, ann, id, 'hello');
   return { store, clock, writer, one, two, wire, ann, ben, cleo, id, message: { conversationId: id, seq } };
 }
 
 /** Makes a call whose forwarded operation or response is held back, until the node has given up and retried alone. */
-async function stalled({ one, wire }, held, call, hasArrived = async () => true) {
+async function stalled<T>(
+  { one, wire }: Nodes,
+  held: Parameters<Nodes['wire']['hold']>[0],
+  call: () => Promise<T>,
+  hasArrived = () => Promise.resolve(true),
+) {
   wire.hold(held);
   const said = wire.said.length;
   const result = call();
@@ -50,22 +60,22 @@ async function stalled({ one, wire }, held, call, hasArrived = async () => true)
 }
 
 /** Delivers what was held back, and waits until the writer has dealt with it. */
-async function deliver({ wire }) {
+async function deliver({ wire }: Nodes) {
   wire.hold();
   wire.line.leave();
   await eventually('the stream has ended', () => wire.outcome !== undefined);
 }
 
-async function reactionsTo({ two, ann, id }, seq, conversationId = id) {
-  const [{ reactions = [] }] = await two.chat.changes.get(ann, { conversationId, seqs: [seq] });
-  return reactions.map(({ emoji }) => emoji);
+async function reactionsTo({ two, ann, id }: Nodes, seq: number, conversationId = id) {
+  const [message] = await two.chat.changes.get(ann, { conversationId, seqs: [seq] });
+  return (message?.reactions ?? []).map(({ emoji }) => emoji);
 }
 
 describe('in a healthy cluster', () => {
   it('one node commits everything that happens in a busy group, and no check of the head fails', async () => {
     const { writer, one, two, ann, ben, id, message } = await startNodes();
     const group = { conversationId: id };
-    const talk = async ({ chat }, node) => {
+    const talk = async ({ chat }: TestChat, node: number) => {
       for (let i = 0; i < 10; i += 1) {
         const own = { ...group, seq: (await write(chat, ben, id, `${node} ${i}`)).seq };
         await chat.changes.react(ann, { ...own, emoji: '👍', remove: false });
@@ -91,20 +101,18 @@ describe('in a healthy cluster', () => {
   });
 
   it('a forwarded send is one commit and no quorum read, also the second one to a person', async () => {
-    const quorum = [];
-    const around = (store) =>
-      new BarrierStore(
-        storeOver(store, {
-          read: async (requests, options) => {
-            if (options?.atLeast === undefined) quorum.push('read');
-            return store.read(requests, options);
-          },
-          commit: async (commit) => {
-            quorum.push('commit');
-            return store.commit(commit);
-          },
-        }),
-      );
+    const quorum: string[] = [];
+    const around: Around = (store) =>
+      storeOver(store, {
+        read: async (requests, options) => {
+          if (options?.atLeast === undefined) quorum.push('read');
+          return store.read(requests, options);
+        },
+        commit: async (commit) => {
+          quorum.push('commit');
+          return store.commit(commit);
+        },
+      });
     const { one, ben, id } = await startNodes({ around });
     await say(one.chat, ben, 'ann', 'first');
     await write(one.chat, ben, id, 'first');
@@ -121,8 +129,28 @@ describe('in a healthy cluster', () => {
     await expect(write(one.chat, cleo, id, 'x')).rejects.toMatchObject({ reason: 'CONVERSATION_NOT_FOUND' });
     await expect(
       one.chat.groups.addMembers(ben, { conversationId: id, usernames: ['cleo'], allHistory: false }),
-    ).rejects.toMatchObject({ reason: 'MEMBER_BANNED', message: expect.stringMatching(/^cleo: /) });
+    ).rejects.toMatchObject({ reason: 'MEMBER_BANNED', message: expect.stringMatching(/^cleo: /) as string });
     expect(one.link.outcomes).toEqual(['refused', 'refused']);
+  });
+
+  it("forwarded operations do not use up the queue of the writer's own clients", async () => {
+    let held = Promise.resolve();
+    const around: Around = (store) =>
+      storeOver(store, {
+        commit: async (commit) => held.then(async () => store.commit(commit)),
+      });
+    const { writer, one, two, ann, ben, id } = await startNodes({ around });
+    let release = (): void => undefined;
+    held = new Promise((resolve) => (release = resolve));
+    const sends = [one, two].flatMap(({ chat }) =>
+      Array.from({ length: 700 }, async () => write(chat, ben, id, 'x')),
+    );
+    await eventually('all are on their way', () => one.link.inFlight.size + two.link.inFlight.size === 1_400);
+    await turns(10);
+    sends.push(write(writer.chat, ann, id, 'own'));
+    await turns(10);
+    release();
+    expect(new Set((await Promise.all(sends)).map(({ seq }) => seq)).size).toBe(1_401);
   });
 
   it('nothing is forwarded until the schema allows it', async () => {
@@ -144,7 +172,7 @@ describe('an operation that reaches the writer late', () => {
     const { writer, one, two, ann, ben } = nodes;
     const { conversationId, seq } =
       kind === 'a group' ? nodes.message : await say(writer.chat, ann, 'ben', 'hi');
-    const react = async ({ chat }, remove) =>
+    const react = async ({ chat }: TestChat, remove: boolean) =>
       chat.changes.react(ben, { conversationId, seq, emoji: '👍', remove });
     await stalled(nodes, { requests: true }, async () => react(one, false));
     expect(await reactionsTo(nodes, seq, conversationId)).toEqual(['👍']);
@@ -157,19 +185,20 @@ describe('an operation that reaches the writer late', () => {
   it('is also fenced by a retry that had nothing to change', async () => {
     const nodes = await startNodes();
     const { writer, one, ben, message } = nodes;
-    const react = async ({ chat }, remove) => chat.changes.react(ben, { ...message, emoji: '👍', remove });
+    const react = async ({ chat }: TestChat, remove: boolean) =>
+      chat.changes.react(ben, { ...message, emoji: '👍', remove });
     await stalled(nodes, { requests: true }, async () => react(one, true));
     await react(writer, false);
     await deliver(nodes);
     expect(await reactionsTo(nodes, message.seq)).toEqual(['👍']);
   });
 
-  it('does not bring back a member, although the writer has not seen the new head', async () => {
+  it('does not remove a member again, although the writer has not seen the new head', async () => {
     const nodes = await startNodes();
     const { one, ann, id } = nodes;
-    const add = { conversationId: id, usernames: ['cleo'], allHistory: false };
-    await stalled(nodes, { requests: true }, async () => one.chat.groups.addMembers(ann, add));
-    await one.chat.groups.removeMember(ann, { conversationId: id, username: 'cleo', ban: false });
+    const removal = { conversationId: id, username: 'ben', ban: false };
+    await stalled(nodes, { requests: true }, async () => one.chat.groups.removeMember(ann, removal));
+    await one.chat.groups.addMembers(ann, { conversationId: id, usernames: ['ben'], allHistory: false });
     await deliver(nodes);
     expect(await membersOf(one.chat, ann, id)).toEqual(['ann owner', 'ben member']);
   });
@@ -192,6 +221,23 @@ describe('when the response of the writer is lost', () => {
     expect([seq, await copies()]).toEqual([message.seq + 1, 1]);
   });
 
+  it("a reaction is not repeated after its sender's removal of it", async () => {
+    const nodes = await startNodes();
+    const { one, wire, ben, message } = nodes;
+    wire.hold({ answers: true });
+    const calls = [false, true].map(async (remove) =>
+      one.chat.changes.react(ben, { ...message, emoji: '👍', remove }),
+    );
+    await eventually('both are on their way', () => one.link.inFlight.size === 2);
+    [...one.link.inFlight][0]?.abort();
+    wire.hold();
+    expect(await Promise.allSettled(calls)).toMatchObject([
+      { reason: { reason: 'OUTCOME_UNKNOWN' } },
+      { status: 'fulfilled' },
+    ]);
+    expect(await reactionsTo(nodes, message.seq)).toEqual([]);
+  });
+
   it('a removal is not refused because the member is gone', async () => {
     const nodes = await startNodes();
     const { one, two, ann, id } = nodes;
@@ -205,7 +251,7 @@ describe('when the response of the writer is lost', () => {
 
 it('a writer that never rests yields to a node that commits by itself', async () => {
   // The writer is nearer to the majority, and wins every race.
-  const around = (store, node) =>
+  const around: Around = (store, node) =>
     storeOver(store, {
       commit: async (commit) => turns(node === 0 ? 2 : 12).then(async () => store.commit(commit)),
     });
@@ -229,9 +275,11 @@ it("keeps a sender's messages in order and stores each once, while paths change 
   eachStorm(async (seed) => {
     const random = new Random(seed);
     let storming = false;
-    const fate = () =>
-      storming && random.chance(0.15) ? random.pick(['lost', 'applied', 'late', 'unavailable']) : 'done';
-    const around = (store, node) =>
+    const fate = (): Fate =>
+      storming && random.chance(0.15)
+        ? random.pick<Fate>(['lost', 'applied', 'late', 'unavailable'])
+        : 'done';
+    const around: Around = (store, node) =>
       unevenly(node === 1 ? store : new FaultyStore(store, fate), () => random.next());
     const { writer, one, two, wire, ben, id } = await startNodes({ around });
     const wires = [wire];
@@ -240,11 +288,11 @@ it("keeps a sender's messages in order and stores each once, while paths change 
       () => wires.push(one.link.open(writer.chat)),
       () => one.link.disconnect(),
       () => one.link.giveUp(),
-      () => wires.at(-1).hold(random.pick([{ requests: true }, { answers: true }])),
-      () => wires.at(-1).cut(),
+      () => wires.at(-1)?.hold(random.pick([{ requests: true }, { answers: true }])),
+      () => wires.at(-1)?.cut(),
     ];
     storming = true;
-    const sends = [];
+    const sends: Promise<Message>[] = [];
     for (let i = 0; i < 40; i += 1) {
       const turn = one.chat.messages.takeTurn('session');
       const request = { target: { conversationId: id }, text: `m${i}`, clientMessageId: `m${i}`, turn };

@@ -61,12 +61,17 @@ export class OperationRouter {
     try {
       for (; ; forwards += 1) {
         const { writer, epoch } = await queue.enter(position, choose);
+        // Without an id to tell that it was applied, a retry could undo the sender's next operation.
+        if (unsure && queue.lastDone > position && !hasId(operation)) throw new ChatError('OUTCOME_UNKNOWN');
         if (!writer) return await executeLocally(unsure, () => queue.leave(position));
         const outcome = await writer.forward({ conversationId, operation, epoch, unsure });
         coordinator.options.onForwarded?.(outcome.status);
         log.invalidate(outcome.revision);
         log.raiseEpoch(outcome.epoch);
-        if (outcome.status === 'done') return outcome.result;
+        if (outcome.status === 'done') {
+          queue.lastDone = Math.max(queue.lastDone, position);
+          return outcome.result;
+        }
         if (outcome.status === 'refused') throw outcome.error;
         if (outcome.status !== 'fenced') failed = writer;
         if (outcome.status === 'unknown') {
@@ -80,4 +85,8 @@ export class OperationRouter {
       throw unsure ? new ChatError('OUTCOME_UNKNOWN', { cause }) : cause;
     }
   }
+}
+
+function hasId({ type }: Operation): boolean {
+  return type === 'append' || type === 'edit';
 }

@@ -23,6 +23,8 @@ export class SenderQueue {
   private readonly running = new Set<number>();
   private path = localPath;
   private draining = false;
+  /** The highest position of an operation that a writer has applied. */
+  lastDone = 0;
 
   get isEmpty(): boolean {
     return this.waiting.length === 0 && this.running.size === 0;

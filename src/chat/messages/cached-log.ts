@@ -19,6 +19,7 @@ export class CachedLog<State extends LogState = LogState> {
   epoch = 0;
   /** Another node has probably written since `loaded` was read. */
   private outdated = false;
+  private loading: Promise<State | undefined> | undefined;
 
   constructor(
     private readonly context: ChatContext,
@@ -44,8 +45,11 @@ export class CachedLog<State extends LogState = LogState> {
 
   /** Undefined if the conversation does not exist. Only that takes a quorum to tell. */
   async load(): Promise<State | undefined> {
-    if (this.loaded && !this.outdated) return this.loaded;
-    return (this.context.alone ? undefined : await this.read(this.replica)) ?? this.reload();
+    if (this.loaded && !this.outdated && !this.loading) return this.loaded;
+    if (this.context.alone) return this.reload();
+    this.loading ??= this.read(this.replica).finally(() => (this.loading = undefined));
+    await this.loading;
+    return this.loaded ?? this.reload();
   }
 
   /** Reads a state that includes everything acknowledged before the current call. */

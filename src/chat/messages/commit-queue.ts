@@ -55,6 +55,8 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
   private fairTurns: FairTurns | undefined;
   /** Of this node's last commit. */
   private committed: Revision = 0;
+  /** Operations in the queue that no other node has forwarded. */
+  private own = 0;
   private running = false;
 
   constructor(
@@ -66,7 +68,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
   ) {}
 
   get isFull(): boolean {
-    return this.queue.length >= queueLimit;
+    return this.own >= queueLimit;
   }
 
   /** `fence`: of a forwarded operation. The node that has forwarded it has applied the queue's limit. */
@@ -75,7 +77,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
     else if (this.isFull) {
       operation.reject(queueFull());
       return;
-    }
+    } else this.own += 1;
     this.queue.push(operation);
     this.barrier.join();
     if (this.running) return;
@@ -100,7 +102,8 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
       const pause = coordinator.pause(this.conversationId, this.committed);
       if (pause) log.invalidate(await pause);
       else if (coordinator.remote()) log.invalidate();
-      await this.writeOrReject(this.takeBatch());
+      const batch = this.takeBatch();
+      if (batch.length > 0) await this.writeOrReject(batch);
     }
     this.running = false;
   }
@@ -150,12 +153,13 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
       if (count > 0 && (operations > batchOperations || bytes > batchBytes)) break;
       count += 1;
     }
-    return this.queue.splice(0, count);
+    const batch = this.queue.splice(0, count);
+    this.own -= batch.filter((operation) => !this.fences.has(operation)).length;
+    return batch.filter((operation) => this.passesFence(operation, false));
   }
 
   private async write(batch: Batch<Operation>): Promise<void> {
     const { context, conversationId, kind, log, coordinator } = this;
-    const reserve = batch.operations.every((operation) => kind.frees(operation));
     // Those who open the conversation have just looked.
     let opens = !log.loaded && batch.operations.every((one) => isAppend(one) && one.opening !== undefined);
     // Whether the state includes all that was acknowledged before these operations were requested.
@@ -184,6 +188,8 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
         unsure,
       });
       for (const operation of batch.operations) draft.add(operation);
+      // A full disk must not turn a repetition into a refusal, only because the epoch has to be stored.
+      const reserve = !draft.changed || batch.operations.every((operation) => kind.frees(operation));
       draft.raiseEpoch(log.epoch);
       if (!draft.changed) {
         if (committing && named !== nothingNamed) {

@@ -18,6 +18,8 @@ export class SentIndex {
   private readonly seqs = new Map<string, number>();
   /** Number of the first indexed message. */
   from: number;
+  /** The page that is being read. After a change of writer, all waiting messages need the same ones. */
+  private extending: Promise<void> | undefined;
 
   constructor(
     private readonly store: Pick<Store, 'read'>,
@@ -54,14 +56,19 @@ export class SentIndex {
   /** Extends the index backwards to message `from`. */
   async extendTo(from: number): Promise<void> {
     while (this.from > from) {
-      const to = this.from;
-      const start = Math.max(from, to - pageSize);
-      const page = await this.page(start, to);
-      // A concurrent call may have added the same messages.
-      if (this.from !== to) continue;
-      for (const { seq, record } of page) this.seqs.set(nameOf(record.sender, record.clientMessageId), seq);
-      this.from = start;
+      this.extending ??= this.addPageBefore(from).finally(() => (this.extending = undefined));
+      await this.extending;
     }
+  }
+
+  private async addPageBefore(from: number): Promise<void> {
+    const to = this.from;
+    const start = Math.max(from, to - pageSize);
+    const page = await this.page(start, to);
+    // The index may have been trimmed meanwhile.
+    if (this.from !== to) return;
+    for (const { seq, record } of page) this.seqs.set(nameOf(record.sender, record.clientMessageId), seq);
+    this.from = start;
   }
 
   /** Searches the store for a message with from <= seq < to, without indexing it. Returns its number. */

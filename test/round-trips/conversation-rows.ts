@@ -53,7 +53,17 @@ export const conversationRows: readonly Row[] = [
     return request;
   }),
   writes('editMessage: direct', [1, 2], (f) => ({ ...f.ownDirect, text: 'fixed', clientEditId: 'second' })),
-  writes('editMessage: group', [1, 2], (f) => ({ ...f.own, text: 'fixed', clientEditId: 'second' })),
+  writes('editMessage: group', [1, 2], (f) => ({
+    ...f.group,
+    seq: f.file.place.seq,
+    text: 'fixed, @cat',
+    clientEditId: 'first',
+  })),
+  writes('editMessage: group, with reactions', [1, 2], (f) => ({
+    ...f.own,
+    text: 'fixed',
+    clientEditId: 'second',
+  })),
   writes('react: direct', [1, 2], (f) => ({ ...f.unreadDirect, emoji: '👍' })),
   writes('react: group', [1, 2], (f) => ({ ...f.own, emoji: '👍' })),
   writes('pinMessage', [1, 2], (f) => f.unread),

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { createChat } from '../../src/chat/create-chat.js';
 import type { ChatOptions } from '../../src/chat/create-chat.js';
 import { noPictures } from '../../src/chat/files/pictures.js';
+import type { WriterOptions } from '../../src/chat/forwarding/remote-writer.js';
 import type { Letter } from '../../src/chat/mail/mail-service.js';
 import type { Contents } from '../../src/contents/contents.js';
 import { BarrierStore } from '../../src/kv/read-barrier.js';
@@ -29,9 +30,12 @@ export type Environment = {
 
 export type CountedNode = CallBase & { readonly counter: CountingStore };
 
-/** A node with every feature switched on, and with empty caches. */
-export async function startNode({ store, contents, emails, clock }: Environment): Promise<CountedNode> {
-  const counter = new CountingStore(store);
+/** A node with every feature switched on, and with empty caches. By default it is the leader's node. */
+export async function startNode(
+  { store, contents, emails, clock }: Environment,
+  writers: WriterOptions = { remote: () => undefined },
+  counter = new CountingStore(store),
+): Promise<CountedNode> {
   const now = () => clock.now;
   const chat = createChat(
     {
@@ -45,6 +49,7 @@ export async function startNode({ store, contents, emails, clock }: Environment)
     },
     {
       ...externalServices(emails),
+      writers,
       files: { contents, pictures: noPictures, limits: { file: 1_000_000, person: 10_000_000 } },
       search: { index: directIndex() },
       // Another node runs the cluster's jobs.

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { keys } from '../../src/chat/keys.js';
 import { shared } from '../testkit/lifetime.js';
 import { MemoryStore } from '../testkit/memory-store.js';
+import { WriterLink } from '../testkit/writer-link.js';
 import { accountRows } from './account-rows.js';
 import { adminRows } from './admin-rows.js';
 import { conversationRows } from './conversation-rows.js';
@@ -51,8 +52,11 @@ async function warmUp({ ann, group, reply }: Fixture): Promise<void> {
   }
 }
 
-async function measure({ method, prepare }: Row, caches: 'warm' | 'cold'): Promise<Round[]> {
-  const fixture = await start();
+async function measure(
+  fixture: Fixture,
+  { method, prepare }: Row,
+  caches: 'warm' | 'cold',
+): Promise<Round[]> {
   if (caches === 'warm') await warmUp(fixture);
   const prepared = prepare(fixture);
   const request = await prepared;
@@ -93,13 +97,34 @@ describe.each(['warm', 'cold'] as const)('with %s caches', (caches) => {
   for (const row of rows) {
     const depth = row.depth?.[caches === 'warm' ? 0 : 1];
     it(row.title, async () => {
-      const rounds = await measure(row, caches);
+      const rounds = await measure(await start(), row, caches);
       const trace = rounds.map((round) => round.join('+')).join(', ');
       if (depth === undefined) expect(trace).toMatch(/^(read)?$/);
       else {
         expect(trace).toContain('commit');
         expect(rounds.length, trace).toBeLessThanOrEqual(depth);
       }
+    });
+  }
+});
+
+describe('through a node that forwards, counting both nodes', () => {
+  // The response leaves out the reactions of people whom the editor blocks. They are read after the commit.
+  const exceptions: Readonly<Record<string, number>> = { 'editMessage: group, with reactions': 2 };
+  for (const row of rows.filter(({ method }) => ['sendMessage', 'editMessage', 'react'].includes(method))) {
+    it(row.title, async () => {
+      const fixture = await start();
+      const { chat: writer, counter } = fixture.node;
+      onTestFinished(async () => writer.close());
+      const link = new WriterLink();
+      fixture.node = await startNode(fixture, link.options, counter);
+      link.open(writer);
+      await counter.idle();
+      const rounds = await measure(fixture, row, 'warm');
+      expect(new Set(link.outcomes)).toEqual(new Set(['done']));
+      expect(rounds.length, rounds.join(' ')).toBeLessThanOrEqual(
+        exceptions[row.title] ?? row.depth?.[0] ?? 1,
+      );
     });
   }
 });

@@ -1,3 +1,4 @@
+import { withLocalReads } from '../../kv/read-barrier.js';
 import type { Key, Store } from '../../kv/store.js';
 import { ChatError } from '../chat-error.js';
 import { toMessage } from '../messages/to-message.js';
@@ -135,7 +136,8 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
       one.type === 'append' && !one.quietly ? (messages.get(one.replyTo)?.record.sender ?? []) : [],
     );
     if (numbers.length === 0) return;
-    const people = await this.people.of(this.groupId, [], numbers, head.changes);
+    // Local reads include the head that this node has loaded, and the commit checks that head.
+    const people = await withLocalReads(async () => this.people.of(this.groupId, [], numbers, head.changes));
     for (const number of numbers) authors.set(number, people(number));
   }
 

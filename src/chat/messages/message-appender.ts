@@ -59,8 +59,10 @@ export class MessageAppender<State extends LogState> {
     const { log } = this;
     if (!fence && this.queue.isFull) throw queueFull();
     // Somebody who begins a conversation has just read that it does not exist. If it exists by now, the
-    // commit fails.
-    let head = (request.opening && !log.loaded ? undefined : await log.load())?.head;
+    // commit fails. A node that forwards may have read a head without messages, which a block leaves.
+    const isNew =
+      request.opening && !log.loaded && !(fence && (await this.kind.read(log.replica, undefined)));
+    let head = (isNew ? undefined : await log.load())?.head;
     if (knownSeq !== undefined && knownSeq > (head?.seq ?? 0)) {
       head = (await log.reload())?.head;
       if (knownSeq > (head?.seq ?? 0)) {

@@ -67,6 +67,14 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.instance }} cannot reach a running node: "holdfast status" names the address'
+      - alert: HoldfastRaftPortBlocked
+        expr: >-
+          holdfast_raft_port_blocked > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The other nodes cannot reach the Raft port of {{ $labels.instance }}: check its firewall'
       - alert: HoldfastClockWrong
         expr: >-
           holdfast_clock_offset_seconds != 0

@@ -82,12 +82,13 @@ export function dataContract(store: () => Store): void {
     expect(await list(store(), 'a', 'z')).toEqual({ a: '1', b: 'written' });
   });
 
-  it('includes earlier commits in the revision of a failed check, and of a commit without writes', async () => {
+  it('includes earlier commits in the revision of a failed check, and of a commit that changes nothing', async () => {
     const revision = await write(store(), put('a', '1'));
-    const failed = await store().commit({ checks: [{ key: bytes('a'), revision: null }], writes: [] });
+    const writes = [remove('none')];
+    const failed = await store().commit({ checks: [{ key: bytes('a'), revision: null }], writes });
     expect(failed.ok).toBe(false);
     expect(failed.revision ?? revision).toBeGreaterThanOrEqual(revision);
-    expect((await store().commit({ checks: [], writes: [] })).revision).toBeGreaterThanOrEqual(revision);
+    expect((await store().commit({ checks: [], writes })).revision).toBeGreaterThanOrEqual(revision);
     expect(await store().count(range('a', 'b'), { atLeast: revision })).toBe(1);
   });
 

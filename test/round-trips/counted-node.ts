@@ -65,6 +65,7 @@ export async function startNode(
         Promise.resolve({ nodeId: 'node1', nodes: [], faultsToleratedNow: 0, faultsToleratedMax: 0 }),
       node: () => Promise.resolve({ id: 'node1' }),
       clock: new ServiceClock(machineClock(), true),
+      ready: true,
       quotaBytes: 0,
       leaderChanges: 0,
       secret: undefined,

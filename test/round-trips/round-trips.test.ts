@@ -66,7 +66,7 @@ async function measure(
     await fixture.node.chat.close();
     fixture.node = await startNode(fixture);
   }
-  const call = routeClient(() => fixture.node, fixture.token)[method];
+  const call: (request: never) => Promise<unknown> = routeClient(() => fixture.node, fixture.token)[method];
   return fixture.node.counter.measure(async () =>
     Promise.all([
       call(request as never),

@@ -11,9 +11,10 @@ const loggedIn = () =>
     .call('x', 0, create, { account: { id: 'ann', username: 'ann' } })
     .call('ann', 1, login, { account: { id: 'ann', username: 'ann' } });
 
-it('knows a session that works after its end: at once on that node, after 1 s on every other (G6)', () => {
+it('knows a session that works after its end: at once on that node or for a read, otherwise after 1 s (G6)', () => {
   const out = () => loggedIn().call('ann', 10, { op: 'logout' }, {}, { node: 1 });
-  const after = (when: number, node: number) => out().call('ann', when, look, {}, { node }).found;
+  const after = (when: number, node: number) => out().call('ann', when, { op: 'logout' }, {}, { node }).found;
+  expect(out().call('ann', 11, look, {}, { node: 2 }).found).toEqual(['G6 session-over']);
   expect(after(11, 1)).toEqual(['G6 session-over']);
   expect(after(1_000, 2)).toEqual([]);
   expect(after(1_020, 2)).toEqual(['G6 session-over']);

@@ -5,6 +5,8 @@ import type { Findings } from './violation.js';
 
 /** Milliseconds for which other nodes may still accept a session after its end. */
 const grace = 1_000;
+/** Calls that only read. No node accepts them from a session that has ended. */
+const reads: readonly string[] = ['getAccount', 'listSessions', 'listMessages', 'listConversations'];
 /** Maximum number of sessions per account. */
 const mostSessions = 100;
 
@@ -12,7 +14,7 @@ type End = { tried: number; done: number; node: number };
 
 /**
  * Checks the stated exception of G6: the node that ends a session refuses it at once, and all others within a
- * second. Checks G1: sessions don't disappear unless somebody ends them.
+ * second, or at once if it reads. Checks G1: sessions don't disappear unless somebody ends them.
  */
 export function checkSessions(facts: Facts, findings: Findings): void {
   const { history } = facts;
@@ -26,7 +28,7 @@ export function checkSessions(facts: Facts, findings: Findings): void {
     const known = logins.get(session);
     if (outcome === 'ok' && over && request.op !== 'subscribe') {
       const since = start - over.done;
-      if (since > grace || (since > 0 && node === over.node && node >= 0)) {
+      if (since > grace || (since > 0 && (reads.includes(request.op) || (node === over.node && node >= 0)))) {
         const what = `${id} was answered on node${node + 1}, though its session had ended ${Math.round(since)} ms before`;
         findings.add({ promise: 'G6', kind: 'session-over', what, at: start });
       }

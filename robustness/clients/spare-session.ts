@@ -59,7 +59,7 @@ export class SpareSession {
     }
     this.over = outcome !== 'refused';
     if (!this.over) return;
-    // The node that has ended the session must refuse it at once, and the others after one second.
+    // Every node must refuse the session at once, since these calls only read.
     await this.caller.listSessions({ ...way, deadline: 2_500 }, login);
     const began = performance.now();
     while (performance.now() - began < 1_600) {

@@ -136,7 +136,7 @@ export class FileRequests {
     const { files } = call.chat;
     const token = tokenIn(path);
     if (token !== undefined) return files.openLink(token);
-    const caller = await authenticate(call);
+    const caller = await authenticate(call, { current: true });
     const place = placeOf(path.slice(filesPath.length), {
       conversationId: query.get('conversation') ?? '',
       seq: numberIn(query, 'seq'),

@@ -3,6 +3,10 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { ChatOptions } from '../../src/chat/create-chat.js';
 import { raiseSchema } from '../../src/chat/schema.js';
 import { BarrierStore, withReadBarrier } from '../../src/kv/read-barrier.js';
+import { CallLimits } from '../../src/server/call-limits.js';
+import { defaultLimits } from '../../src/server/limits-config.js';
+import type { CallBase } from '../../src/server/route.js';
+import { routeClient } from '../round-trips/route-client.js';
 import { bytesOf, filesOnDisk, uploadTo } from '../testkit/files.js';
 import { groupOf } from '../testkit/group-calls.js';
 import { LaggingReplica } from '../testkit/lagging-replica.js';
@@ -61,6 +65,20 @@ it('refuses a member whom another node has removed (G11)', async () => {
   holdFeed();
   await removeBen();
   await expect(history()).rejects.toMatchObject({ reason: 'CONVERSATION_NOT_FOUND' });
+});
+
+it('shows nothing to a cached login that another node has ended (G6)', async () => {
+  const { chat, other, ben, token, conversationId, holdFeed } = await start();
+  const client = routeClient(
+    () => ({ chat, limits: new CallLimits(defaultLimits, Date.now) }) as CallBase,
+    token,
+  );
+  const history = async () =>
+    client.listMessages({ target: { case: 'conversationId', value: conversationId } });
+  await history();
+  holdFeed();
+  await other.sessions.logout(ben);
+  await expect(history()).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
 });
 
 it('refuses on a node that is cut off, although the login is cached (G9)', async () => {

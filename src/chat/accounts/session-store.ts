@@ -25,7 +25,7 @@ import { StepLogin } from './step-login.js';
 import { SecondFactorStore } from '../second-factor/second-factor-store.js';
 import type { Caller, Session, Time } from '../types.js';
 
-/** Milliseconds for which this node may accept a session that another node has ended (the exception in G6). */
+/** Milliseconds for which this node may accept changes from a session that another node has ended (the exception in G6). */
 const trustedFor = 1_000;
 
 /**
@@ -83,10 +83,11 @@ export class SessionStore implements Sessions {
 
   async authenticate(
     token: string,
-    { patient = false, address = () => '' }: Parameters<Sessions['authenticate']>[1] = {},
+    { patient = false, current = false, address = () => '' }: Parameters<Sessions['authenticate']>[1] = {},
   ): Promise<Caller> {
     const started = this.context.elapsed();
-    const known = this.trusted.get(token);
+    const isStrict = current && !this.context.alone;
+    const known = isStrict ? undefined : this.trusted.get(token);
     // A session that seems to have expired may have been renewed, so read it again.
     if (known && started < known.until && this.context.now() < known.expireTime) {
       // Renew the trust early, so that frequent callers never wait for it.
@@ -96,7 +97,10 @@ export class SessionStore implements Sessions {
     }
     const parsed = parseSessionToken(token);
     if (!parsed) throw new ChatError('TOKEN_MALFORMED');
-    const renewed = this.renew(token, parsed, started, address);
+    // A read that is already running may have begun before the session ended.
+    const renewed = isStrict
+      ? this.trust(token, parsed, started, address)
+      : this.renew(token, parsed, started, address);
     if (!patient) this.reads.now();
     return renewed;
   }

@@ -27,11 +27,16 @@ export interface Sessions {
   login(request: LoginRequest): Promise<OpenedSession>;
   /**
    * Returns the session's account. Throws TOKEN_MALFORMED, SESSION_ENDED, SESSION_EXPIRED or
-   * IMPORT_UNFINISHED. `address`: IP address of the caller.
+   * IMPORT_UNFINISHED. `address`: IP address of the caller. `current`: without the cache of logins, so that a
+   * session that another node has ended is refused at once.
    */
   authenticate(
     token: string,
-    options?: { readonly patient?: boolean | undefined; readonly address?: (() => string) | undefined },
+    options?: {
+      readonly patient?: boolean | undefined;
+      readonly current?: boolean | undefined;
+      readonly address?: (() => string) | undefined;
+    },
   ): Promise<Caller>;
   logout(caller: Caller): Promise<void>;
   list(caller: Caller): Promise<readonly Session[]>;

@@ -4,7 +4,7 @@ import { decodeSeq } from '../decode.js';
 import { unary } from '../route.js';
 
 export const signalTyping = unary(MessageService.method.signalTyping, 'read', async (call, request) => {
-  const caller = await authenticate(call);
+  const caller = await authenticate(call, { current: false });
   await call.chat.live.typing(caller, request.conversationId, decodeSeq(request.threadSeq));
   return {};
 });

@@ -3,7 +3,7 @@ import { authenticate } from '../../authenticate.js';
 import { unary } from '../../route.js';
 
 export const signalCall = unary(CallService.method.signalCall, 'read', async (call, request) => {
-  const caller = await authenticate(call);
+  const caller = await authenticate(call, { current: false });
   const { conversationId = '', toAccountId = '', content = '' } = request.signal ?? {};
   await call.chat.calls.signal(caller, { conversationId, toAccountId, content });
   return {};

@@ -14,7 +14,7 @@ type Answer = MessageInitShape<typeof DownloadResponseSchema>;
 export const download = stream(
   FileService.method.download,
   async (call, request) => {
-    const caller = await authenticate(call);
+    const caller = await authenticate(call, { current: true });
     const { place, preview, offset, length } = request;
     const opened = await call.chat.files.open(caller, decodePlace(place), decodePreview(preview));
     const from = Math.min(decodeSeq(offset), opened.file.size);

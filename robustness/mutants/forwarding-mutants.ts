@@ -1,7 +1,36 @@
-import type { Mutant } from './mutant.js';
+import type { Edit, Mutant } from './mutant.js';
 
-/** Servers with bugs in the forwarding of commits to the leader's node. */
+/** Every node builds its own commits, as beside a node of an older version. One writer hides bugs in their races. */
+export const forwardOnlyCommits: Edit = {
+  file: 'server/commit-line.js',
+  find: 'response.operationsVersion === operationsVersion',
+  replace: 'false',
+};
+
+/** Servers with bugs in the forwarding of operations and commits to the leader's node. */
 export const forwardingMutants: readonly Mutant[] = [
+  {
+    name: 'no-fence',
+    does: 'applies a forwarded operation however late it arrives',
+    breaks: ['G6'],
+    faults: ['hold'],
+    edits: [
+      {
+        file: 'chat/messages/commit-queue.js',
+        find: 'fence.epoch >= this.log.epoch && !fence.isExpired()',
+        replace: 'true',
+      },
+    ],
+  },
+  {
+    name: 'overtake-on-new-path',
+    does: "commits a sender's later messages by itself while earlier ones wait for the writer",
+    breaks: ['G4'],
+    faults: ['hold'],
+    edits: [
+      { file: 'chat/forwarding/sender-queue.js', find: 'this.running.size > 0 &&', replace: 'false &&' },
+    ],
+  },
   {
     name: 'forward-blindly',
     does: "commits again what the leader's node may have committed, without what it was built on",
@@ -9,6 +38,7 @@ export const forwardingMutants: readonly Mutant[] = [
     // With these faults, the leader's node executes a commit, but its answer is lost.
     faults: ['cut-out', 'halt'],
     edits: [
+      forwardOnlyCommits,
       {
         file: 'kv-etcd/forwarding.js',
         find: 'throw error;',
@@ -22,6 +52,7 @@ export const forwardingMutants: readonly Mutant[] = [
     breaks: ['G1', 'G3', 'G4', 'G6', 'G7'],
     faults: ['kill', 'pause'],
     edits: [
+      forwardOnlyCommits,
       {
         file: 'server/commit-taker.js',
         find: 'outcome = await this.store.commit(decodeCommit(forwarded), forwarded.expires);',

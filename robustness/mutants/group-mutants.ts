@@ -1,3 +1,4 @@
+import { forwardOnlyCommits } from './forwarding-mutants.js';
 import type { Mutant } from './mutant.js';
 
 const faults = ['restart', 'kill'] as const;
@@ -41,6 +42,7 @@ export const groupMutants: readonly Mutant[] = [
     breaks: ['G11', 'G6', 'G1'],
     faults,
     edits: [
+      forwardOnlyCommits,
       {
         file: 'chat/groups/group-draft.js',
         find: '{ ...head, changes: head.changes + 1, ...change }',

@@ -1,7 +1,7 @@
 import type { FaultKind } from '../faults/fault.js';
 import { adminMutants } from './admin-mutants.js';
 import { changeMutants } from './change-mutants.js';
-import { forwardingMutants } from './forwarding-mutants.js';
+import { forwardOnlyCommits, forwardingMutants } from './forwarding-mutants.js';
 import { groupMutants } from './group-mutants.js';
 import { hostMutants } from './host-mutants.js';
 import type { Edit, Mutant } from './mutant.js';
@@ -29,6 +29,7 @@ export const mutants: readonly Mutant[] = [
     breaks: ['G1', 'G3', 'G4', 'G6'],
     faults: ['kill'],
     edits: [
+      forwardOnlyCommits,
       {
         file: 'chat/messages/commit-queue.js',
         find: 'const begin = performance.now();',
@@ -56,6 +57,7 @@ export const mutants: readonly Mutant[] = [
     // With these faults, the leader commits what the node has proposed, but the answer is lost.
     faults: ['cut-in', 'pause'],
     edits: [
+      forwardOnlyCommits,
       {
         file: 'kv-etcd/group-commit.js',
         find: 'await client.txnBytes(request, { deadline, signal: call.signal });',
@@ -70,6 +72,7 @@ export const mutants: readonly Mutant[] = [
     breaks: ['G3'],
     faults: calm,
     edits: [
+      forwardOnlyCommits,
       {
         file: 'chat/messages/cached-log.js',
         find: 'await index.addStored(before.head.seq, state.head.seq);',
@@ -113,6 +116,7 @@ export const mutants: readonly Mutant[] = [
     breaks: ['G1', 'G3', 'G4'],
     faults: calm,
     edits: [
+      forwardOnlyCommits,
       {
         file: 'chat/messages/commit-queue.js',
         find: 'context.store.commit({ checks, writes, reserve });',
@@ -331,6 +335,7 @@ export const mutants: readonly Mutant[] = [
     // With this fault, the leader commits what the node has proposed, but the answer is lost.
     faults: ['cut-in'],
     edits: [
+      forwardOnlyCommits,
       {
         file: 'chat/messages/commit-queue.js',
         find: "cause ? new ChatError('OUTCOME_UNKNOWN', { cause }) : error",

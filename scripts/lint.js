@@ -54,7 +54,7 @@ const arrows = {
     'wire',
   ],
   client: ['api', 'model', 'text', 'wire'],
-  'client-node': ['client', 'folder'],
+  'client-node': ['client', 'folder', 'wire'],
   launcher: ['certs', 'debian', 'engine', 'etcd', 'folder'],
   terminal: ['client', 'client-node'],
   cli: [

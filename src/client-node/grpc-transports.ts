@@ -1,10 +1,11 @@
 import { connect } from 'node:net';
 import { ConnectError } from '@connectrpc/connect';
 import type { Interceptor, Transport } from '@connectrpc/connect';
-import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
+import { createGrpcTransport } from '@connectrpc/connect-node';
 import { ClientError } from '../client/client-error.js';
 import { serverClock } from '../client/server-clock.js';
 import { tlsFailure, wantsTls } from './tls-failure.js';
+import { WindowedSessionManager } from './windowed-session-manager.js';
 
 /** Milliseconds without data after which a connection is pinged, and milliseconds to wait for the answer. */
 const defaultTiming = { pingIntervalMs: 10_000, pingTimeoutMs: 5_000 };
@@ -17,7 +18,7 @@ export type Trust = { readonly ca: Buffer | undefined };
  * machine earlier than the operating system does.
  */
 export class GrpcTransports {
-  private readonly managers: Http2SessionManager[] = [];
+  private readonly managers: WindowedSessionManager[] = [];
 
   constructor(private readonly timing = defaultTiming) {}
 
@@ -33,7 +34,7 @@ export class GrpcTransports {
   through(path: string, headers: Readonly<Record<string, string>>): Transport {
     const baseUrl = 'http://localhost';
     const createConnection = () => connect(path);
-    const sessionManager = new Http2SessionManager(baseUrl, this.timing, { createConnection });
+    const sessionManager = new WindowedSessionManager(baseUrl, this.timing, { createConnection });
     this.managers.push(sessionManager);
     const add: Interceptor = (next) => async (request) => {
       for (const [name, value] of Object.entries(headers)) request.header.set(name, value);
@@ -49,7 +50,7 @@ export class GrpcTransports {
 
   private open(server: string, trust: Trust | undefined): Transport {
     const baseUrl = `${trust ? 'https' : 'http'}://${server}`;
-    const sessionManager = new Http2SessionManager(baseUrl, this.timing, trust?.ca && { ca: trust.ca });
+    const sessionManager = new WindowedSessionManager(baseUrl, this.timing, trust?.ca && { ca: trust.ca });
     this.managers.push(sessionManager);
     const explain = trust ? explainTls(server) : explainPlain(server);
     return createGrpcTransport({ baseUrl, sessionManager, interceptors: [explain, serverClock.learn] });

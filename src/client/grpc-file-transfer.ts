@@ -17,8 +17,7 @@ export function grpcFiles(client: Pick<ChatClient, 'extend'>): FileCalls<Readabl
   return client.extend((calls) => new FileCalls(calls, grpcFileTransfer));
 }
 
-/** A call keeps in memory what it has received until it ends, so each call returns only this many bytes. */
-const partBytes = 8n * 1_024n * 1_024n;
+const noBytes = new Uint8Array();
 const previews = { small: FilePreview.SMALL, large: FilePreview.LARGE };
 
 /** Transfers files with the streams of gRPC. Browsers can't send such streams. */
@@ -44,17 +43,17 @@ export const grpcFileTransfer: FileTransfer<ReadableContent> = {
     const request = {
       place: encodePlace(place),
       preview: preview ? previews[preview] : FilePreview.UNSPECIFIED,
-      length: partBytes,
+      offset: BigInt(offset),
     };
-    let [at, size] = [BigInt(offset), BigInt(offset) + 1n];
-    while (at < size) {
-      const start = at;
-      for await (const { file, data } of files.download({ ...request, offset: at }, { headers, signal })) {
-        size = file?.size ?? size;
-        at += BigInt(data.length);
-        if (data.length > 0) yield data;
-      }
-      if (at === start && at < size) throw ClientError.lost();
+    let [at, size] = [offset, Infinity];
+    for await (const response of files.download(request, { headers, signal })) {
+      const { file, data } = response;
+      // Connect keeps every response of a call in memory until the call ends.
+      response.data = noBytes;
+      if (file) size = Number(file.size);
+      at += data.length;
+      if (data.length > 0) yield data;
     }
+    if (at < size) throw ClientError.lost();
   },
 };

@@ -6,6 +6,7 @@ import type { Caller, Time } from '../chat/types.js';
 import { CallMemory } from './call-memory.js';
 import { networkOf } from './client-address.js';
 import type { LimitsConfig } from './limits-config.js';
+import { ReceiveWindows } from './receive-windows.js';
 
 /** Milliseconds after which a refused subscription may be tried again. */
 const streamsRetry = 10_000;
@@ -34,6 +35,7 @@ export class CallLimits {
   private readonly lists = new Open();
   private readonly streams = new Open();
   private readonly connections = new Open();
+  readonly windows: ReceiveWindows;
 
   constructor(
     private readonly config: LimitsConfig,
@@ -41,6 +43,7 @@ export class CallLimits {
     /** The memory of all calls. */
     readonly memory = new CallMemory(),
   ) {
+    this.windows = new ReceiveWindows(memory);
     const limit = (rate: Rate | undefined) => rate && new RateLimit(rate, now);
     this.calls = limit(config.calls);
     this.sends = limit(config.sends);

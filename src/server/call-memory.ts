@@ -10,6 +10,8 @@ export type Connection = { destroy(): unknown };
 export interface CallHold {
   /** Adds a received chunk of the request, or a chunk of the answer that waits for its reader. */
   add(bytes: number): void;
+  /** Replaces all that was added, for a buffer that also shrinks. */
+  set(bytes: number, chunks: number): void;
   /** Removes the overhead of the call, once another limit bounds the number of such calls. */
   settle(): void;
   /** Idempotent. */
@@ -18,7 +20,12 @@ export interface CallHold {
 
 type Holder = { readonly connection: Connection; bytes: number; gone: boolean };
 
-const noHold: CallHold = { add: () => undefined, settle: () => undefined, end: () => undefined };
+const noHold: CallHold = {
+  add: () => undefined,
+  set: () => undefined,
+  settle: () => undefined,
+  end: () => undefined,
+};
 
 /**
  * Limits the memory of calls that wait for their callers, on both ports together: unfinished requests and unread
@@ -100,6 +107,13 @@ class Hold implements CallHold {
     if (this.ended) return;
     this.added += bytes + pieceBytes;
     this.memory.change(this.holder, bytes + pieceBytes);
+  }
+
+  set(bytes: number, chunks: number): void {
+    if (this.ended) return;
+    const change = bytes + chunks * pieceBytes - this.added;
+    this.added += change;
+    this.memory.change(this.holder, change);
   }
 
   settle(): void {

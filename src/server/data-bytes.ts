@@ -1,8 +1,10 @@
+import { allocateMessage } from './grpc-buffers.js';
+
 const lengthDelimited = 2;
 
 /**
  * The binary form of a message whose only field is `bytes data = 1`. Copies the data once, which the generated code
- * does three times.
+ * does three times. The result may be written to a call only once.
  */
 export function dataBytes(data: Uint8Array): Buffer {
   return bytesField(1, data);
@@ -14,7 +16,7 @@ export function bytesField(number: number, data: Uint8Array): Buffer {
   let { length } = data;
   for (; length > 127; length = Math.floor(length / 128)) head.push((length % 128) + 128);
   head.push(length);
-  const message = Buffer.allocUnsafeSlow(head.length + data.length);
+  const message = allocateMessage(head.length + data.length);
   message.set(head);
   message.set(data, head.length);
   return message;

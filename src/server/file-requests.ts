@@ -11,7 +11,7 @@ import { decodePreview, encodeFile, placeOf } from './encode-files.js';
 import { fileHeaders } from './file-headers.js';
 import { filesPath, tokenIn } from './file-paths.js';
 import { rangeIn } from './http-range.js';
-import { chunksOf, discardBody, isDisconnected } from './request-stream.js';
+import { chunksOf, discardBody, http2StreamOf, isDisconnected } from './request-stream.js';
 import type { Call } from './route.js';
 
 /** Seconds for which browsers cache the answer to a preflight request. */
@@ -87,7 +87,9 @@ export class FileRequests {
     const caller = await authenticate(call);
     const offset = numberIn(searchParams, 'offset');
     const upload = { fileId: pathname.slice(filesPath.length), offset };
-    const file = await call.chat.files.upload(caller, upload, chunksOf(request));
+    const file = await call.limits.windows.upload(http2StreamOf(request), chunksOf(request), (chunks) =>
+      call.chat.files.upload(caller, upload, chunks),
+    );
     const answer = create(UploadResponseSchema, { file: encodeFile(file) });
     response.writeHead(200, { 'content-type': 'application/json' });
     response.end(JSON.stringify(toJson(UploadResponseSchema, answer)));

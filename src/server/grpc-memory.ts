@@ -1,4 +1,4 @@
-import type { ServerHttp2Stream } from 'node:http2';
+import type { ServerHttp2Stream, ServerOptions } from 'node:http2';
 import type { Server } from '@grpc/grpc-js';
 import { BaseServerInterceptingCall } from '@grpc/grpc-js/build/src/server-interceptors.js';
 import { ChatError } from '../chat/chat-error.js';
@@ -6,6 +6,8 @@ import type { CallHold, CallMemory } from './call-memory.js';
 import { decompress } from './decompress.js';
 import { toStatus } from './explained-grpc.js';
 import { beforeRequests } from './grpc-requests.js';
+import { baseWindow } from './receive-windows.js';
+import type { ReceiveWindows } from './receive-windows.js';
 import { Refusal } from './refusal.js';
 
 type Decompress = (
@@ -34,6 +36,13 @@ export function countRequests(server: Server, memory: CallMemory): void {
     stream.on('data', addData);
     stream.on('close', endHold);
   });
+}
+
+/** Call this before the server takes connections. grpc-js has an option for the window only in its client. */
+export function applyWindows(server: Server, windows: ReceiveWindows): void {
+  const { commonServerOptions: options } = server as unknown as { commonServerOptions: ServerOptions };
+  options.settings = { ...options.settings, initialWindowSize: baseWindow };
+  beforeRequests(server, (stream) => windows.watch(stream));
 }
 
 // Shared functions instead of closures, because there are many streams, most of them idle.

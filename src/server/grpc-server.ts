@@ -27,7 +27,7 @@ import { explainAnswers, toStatus } from './explained-grpc.js';
 import { GrpcExchange } from './grpc-exchange.js';
 import { addLater } from './grpc-later.js';
 import type { ServiceTarget } from './grpc-later.js';
-import { countRequests, holdOf } from './grpc-memory.js';
+import { applyWindows, countRequests, holdOf } from './grpc-memory.js';
 import { beforeRequests } from './grpc-requests.js';
 import { GrpcStream, streamOf } from './grpc-stream.js';
 import { notingWatches } from './health-watches.js';
@@ -95,6 +95,7 @@ export class GrpcServer {
   ) {
     explainAnswers(this.server);
     countRequests(this.server, base.limits.memory);
+    applyWindows(this.server, base.limits.windows);
     beforeRequests(this.server, (_, headers) => {
       if (outlastsTimers(String(headers['grpc-timeout'] ?? ''))) delete headers['grpc-timeout'];
     });
@@ -178,9 +179,11 @@ export class GrpcServer {
   private upload({ method, handle }: UploadRoute) {
     return (call: ServerReadableStream<Bytes, Bytes>, reply: sendUnaryData<Bytes>) => {
       const running = this.log.begin(method.name);
-      // The flow control of the stream bounds its memory, so its bytes are not added up.
+      // Only the unread bytes of an upload count, which `windows` does.
       holdOf(streamOf(call))?.end();
-      handle(this.call(call), call).then(
+      const { windows } = this.base.limits;
+      const uploaded = windows.upload(streamOf(call), call, (requests) => handle(this.call(call), requests));
+      uploaded.then(
         (answer) => {
           running.succeed();
           reply(null, Buffer.from(toBinary(method.output, answer)));
@@ -200,7 +203,11 @@ export class GrpcServer {
         this.exchanges.delete(exchange),
       );
       this.exchanges.add(exchange);
-      exchange.begin((answer) => route.open(this.call(call), answer));
+      exchange.begin((answer) => {
+        const opened = route.open(this.call(call), answer);
+        this.base.limits.windows.trustNode(streamOf(call));
+        return opened;
+      });
     };
   }
 

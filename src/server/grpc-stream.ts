@@ -6,6 +6,7 @@ import { ChatError } from '../chat/chat-error.js';
 import type { Taker } from '../chat/delivery/delivery.js';
 import type { RunningCall } from './call-log.js';
 import { toStatus } from './explained-grpc.js';
+import { reuseBuffers } from './grpc-buffers.js';
 import { holdOf } from './grpc-memory.js';
 import type { OpenedStream, StreamRoute } from './route.js';
 
@@ -88,6 +89,7 @@ export class GrpcStream implements Taker<unknown> {
   /** Returns whether the next item can follow at once. Otherwise the call emits `drain`, as usual. */
   private writeLarge(bytes: Buffer): boolean {
     const { call } = this;
+    reuseBuffers(call, bytes);
     this.unsent += 1;
     const ready = call.write(bytes, () => {
       this.unsent -= 1;

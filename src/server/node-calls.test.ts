@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
@@ -92,6 +93,22 @@ it.each([true, false])('identifies a node anew on each connection (older: %s)', 
     expect(outcome).not.toBe('taken');
     return outcome.includes('n1 answers at this address');
   });
+});
+
+it('keeps other requests moving while the contents of files are held up', async () => {
+  const proxy = await TcpProxy.start(`${host}:${await startNode()}`);
+  onTestFinished(() => proxy.close());
+  const { calls } = open();
+  await take(calls, proxy.address);
+  // Blocks only connections that are opened from now on.
+  proxy.passNew();
+  proxy.blockAnswers();
+  const contents = calls.follow(takePiece, n2At(proxy.address), Buffer.alloc(0), 60_000);
+  const ended = once(contents, 'error');
+  await eventually('the second connection is held up', () => proxy.heldBack > 0);
+  await take(calls, proxy.address);
+  contents.cancel();
+  await ended;
 });
 
 it('sends nothing through the proxy of the environment', async () => {

@@ -17,6 +17,7 @@ import { hostOf, isLoopback } from './bind-address.js';
 import { peerHeaders } from './peers/peer-headers.js';
 import type { NodeIdentity } from './peers/peer-headers.js';
 import { PskCredentials } from './peers/psk-credentials.js';
+import { nodeWindow } from './receive-windows.js';
 
 /** Milliseconds after which a node counts as unreachable. */
 const deadline = 1_000;
@@ -28,6 +29,8 @@ const probeDeadline = 2_000;
  * ended.
  */
 const connectTime = { first: 5_000, longest: 60_000 };
+/** Milliseconds for the response to a ping that waits behind the contents of files. */
+const bulkPingTimeout = 20_000;
 const { commit, getNode, shareLive } = NodeService.method;
 const pathOf = ({ parent, name }: DescMethod) => `/${parent.typeName}/${name}`;
 const same = (bytes: Buffer): Buffer => bytes;
@@ -50,6 +53,8 @@ export type Authorities = { readonly grpc?: Buffer | undefined; readonly raft?: 
 
 type Connection = {
   readonly client: Client;
+  /** A second connection for the contents of files, so that commits and probes do not wait behind them. */
+  bulk?: Connection;
   /** When it was last seen connected, or was created. */
   lastReady: number;
   /** How long it may take to connect. */
@@ -71,6 +76,10 @@ function metadataOf({ secret, clusterId, nodeId }: NodeAddress): Metadata {
   metadata.set(peerHeaders.cluster, clusterId);
   metadata.set(peerHeaders.node, nodeId);
   return metadata;
+}
+
+function stateOf(client: Client): connectivityState {
+  return client.getChannel().getConnectivityState(false);
 }
 
 /** Makes calls to the other nodes of the cluster, and keeps a connection to each. */
@@ -120,9 +129,10 @@ export class NodeCalls {
   /** Closes the connections to all other addresses. */
   keepOnly(nodes: readonly NodeAddress[]): void {
     const wanted = new Set(nodes.map(keyOf));
-    for (const [key, { client }] of this.connections) {
+    for (const [key, { client, bulk }] of this.connections) {
       if (wanted.has(key)) continue;
       client.close();
+      bulk?.client.close();
       this.connections.delete(key);
     }
   }
@@ -148,7 +158,7 @@ export class NodeCalls {
   /** Reads a stream of answers, which may take `time` milliseconds. */
   follow(method: DescMethod, node: NodeAddress, request: Buffer, time: number): ClientReadableStream<Buffer> {
     const options = { deadline: Date.now() + time };
-    const { client } = this.connection(node);
+    const client = this.bulkClient(node);
     return client.makeServerStreamRequest(pathOf(method), same, same, request, metadataOf(node), options);
   }
 
@@ -193,36 +203,53 @@ export class NodeCalls {
   }
 
   private connection(node: NodeAddress): Connection {
-    const { address } = node;
     const key = keyOf(node);
     const known = this.connections.get(key);
     if (known && !this.hangs(known)) return known;
     known?.client.close();
-    const host = hostOf(address);
-    const client = new Client(address, this.credentials(host, node), {
+    known?.bulk?.client.close();
+    const patience = known ? Math.min(2 * known.patience, connectTime.longest) : connectTime.first;
+    const connection = { client: this.createClient(node), lastReady: this.now(), patience };
+    this.connections.set(key, connection);
+    return connection;
+  }
+
+  /** The first connection alone tells whether a node is away, so the second one never waits out a backoff. */
+  private bulkClient(node: NodeAddress): Client {
+    const connection = this.connection(node);
+    const { client, bulk } = connection;
+    if (stateOf(client) !== connectivityState.READY) return client;
+    if (bulk && stateOf(bulk.client) !== connectivityState.TRANSIENT_FAILURE && !this.hangs(bulk))
+      return bulk.client;
+    bulk?.client.close();
+    connection.bulk = {
+      client: this.createClient(node, bulkPingTimeout),
+      lastReady: this.now(),
+      patience: connectTime.first,
+    };
+    return connection.bulk.client;
+  }
+
+  private createClient(node: NodeAddress, pingTimeout = 5_000): Client {
+    const host = hostOf(node.address);
+    return new Client(node.address, this.credentials(host, node), {
       'grpc.use_local_subchannel_pool': 1,
       'grpc.enable_retries': 0,
-      // For the pieces of files. The default of 64 KiB would wait for the network after each of them.
-      'grpc-node.flow_control_window': 512 * 1_024,
+      'grpc-node.flow_control_window': nodeWindow,
       'grpc.max_reconnect_backoff_ms': 1_000,
       // A machine can fail without closing its connections, and the system would keep them for many minutes.
       'grpc.keepalive_time_ms': 10_000,
-      'grpc.keepalive_timeout_ms': 5_000,
+      'grpc.keepalive_timeout_ms': pingTimeout,
       // Otherwise a proxy in this program's environment would get the calls, even those to this machine, and their secret.
       'grpc.enable_http_proxy': 0,
       // grpc-js sends the host as the server's name, but TLS has no names for IP addresses, and Node.js 25 refuses them.
       ...(isIP(host) && { 'grpc.ssl_target_name_override': 'localhost' }),
     });
-    const patience = known ? Math.min(2 * known.patience, connectTime.longest) : connectTime.first;
-    const connection = { client, lastReady: this.now(), patience };
-    this.connections.set(key, connection);
-    return connection;
   }
 
   /** Whether it has not been connected for so long that a new client is more likely to succeed. */
   private hangs(connection: Connection): boolean {
-    const state = connection.client.getChannel().getConnectivityState(false);
-    if (state === connectivityState.READY) {
+    if (stateOf(connection.client) === connectivityState.READY) {
       connection.lastReady = this.now();
       connection.patience = connectTime.first;
     }

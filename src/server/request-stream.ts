@@ -33,6 +33,7 @@ export function discardBody(request: IncomingMessage): void {
   request.on('data', () => undefined).resume();
 }
 
-function http2StreamOf(request: IncomingMessage): ServerHttp2Stream | undefined {
+/** Undefined for HTTP/1.1. */
+export function http2StreamOf(request: IncomingMessage): ServerHttp2Stream | undefined {
   return 'stream' in request ? (request.stream as ServerHttp2Stream) : undefined;
 }

@@ -4,6 +4,7 @@ import type { Socket } from 'node:net';
 import { createServer } from 'node:tls';
 import type { Server, TLSSocket } from 'node:tls';
 import type { Certificates } from './certificates.js';
+import { baseWindow } from './receive-windows.js';
 
 /** Milliseconds that a client has for the handshake. */
 export const handshakeTimeout = 10_000;
@@ -24,7 +25,7 @@ export function createHttpsServer(
   answer: (request: Http2ServerRequest, response: Http2ServerResponse) => void,
 ): Http2SecureServer {
   const { cert, key } = certificates.current;
-  const settings = { maxConcurrentStreams };
+  const settings = { maxConcurrentStreams, initialWindowSize: baseWindow };
   const options = { cert, key, allowHTTP1: true, handshakeTimeout, noDelay: true, settings };
   const server = createSecureServer(options, answer);
   return explaining(

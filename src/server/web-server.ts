@@ -109,6 +109,7 @@ export class WebServer {
       (request: unknown, response: unknown) =>
         void this.answer(request as IncomingMessage, response as ServerResponse),
     );
+    server.on('stream', (stream) => this.base.limits.windows.watch(stream));
     server.on('session', (session) => {
       this.sessions.add(session);
       session.once('close', () => this.sessions.delete(session));

@@ -30,8 +30,8 @@ const sizes = { full: 50_000_000, medium: 50_000_000, small: 5_000_000 };
 /** Bytes. The window of a download over HTTP/2 is up to the client, and this one leaves the limit to the server. */
 const clientWindow = 64 * 1_024 * 1_024;
 const credentials = { username: 'ann', password: 'correct horse' };
-/** As large as those that the command line reads. */
-const chunk = randomBytes(128 * 1_024);
+/** As large as those that the command line sends on a fast link. */
+const chunk = randomBytes(512 * 1_024);
 
 type Target = {
   /** HOST:PORT of the relays. */

@@ -36,6 +36,7 @@ import { maxRequestBytes, parseBinary } from './parse-request.js';
 import { peerHeaders } from './peers/peer-headers.js';
 import { PskAcceptor } from './peers/psk-acceptor.js';
 import type { SecretSource } from './peers/psk.js';
+import { setHighWaterMark } from './receive-windows.js';
 import { Call } from './route.js';
 import type { CallBase, ExchangeRoute, Route, StreamRoute, UnaryRoute, UploadRoute } from './route.js';
 import { TcpPort } from './tcp-port.js';
@@ -181,6 +182,8 @@ export class GrpcServer {
       const running = this.log.begin(method.name);
       // Only the unread bytes of an upload count, which `windows` does.
       holdOf(streamOf(call))?.end();
+      // grpc-js would keep 16 messages of any size beside the window.
+      setHighWaterMark(call, 2);
       const { windows } = this.base.limits;
       const uploaded = windows.upload(streamOf(call), call, (requests) => handle(this.call(call), requests));
       uploaded.then(

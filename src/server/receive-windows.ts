@@ -95,6 +95,7 @@ export class ReceiveWindows {
     if (!session || session.destroyed) return;
     this.countBacklog(stream, bytes);
     const connection = this.connectionOf(session);
+    // Node.js reopens the window below this mark. By default, the server would run dry for a round trip each time.
     if (connection.uploads > 0) setHighWaterMark(stream, Math.floor(connection.streamWindow / 4));
     if (!connection.window.add(bytes, performance.now())) return;
     session.setLocalWindowSize(connection.window.size);
@@ -149,10 +150,7 @@ export class ReceiveWindows {
   }
 }
 
-/**
- * Node.js reopens a stream's window once less than this is unread. With the default, a server that has fallen behind
- * runs dry for a round trip after each window. HTTP/2 streams have no option for it.
- */
-function setHighWaterMark(stream: Http2Stream, bytes: number): void {
-  (stream as unknown as { _readableState: { highWaterMark: number } })._readableState.highWaterMark = bytes;
+/** The streams of HTTP/2 and grpc-js have no option for this. `size`: bytes, or messages in object mode. */
+export function setHighWaterMark(stream: Readable, size: number): void {
+  (stream as unknown as { _readableState: { highWaterMark: number } })._readableState.highWaterMark = size;
 }

@@ -14,8 +14,6 @@ const writes: ReadonlySet<OperationName> = new Set(['send', 'markRead', 'deleteM
 const patience = 1_000;
 /** Number of failed calls without a success that prove a problem. */
 const enough = 5;
-/** Several of these wait together, so that one slow commit or read would count as many failures. */
-const overlapping: ReadonlySet<OperationName> = new Set(['pipelinedSend', 'readFlag']);
 
 /** The calls to the nodes in a period, and their results. */
 class Demand {
@@ -110,7 +108,8 @@ function inVainOf(
 ): Map<OperationName, readonly Call[]> {
   const found = new Map<OperationName, readonly Call[]>();
   for (const op of new Set(calls.map(({ request }) => request.op))) {
-    if (overlapping.has(op)) continue;
+    // These overlap and have a short deadline, so one slow read would count as many failures.
+    if (op === 'readFlag') continue;
     const own = calls.filter(({ request }) => request.op === op);
     const tries = own.filter((call) => demand.inVain(call));
     const elsewhere = others.some((call) => call.request.op === op && demand.served(call));

@@ -65,7 +65,10 @@ export class SessionOpening {
     const { accountId, folded, deviceName, address } = owner;
     const { store } = this.context;
     return optimistically(async () => {
-      const { profile, current } = await this.bothRecords(accountId, folded);
+      const [{ profile, current }, sessions] = await Promise.all([
+        this.bothRecords(accountId, folded),
+        allSessions(store, accountId),
+      ]);
       // Disabling and enabling an account change its two records one after the other.
       if (profile?.record.state === 'disabled' || current?.record.state === 'disabled') {
         throw new ChatError('ACCOUNT_DISABLED');
@@ -78,7 +81,6 @@ export class SessionOpening {
       const session = newSessionToken(accountId, this.context.random);
       const createTime = this.context.now();
       const expireTime = createTime + lifetime;
-      const sessions = await allSessions(store, accountId);
       const surplus = this.surplus(sessions);
       const { username } = current.record;
       const step = await this.step.pass(owner, current.record).catch((error: unknown) => {
@@ -86,8 +88,10 @@ export class SessionOpening {
         if (isWrong) this.log.note({ outcome: 'wrong', accountId, username, address });
         throw error;
       });
-      const arrival = await this.arrival(owner, sessions);
-      const also = (await owner.also?.()) ?? { checks: [], writes: [] };
+      const [arrival, also = { checks: [], writes: [] }] = await Promise.all([
+        this.arrival(owner, sessions),
+        owner.also?.(),
+      ]);
       const result = await store.commit({
         reserve: true,
         checks: [profileCheck(accountId, profile), ...step.checks, ...also.checks, ...arrival.checks],

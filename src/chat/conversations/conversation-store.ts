@@ -71,8 +71,10 @@ export class ConversationStore implements Conversations {
     const { kinds = ['direct'], pinnedFirst = false } = request;
     const query = ['conversations', caller.accountId, ...kinds.filter((kind) => kind !== 'direct')];
     const paging = new Paging(query, request, ['number', 'text']);
-    await callerProfile(this.context.store, caller.accountId);
-    const all = await this.own(caller.accountId, kinds, pinnedFirst);
+    const [, all] = await Promise.all([
+      callerProfile(this.context.store, caller.accountId),
+      this.own(caller.accountId, kinds, pinnedFirst),
+    ]);
     const sorted = all.sort((a, b) => b.time - a.time || (a.id < b.id ? -1 : 1));
     const [time, id] = paging.position ?? [];
     const start =
@@ -199,10 +201,10 @@ export class ConversationStore implements Conversations {
 
   private async own(accountId: string, kinds: Kinds, pinnedFirst: boolean): Promise<Own[]> {
     const { store } = this.context;
-    const direct = kinds.includes('direct') ? (await readOwnDirects(store, accountId)).conversations : [];
-    const groups = kinds.includes('group')
-      ? (await readOwnGroups(store, this.accesses, accountId)).groups
-      : [];
+    const [{ conversations: direct }, { groups }] = await Promise.all([
+      kinds.includes('direct') ? readOwnDirects(store, accountId) : { conversations: [] },
+      kinds.includes('group') ? readOwnGroups(store, this.accesses, accountId) : { groups: [] },
+    ]);
     const times = await lastTimes(store, direct);
     const lead = ({ section }: Sectioned) => (pinnedFirst && section === 'pinned' ? pinnedLead : 0);
     return [

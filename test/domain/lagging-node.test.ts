@@ -81,6 +81,26 @@ it('shows nothing to a cached login that another node has ended (G6)', async () 
   await expect(history()).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
 });
 
+it("reads a sender's login from the replica, but only for a second after a quorum read", async () => {
+  const { chat, other, replica, clock, history, holdFeed } = await start();
+  const logIn = async () => (await other.sessions.login({ username: 'ann', password, deviceName: '' })).token;
+  const authenticate = async (token: string) =>
+    withReadBarrier(async () => chat.sessions.authenticate(token));
+  const [used, unused] = [await logIn(), await logIn()];
+  holdFeed();
+  await history();
+  replica.quorumReads = 0;
+  clock.now += 300;
+  await authenticate(used);
+  expect(replica.quorumReads).toBe(0);
+  for (const token of [used, unused]) await other.sessions.logout(await other.sessions.authenticate(token));
+  clock.now += 700;
+  for (const token of [unused, used])
+    await expect(authenticate(token)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
+  await history();
+  await expect(authenticate(await logIn())).resolves.toBeDefined();
+});
+
 it('refuses on a node that is cut off, although the login is cached (G9)', async () => {
   const { replica, history } = await start();
   await history();

@@ -1,6 +1,6 @@
 import { limits } from '../../kv/limits.js';
 import { outsideCall } from '../../kv/read-barrier.js';
-import type { Key, Store } from '../../kv/store.js';
+import type { Key, Revision, Store } from '../../kv/store.js';
 import { requireFinished } from '../import-state.js';
 import { keys } from '../keys.js';
 import { storedRecord } from '../optimistic.js';
@@ -27,6 +27,8 @@ type PendingRead = {
 export class SessionReads {
   private waiting: PendingRead[] = [];
   private timer: NodeJS.Timeout | undefined;
+  /** Of the newest read that a majority has confirmed. */
+  private revision: Revision = 0;
 
   constructor(private readonly store: Store) {}
 
@@ -37,6 +39,13 @@ export class SessionReads {
     if (this.waiting.length >= limits.readRequests - 1) this.now();
     else this.timer ??= setTimeout(() => this.now(), gathered);
     return look;
+  }
+
+  /** Returns the session as of the last finished read or later, without a quorum. Undefined during an import. */
+  async local(key: Key): Promise<Stored<SessionRecord> | undefined> {
+    const requests = [{ key }, { key: keys.importMarker() }];
+    const [sessions, markers] = (await this.store.read(requests, { atLeast: this.revision })).results;
+    return markers?.[0] ? undefined : storedRecord(sessions?.[0], records.session);
   }
 
   /** Reads the collected sessions. */
@@ -56,7 +65,8 @@ export class SessionReads {
   private async read(reads: readonly PendingRead[]): Promise<void> {
     try {
       const requests = [...reads.map(({ key }) => ({ key })), { key: keys.importMarker() }];
-      const { results } = await this.store.read(requests);
+      const { results, revision } = await this.store.read(requests);
+      this.revision = Math.max(this.revision, revision);
       requireFinished(results.at(-1)?.[0]);
       reads.forEach(({ resolve, reject }, i) => {
         try {

@@ -43,6 +43,8 @@ export class SessionStore implements Sessions {
   private readonly checks = new Map<string, Check>();
   /** Counts the sessions ended by this node, so that the result of an earlier read is not trusted. */
   private endings = 0;
+  /** Until then, the node's replica is as recent as a trusted session. On the monotonic clock. */
+  private replicaTrustedUntil = -Infinity;
   private readonly reads: SessionReads;
   private readonly renewal: SessionRenewal;
   /** Opens sessions, however somebody has proven who they are. */
@@ -97,12 +99,34 @@ export class SessionStore implements Sessions {
     }
     const parsed = parseSessionToken(token);
     if (!parsed) throw new ChatError('TOKEN_MALFORMED');
+    if (!current && !patient && !this.context.alone && started < this.replicaTrustedUntil) {
+      if (started >= this.replicaTrustedUntil - (2 * trustedFor) / 3)
+        void this.renew(token, parsed, started, address).catch(() => undefined);
+      const caller = await this.fromReplica(token, parsed, address);
+      if (caller) return caller;
+    }
     // A read that is already running may have begun before the session ended.
     const renewed = isStrict
       ? this.trust(token, parsed, started, address)
       : this.renew(token, parsed, started, address);
     if (!patient) this.reads.now();
     return renewed;
+  }
+
+  /**
+   * People write less often than once a second, so their own sessions are rarely cached. But any session's read confirms
+   * the replica for all. Undefined where a refusal is likely, because that needs the current state.
+   */
+  private async fromReplica(token: string, ids: Caller, address: () => string): Promise<Caller | undefined> {
+    const { endings, replicaTrustedUntil: until } = this;
+    const session = await this.reads.local(keys.session(ids.accountId, ids.sessionId));
+    if (!session || session.record.silenced || this.context.now() >= session.record.expireTime)
+      return undefined;
+    const caller = callerOf(ids, session.record);
+    const expireTime = this.requireLive(caller, session, address());
+    if (endings === this.endings && until > (this.trusted.get(token)?.until ?? -Infinity))
+      this.trusted.set(token, { caller, expireTime, until });
+    return caller;
   }
 
   /**
@@ -131,13 +155,11 @@ export class SessionStore implements Sessions {
     try {
       const session = await this.reads.later(keys.session(accountId, sessionId));
       const expireTime = this.requireLive({ accountId, sessionId }, session, address());
-      const { silenced = false, guest = false, scope = '' } = session?.record ?? {};
-      const caller: Caller = {
-        ...{ accountId, sessionId },
-        ...(silenced && { silenced }),
-        ...(scope === '' ? guest && { guest } : { scope }),
-      };
-      if (endings === this.endings) this.trusted.set(token, { caller, expireTime, until: now + trustedFor });
+      const caller = callerOf({ accountId, sessionId }, session?.record ?? {});
+      if (endings === this.endings) {
+        this.trusted.set(token, { caller, expireTime, until: now + trustedFor });
+        this.replicaTrustedUntil = Math.max(this.replicaTrustedUntil, now + trustedFor);
+      }
       return caller;
     } catch (error) {
       if (error instanceof ChatError) this.trusted.delete(token);
@@ -256,6 +278,7 @@ export class SessionStore implements Sessions {
   forget(): void {
     this.endings += 1;
     this.trusted.clear();
+    this.replicaTrustedUntil = -Infinity;
   }
 
   private async end(accountId: string, sessionId: string): Promise<void> {
@@ -292,5 +315,16 @@ function viewOf(session: SessionRecord & { readonly id: string }, { sessionId }:
     ...(system !== '' && { system }),
     ...(address !== '' && { address }),
     ...(isNew && { isNew }),
+  };
+}
+
+function callerOf(
+  { accountId, sessionId }: Caller,
+  { silenced = false, guest = false, scope = '' }: Partial<SessionRecord>,
+): Caller {
+  return {
+    ...{ accountId, sessionId },
+    ...(silenced && { silenced }),
+    ...(scope === '' ? guest && { guest } : { scope }),
   };
 }

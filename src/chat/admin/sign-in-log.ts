@@ -1,3 +1,4 @@
+import { withLocalReads } from '../../kv/read-barrier.js';
 import type { ChatContext } from '../chat-context.js';
 import { ChatError } from '../chat-error.js';
 import { RateLimit } from '../rate-limit.js';
@@ -82,11 +83,14 @@ export class SignInLog {
 
   private async append(entries: readonly AuditNote[]): Promise<void> {
     try {
-      await this.service.change({
-        apply: (draft) => {
-          for (const entry of entries) draft.log(undefined, entry, 'sign-ins');
-        },
-      });
+      // The commit checks what was read. etcd confirms one read at a time, so a quorum read would delay the next login.
+      await withLocalReads(async () =>
+        this.service.change({
+          apply: (draft) => {
+            for (const entry of entries) draft.log(undefined, entry, 'sign-ins');
+          },
+        }),
+      );
     } catch (error) {
       // The store's schema does not support the audit log yet.
       if (error instanceof ChatError && error.reason === 'UPGRADE_UNFINISHED') return;

@@ -11,8 +11,8 @@ import type { RemoteWriter, WriterOptions } from './remote-writer.js';
 const schemaInterval = 2_000;
 /** Bounds of a pause, in milliseconds. */
 const [shortestPause, longestPause] = [100, 1_500];
-/** Length of a pause in commits of the node that asks: enough to read and commit twice. */
-const commitsPerPause = 8;
+/** Length of a pause in commits of the node that asks: enough for several nodes to read and commit. */
+const commitsPerPause = 12;
 
 /** A node that keeps losing the check of a conversation's head asks the others to let it commit. */
 type YieldRequest = { readonly conversationId: string; readonly node: string; readonly milliseconds: number };
@@ -26,8 +26,11 @@ const yieldRecord = defineRecord<YieldRequest>('request to yield', 1, {
 type Pause = {
   readonly headKey: Key;
   readonly timer: NodeJS.Timeout;
-  /** Of the head's last change since the request; 0: none. */
-  revision: Revision;
+  /** The nodes that have asked. Each may commit once. */
+  readonly nodes: Set<string>;
+  /** Revisions of the head since the first request, and those among them that this node has committed. */
+  readonly revisions: Revision[];
+  readonly own: Set<Revision>;
   wake?: () => void;
 };
 
@@ -78,20 +81,16 @@ export class WriterCoordinator {
   }
 
   /**
-   * Undefined unless another node has asked to yield. Otherwise resolves with a revision of the head once it has changed
-   * after `own`, this node's last commit, or the pause is over.
+   * Undefined unless other nodes have asked to yield. Otherwise resolves with a revision of the head once they have had
+   * their turns, or the time is over.
    */
-  pause(conversationId: string, own: Revision): Promise<Revision> | undefined {
+  pause(conversationId: string): Promise<Revision> | undefined {
     const pause = this.pauses.get(conversationId);
-    return pause && this.wait(conversationId, pause, own);
+    return pause && this.wait(conversationId, pause);
   }
 
-  /** Ends a pause, because another node has had its turn. */
-  resume(conversationId: string): void {
-    const pause = this.pauses.get(conversationId);
-    this.pauses.delete(conversationId);
-    clearTimeout(pause?.timer);
-    pause?.wake?.();
+  noteCommit(conversationId: string, revision: Revision): void {
+    this.pauses.get(conversationId)?.own.add(revision);
   }
 
   /** Receives every batch of the feed. */
@@ -102,7 +101,7 @@ export class WriterCoordinator {
       if (isSameKey(change.key, this.yieldKey)) this.begin(yieldRecord.decode(change.value));
       for (const pause of this.pauses.values()) {
         if (!isSameKey(change.key, pause.headKey)) continue;
-        pause.revision = revision;
+        pause.revisions.push(revision);
         pause.wake?.();
       }
     }
@@ -113,17 +112,31 @@ export class WriterCoordinator {
   }
 
   private begin({ conversationId: id, node, milliseconds }: YieldRequest): void {
-    if (node === this.node || this.pauses.has(id)) return;
+    if (node === this.node) return;
+    const running = this.pauses.get(id);
+    if (running && !isServed(running)) {
+      running.nodes.add(node);
+      return;
+    }
+    this.resume(id);
     const timer = setTimeout(() => this.resume(id), milliseconds).unref();
-    this.pauses.set(id, { headKey: isGroupId(id) ? keys.groupHead(id) : keys.head(id), timer, revision: 0 });
+    const headKey = isGroupId(id) ? keys.groupHead(id) : keys.head(id);
+    this.pauses.set(id, { headKey, timer, nodes: new Set([node]), revisions: [], own: new Set() });
   }
 
-  private async wait(conversationId: string, pause: Pause, own: Revision): Promise<Revision> {
+  private async wait(conversationId: string, pause: Pause): Promise<Revision> {
     while (this.pauses.get(conversationId) === pause) {
-      if (pause.revision > own) this.resume(conversationId);
+      if (isServed(pause)) this.resume(conversationId);
       else await new Promise<void>((resolve) => (pause.wake = resolve));
     }
-    return pause.revision;
+    return pause.revisions.at(-1) ?? 0;
+  }
+
+  private resume(conversationId: string): void {
+    const pause = this.pauses.get(conversationId);
+    this.pauses.delete(conversationId);
+    clearTimeout(pause?.timer);
+    pause?.wake?.();
   }
 
   private async readSchema(): Promise<void> {
@@ -131,6 +144,10 @@ export class WriterCoordinator {
     if (await hasSchema(this.context.store, firstSchemaWith.forwarding).catch(() => false))
       this.schemaAllows = true;
   }
+}
+
+function isServed({ nodes, revisions, own }: Pause): boolean {
+  return revisions.filter((revision) => !own.has(revision)).length >= nodes.size;
 }
 
 function isSameKey(a: Key, b: Key): boolean {

@@ -1,6 +1,6 @@
 import { SharedBarrier, outsideCall, resetBarrier } from '../../kv/read-barrier.js';
 import { StoreError } from '../../kv/store-error.js';
-import type { Check, Revision } from '../../kv/store.js';
+import type { Check } from '../../kv/store.js';
 import { fitsInCommit } from '../../kv/validate.js';
 import type { ChatContext } from '../chat-context.js';
 import { ChatError } from '../chat-error.js';
@@ -53,8 +53,6 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
   /** Of the operations that other nodes have forwarded. */
   private readonly fences = new WeakMap<Operation, Fence>();
   private fairTurns: FairTurns | undefined;
-  /** Of this node's last commit. */
-  private committed: Revision = 0;
   /** Operations in the queue that no other node has forwarded. */
   private own = 0;
   private running = false;
@@ -99,7 +97,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
     while (this.queue.length > 0) {
       const turn = this.turns?.next();
       if (turn) await turn;
-      const pause = coordinator.pause(this.conversationId, this.committed);
+      const pause = coordinator.pause(this.conversationId);
       if (pause) log.invalidate(await pause);
       else if (coordinator.remote()) log.invalidate();
       const batch = this.takeBatch();
@@ -210,7 +208,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
         const result = await context.store.commit({ checks, writes, reserve });
         coordinator.options.onCommit?.(result.ok ? 'applied' : 'conflict');
         if (result.ok) {
-          this.committed = result.revision;
+          coordinator.noteCommit(conversationId, result.revision);
           this.recent.adopt(draft, loaded?.revision, result.revision);
           log.adopt(draft.state(result.revision), draft.appended);
           this.turns?.win(performance.now() - begin);
@@ -243,10 +241,10 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
   private async afterConflict(conflicts: number, commitTime: number): Promise<void> {
     const { coordinator, conversationId } = this;
     this.turns?.lose();
-    coordinator.resume(conversationId);
-    // A pause is long enough for two attempts. The first conflict may only mean an old cache, except on a node that
-    // forwards: it has just read the state.
-    const isDue = conflicts % 2 === (coordinator.remote() ? 1 : 0);
+    // The first conflict may only mean an old cache, except on a node that forwards: it has just read the state. During
+    // a pause the losers race each other, and asking after each loss would put a node behind.
+    const first = coordinator.remote() ? 1 : 2;
+    const isDue = conflicts % 3 === first;
     if (!isDue || !coordinator.enabled) return;
     await coordinator.requestYield(conversationId, commitTime);
     // The other node may have had one more commit in flight.

@@ -240,6 +240,8 @@ export class NodeCalls {
       // A machine can fail without closing its connections, and the system would keep them for many minutes.
       'grpc.keepalive_time_ms': 10_000,
       'grpc.keepalive_timeout_ms': pingTimeout,
+      // Firewalls between sites forget idle connections, such as the one for files.
+      'grpc.keepalive_permit_without_calls': 1,
       // Otherwise a proxy in this program's environment would get the calls, even those to this machine, and their secret.
       'grpc.enable_http_proxy': 0,
       // grpc-js sends the host as the server's name, but TLS has no names for IP addresses, and Node.js 25 refuses them.

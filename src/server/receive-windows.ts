@@ -97,9 +97,10 @@ export class ReceiveWindows {
     const connection = this.connectionOf(session);
     // Node.js reopens the window below this mark. By default, the server would run dry for a round trip each time.
     if (connection.uploads > 0) setHighWaterMark(stream, Math.floor(connection.streamWindow / 4));
-    if (!connection.window.add(bytes, performance.now())) return;
-    session.setLocalWindowSize(connection.window.size);
-    this.resize(connection);
+    const hasGrown = connection.window.add(bytes, performance.now());
+    if (hasGrown) session.setLocalWindowSize(connection.window.size);
+    // Other uploads may have freed their shares.
+    if (hasGrown || connection.uploads > 0) this.resize(connection);
   }
 
   private countBacklog(stream: Http2Stream, added: number): void {

@@ -61,7 +61,9 @@ export class Leadership {
       leadsNow: async () => (await this.memberNow())?.leads,
       reachesQuorum: async () => this.reachesQuorum(),
       checkPort: async (isRoutine) => this.checkPort(isRoutine),
-      restartMember: () => engine.restartMember('its Raft port is blocked'),
+      restartMember: () => {
+        if (!this.end.signal.aborted) engine.restartMember('its Raft port is blocked');
+      },
       resign: async () => this.placement.resign(await this.memberNow(), 'blocked'),
     });
   }

@@ -76,6 +76,8 @@ export class RaftPortGuard {
       await resign();
       this.stalled = false;
     } else if (leads === false && this.stalled && now() - this.last.restart >= restartInterval) {
+      // An election may have ended during the check, and one lost packet can fail a probe.
+      if (await this.dependencies.reachesQuorum()) return;
       this.last.restart = now();
       logger.warn({}, 'etcd is started again, so that it sends over connections of its own');
       restartMember();

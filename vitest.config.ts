@@ -19,6 +19,8 @@ const alone = files.filter((file) =>
 );
 const common = {
   maxWorkers: workers,
+  // Most of what a test allocates dies young, and a larger nursery collects it less often.
+  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
   // Tests download only from mirrors of their own.
   env: { HOLDFAST_ETCD_MIRROR: 'off' },
   testTimeout: 240_000,

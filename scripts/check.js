@@ -13,7 +13,9 @@ const stop = new AbortController();
 /** Returns what the command prints. The first that fails ends the others that still run, and this program. */
 async function run(label, command, args) {
   const { signal } = stop;
-  const child = spawn(command, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'], signal });
+  // The type checker and the linter are Go programs that keep most of what they allocate.
+  const env = { GOGC: '400', GOMEMLIMIT: '2GiB', ...process.env };
+  const child = spawn(command, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'], signal });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += String(chunk)));
   const status = await new Promise((resolve) => {

@@ -15,7 +15,7 @@ import { groupCosts } from './figures/group-costs.js';
 import { groupDelivery } from './figures/group-delivery.js';
 import { groupResume } from './figures/group-resume.js';
 import { lists } from './figures/lists.js';
-import { longLink } from './figures/long-link.js';
+import { longLink, longRelay } from './figures/long-link.js';
 import { moveIn } from './figures/move-in.js';
 import { packScale } from './figures/pack-scale.js';
 import { packs } from './figures/packs.js';
@@ -51,6 +51,7 @@ export const figures: readonly Figure[] = [
   push,
   files,
   longLink,
+  longRelay,
   page,
   search,
   searchSends,

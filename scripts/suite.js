@@ -9,7 +9,9 @@ import { fail, root, setUp, setUpSuite } from './setup.js';
 export async function runSuite(folder) {
   setUp();
   setUpSuite(folder);
-  const onBed = process.argv.some((word) => /^--(hosts|delay|mutant)\b|\bbusy-sites\b/.test(word));
+  const onBed = process.argv.some((word) =>
+    /^--(hosts|delay|mutant)\b|\b(busy-sites|long-link)\b/.test(word),
+  );
   const tools = await Promise.all([provideEtcd(), onBed ? provideBedTools() : []]).catch((error) =>
     fail(error.message),
   );

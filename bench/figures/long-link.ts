@@ -9,10 +9,8 @@ import { Agent, request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { fileURLToPath } from 'node:url';
 import { createClient } from '@connectrpc/connect';
 import { noLimits } from '../../harness/no-limits.js';
-import { Program } from '../../harness/program.js';
 import { Server } from '../../harness/server.js';
 import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import { FileService } from '../../src/api/holdfast/v1/file_pb.js';
@@ -20,9 +18,11 @@ import { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
 import { CertificateFolder } from '../../src/certs/certificate-folder.js';
 import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
 import { grpcFileTransfer } from '../../src/client/grpc-file-transfer.js';
-import type { Figure } from '../figure.js';
+import type { Figure, FigureOptions } from '../figure.js';
 import { Row } from '../report/row.js';
-import { showLog, stopProgram } from '../testbed/node-program.js';
+import { packetPath, relayPath } from '../testbed/delayed-path.js';
+import type { DelayedPath } from '../testbed/delayed-path.js';
+import { stopProgram } from '../testbed/node-program.js';
 import { measured } from '../testbed/server.js';
 
 const roundTrip = 80;
@@ -34,7 +34,7 @@ const credentials = { username: 'ann', password: 'correct horse' };
 const chunk = randomBytes(512 * 1_024);
 
 type Target = {
-  /** HOST:PORT of the relays. */
+  /** HOST:PORT by the delayed path. */
   readonly web: string;
   readonly grpc: string;
   readonly ca: Buffer;
@@ -53,55 +53,58 @@ export const longLink: Figure = {
   id: 'long-link',
   title: 'A file of 50 MB at a round trip of 80 ms',
   about: 'over HTTP/2 and gRPC, against HTTP/1.1',
-
-  async measure(_, { rounds, size }) {
-    const folder = await mkdtemp(join(tmpdir(), 'holdfast-bench-'));
-    const programs: Program[] = [];
-    const transports = new GrpcTransports();
-    const delayed = async (address: string): Promise<string> => {
-      const name = fileURLToPath(new URL('../testbed/delay-program.js', import.meta.url));
-      const command = [process.execPath, name, address.replace(/.*:/, ''), `${roundTrip / 2}`];
-      const relay = new Program({ name, command, env: process.env, listens: true, onLog: showLog });
-      programs.push(relay);
-      await relay.launch();
-      return (await relay.printed(/listens on (\S+)/))[1] ?? '';
-    };
-    try {
-      const certificates = new CertificateFolder(join(folder, 'certs'));
-      const [made] = await certificates.init([['node.test']]);
-      const ca = await readFile(certificates.authorityPath);
-      const tls = { cert: made?.certificate, key: made?.key };
-      const server = new Server({
-        ...measured,
-        folder,
-        config: { host: '127.0.0.1', limits: noLimits, tls },
-      });
-      programs.push(server);
-      await server.start();
-      const direct = transports.secure({ ca })(server.address);
-      await createClient(AccountService, direct).createAccount(credentials);
-      const { token } = await createClient(SessionService, direct).login(credentials);
-      const headers = { authorization: `Bearer ${token}` };
-      const [web, grpc] = [await delayed(server.webAddress), await delayed(server.address)];
-      const target = { web, grpc, ca, headers, size: sizes[size] };
-      const files = createClient(FileService, direct);
-      return await compare(rounds, async (open) => {
-        const query = { name: 'bench', clientFileId: randomUUID(), size: BigInt(target.size) };
-        const fileId = (await files.createFile(query, { headers })).file?.id ?? '';
-        const upload = await rateOf(await open(target), target.size, (link) => link.upload(fileId));
-        const download = await rateOf(await open(target), target.size, async (link) => {
-          if ((await link.download(fileId)) !== target.size) throw new Error('the file is not complete');
-        });
-        await files.deleteFile({ fileId }, { headers });
-        return { upload, download };
-      });
-    } finally {
-      transports.close();
-      for (const program of programs) await stopProgram(program);
-      await rm(folder, { recursive: true });
-    }
-  },
+  measure: async (_, options) => measureOver(await packetPath(roundTrip), options),
 };
+
+export const longRelay: Figure = {
+  id: 'long-relay',
+  title: 'A file of 50 MB through a relay with a round trip of 80 ms',
+  about: 'as long-link, but without the slow start and the window of TCP',
+  measure: async (_, options) => measureOver(await relayPath(roundTrip), options),
+};
+
+async function measureOver(path: DelayedPath, { rounds, size }: FigureOptions): Promise<Row[]> {
+  const folder = await mkdtemp(join(tmpdir(), 'holdfast-bench-'));
+  const transports = new GrpcTransports();
+  const reach = async (way: 'direct' | 'delayed', address: string): Promise<string> =>
+    `127.0.0.1:${await path[way](Number(address.replace(/.*:/, '')))}`;
+  let server: Server | undefined;
+  try {
+    const certificates = new CertificateFolder(join(folder, 'certs'));
+    const [made] = await certificates.init([['node.test']]);
+    const ca = await readFile(certificates.authorityPath);
+    const tls = { cert: made?.certificate, key: made?.key };
+    server = new Server({
+      ...measured,
+      folder,
+      wrapper: path.wrapper,
+      config: { host: path.host, limits: noLimits, tls },
+    });
+    await server.start();
+    const direct = transports.secure({ ca })(await reach('direct', server.address));
+    await createClient(AccountService, direct).createAccount(credentials);
+    const { token } = await createClient(SessionService, direct).login(credentials);
+    const headers = { authorization: `Bearer ${token}` };
+    const [web, grpc] = [await reach('delayed', server.webAddress), await reach('delayed', server.address)];
+    const target = { web, grpc, ca, headers, size: sizes[size] };
+    const files = createClient(FileService, direct);
+    return await compare(rounds, async (open) => {
+      const query = { name: 'bench', clientFileId: randomUUID(), size: BigInt(target.size) };
+      const fileId = (await files.createFile(query, { headers })).file?.id ?? '';
+      const upload = await rateOf(await open(target), target.size, (link) => link.upload(fileId));
+      const download = await rateOf(await open(target), target.size, async (link) => {
+        if ((await link.download(fileId)) !== target.size) throw new Error('the file is not complete');
+      });
+      await files.deleteFile({ fileId }, { headers });
+      return { upload, download };
+    });
+  } finally {
+    transports.close();
+    if (server) await stopProgram(server);
+    await path.close();
+    await rm(folder, { recursive: true });
+  }
+}
 
 async function compare(
   rounds: number,

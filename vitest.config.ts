@@ -19,8 +19,6 @@ const alone = files.filter((file) =>
 );
 const common = {
   maxWorkers: workers,
-  // Most of what a test allocates dies young, and a larger nursery collects it less often.
-  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
   // Tests download only from mirrors of their own.
   env: { HOLDFAST_ETCD_MIRROR: 'off' },
   testTimeout: 240_000,
@@ -33,8 +31,10 @@ const common = {
   // The compiled program is run as it is. Node.js would refuse a library's JSON, because imports lose their attributes here.
   server: { deps: { external: [/\/dist\/(?!.*\.json$)/] } },
 };
+// Most of what a test allocates dies young, and a larger nursery collects it less often.
+const execArgv = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 const projects = [
-  { test: { ...common, name: 'shared process', include: files, exclude: alone } },
+  { test: { ...common, name: 'shared process', include: files, exclude: alone, execArgv } },
   { test: { ...common, name: 'alone', include: alone, isolate: true } },
 ].filter(({ test }) => test.include.length > 0);
 

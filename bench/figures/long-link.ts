@@ -20,12 +20,12 @@ import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
 import { grpcFileTransfer } from '../../src/client/grpc-file-transfer.js';
 import type { Figure, FigureOptions } from '../figure.js';
 import { Row } from '../report/row.js';
-import { packetPath, relayPath } from '../testbed/delayed-path.js';
+import { packetPath } from '../testbed/delayed-path.js';
 import type { DelayedPath } from '../testbed/delayed-path.js';
 import { stopProgram } from '../testbed/node-program.js';
 import { measured } from '../testbed/server.js';
 
-const roundTrip = 80;
+export const roundTrip = 80;
 const sizes = { full: 50_000_000, medium: 50_000_000, small: 5_000_000 };
 /** Bytes. The window of a download over HTTP/2 is up to the client, and this one leaves the limit to the server. */
 const clientWindow = 64 * 1_024 * 1_024;
@@ -56,14 +56,7 @@ export const longLink: Figure = {
   measure: async (_, options) => measureOver(await packetPath(roundTrip), options),
 };
 
-export const longRelay: Figure = {
-  id: 'long-relay',
-  title: 'A file of 50 MB through a relay with a round trip of 80 ms',
-  about: 'as long-link, but without the slow start and the window of TCP',
-  measure: async (_, options) => measureOver(await relayPath(roundTrip), options),
-};
-
-async function measureOver(path: DelayedPath, { rounds, size }: FigureOptions): Promise<Row[]> {
+export async function measureOver(path: DelayedPath, { rounds, size }: FigureOptions): Promise<Row[]> {
   const folder = await mkdtemp(join(tmpdir(), 'holdfast-bench-'));
   const transports = new GrpcTransports();
   const reach = async (way: 'direct' | 'delayed', address: string): Promise<string> =>

@@ -15,6 +15,7 @@ it('knows each configuration of the guide: start a new one below, then list it h
     'Retention: json',
     'Reverse proxy: json',
     'Reverse proxy: nginx',
+    'Sites: text', // Output, not a configuration.
   ]);
 });
 

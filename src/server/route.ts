@@ -42,7 +42,7 @@ export class Call implements CallBase {
   readonly time: CallTime;
   /** Name of the API's method that is called. It decides what the token of a bot may do. */
   method = '';
-  /** The call reads, so the read of its login can be its barrier. Others may use the cache of logins. */
+  /** The call has yet to read its login, and that read is its barrier. */
   needsCurrentLogin = false;
   /** Another node has sent the call, and has named a recipient that is not this node. */
   misdirected = false;
@@ -154,7 +154,7 @@ export function unary<I extends DescMessage, O extends DescMessage>(
     method,
     handle: async (call, request) => {
       call.method = method.name;
-      call.needsCurrentLogin = kind !== 'change';
+      call.needsCurrentLogin = true;
       const work = () => withReadBarrier(() => handle(call, request as MessageShape<I>));
       return create(method.output, await call.time.apply(kind, work));
     },

@@ -7,7 +7,7 @@ import { encodeMessage } from '../encode.js';
 import { unary } from '../route.js';
 
 export const editMessage = unary(MessageService.method.editMessage, 'change', async (call, request) => {
-  const caller = await authenticate(call);
+  const caller = await authenticate(call, { current: false });
   const { conversationId, text, clientEditId } = request;
   call.limits.send(caller, Buffer.byteLength(text));
   const base = request.base && decodeBase(request.base);

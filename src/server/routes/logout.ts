@@ -3,7 +3,7 @@ import { authenticate } from '../authenticate.js';
 import { unary } from '../route.js';
 
 export const logout = unary(SessionService.method.logout, 'change', async (call) => {
-  const caller = await authenticate(call);
+  const caller = await authenticate(call, { current: false });
   await call.chat.sessions.logout(caller);
   return {};
 });

@@ -4,7 +4,7 @@ import { decodeSeq } from '../decode.js';
 import { unary } from '../route.js';
 
 export const pinMessage = unary(MessageService.method.pinMessage, 'change', async (call, request) => {
-  const caller = await authenticate(call);
+  const caller = await authenticate(call, { current: false });
   const { conversationId, remove } = request;
   call.limits.send(caller, 0);
   await call.chat.changes.pin(caller, { conversationId, seq: decodeSeq(request.seq), remove });

@@ -4,7 +4,7 @@ import { decodeSeq } from '../decode.js';
 import { unary } from '../route.js';
 
 export const react = unary(MessageService.method.react, 'change', async (call, request) => {
-  const caller = await authenticate(call);
+  const caller = await authenticate(call, { current: false });
   const { conversationId, emoji, remove } = request;
   // A reaction counts as a short message.
   call.limits.send(caller, 0);

@@ -8,7 +8,7 @@ export const sendMessage = unary(MessageService.method.sendMessage, 'change', as
   const { time, authorization = '', chat } = call;
   const turn = chat.messages.takeTurn(authorization);
   try {
-    const caller = await authenticate(call);
+    const caller = await authenticate(call, { current: request.forwardConversationId !== '' });
     const { text, clientMessageId, replyQuietly: quietly, fileIds } = request;
     call.limits.send(caller, Buffer.byteLength(text));
     const target = decodeTarget(request.target);

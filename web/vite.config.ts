@@ -206,7 +206,7 @@ export default defineConfig({
     postcss: { plugins: [themeFallbacks(path('src/ui/tokens.css'))] },
     lightningcss: { exclude: lightDark },
   },
-  server: { proxy: { '^/holdfast\\.v1\\.': server } },
+  server: { proxy: { '^/holdfast\\.v1\\.': server, '/files/': server } },
   build: {
     outDir: '../dist-web',
     emptyOutDir: true,

@@ -65,6 +65,11 @@ const grace = 3_000;
 const startPause = 500;
 /** Milliseconds between checks whether the server is ready. */
 const readyInterval = 250;
+/**
+ * Milliseconds after which a node that is not ready checks its streams; longer than an election. Without a majority it
+ * learns neither of messages nor of ended sessions, so its subscribers should go elsewhere.
+ */
+const recheckDelay = 5_000;
 
 export type ServerOptions = {
   readonly config: Config;
@@ -96,6 +101,7 @@ export class HoldfastServer implements CallBase {
   /** The addresses of this server. */
   listening: OwnAddresses = { server: '', web: '' };
   private showing: NodeJS.Timeout | undefined;
+  private rechecking: NodeJS.Timeout | undefined;
   private starting: Promise<void> | undefined;
   private stopping = false;
   private closing: Promise<void> | undefined;
@@ -417,6 +423,8 @@ export class HoldfastServer implements CallBase {
     if (this.web.ready === ready) return;
     this.web.ready = ready;
     this.grpc.serving = ready;
+    clearTimeout(this.rechecking);
+    if (!ready) this.rechecking = setTimeout(() => this.serving?.delivery.recheck(), recheckDelay).unref();
   }
 
   private async stop(): Promise<void> {

@@ -54,4 +54,6 @@ export interface Delivery {
     request: SubscribeRequest,
     options?: { readonly signal?: AbortSignal | undefined },
   ): TakenStream<Event>;
+  /** Sends every stream its heartbeat now. That reads its session, and ends the stream if the store does not answer. */
+  recheck(): void;
 }

@@ -106,6 +106,10 @@ export class Subscriptions implements Delivery, SubscriptionRegistry {
     this.feed.remove(accountId, subscription);
   }
 
+  recheck(): void {
+    for (const subscription of this.open.keys()) subscription.sendHeartbeat();
+  }
+
   private requireOpen(): void {
     if (this.closed) throw new ChatError('SHUTTING_DOWN');
   }

@@ -113,10 +113,9 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
   async append({ limit, turn, ...request }: AppendRequest): Promise<Message> {
     const operation: SendOperation = { type: 'append', ...plain, ...request };
     return this.using(async () => {
-      if (!this.router) return this.appender.append(operation, { limit, turn });
-      if (operation.unavailable) {
-        // It can only be a repetition, so there is nothing to write.
-        await this.log.reload();
+      if (!this.router || operation.unavailable) {
+        // Without its content it can only be a repetition, which a node that forwards finds in the current state.
+        if (this.router) await this.log.reload();
         return this.appender.append(operation, { limit, turn });
       }
       if (turn?.ready) await turn.ready;

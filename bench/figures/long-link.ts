@@ -53,6 +53,7 @@ export const longLink: Figure = {
   id: 'long-link',
   title: 'A file of 50 MB at a round trip of 80 ms',
   about: 'over HTTP/2 and gRPC, against HTTP/1.1',
+  onlyWhenNamed: true,
   measure: async (_, options) => measureOver(await packetPath(roundTrip), options),
 };
 

@@ -93,6 +93,13 @@ export class ServerList {
     return at !== undefined && this.options.clock.now() - at <= lately;
   }
 
+  /** Calls the listener when a server fails. Returns a function that removes it. */
+  onFailed(listener: (server: string) => void): () => void {
+    return this.onLeft((server, why) => {
+      if (why === 'failed') listener(server);
+    });
+  }
+
   /** Calls the listener when a server fails or the client moves away from it. Returns a function that removes it. */
   onLeft(listener: LeaveListener): () => void {
     this.listeners.add(listener);

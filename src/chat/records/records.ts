@@ -1,3 +1,4 @@
+import type { Rewind } from '../../model/rewind.js';
 import { botScopes } from '../../model/bots.js';
 import type { BotScope } from '../../model/bots.js';
 import type {
@@ -428,5 +429,6 @@ export const records = {
   /** Seals what others have entrusted to the service (src/chat/single-sign-on/oidc/token-cipher.ts). */
   sealSecret: defineRecord<{ readonly secret: Uint8Array }>('secret of seals', 1, { secret: kinds.bytes }),
   schema: defineRecord<{ readonly version: number }>('schema', 1, { version: number }),
+  rewind: defineRecord<Rewind>('rewind', 1, { keptUntil: number, reopenedAt: number, generation: number }),
   incarnation: defineRecord<{ readonly id: string }>('incarnation', 1, { id: text }),
 };

@@ -110,6 +110,7 @@ export const keys = {
   tasks: (): KeyRange => rangeOf(['t']),
 
   incarnation: (): Key => encodeKey(['z', 'incarnation']),
+  rewind: (): Key => encodeKey(['z', 'rewind']),
   schema: (): Key => encodeKey(['z', 'schema']),
   /** The last request to yield. Only its change in the feed counts (forwarding/writer-coordinator.ts). */
   yieldRequest: (): Key => encodeKey(['z', 'yield']),

@@ -12,6 +12,7 @@ import { backupParts, kindOf } from './backup-kind.js';
  */
 const ofTheStore = [
   'incarnation',
+  'rewind',
   'schema',
   'yieldRequest',
   'retained',

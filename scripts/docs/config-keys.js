@@ -1,3 +1,14 @@
+/** @type {Record<string, [meaning: string, fallback: string]>} */
+const webIdentity = {
+  token_file: ['file with the token', '`AWS_WEB_IDENTITY_TOKEN_FILE`'],
+  role_arn: ['the role. MinIO needs none if the token names a policy', '`AWS_ROLE_ARN`'],
+  session_name: ["name in the store's audit log", '`AWS_ROLE_SESSION_NAME`, or `holdfast`'],
+  sts_endpoint: [
+    'URL of STS; for MinIO, the same as `endpoint`. `http://` only to this machine or the host of an `http://` endpoint',
+    '`AWS_ENDPOINT_URL_STS`, `AWS_ENDPOINT_URL`, or at AWS the STS of `AWS_REGION` or `region`',
+  ],
+};
+
 /**
  * The manual's description of each configuration key, by section and in the order of the tables. A second string says
  * what applies if the schema has no default. `KEY_file` shares the row of `KEY`. Links are relative to docs/admin.
@@ -40,6 +51,7 @@ export const configKeys = {
       'never serve an empty store: a node waits for a [restore](backup.md#restore) or import, and a single server does not start',
       '`false`',
     ],
+    backup: ['[scheduled backups](scheduled-backups.md)', 'off'],
     search: 'offer search on this server, and keep an [index](storage.md#search-index)',
     retention: ['[how long messages are kept](storage.md#retention)', 'forever'],
     packing: ['[compression of old messages](storage.md#packing)', 'on'],
@@ -113,15 +125,33 @@ export const configKeys = {
     path_style: 'use `https://s3.example/chat/…` rather than `https://chat.s3.example/…`',
     retire: 'move the files from the bucket back to the nodes',
   },
-  'files.s3.web_identity': {
-    token_file: ['file with the token', '`AWS_WEB_IDENTITY_TOKEN_FILE`'],
-    role_arn: ['the role. MinIO needs none if the token names a policy', '`AWS_ROLE_ARN`'],
-    session_name: ["name in the store's audit log", '`AWS_ROLE_SESSION_NAME`, or `holdfast`'],
-    sts_endpoint: [
-      'URL of STS; for MinIO, the same as `endpoint`. `http://` only to this machine or the host of an `http://` endpoint',
-      '`AWS_ENDPOINT_URL_STS`, `AWS_ENDPOINT_URL`, or at AWS the STS of `AWS_REGION` or `region`',
-    ],
+  'files.s3.web_identity': webIdentity,
+  backup: {
+    folder: 'where backups go, outside `server_data`. Created if missing',
+    s3: ['a [bucket](scheduled-backups.md#a-bucket) instead of `folder`', 'none'],
+    recipients: 'public keys of age. Any one of their private keys can read the backups',
+    interval_hours: 'hours between backups, from 0.001 to 168',
+    time_utc: 'time of day from which the intervals count',
+    keep: ['[which backups stay](scheduled-backups.md#rotation)', 'see below'],
   },
+  'backup.keep': {
+    last: 'the newest backups',
+    daily: 'the last backup of this many days',
+    weekly: 'the same for weeks',
+    monthly: 'the same for months',
+  },
+  'backup.s3': {
+    endpoint: 'URL of the store. `http://` to another machine needs `"insecure": true`',
+    bucket: 'an existing bucket',
+    region: "the bucket's region",
+    access_key: 'access key id. Variable: `HOLDFAST_BACKUP_S3_ACCESS_KEY`',
+    secret_key: 'secret key. Variable: `HOLDFAST_BACKUP_S3_SECRET_KEY`',
+    session_token: 'for temporary keys. Variable: `HOLDFAST_BACKUP_S3_SESSION_TOKEN`',
+    web_identity: ['a [role](file-storage.md#temporary-credentials) instead of keys', 'none'],
+    prefix: 'folder in the bucket, such as `backups/`',
+    path_style: 'use `https://s3.example/chat/…` rather than `https://chat.s3.example/…`',
+  },
+  'backup.s3.web_identity': webIdentity,
   push: {
     enabled: 'send push notifications',
     contact: [

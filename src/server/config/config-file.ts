@@ -61,6 +61,7 @@ export class ConfigFile {
     const errors: ParseError[] = [];
     const root = parseTree(text, errors, { allowTrailingComma: true });
     const file = new ConfigFile(name, text, root);
+    file.refuseBackupKey();
     if (errors[0]) throw file.malformed(errors[0]);
     if (root) file.refuseRepeatedKeys(root, []);
     return file;
@@ -84,6 +85,16 @@ export class ConfigFile {
     const line = this.lineOf(path);
     const error = new ConfigError([this.name, line, path.join('.'), message].filter(Boolean).join(': '));
     return Object.assign(error, { key: path[0]?.toString() });
+  }
+
+  /** Comes before all other checks, whose messages could repeat the key. */
+  private refuseBackupKey(): void {
+    const offset = this.text.search(/AGE-SECRET-KEY-(PQ-)?1\w/i);
+    if (offset < 0) return;
+    throw new ConfigError(
+      `${this.name}: ${this.line(offset)}: has a private key, which must not be on a server: ` +
+        '"backup.recipients" takes the public key, which "age-keygen -y KEYFILE" prints',
+    );
   }
 
   /** The parser would silently keep the last one, and so drop a pasted block of settings. */

@@ -7,6 +7,8 @@ import type { PeerTls } from '../../cluster/etcd-supervisor/peer-client.js';
 import { isNodeId, nodeIdProblem } from '../../cluster/etcd-supervisor/peers.js';
 import { acmeSchema, readAcme } from './acme-config.js';
 import type { AcmeConfig } from './acme-config.js';
+import { backupSchema, readBackup } from './backup-config.js';
+import type { BackupConfig } from './backup-config.js';
 import { botsSchema } from './bots-config.js';
 import type { BotsConfig } from './bots-config.js';
 import { callsSchema, readCalls } from './calls-config.js';
@@ -88,6 +90,8 @@ export type Config = {
   readonly retention: RetentionLimits;
   readonly limits: LimitsConfig;
   readonly files: FilesConfig;
+  /** Undefined: no backups are scheduled. */
+  readonly backup?: BackupConfig | undefined;
   /** When old messages are packed. Undefined: the defaults. */
   readonly packing?: PackingConfig | undefined;
   /** Whether messages can be searched through this server. */
@@ -194,6 +198,7 @@ export const fileSchema = section(
     insecure: flag.default(false),
     limits: limitsSchema.default(defaultLimits),
     files: filesSchema.prefault({}),
+    backup: backupSchema.optional(),
     packing: packingSchema.optional(),
     search: flag.default(true),
     await_restore: flag.optional(),
@@ -248,6 +253,7 @@ export function parseConfig(source: ConfigFile, env: Environment, nodeId?: strin
     retention: readRetention(file.retention),
     limits: file.limits,
     files: readFiles(source, file.files, env),
+    backup: file.backup && readBackup(source, file.backup, file, env),
     packing: file.packing && readPacking(file.packing),
     search: file.search,
     awaitRestore: file.await_restore,

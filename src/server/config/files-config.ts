@@ -29,26 +29,23 @@ const bytes = (most: number) =>
 
 const flag = bare(z.boolean({ error: 'must be true or false' }));
 
-const s3Schema = section(
-  {
-    endpoint: filled.trim().refine(isEndpoint, {
-      error: 'must be the URL of an S3-compatible store, such as https://s3.example',
-    }),
-    bucket: filled
-      .trim()
-      .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{2,62}$/, { error: 'must be the name of a bucket' }),
-    region: filled.trim().default('us-east-1'),
-    ...credentialFields,
-    prefix: z
-      .string({ error: 'must be text' })
-      .trim()
-      .regex(/^([A-Za-z0-9._-]+\/?)*$/, { error: "may have letters, digits, '.', '_', '-' and '/' only" })
-      .default(''),
-    path_style: flag.default(true),
-    retire: flag.default(false),
-  },
-  'must name a bucket, {"endpoint": "…", "bucket": "…", …}',
-);
+export const bucketFields = {
+  endpoint: filled.trim().refine(isEndpoint, {
+    error: 'must be the URL of an S3-compatible store, such as https://s3.example',
+  }),
+  bucket: filled.trim().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{2,62}$/, { error: 'must be the name of a bucket' }),
+  region: filled.trim().default('us-east-1'),
+  ...credentialFields,
+  prefix: z
+    .string({ error: 'must be text' })
+    .trim()
+    .regex(/^([A-Za-z0-9._-]+\/?)*$/, { error: "may have letters, digits, '.', '_', '-' and '/' only" })
+    .default(''),
+  path_style: flag.default(true),
+};
+export const bucketForm = 'must name a bucket, {"endpoint": "…", "bucket": "…", …}';
+
+const s3Schema = section({ ...bucketFields, retire: flag.default(false) }, bucketForm);
 
 export const filesSchema = section(
   {

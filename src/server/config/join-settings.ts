@@ -7,14 +7,14 @@ export type Settings = Readonly<Record<string, unknown>>;
 const sharedKeys: ReadonlySet<string> = new Set([
   ...['url', 'acme', 'tls', 'insecure', 'trusted_proxies', 'refuse_when_cut_off', 'await_restore'],
   ...['server_addresses', 'web_addresses', 'store_quota_bytes', 'retention', 'limits', 'files', 'packing'],
-  ...['search', 'push', 'bots', 'calls', 'link_previews', 'mail', 'sign_in'],
+  ...['search', 'push', 'bots', 'calls', 'link_previews', 'mail', 'sign_in', 'backup'],
 ]);
 
 /** The settings that a new node takes over. Files are passed on as absolute paths, never with their content. */
 export function pickJoinSettings(content: unknown): Settings {
   const shared = Object.entries(content ?? {}).filter(([key]) => sharedKeys.has(key));
   return JSON.parse(JSON.stringify(Object.fromEntries(shared)), (key, value: unknown) =>
-    typeof value === 'string' && isFileKey(key) ? resolve(value) : value,
+    typeof value === 'string' && (isFileKey(key) || key === 'folder') ? resolve(value) : value,
   ) as Settings;
 }
 

@@ -4,7 +4,7 @@ import type { ConfigFile } from './config-file.js';
 import { filled, section } from './config-values.js';
 import { findSecret } from './secret-file.js';
 
-/** The settings of `files.s3` that say where its credentials come from. */
+/** The settings of a bucket that say where its credentials come from. */
 export const credentialFields = {
   access_key: filled.trim().optional(),
   access_key_file: filled.optional(),
@@ -28,6 +28,8 @@ type Settings = z.infer<z.ZodObject<typeof credentialFields>> & {
   readonly region: string;
 };
 type Environment = Readonly<Record<string, string | undefined>>;
+/** The section with the bucket. */
+type Owner = 'files' | 'backup';
 type KeyName = 'access_key' | 'secret_key' | 'session_token';
 /** `file`: the path, if the value is from a file. */
 type Key = { readonly value: string; readonly file: string | undefined };
@@ -36,13 +38,18 @@ type Key = { readonly value: string; readonly file: string | undefined };
  * Holdfast's own settings and variables come first, then the variables of the AWS SDKs. The two are never mixed, because a
  * session token belongs to one pair of keys. Throws ConfigError.
  */
-export function readCredentials(source: ConfigFile, s3: Settings, env: Environment): CredentialSource {
+export function readCredentials(
+  source: ConfigFile,
+  s3: Settings,
+  env: Environment,
+  owner: Owner = 'files',
+): CredentialSource {
   const names = ['access_key', 'secret_key', 'session_token'] as const;
-  const [access, secret, token] = names.map((name) => readKey(source, s3, name, env));
+  const [access, secret, token] = names.map((name) => readKey(source, owner, s3, name, env));
   if (access ?? secret ?? token) {
     if (s3.web_identity)
-      throw source.error(['files', 's3', 'web_identity'], 'cannot be combined with keys or a session token');
-    if (!access || !secret) throw missingKey(source, access ? 'secret_key' : 'access_key');
+      throw source.error([owner, 's3', 'web_identity'], 'cannot be combined with keys or a session token');
+    if (!access || !secret) throw missingKey(source, owner, access ? 'secret_key' : 'access_key');
     const keys = { accessKey: access.value, secretKey: secret.value, sessionToken: token?.value };
     const keyFiles = { accessKey: access.file, secretKey: secret.file, sessionToken: token?.file };
     return Object.values(keyFiles).some((path) => path !== undefined) ? { ...keys, keyFiles } : keys;
@@ -51,33 +58,39 @@ export function readCredentials(source: ConfigFile, s3: Settings, env: Environme
     const [accessKey, secretKey] = [given(env.AWS_ACCESS_KEY_ID), given(env.AWS_SECRET_ACCESS_KEY)];
     if (accessKey !== undefined && secretKey !== undefined)
       return { accessKey, secretKey, sessionToken: given(env.AWS_SESSION_TOKEN) };
-    if (given(env.AWS_WEB_IDENTITY_TOKEN_FILE) === undefined) throw missingKey(source, 'access_key');
+    if (given(env.AWS_WEB_IDENTITY_TOKEN_FILE) === undefined) throw missingKey(source, owner, 'access_key');
   }
-  return { webIdentity: readWebIdentity(source, s3, env) };
+  return { webIdentity: readWebIdentity(source, owner, s3, env) };
 }
 
-function readKey(source: ConfigFile, s3: Settings, name: KeyName, env: Environment): Key | undefined {
-  const [environment, written, path] = [given(env[variableOf(name)]), s3[name], s3[`${name}_file`]];
-  const value = findSecret(source, { environment, written, path, at: ['files', 's3', `${name}_file`] });
+function readKey(
+  source: ConfigFile,
+  owner: Owner,
+  s3: Settings,
+  name: KeyName,
+  env: Environment,
+): Key | undefined {
+  const [environment, written, path] = [given(env[variableOf(owner, name)]), s3[name], s3[`${name}_file`]];
+  const value = findSecret(source, { environment, written, path, at: [owner, 's3', `${name}_file`] });
   if (value === undefined) return undefined;
   return { value, file: (environment ?? written) === undefined ? path : undefined };
 }
 
-function missingKey(source: ConfigFile, name: KeyName): Error {
+function missingKey(source: ConfigFile, owner: Owner, name: KeyName): Error {
   return source.error(
-    ['files', 's3', name],
-    `is missing; give it here, in the file that ${name}_file names, or in the environment as ${variableOf(name)}`,
+    [owner, 's3', name],
+    `is missing; give it here, in the file that ${name}_file names, or in the environment as ${variableOf(owner, name)}`,
   );
 }
 
-function variableOf(name: KeyName): string {
-  return `HOLDFAST_S3_${name.toUpperCase()}`;
+function variableOf(owner: Owner, name: KeyName): string {
+  return `HOLDFAST_${owner === 'backup' ? 'BACKUP_' : ''}S3_${name.toUpperCase()}`;
 }
 
-function readWebIdentity(source: ConfigFile, s3: Settings, env: Environment): WebIdentity {
+function readWebIdentity(source: ConfigFile, owner: Owner, s3: Settings, env: Environment): WebIdentity {
   const { web_identity: written = {} } = s3;
   const wrong = (key: string, message: string): Error =>
-    source.error(['files', 's3', 'web_identity', key], message);
+    source.error([owner, 's3', 'web_identity', key], message);
   const missing = (key: string, variable: string): Error =>
     wrong(key, `is missing; give it here, or in the environment as ${variable}`);
   const tokenFile = written.token_file ?? given(env.AWS_WEB_IDENTITY_TOKEN_FILE);
@@ -103,8 +116,12 @@ function readWebIdentity(source: ConfigFile, s3: Settings, env: Environment): We
 
 /** Plain text may go to this machine, or where the files go in plain text, which needs `insecure`. */
 function isSafe({ protocol, hostname }: URL, store: URL): boolean {
-  if (protocol === 'https:' || /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)) return true;
+  if (protocol === 'https:' || isLocalHost(hostname)) return true;
   return store.protocol === 'http:' && hostname === store.hostname;
+}
+
+export function isLocalHost(hostname: string): boolean {
+  return /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 }
 
 /** An empty variable counts as unset. */

@@ -1,3 +1,4 @@
+import { targetName } from '../config/backup-config.js';
 import type { Config } from '../config/config.js';
 import { packingSchema, readPacking } from '../config/packing-config.js';
 
@@ -8,7 +9,7 @@ import { packingSchema, readPacking } from '../config/packing-config.js';
  * Nodes compare only the keys that both know. A value that changes its form needs another key.
  */
 export function sharedSettings(config: Config): Readonly<Record<string, unknown>> {
-  const { retention, files, signIn, mail, push, bots, calls } = config;
+  const { retention, files, signIn, mail, push, bots, calls, backup } = config;
   const { s3 } = files;
   const ldap = signIn?.ldap;
   return {
@@ -22,6 +23,7 @@ export function sharedSettings(config: Config): Readonly<Record<string, unknown>
     'files.max_file_bytes': files.file,
     'files.max_person_bytes': files.person,
     'files.s3': s3 && { endpoint: s3.endpoint, bucket: s3.bucket, prefix: s3.prefix, retire: s3.retire },
+    backup: backup && { ...backup, target: 's3' in backup.target ? targetName(backup) : undefined },
     'sign_in.passwords': signIn?.passwords ?? 'everybody',
     'sign_in.providers': signIn?.providers ?? [],
     'sign_in.ldap': ldap && { ...ldap, ca: undefined, bindDn: undefined, password: undefined },

@@ -24,7 +24,6 @@ import type { PacksOptions } from '../chat/packs/packs.js';
 import type { SearchOptions } from '../chat/search/create-search.js';
 import { requireInvitationsIfNew } from '../chat/service/service-settings.js';
 import type { Directory } from '../chat/single-sign-on/identities/directory.js';
-import { MarkedFolder, conversionFormat } from '../platform/folder/marked-folder.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import { StoreError } from '../storage/kv/store-error.js';
@@ -33,8 +32,9 @@ import type { Acme } from './acme/acme.js';
 import { Argon2Hasher } from './auth/argon2-hasher.js';
 import { openLdap, reportLdap } from './auth/open-ldap.js';
 import type { Backend } from './backends/backend.js';
-import { awaitRestore } from './backup/await-restore.js';
 import { takeBackupNote } from './backup/backup-note.js';
+import { DataStart } from './backup/data-start.js';
+import type { RestoreGate } from './backup/restore-gate.js';
 import { ClockMonitor } from './clock/clock-monitor.js';
 import type { Config } from './config/config.js';
 import { GrpcServer } from './grpc/grpc-server.js';
@@ -99,6 +99,8 @@ export class HoldfastServer implements ServerContext {
   private readonly log: RequestLog;
   private operators: OperatorSocket | undefined;
   readonly limits: RequestLimits;
+  private readonly dataStart: DataStart;
+  private gate: RestoreGate | undefined;
   private serving: Chat | undefined;
   /** Kept between attempts to start, which can take long after a crash. */
   private created: Chat | undefined;
@@ -129,6 +131,7 @@ export class HoldfastServer implements ServerContext {
     const { config, logger } = options;
     const log = new RequestLog(logger);
     this.log = log;
+    this.dataStart = new DataStart(config, logger);
     this.limits = new RequestLimits(config.limits, backend.cluster.clock.now);
     addNodeMetrics(log.registry, backend.cluster);
     addLeadershipMetrics(log.registry, backend.cluster.leadership);
@@ -262,6 +265,14 @@ export class HoldfastServer implements ServerContext {
     await this.starting;
   }
 
+  /** The first part of `start`. Called instead of it, the server serves nobody and runs no job of the chat. */
+  async startStore(): Promise<Store> {
+    const store = this.metrics.watch(await this.backend.start(async (early) => this.dataStart.claim(early)));
+    await this.clockMonitor.start();
+    await this.dataStart.fill(store);
+    return store;
+  }
+
   /** Reads the certificate files again. Never throws; the result is logged. */
   async reloadCertificates(): Promise<void> {
     await this.certificates.grpc?.reload();
@@ -340,14 +351,10 @@ export class HoldfastServer implements ServerContext {
   }
 
   private async serve(): Promise<void> {
-    const store = this.metrics.watch(await this.backend.start());
-    await this.clockMonitor.start();
-    if ((await MarkedFolder.formatOf(this.options.config.serverData)) === conversionFormat) {
-      const { finishConversion } = await import('./backup/conversion.js');
-      await finishConversion(store, this.options.config, this.options.logger);
-    }
-    this.acme?.start(store, this.cluster.clock.now);
-    if (this.options.config.awaitRestore) await awaitRestore(store, this.options);
+    const opened = await this.startStore();
+    this.acme?.start(opened, this.cluster.clock.now);
+    this.gate = await this.dataStart.awaitData(opened);
+    const store = this.gate ?? opened;
     const contents = await this.backend.openBlobs(this.turns);
     this.contents = contents;
     const { logger, path } = this.options;
@@ -389,6 +396,7 @@ export class HoldfastServer implements ServerContext {
       random,
       logger,
       alone,
+      mayLackData: () => this.gate?.mayLackData === true,
       secretEpoch: () => this.cluster.pki?.authorityRevision,
       jobObserver: this.jobMetrics,
     };
@@ -488,7 +496,7 @@ export class HoldfastServer implements ServerContext {
   }
 
   private showReady(): void {
-    const ready = this.backend.ready && !this.stopping;
+    const ready = this.backend.ready && !this.stopping && this.gate?.state !== 'partial';
     if (this.web.ready === ready) return;
     this.web.ready = ready;
     this.grpc.serving = ready;

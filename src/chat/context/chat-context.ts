@@ -27,6 +27,8 @@ export type ChatContext = {
   readonly jobObserver?: JobObserver;
   /** Changes when the secret that signs tickets and links may have been replaced. Default: it never is. */
   readonly secretEpoch?: () => bigint | undefined;
+  /** Whether a restore may still bring the tokens that the store does not know. Default: it never does. */
+  readonly mayLackData?: () => boolean;
   /** No other node writes to the store, now or later. Default: false. */
   readonly alone?: boolean;
 };

@@ -2,6 +2,7 @@ import { SharedSecret } from '../auth/secrets/shared-secret.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { unknownToken } from '../store-access/import-state.js';
 import type { FilePlace } from './files.js';
 
 /** Milliseconds for which a link works. */
@@ -14,7 +15,9 @@ const lifetime = 15 * 60_000;
 export class FileLinks {
   private readonly secret: SharedSecret;
 
-  constructor(private readonly context: Pick<ChatContext, 'store' | 'now' | 'random' | 'secretEpoch'>) {
+  constructor(
+    private readonly context: Pick<ChatContext, 'store' | 'now' | 'random' | 'secretEpoch' | 'mayLackData'>,
+  ) {
     this.secret = new SharedSecret(context);
   }
 
@@ -34,7 +37,7 @@ export class FileLinks {
   /** Throws FILE_LINK_ENDED. The caller's session has to be checked. */
   async read(token: string): Promise<{ readonly caller: Caller; readonly place: FilePlace }> {
     const parts = await this.secret.open('file', token);
-    if (!parts) throw new ChatError('FILE_LINK_ENDED');
+    if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
     const [accountId, sessionId, fileId, conversationId, seq, expireTime, groupId, personId] = parts as [
       string,
       string,

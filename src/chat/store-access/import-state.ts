@@ -1,4 +1,5 @@
 import type { Entry, Store } from '../../storage/kv/store.js';
+import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
 import { records } from '../records/records.js';
 import { keys } from '../store-keys/keys.js';
@@ -35,6 +36,14 @@ export async function importedSince(store: Store, revision: number | null): Prom
  */
 export function requireFinished(marker: Entry | undefined): void {
   if (saysUnfinished(marker)) throw unfinished();
+}
+
+/** The error for an unknown token. A service that has never had an account has revoked nothing. */
+export function unknownToken(
+  { mayLackData }: Pick<ChatContext, 'mayLackData'>,
+  reason: 'SESSION_ENDED' | 'FILE_LINK_ENDED',
+): ChatError {
+  return new ChatError(mayLackData?.() ? 'STORE_UNAVAILABLE' : reason);
 }
 
 export function unfinished(): ChatError {

@@ -27,6 +27,8 @@ export type RestoreOptions = {
   readonly wait: Wait;
   /** See `Filling`. */
   readonly prepare?: Filling['prepare'];
+  /** Adds what no backup has, after the last entry and before any server uses the data. Has to be idempotent. */
+  readonly finish?: () => Promise<void>;
   /** Leaves out sessions, so that everybody has to log in again. */
   readonly withoutSessions?: boolean;
   /** Stops between two commits. Another run can resume it. */
@@ -45,7 +47,10 @@ export async function restoreStore(store: Store, options: RestoreOptions): Promi
   const { checked, random, wait } = options;
   const { sha256, lines } = checked.trailer;
   const filling = { noun: 'restore' as const, sha256, lines, random, wait, prepare: options.prepare };
-  const outcome = await fillStore(store, filling, (done, note) => writeEntries(store, done, note, options));
+  const outcome = await fillStore(store, filling, async (done, note) => {
+    await writeEntries(store, done, note, options);
+    await options.finish?.();
+  });
   if (outcome.already && options.withoutSessions) await writeEntries(store, lines, undefined, options);
   return outcome;
 }

@@ -35,13 +35,35 @@ export type FillOutcome = { readonly already: boolean; readonly resumed: boolean
  */
 export async function fillStore(
   store: Store,
-  { noun, sha256, lines, random, wait, prepare }: Filling,
+  filling: Filling,
   write: (done: number, note: (line: number) => Promise<void>) => Promise<void>,
 ): Promise<FillOutcome> {
+  const claim = await claimStore(store, filling);
+  if (!claim) return { already: true, resumed: false };
+  const { sha256, lines } = filling;
+  const { marker, run, line, resumed } = claim;
+  await write(line, (come) => marker.put({ file: sha256, run, line: come, state: 'unfinished' }));
+  await marker.put({ file: sha256, run, line: lines, state: 'done' });
+  return { already: false, resumed };
+}
+
+/** `line`: the last one that an earlier run has stored. */
+type Claim = {
+  readonly marker: ImportMarker;
+  readonly run: string;
+  readonly line: number;
+  readonly resumed: boolean;
+};
+
+/** The first step of `fillStore`: writes the marker. Undefined if the store has all of this file already. */
+export async function claimStore(
+  store: Store,
+  { noun, sha256, random, wait, prepare }: Omit<Filling, 'lines'>,
+): Promise<Claim | undefined> {
   const marker = await ImportMarker.read(store, wait);
   const before = marker.record;
   const own = before?.file === sha256;
-  if (own && before.state === 'done') return { already: true, resumed: false };
+  if (own && before.state === 'done') return undefined;
   const resumed = before?.state === 'unfinished';
   if (resumed && !own) {
     throw new TransferError(
@@ -62,9 +84,7 @@ export async function fillStore(
       throw error;
     });
   }
-  await write(line, (come) => marker.put({ file: sha256, run, line: come, state: 'unfinished' }));
-  await marker.put({ file: sha256, run, line: lines, state: 'done' });
-  return { already: false, resumed };
+  return { marker, run, line, resumed };
 }
 
 /** Setting up a service leaves invitations, and audit entries with numbers that the backup uses too. */

@@ -12,6 +12,12 @@ import { TransferError } from './transfer-error.js';
 const attempts = 20;
 const key = keys.importMarker();
 
+export class TakenOverError extends TransferError {
+  constructor() {
+    super('CONFLICT', 'another run of this import has taken over');
+  }
+}
+
 /**
  * The store's record of its import. It names the run that wrote it last. If another run has taken over, a run
  * that was believed dead notices this at its next step.
@@ -47,8 +53,7 @@ export class ImportMarker {
         this.stored = now;
         return;
       }
-      if (now?.revision !== this.stored?.revision)
-        throw new TransferError('CONFLICT', 'another run of this import has taken over');
+      if (now?.revision !== this.stored?.revision) throw new TakenOverError();
     }
     throw new StoreError('UNKNOWN_OUTCOME', 'whether the store has noted the import stays unknown');
   }

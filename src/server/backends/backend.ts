@@ -20,9 +20,9 @@ export interface Backend {
   readonly alone: boolean;
   /**
    * Resolves once the store answers. A cluster's store needs a majority of the nodes. Throws an error with a one-line
-   * message if the store cannot start.
+   * message if the store cannot start. `beforeAnnouncing`: runs in a cluster, before the node announces itself.
    */
-  start(): Promise<Store>;
+  start(beforeAnnouncing?: (store: Store) => Promise<void>): Promise<Store>;
   /** Where the content of files is stored. Call it once, after `start`. `turns`: of all files of this server. */
   openBlobs(turns: BlockScheduler): Promise<BlobStore>;
   /** What this server still has to copy from others, for its status. Undefined until it has checked. */

@@ -225,12 +225,13 @@ export class ClusterBackend implements Backend, Cluster {
     return new ClusterBackend(config, settings, engine, logger, observe, certificates, clock, jobObserver);
   }
 
-  async start(): Promise<Store> {
+  async start(beforeAnnouncing?: (store: Store) => Promise<void>): Promise<Store> {
     await this.trust.pki?.start();
     await this.engine.start();
     await this.engine.whenServing();
     this.store = await this.openStore();
     await this.schema.requireKnown(this.store);
+    await beforeAnnouncing?.(this.store);
     await awaitCondition(this.end.signal, async () => (await this.trust.start()) && this.join());
     this.reaching = true;
     this.statusJob.start();

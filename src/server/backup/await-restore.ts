@@ -1,29 +1,35 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
-import { saysUnfinished } from '../../chat/store-access/import-state.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Config } from '../config/config.js';
 import { StartError } from '../process/start-error.js';
+import { readDataState } from './data-state.js';
+import type { DataState } from './data-state.js';
 
 /** Milliseconds between reads of the store. */
 const pollInterval = 500;
 
+export type AwaitOptions = {
+  readonly config: Config;
+  readonly logger: Pick<Logger, 'warn'>;
+  /** Also waits while the store is empty, because an empty service would let strangers register. */
+  readonly isExpected: boolean;
+};
+
 /**
- * Resolves once the store has data. An empty service would let strangers register, and would tell clients that their
- * sessions have ended. Throws StartError for an empty single server, which can't be restored while it runs, and
- * StoreError once the store is closed.
+ * Resolves once no restore or import is unfinished. Throws StartError if an empty single server expects one, because it
+ * can't be restored while it runs, and StoreError once the store is closed.
  */
 export async function awaitRestore(
   store: Pick<Store, 'read'>,
-  { config, logger }: { readonly config: Config; readonly logger: Pick<Logger, 'warn'> },
-): Promise<void> {
+  { config, logger, isExpected }: AwaitOptions,
+): Promise<Exclude<DataState, 'partial'>> {
   let warned = false;
   for (;;) {
-    const filled = await isFilled(store);
-    if (filled) return;
-    if (filled === false && !warned) {
+    const state = await tryReadState(store);
+    if (state === 'whole' || (state === 'empty' && !isExpected)) return state;
+    if (state !== undefined && !warned) {
       if (!config.cluster) {
         throw new StartError(
           `"await_restore" is set, and ${config.serverData} has no accounts: correct "server_data", ` +
@@ -31,8 +37,10 @@ export async function awaitRestore(
         );
       }
       logger.warn(
-        `"await_restore" is set, so this node serves once the cluster has data: ` +
-          `run "holdfast restore FILE CONFIG.json --node-id ${config.cluster.nodeId}" on one node`,
+        state === 'empty' && config.awaitRestore
+          ? `"await_restore" is set, so this node serves once the cluster has data: ` +
+              `run "holdfast restore FILE CONFIG.json --node-id ${config.cluster.nodeId}" on one node`
+          : 'this node serves once the restore or import has finished: if that was interrupted, run it again',
       );
       warned = true;
     }
@@ -41,11 +49,9 @@ export async function awaitRestore(
 }
 
 /** Undefined while the store does not answer. */
-async function isFilled(store: Pick<Store, 'read'>): Promise<boolean | undefined> {
+async function tryReadState(store: Pick<Store, 'read'>): Promise<DataState | undefined> {
   try {
-    const { results } = await store.read([{ key: keys.importMarker() }, { ...keys.accounts(), limit: 1 }]);
-    const [marker, account] = results.map(([entry]) => entry);
-    return marker ? !saysUnfinished(marker) : account !== undefined;
+    return (await readDataState(store)).state;
   } catch (error) {
     if (error instanceof StoreError && error.code === 'UNAVAILABLE') return undefined;
     throw error;

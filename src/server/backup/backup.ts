@@ -1,9 +1,7 @@
-import { randomBytes } from 'node:crypto';
 import { keys } from '../../chat/store-keys/keys.js';
 import type { BackupTrailer } from '../../data/backup/backup-line.js';
 import { checkBackup } from '../../data/backup/read-backup.js';
 import type { CheckedBackup } from '../../data/backup/read-backup.js';
-import { restoreStore } from '../../data/backup/restore-store.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
 import { estimateLines } from '../../data/export/write/export-store.js';
 import type { FillOutcome } from '../../data/store-io/fill-store.js';
@@ -12,7 +10,7 @@ import { readConfig } from '../config/config.js';
 import { readLocalConfig } from '../config/local-config.js';
 import { openMoment, openStore } from '../operator/open-store.js';
 import { version } from '../process/version.js';
-import { awaitSchema } from './await-schema.js';
+import { applyBackup } from './apply-backup.js';
 import { exitStatusOf, wait } from './export-import.js';
 import type { TransferOptions } from './export-import.js';
 
@@ -69,13 +67,7 @@ export async function restoreData(
   options.onChecked();
   const store = await openStore(config);
   try {
-    const { schema } = checked.header;
-    const prepare = async () => awaitSchema(store, { alone: !config.cluster, schema, signal });
-    const random = (count: number) => randomBytes(count);
-    const settings = { open, checked, random, wait, prepare, withoutSessions, signal };
-    const outcome = await withBlobs(config, store, async (contents) =>
-      restoreStore(store, { ...settings, contents }),
-    );
+    const outcome = await applyBackup(store, config, { open, checked, withoutSessions, signal });
     return { checked, ...outcome };
   } finally {
     await store.close();

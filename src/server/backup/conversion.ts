@@ -3,7 +3,6 @@
 //    server is untouched, and after it no single server of any version opens the folder.
 // 2. The old files move to `before-cluster/data`, where they are a single server's folder again.
 // 3. The node restores the backup before it serves, and removes the marker. Steps 2 and 3 can be repeated.
-import { randomBytes } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { readFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -11,12 +10,13 @@ import type { Logger } from 'pino';
 import { records } from '../../chat/records/records.js';
 import { requireInvitations } from '../../chat/service/service-settings.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRewind } from '../../chat/store-access/rewind.js';
 import { keys } from '../../chat/store-keys/keys.js';
 import { checkDataLayout } from '../../cluster/etcd-supervisor/data-layout.js';
 import { checkBackup } from '../../data/backup/read-backup.js';
-import { restoreStore } from '../../data/backup/restore-store.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
 import { IdempotentWriter } from '../../data/store-io/idempotent-writer.js';
+import { copyRewind } from '../../data/store-io/record-rewind.js';
 import { FolderError } from '../../platform/folder/folder-error.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { makeFolder } from '../../platform/folder/make-folder.js';
@@ -38,7 +38,7 @@ import type { Config } from '../config/config.js';
 import { openMoment } from '../operator/open-store.js';
 import { StartError } from '../process/start-error.js';
 import { version } from '../process/version.js';
-import { awaitSchema } from './await-schema.js';
+import { applyBackup } from './apply-backup.js';
 import { wait } from './export-import.js';
 
 const archiveName = 'before-cluster';
@@ -86,14 +86,12 @@ export async function finishConversion(
     await archiveData(serverData);
     const open = () => createReadStream(backup);
     const checked = await checkBackup(open());
-    const { signal } = new AbortController();
-    await awaitSchema(store, { alone: false, schema: checked.header.schema, signal });
-    await withBlobs(config, store, async (contents) =>
-      restoreStore(store, { open, checked, contents, random: randomBytes, wait }),
-    );
-    await copySecrets(data, store);
-    // A server that only its own machine could reach may now be public.
-    await requireInvitations(store);
+    const finish = async (): Promise<void> => {
+      await copyOwnRecords(data, store);
+      // A server that only its own machine could reach may now be public.
+      await requireInvitations(store);
+    };
+    await applyBackup(store, config, { open, checked, finish });
     await rm(marker);
     await syncFolder(serverData);
   } catch (cause) {
@@ -225,7 +223,7 @@ async function archiveData(serverData: string): Promise<void> {
 }
 
 /** No backup has these. Without them, remembered devices, signed links, HTTPS and logins through providers would end. */
-async function copySecrets(folder: string, store: Store): Promise<void> {
+async function copyOwnRecords(folder: string, store: Store): Promise<void> {
   const moment = await LmdbMoment.open(folder);
   try {
     const { results } = await moment.read([
@@ -236,6 +234,7 @@ async function copySecrets(folder: string, store: Store): Promise<void> {
     ]);
     for (const { key, value } of results.flat())
       await new IdempotentWriter(store, wait).create([{ key, value }]);
+    await copyRewind(store, await readRewind(moment), wait);
   } finally {
     await moment.close();
   }

@@ -6,7 +6,7 @@ import { callerProfile } from '../../people/account-lookup.js';
 import { records } from '../../records/records.js';
 import type { SessionRecord } from '../../records/records.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
-import { requireFinished } from '../../store-access/import-state.js';
+import { requireFinished, unknownToken } from '../../store-access/import-state.js';
 import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
 import type { Stored } from '../../store-access/optimistic.js';
 import { keys } from '../../store-keys/keys.js';
@@ -179,7 +179,7 @@ export class SessionStore implements Sessions {
 
   /** Checks that the session has not ended or expired, and extends it. */
   private requireLive(caller: Caller, session: Stored<SessionRecord> | undefined, address: string): Time {
-    if (!session) throw new ChatError('SESSION_ENDED');
+    if (!session) throw unknownToken(this.context, 'SESSION_ENDED');
     const { expireTime } = session.record;
     if (this.context.now() >= expireTime) throw new ChatError('SESSION_EXPIRED');
     this.renewal.use(caller, session, address);

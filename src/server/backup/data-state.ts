@@ -1,0 +1,26 @@
+import { saysUnfinished } from '../../chat/store-access/import-state.js';
+import { keys } from '../../chat/store-keys/keys.js';
+import type { ReadOptions, Revision, Store } from '../../storage/kv/store.js';
+
+/** `empty`: no account, and no restore or import. `partial`: one of these has begun. */
+export type DataState = 'empty' | 'partial' | 'whole';
+
+export type DataStatus = {
+  readonly state: DataState;
+  /** Of this read. */
+  readonly revision: Revision;
+  /** Of the last step of a restore or import; 0 without one. */
+  readonly markerRevision: Revision;
+};
+
+export async function readDataState(store: Pick<Store, 'read'>, options?: ReadOptions): Promise<DataStatus> {
+  const requests = [{ key: keys.importMarker() }, { ...keys.accounts(), limit: 1 }];
+  const { results, revision } = await store.read(requests, options);
+  const [marker, account] = results.map(([entry]) => entry);
+  const settled = (marker ?? account) ? 'whole' : 'empty';
+  return {
+    state: saysUnfinished(marker) ? 'partial' : settled,
+    revision,
+    markerRevision: marker?.revision ?? 0,
+  };
+}

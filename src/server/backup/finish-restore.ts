@@ -1,0 +1,63 @@
+import { randomBytes } from 'node:crypto';
+import { createReadStream, existsSync } from 'node:fs';
+import type { Logger } from 'pino';
+import { checkBackup } from '../../data/backup/read-backup.js';
+import { claimStore } from '../../data/store-io/fill-store.js';
+import { TakenOverError } from '../../data/store-io/import-marker.js';
+import { StoreError } from '../../storage/kv/store-error.js';
+import type { Store } from '../../storage/kv/store.js';
+import type { Config } from '../config/config.js';
+import { StartError } from '../process/start-error.js';
+import { applyBackup } from './apply-backup.js';
+import { wait } from './export-import.js';
+import { pendingPaths } from './pending-restore.js';
+import type { PendingRestore } from './pending-restore.js';
+
+/** Milliseconds. */
+const retryDelay = 500;
+
+/** Makes all nodes wait for the restore. Throws StartError. */
+export async function claimForRestore(
+  store: Store,
+  config: Config,
+  { sha256 }: PendingRestore,
+): Promise<void> {
+  await runStep(config, async () =>
+    claimStore(store, { noun: 'restore', sha256, random: randomBytes, wait }),
+  );
+}
+
+/** Leaves the work to another run if one takes over, or if the copy of the backup was interrupted. Throws StartError. */
+export async function finishRestore(
+  store: Store,
+  config: Config,
+  { withoutSessions }: PendingRestore,
+  logger: Pick<Logger, 'info'>,
+): Promise<void> {
+  const { backup } = pendingPaths(config.serverData);
+  if (!existsSync(backup)) return;
+  logger.info({ backup }, 'the backup is restored into the cluster');
+  const open = (): AsyncIterable<Uint8Array> => createReadStream(backup);
+  await runStep(config, async () =>
+    applyBackup(store, config, { open, checked: await checkBackup(open()), withoutSessions }),
+  );
+}
+
+async function runStep({ serverData }: Config, step: () => Promise<unknown>): Promise<void> {
+  for (;;) {
+    try {
+      await step();
+      return;
+    } catch (cause) {
+      if (cause instanceof TakenOverError) return;
+      if (!(cause instanceof StoreError && (cause.retryable || cause.code === 'UNKNOWN_OUTCOME'))) {
+        const { mark, backup } = pendingPaths(serverData);
+        throw new StartError(
+          `${backup} cannot be restored: ${(cause as Error).message}; to start without it, delete it and ${mark}`,
+          { cause },
+        );
+      }
+      await wait(retryDelay);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+import { saysUnfinished } from '../../chat/store-access/import-state.js';
+import { keys } from '../../chat/store-keys/keys.js';
+import { StoreError } from '../../storage/kv/store-error.js';
+import type {
+  ChangeBatch,
+  Commit,
+  CommitResult,
+  KeyRange,
+  ReadOptions,
+  ReadRequest,
+  RequestOptions,
+  Revision,
+  Snapshot,
+  Store,
+} from '../../storage/kv/store.js';
+import { readDataState } from './data-state.js';
+import type { DataState } from './data-state.js';
+
+const markerKey = Buffer.from(keys.importMarker());
+const accounts = keys.accounts();
+
+/**
+ * The store of a node that serves an empty cluster, into which a restore or an import can begin at any time. Reads of
+ * partial data fail as they do without a majority, which every request and job handles. Once the data is whole, the
+ * gate only passes calls on.
+ */
+export class RestoreGate implements Store {
+  state: DataState = 'empty';
+  /** At which `state` was true. */
+  private revision: Revision = 0;
+  /** Also one that was deleted before any read saw it. */
+  private hasHadAccount = false;
+
+  constructor(private readonly store: Store) {}
+
+  /** Whether a token that the store does not know may still arrive with a restore. */
+  get mayLackData(): boolean {
+    return this.state === 'partial' || (this.state === 'empty' && !this.hasHadAccount);
+  }
+
+  read(requests: readonly ReadRequest[], options?: ReadOptions): Promise<Snapshot> {
+    return this.state === 'whole' ? this.store.read(requests, options) : this.readChecked(requests, options);
+  }
+
+  async count(range: KeyRange, options?: ReadOptions): Promise<number> {
+    if (this.state !== 'whole') await this.readChecked([{ ...range, limit: 1 }], options);
+    return this.store.count(range, options);
+  }
+
+  /** Never refused: a registration that has raced with the restore has to undo itself. */
+  commit(commit: Commit, options?: RequestOptions): Promise<CommitResult> {
+    return this.store.commit(commit, options);
+  }
+
+  async *changes(after: Revision, options?: RequestOptions): AsyncGenerator<ChangeBatch> {
+    for await (const batch of this.store.changes(after, options)) {
+      if (this.state !== 'whole') this.follow(batch);
+      yield batch;
+    }
+  }
+
+  close(): Promise<void> {
+    return this.store.close();
+  }
+
+  private async readChecked(requests: readonly ReadRequest[], options?: ReadOptions): Promise<Snapshot> {
+    const snapshot = await this.store.read(requests, options);
+    if (requests.length === 0) return snapshot;
+    const { state, revision, markerRevision } = await readDataState(this.store, {
+      ...options,
+      atLeast: snapshot.revision,
+    });
+    this.note(state, revision);
+    // A caller that reads the marker has its own response to it.
+    if (requests.some((request) => 'key' in request && markerKey.equals(request.key))) return snapshot;
+    if (state === 'partial' || markerRevision > snapshot.revision)
+      throw new StoreError('UNAVAILABLE', 'a restore or an import has not finished');
+    return snapshot;
+  }
+
+  private follow({ changes, revision }: ChangeBatch): void {
+    for (const change of changes) {
+      const { key } = change;
+      if (change.type === 'delete') {
+        if (markerKey.equals(key)) this.note('empty', revision);
+      } else if (markerKey.equals(key)) {
+        this.note(saysUnfinished({ ...change, revision }) ? 'partial' : 'whole', revision);
+      } else if (Buffer.compare(accounts.start, key) <= 0 && Buffer.compare(key, accounts.end) < 0) {
+        this.hasHadAccount = true;
+      }
+    }
+  }
+
+  private note(state: DataState, revision: Revision): void {
+    if (this.state === 'whole' || revision < this.revision) return;
+    this.state = state;
+    this.revision = revision;
+  }
+}

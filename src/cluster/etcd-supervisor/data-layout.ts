@@ -23,6 +23,11 @@ type FoundNode = { readonly path: string; readonly record: FolderRecord };
 const ifObsolete = 'if that data is obsolete, move it elsewhere instead';
 const configKeys: LayoutSettings = { folder: '"server_data"', awaitRestore: '"await_restore": true' };
 
+/** The `server_data` in which `recover` builds a node's new folder. */
+export function recoveryFolder(serverData: string, nodeId: string): string {
+  return join(serverData, `${nodeId}.recovering`);
+}
+
 /**
  * Throws FolderError FOREIGN if the configuration has no data, but data lies where it has probably been overlooked.
  * Returns a warning if the configuration has data, and data of the other mode lies beside it. Changes nothing.
@@ -41,6 +46,11 @@ export async function checkDataLayout(
   const hasSingle = await hasSingleData(serverData);
   const hasOwn = cluster ? nodes.some(({ record }) => record.nodeId === cluster.nodeId) : hasSingle;
   if (!hasOwn) {
+    if (cluster && (await nodesIn(recoveryFolder(serverData, cluster.nodeId))).length > 0)
+      throw new FolderError(
+        'FOREIGN',
+        `the recovery in ${recoveryFolder(serverData, cluster.nodeId)} was interrupted: run "holdfast recover" again to finish, or delete that folder`,
+      );
     const problem = cluster
       ? await findNodeProblem(layout, cluster.peers, nodes, settings)
       : await findSingleProblem(serverData, nodes, settings);

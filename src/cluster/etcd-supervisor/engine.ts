@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobObserver } from '../../platform/jobs/job.js';
@@ -355,6 +356,8 @@ export class Engine {
       }
       const options = { nodeId, peers, listen, transport, client, logger, signal, ...formation };
       const plan = await planToBegin(options);
+      // etcd derives its ids from the token, and this node may have founded another cluster at the same address.
+      if (origin?.command === 'init') return { ...plan, token: `holdfast-${randomUUID()}` };
       const [, , urls = []] = plan.members.find(([id]) => id === nodeId) ?? [];
       if (this.options.peerTls?.fromPlainText && !urls.some(isPlain)) {
         await this.folder.noteTls({ tlsHere: true });

@@ -28,6 +28,7 @@ import { previewsSchema } from './previews-config.js';
 import type { PreviewsConfig } from './previews-config.js';
 import { pushSchema, readPush } from './push-config.js';
 import type { PushConfig } from './push-config.js';
+import { withRecoveredNode } from './recovered-node.js';
 import { readSignIn, signInSchema } from './sign-in-config.js';
 import type { SignInConfig } from './sign-in-config.js';
 import { readSites, siteSchema } from './site-config.js';
@@ -230,7 +231,7 @@ export function readConfig(
 
 /** Like `readConfig`, for a file that need not be written yet. */
 export function parseConfig(source: ConfigFile, env: Environment, nodeId?: string): Config {
-  const file = parseFile(source);
+  const file = withRecoveredNode(parseFile(source), nodeId);
   const chatPort = readPort('CHAT_PORT', env);
   const webPort = readPort('WEB_PORT', env);
   const raftPort = readPort('RAFT_PORT', env);

@@ -35,12 +35,16 @@ export async function joinNode(
   return config;
 }
 
-async function requireSameCluster({ folder, node }: NodeSetup, { pin }: JoinToken): Promise<void> {
+export async function isOfCluster(folder: string, { pin }: JoinToken): Promise<boolean> {
   const { origin } = (await NodeFolder.readRecord(folder)) ?? {};
-  if (origin?.command === 'join' && origin.pin === pin) return;
-  if (keyFingerprint(await new PkiFolder(folder).readTrusted()) === pin) return;
+  if (origin?.command === 'join' && origin.pin === pin) return true;
+  return origin !== undefined && keyFingerprint(await new PkiFolder(folder).readTrusted()) === pin;
+}
+
+async function requireSameCluster({ folder, node }: NodeSetup, token: JoinToken): Promise<void> {
+  if (await isOfCluster(folder, token)) return;
   throw new StartError(
-    `${node.id} belongs to another cluster than the token, or has missed a rotation: if its data is obsolete, stop the node and move ${folder} away`,
+    `${node.id} belongs to another cluster than the token, or has missed a rotation: if its data is obsolete, stop the node and add --after-recovery, which moves ${folder} aside`,
   );
 }
 

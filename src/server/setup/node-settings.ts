@@ -92,15 +92,21 @@ export function flagSettings(flags: NodeFlags, current: Settings): Settings {
 }
 
 /** Completes a node's settings from its URL. `raftHost`: the IP address that its Raft port binds. Throws ConfigError. */
-export function withNodeDefaults(draft: ConfigDraft, raftHost: string): ConfigDraft {
+export function withNodeDefaults(
+  draft: ConfigDraft,
+  raftHost: string,
+  { needsUrl = true } = {},
+): ConfigDraft {
   const { url: text, tls, acme, host: givenHost, trusted_proxies: trusted } = draft.settings;
-  if (typeof text !== 'string' || !URL.canParse(text))
+  const url = typeof text === 'string' && URL.canParse(text) ? new URL(text) : undefined;
+  // A cluster that was recovered from hand-written peers may have none.
+  if (!url && needsUrl)
     throw new ConfigError(
       '--url: is missing; it is the address that people open, such as https://chat.example.org',
     );
-  const url = new URL(text);
-  const isHttps = url.protocol === 'https:';
-  if (!isHttps && tls) throw new ConfigError('--url: must begin with https:// if the node has a certificate');
+  const isHttps = url?.protocol === 'https:';
+  if (url && !isHttps && tls)
+    throw new ConfigError('--url: must begin with https:// if the node has a certificate');
   const proxies = Array.isArray(trusted) ? trusted.map(String) : [];
   const needsAcme = isHttps && !tls && proxies.length === 0;
   if (needsAcme && !isDomainName(url.hostname))
@@ -115,7 +121,7 @@ export function withNodeDefaults(draft: ConfigDraft, raftHost: string): ConfigDr
   return draft.withDefaults({
     peer_port: defaultPeerPort,
     host,
-    ...(proxies.length === 0 && { web_port: Number(url.port) || (isHttps ? 443 : 80) }),
+    ...(url && proxies.length === 0 && { web_port: Number(url.port) || (isHttps ? 443 : 80) }),
     ...(needsAcme && { acme: {} }),
     ...(isPlain && host !== 'localhost' && !isLoopback(host) && { insecure: true }),
   });

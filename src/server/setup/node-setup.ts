@@ -50,13 +50,11 @@ export class NodeSetup {
   /** Changes nothing. Throws ConfigError, or StartError if another node is here. */
   static async inspect(options: SetupOptions): Promise<NodeSetup> {
     const { flags } = options;
-    const existing = ConfigDraft.read(
-      flags.dir === undefined ? servicePaths.config : resolve(flags.dir, 'config.json'),
-    );
+    const existing = readSetupConfig(flags.dir);
     const { settings } = existing;
     if (settings.peers !== undefined && settings.distributed_mode !== false)
       throw new StartError(
-        `${existing.path} belongs to a cluster with "peers", which stays as it is: change its members with "holdfast node add", or use another --dir`,
+        `${existing.path} belongs to a cluster with "peers", which stays as it is: change its members with "holdfast node add", or use another --dir; after "holdfast recover" on another node, join with --after-recovery`,
       );
     const node = nameNode(flags, settings.node as Partial<NodeName> | undefined);
     const serverData = findServerData(flags.dir, settings.server_data);
@@ -112,9 +110,9 @@ export class NodeSetup {
     return draft.with(flagSettings(this.options.flags, draft.settings));
   }
 
-  /** The complete configuration. Throws ConfigError or StartError. */
+  /** The complete configuration. `shared`: undefined for a new cluster. Throws ConfigError or StartError. */
   async plan(shared?: Settings): Promise<PlannedConfig> {
-    const draft = withNodeDefaults(this.draft(shared), this.listen.host);
+    const draft = withNodeDefaults(this.draft(shared), this.listen.host, { needsUrl: !shared });
     await requireFiles(draft.settings);
     return { draft, config: parseConfig(draft.file, this.options.env) };
   }
@@ -185,7 +183,11 @@ export class NodeSetup {
   }
 }
 
-function findServerData(dir: string | undefined, configured: unknown): string {
+export function readSetupConfig(dir: string | undefined): ConfigDraft {
+  return ConfigDraft.read(dir === undefined ? servicePaths.config : resolve(dir, 'config.json'));
+}
+
+export function findServerData(dir: string | undefined, configured: unknown): string {
   const base = resolve(dir ?? servicePaths.data);
   const hasData = (path: string): boolean =>
     [markerName, 'before-cluster'].some((name) => existsSync(join(path, name)));

@@ -34,6 +34,8 @@ export class SystemService {
     readonly gid: number,
     /** False in a container or a chroot. */
     readonly hasSystemd: boolean,
+    /** The unit without `.service`. */
+    readonly name = 'holdfast',
   ) {}
 
   /** Undefined if the service is not installed. Throws if this user cannot manage it. */
@@ -53,6 +55,20 @@ export class SystemService {
     return new SystemService(machine, uid, gid, machine.exists('/run/systemd/system'));
   }
 
+  /** The service of a node with hand-written peers. */
+  ofNode(nodeId: string): SystemService {
+    return new SystemService(this.machine, this.uid, this.gid, this.hasSystemd, `holdfast@${nodeId}`);
+  }
+
+  async isActive(): Promise<boolean> {
+    return this.hasSystemd && (await this.property('ActiveState')) === 'active';
+  }
+
+  /** Stops the service, and keeps it from starting at boot. */
+  async disable(): Promise<void> {
+    if (this.hasSystemd) await this.systemctl('disable', '--now');
+  }
+
   /** A tarball's installation has no data folder before its first start. */
   async ensureDataFolder(): Promise<void> {
     if (await mkdir(servicePaths.data, { recursive: true, mode: 0o700 }))
@@ -62,7 +78,7 @@ export class SystemService {
   /** Returns whether the service was running. */
   async stop(): Promise<boolean> {
     if (!this.hasSystemd) return false;
-    const wasRunning = (await this.property('ActiveState')) === 'active';
+    const wasRunning = await this.isActive();
     await this.systemctl('stop');
     return wasRunning;
   }
@@ -83,10 +99,12 @@ export class SystemService {
   async assertRunning(): Promise<void> {
     if ((await this.property('ActiveState')) === 'active' && (await this.property('NRestarts')) === '0')
       return;
-    const query = [`_SYSTEMD_UNIT=${unit}`, '--lines=1', '--output=cat', '--quiet'];
+    const query = [`_SYSTEMD_UNIT=${this.name}.service`, '--lines=1', '--output=cat', '--quiet'];
     const line = await this.machine.run('journalctl', ...query).catch(() => '');
     const reason = line.trim().replace(/^holdfast: /, '');
-    throw new StartError(`the service has stopped${reason && ` (${reason})`}: see "journalctl -u holdfast"`);
+    throw new StartError(
+      `the service has stopped${reason && ` (${reason})`}: see "journalctl -u ${this.name}"`,
+    );
   }
 
   private async property(name: string): Promise<string> {
@@ -98,9 +116,9 @@ export class SystemService {
       throw new StartError(
         `systemd does not run here: start the server with "runuser -u ${user} -- holdfast serve ${servicePaths.config}"`,
       );
-    return this.machine.run('systemctl', verb, ...options, unit).catch((cause: unknown) => {
+    return this.machine.run('systemctl', verb, ...options, `${this.name}.service`).catch((cause: unknown) => {
       const [reason = ''] = ((cause as { stderr?: string }).stderr ?? '').split('\n');
-      throw new StartError(`"systemctl ${verb} holdfast" failed: ${reason || 'no response'}`, { cause });
+      throw new StartError(`"systemctl ${verb} ${this.name}" failed: ${reason || 'no response'}`, { cause });
     });
   }
 }

@@ -12,9 +12,11 @@ const tagBytes = 16;
  * backup, so a stolen backup does not give them away.
  */
 export class TokenCipher {
-  private key: Uint8Array | undefined;
-
-  constructor(private readonly context: Pick<ChatContext, 'store' | 'random'>) {}
+  constructor(
+    private readonly context: Pick<ChatContext, 'store' | 'random'>,
+    /** Default: the store's. */
+    private key?: Uint8Array,
+  ) {}
 
   /** Empty for an empty text. */
   async close(text: string): Promise<Uint8Array> {

@@ -28,6 +28,7 @@ export function addSetupCommands(program: Command): void {
     .argument('[token]', 'from "node token" on a running node; - reads standard input')
     .option('--token-file <file>', 'read the token from a file')
     .option('--replace <node>', 'take the place of this dead node')
+    .option('--after-recovery', "first move this machine's node of the lost cluster aside")
     .addHelpText(
       'after',
       examples(

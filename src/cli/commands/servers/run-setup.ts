@@ -8,18 +8,24 @@ import type { Config } from '../../../server/config/config.js';
 import { serveExitStatus } from '../../../server/process/exit-status.js';
 import type { NodeFlags } from '../../../server/setup/node-settings.js';
 import { NodeSetup } from '../../../server/setup/node-setup.js';
+import type { SetupOptions } from '../../../server/setup/node-setup.js';
 import { SystemService } from '../../../server/setup/system-service.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { CliSession } from '../../session/session.js';
 import { createOwnerLink } from './owner-link.js';
 import { startService } from './start-service.js';
 
-export type JoinFlags = NodeFlags & { readonly tokenFile?: string; readonly replace?: string };
+export type JoinFlags = NodeFlags & {
+  readonly tokenFile?: string;
+  readonly replace?: string;
+  readonly afterRecovery?: boolean;
+};
 
 const maxTokenLength = 65_536;
 
 export async function runInit(session: CliSession, flags: NodeFlags): Promise<void> {
-  await withSetup(session, flags, async (setup) => {
+  await withSetup(session, flags, async (options) => {
+    const setup = await NodeSetup.inspect(options);
     const { initNode } = await import('../../../server/setup/init-node.js');
     const config = await initNode(setup);
     await startService(setup, config.awaitRestore ? 'running' : 'serving');
@@ -47,7 +53,10 @@ export async function runJoin(
   flags: JoinFlags,
 ): Promise<void> {
   const token = await readToken(argument, flags.tokenFile);
-  await withSetup(session, flags, async (setup) => {
+  await withSetup(session, flags, async (options) => {
+    if (flags.afterRecovery)
+      await (await import('../../../server/setup/leave-cluster.js')).leaveCluster(options, token);
+    const setup = await NodeSetup.inspect(options);
     const { joinNode } = await import('../../../server/setup/join-node.js');
     const config = await joinNode(setup, token, flags.replace);
     await startService(setup, 'serving');
@@ -59,7 +68,7 @@ export async function runJoin(
 async function withSetup(
   session: CliSession,
   flags: NodeFlags,
-  work: (setup: NodeSetup) => Promise<void>,
+  work: (options: SetupOptions) => Promise<void>,
 ): Promise<void> {
   if (flags.dir === '') throw new CliError(exitStatus.usage, '--dir: must name a folder');
   if (flags.dir === undefined && process.getuid?.() !== 0)
@@ -69,14 +78,7 @@ async function withSetup(
     );
   try {
     const service = flags.dir === undefined ? await SystemService.find() : undefined;
-    await work(
-      await NodeSetup.inspect({
-        flags,
-        service,
-        env: process.env,
-        note: (line) => session.output.note(line),
-      }),
-    );
+    await work({ flags, service, env: process.env, note: (line) => session.output.note(line) });
   } catch (cause) {
     if (!(cause instanceof Error)) throw cause;
     const status =
@@ -101,7 +103,7 @@ async function describe(
   const { node, configPath, folder } = setup;
   const running = await setup.isRunning();
   const lines = [
-    `The node ${node.id} of ${url} is ${running ? 'running' : 'set up'}. Its configuration is ${configPath}.`,
+    `The node ${node.id}${url && ` of ${url}`} is ${running ? 'running' : 'set up'}. Its configuration is ${configPath}.`,
   ];
   if (acme)
     lines.push(
@@ -109,7 +111,7 @@ async function describe(
     );
   else if (insecure && !tls)
     lines.push('Its ports for clients have no TLS, so others on the network can read that traffic.');
-  const { port, protocol } = new URL(url);
+  const { port, protocol } = new URL(url || `http://localhost:${webPort}`);
   const urlPort = Number(port) || (protocol === 'https:' ? 443 : 80);
   const isHidden = acme !== undefined && /^(localhost$|127\.|::1$)/.test(host);
   if (trustedProxies.length === 0 && (webPort !== urlPort || isHidden))

@@ -8,11 +8,15 @@ import { openSocket } from '../../session/admin-session.js';
 const interval = 500;
 const timeout = 600_000;
 
+type InstalledNode = Pick<NodeSetup, 'configPath' | 'isRunning'> & {
+  readonly options: Pick<NodeSetup['options'], 'service' | 'note'>;
+};
+
 /** Starts the installed service, if there is one, and waits for it. Throws StartError or CliError. */
-export async function startService(setup: NodeSetup, until: 'running' | 'serving'): Promise<void> {
+export async function startService(setup: InstalledNode, until: 'running' | 'serving'): Promise<void> {
   const { service, note } = setup.options;
   if (!service?.hasSystemd) return;
-  note('Starting the service; "journalctl -fu holdfast" shows its progress …');
+  note(`Starting the service; "journalctl -fu ${service.name}" shows its progress …`);
   await service.enable();
   await service.start();
   const end = performance.now() + timeout;
@@ -21,7 +25,7 @@ export async function startService(setup: NodeSetup, until: 'running' | 'serving
     if (performance.now() > end)
       throw new CliError(
         exitStatus.unreachable,
-        'the service runs, but does not serve yet: see "journalctl -u holdfast", and run this again later',
+        `the service runs, but does not serve yet: see "journalctl -u ${service.name}", and run this again later`,
       );
     await sleep(interval);
   }

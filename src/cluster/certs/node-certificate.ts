@@ -1,6 +1,7 @@
 // The certificates of managed nodes. The library that creates them takes long to load, and most starts do not need it.
 import { X509Certificate, createHash, createPublicKey, randomBytes } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
+import { isIP } from 'node:net';
 import type { Credentials } from './certificate-maker.js';
 
 const day = 86_400_000;
@@ -55,6 +56,13 @@ export function isNodePublicKey(pem: string): boolean {
 /** Whether half of a lifetime or less is left. A renewal therefore never shortens a certificate, whatever the clock shows. */
 export function isRenewalDue(certificate: string, now: number): boolean {
   return Date.parse(new X509Certificate(certificate).validTo) - now <= nodeLifetime / 2;
+}
+
+export function namesHost(certificate: string, host: string): boolean {
+  const parsed = new X509Certificate(certificate);
+  return (
+    (isIP(host) === 0 ? parsed.checkHost(host, { subject: 'never' }) : parsed.checkIP(host)) !== undefined
+  );
 }
 
 /** Ignores the dates. */

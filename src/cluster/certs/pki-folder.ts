@@ -4,7 +4,13 @@ import { dirname, join } from 'node:path';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import { syncFolder } from '../../platform/folder/sync-folder.js';
 import type { Credentials } from './certificate-maker.js';
-import { isIssuedBy, isRenewalDue, makeClusterAuthority, signNodeKey } from './node-certificate.js';
+import {
+  isIssuedBy,
+  isRenewalDue,
+  makeClusterAuthority,
+  namesHost,
+  signNodeKey,
+} from './node-certificate.js';
 import type { NodeSubject } from './node-certificate.js';
 import { pkiFiles } from './pki-files.js';
 
@@ -61,10 +67,11 @@ export class PkiFolder {
     await this.writeCertificate(certificate);
   }
 
-  /** Renews the certificate if that is due and its issuer's key is here. Returns whether it has. */
+  /** Renews the certificate if that is due or the host is new, and its issuer's key is here. Returns whether it has. */
   async renew(node: NodeName, now: number): Promise<boolean> {
     const certificate = await this.readCertificate();
-    if (certificate === undefined || !isRenewalDue(certificate, now)) return false;
+    if (certificate === undefined || (!isRenewalDue(certificate, now) && namesHost(certificate, node.host)))
+      return false;
     const authority = await this.readAuthority();
     if (!authority || !isIssuedBy(certificate, authority.certificate)) return false;
     const publicKey = createPublicKey(certificate).export({ type: 'spki', format: 'pem' }).toString();

@@ -15,6 +15,8 @@ export type EngineErrorCode =
   | 'DATA_LOST'
   /** The folder belongs to an earlier cluster of these nodes. */
   | 'EARLIER_CLUSTER'
+  /** Two copies of a folder would run as one member. */
+  | 'DUPLICATE'
   /** The cluster has removed this node. */
   | 'REMOVED'
   /** This node's data differs from that of a majority of the members. */

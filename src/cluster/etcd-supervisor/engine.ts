@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import { EtcdClient } from '../etcd-client/etcd-client.js';
+import { awaitSafeStart, checkAddresses } from './address-check.js';
+import { AddressMove } from './address-move.js';
 import { planToJoin } from './admission-plan.js';
 import type { RequestAdmission } from './admission-plan.js';
 import { chooseEtcd } from './choose-etcd.js';
@@ -33,7 +35,7 @@ import { optionalFlags } from './optional-flags.js';
 import { endOrphans } from './orphan.js';
 import { openTransport, PeerClient } from './peer-client.js';
 import type { PeerTls, PeerTransport } from './peer-client.js';
-import { findPeersProblem } from './peers.js';
+import { describeDifference, findPeersProblem } from './peers.js';
 import type { Peers } from './peers.js';
 import { isOf, isRemoved } from './removal-check.js';
 import { SocketAddress } from './socket-address.js';
@@ -82,6 +84,7 @@ export class Engine {
   readonly membership: Membership;
   readonly maintenance: Maintenance;
   private readonly reconciler: MembershipReconciler;
+  private readonly addressMove: AddressMove;
   private readonly divergence: DivergenceCheck;
   private readonly listeners = new Set<(state: EngineState) => void>();
   private readonly end = new AbortController();
@@ -90,6 +93,7 @@ export class Engine {
   /** The `optionalFlags` that the chosen etcd program knows. */
   private versionFlags: readonly string[] = [];
   private starting: Promise<void> | undefined;
+  private yielding: Promise<void> | undefined;
   private closing: Promise<void> | undefined;
 
   private constructor(
@@ -120,7 +124,14 @@ export class Engine {
     const move = options.peerTls?.fromPlainText
       ? new TlsMove({ client, peers, folder, logger, relisten })
       : undefined;
+    this.addressMove = new AddressMove({
+      ...{ etcd: client, client: peers, folder, configured: options.peers, listen, logger, jobObserver },
+      onDuplicate: (failure, supersededAt) =>
+        void (this.yielding ??= this.yieldToCopy(failure, supersededAt)),
+    });
     this.reconciler = new MembershipReconciler({
+      configured: options.peers,
+      addressMove: this.addressMove,
       client,
       membership: this.membership,
       folder,
@@ -164,6 +175,7 @@ export class Engine {
       nodeId,
       peers,
       managed,
+      allowMoves: true,
       tls: options.peerTls !== undefined,
       fromPlainText: options.peerTls?.fromPlainText ?? false,
       realPeers,
@@ -175,6 +187,15 @@ export class Engine {
       chooseEtcd(programs, { data: dataOf(folder), others: [] });
       const orphans = await endOrphans(folder.path, nodeId, 10_000);
       if (orphans.length > 0) logger.warn({ orphans }, 'ended an etcd that an earlier run of this node left');
+      const difference = describeDifference(folder.record.peers, { ...folder.record.peers, ...peers });
+      if (difference !== undefined) {
+        if (await isRemoved(folder.record, client)) throw removed(folder.path);
+        await checkAddresses({ folder, configured: peers, client, logger });
+        logger.warn(
+          {},
+          `the configuration has new addresses (${difference}): each counts once its node has started there`,
+        );
+      }
       const socket = await SocketAddress.open(folder.path);
       return new Engine(options, programs, folder, socket, transport, client, listen);
     } catch (error) {
@@ -211,11 +232,12 @@ export class Engine {
 
   /**
    * Resolves when the member has reached a majority for the first time, and answers. Throws EngineError
-   * CLOSED.
+   * CLOSED, or the failure for which the member has stopped.
    */
   async whenServing(): Promise<void> {
     for (;;) {
       if (this.end.signal.aborted) throw new EngineError('CLOSED', 'the engine is closed');
+      if (this.current.name === 'stopped' && this.current.failure) throw this.current.failure;
       if ((await this.status()).member?.hasLeader) return;
       await sleep(50);
     }
@@ -249,10 +271,14 @@ export class Engine {
   }
 
   private async begin(): Promise<void> {
-    const { logger, supervision } = this.options;
+    const { peers, logger, supervision, formation } = this.options;
     const plan = await this.plan();
     const program = await this.choose();
     this.versionFlags = await takenFlags(program, optionalFlags);
+    if (this.folder.hasData) {
+      const { folder, peers: client, end } = this;
+      await awaitSafeStart({ folder, configured: peers, client, logger, signal: end.signal, ...formation });
+    }
     const member = new Member({
       program,
       flags: this.flagsOf(plan),
@@ -268,6 +294,8 @@ export class Engine {
     member.onState((state) => this.enter(state));
     if (this.end.signal.aborted) throw new EngineError('CLOSED', 'the engine was closed while it started');
     await member.start();
+    this.addressMove.start();
+    member.onState(({ name }) => name === 'restarting' && this.addressMove.wake());
     this.reconciler.start();
     this.maintenance.start();
     this.divergence.start();
@@ -294,6 +322,15 @@ export class Engine {
       });
     }
     await this.member?.close();
+    this.enter({ name: 'stopped', failure });
+  }
+
+  /** Ends the member, because another copy of its folder has precedence. */
+  private async yieldToCopy(failure: EngineError, supersededAt: string | undefined): Promise<void> {
+    await Promise.all([this.member?.kill(), this.addressMove.close(), this.reconciler.close()]);
+    await this.folder.noteMove({ supersededAt }).catch((err: unknown) => {
+      this.options.logger.error({ err }, 'this folder could not be marked as an old copy');
+    });
     this.enter({ name: 'stopped', failure });
   }
 
@@ -371,7 +408,9 @@ export class Engine {
 
   private async stop(): Promise<void> {
     this.end.abort();
-    await Promise.all([this.reconciler.close(), this.maintenance.close(), this.divergence.close()]);
+    const jobs = [this.addressMove, this.reconciler, this.maintenance, this.divergence];
+    await Promise.all(jobs.map(async (job) => job.close()));
+    await this.yielding;
     await this.member?.close();
     await this.starting?.catch(() => undefined);
     await this.member?.close();

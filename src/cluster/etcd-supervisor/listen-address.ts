@@ -108,6 +108,20 @@ export function ownAddress({ host, port, loopback }: ListenAddress): string {
   return formatAddress({ host: loopback ?? host, port });
 }
 
+/** Whether HOST:PORT is another name for the port on which this node listens. */
+export async function leadsTo(address: string, listen: ListenAddress): Promise<boolean> {
+  const target = parseAddress(address);
+  if (target?.port !== listen.port) return false;
+  try {
+    const host = await system.resolve(target.host);
+    if (listen.host !== '0.0.0.0' && listen.host !== '::')
+      return host === listen.host || host === listen.loopback;
+    return isLoopback(host) || (await system.sourceFor(host)) === host;
+  } catch {
+    return false;
+  }
+}
+
 function firstLabel(name: string): string {
   return name.toLowerCase().replace(/\..*/, '');
 }

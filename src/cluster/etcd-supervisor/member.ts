@@ -114,6 +114,12 @@ export class Member {
     await this.closing;
   }
 
+  /** Like `close`, but the process gets no time to send anything. */
+  async kill(): Promise<void> {
+    this.process?.kill();
+    await this.close();
+  }
+
   /** Kills the process, and starts the next one with these flags. `reason` is logged. */
   restart(flags: readonly string[], reason: string): void {
     this.flags = flags;

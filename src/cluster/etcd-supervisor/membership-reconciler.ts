@@ -1,10 +1,13 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
+import type { AddressMove } from './address-move.js';
 import type { EngineLogger } from './engine-logger.js';
 import { memberStatus } from './member-status.js';
-import type { Membership } from './membership.js';
-import type { NodeFolder } from './node-folder.js';
+import type { ClusterMember, Membership } from './membership.js';
+import type { FolderRecord, NodeFolder } from './node-folder.js';
+import { describeDifference } from './peers.js';
+import type { Peers } from './peers.js';
 import type { TlsMove } from './tls-move.js';
 
 export type MembershipReconcilerOptions = {
@@ -13,6 +16,8 @@ export type MembershipReconcilerOptions = {
   readonly folder: NodeFolder;
   readonly logger: EngineLogger;
   readonly jobObserver?: JobObserver | undefined;
+  readonly configured: Peers;
+  readonly addressMove: AddressMove;
   readonly move?: TlsMove | undefined;
   /** Milliseconds between checks. Default: 2,000. */
   readonly poll?: number;
@@ -46,20 +51,32 @@ export class MembershipReconciler {
   }
 
   private async look(): Promise<void> {
-    const { client, membership, folder, logger } = this.options;
+    const { client, membership, folder, configured, addressMove, logger } = this.options;
     const { memberId, clusterId, leads, version } = await memberStatus(client, {
       deadline: 5_000,
       signal: this.job.signal,
     });
-    const members = await membership.list();
+    let members = await membership.list();
+    if (addressMove.stopIfSuperseded(members)) return;
+    const isElsewhere = ({ id, address }: ClusterMember): boolean =>
+      id === folder.record.memberId && address !== configured[folder.record.nodeId];
+    if (members.some(isElsewhere)) {
+      await addressMove.announce();
+      members = await membership.list();
+      if (members.some(isElsewhere)) return;
+    }
     // From now on, the record says that this member has started (`refuseEarlierCluster`).
     if (!members.some(({ id, started }) => id === memberId && started)) return;
     const named = members.filter(({ name }) => name !== '');
     const peers = Object.fromEntries(named.map(({ name, address }) => [name, address]));
     // This node has just been removed, and its process is about to end.
     if (!Object.hasOwn(peers, folder.record.nodeId)) return;
-    const change = await folder.update({ peers, memberId, clusterId, etcd: version });
-    if (change !== undefined && folder.record.origin) {
+    const vacated = vacatedAddresses(folder.record, named);
+    const change = await folder.update({ peers, memberId, clusterId, etcd: version, vacated });
+    if (
+      change !== undefined &&
+      (folder.record.origin || describeDifference(configured, peers) === undefined)
+    ) {
       logger.info({ peers }, `the cluster's members have changed (${change})`);
     } else if (change !== undefined) {
       logger.warn(
@@ -73,4 +90,18 @@ export class MembershipReconciler {
       logger.info({ node: name }, `${name} has caught up and votes now`);
     }
   }
+}
+
+/** Leaves out removed members, which etcd refuses by their ids. */
+function vacatedAddresses(
+  { peers, vacated = [] }: FolderRecord,
+  members: readonly ClusterMember[],
+): FolderRecord['vacated'] {
+  const all = members.flatMap(({ id, name, address }) =>
+    [
+      ...vacated.filter(({ memberId }) => memberId === id),
+      { memberId: id, address: peers[name] ?? address },
+    ].filter((one) => one.address !== address),
+  );
+  return all.length > 0 ? all : undefined;
 }

@@ -32,6 +32,12 @@ export type FolderRecord = {
   readonly etcd?: string | undefined;
   /** The data has diverged from that of a majority, and must not be served again. */
   readonly diverged?: boolean | undefined;
+  /** The addresses from and to which this folder has asked the cluster to move its member. */
+  readonly claimed?: readonly string[] | undefined;
+  /** The addresses that members have left, where old copies of their folders may still be. */
+  readonly vacated?: readonly { readonly memberId: string; readonly address: string }[] | undefined;
+  /** Another copy of this folder has moved the member to this address, so this copy must not run again. */
+  readonly supersededAt?: string | undefined;
 };
 
 const kind: FolderKind<FolderRecord> = {
@@ -52,6 +58,9 @@ const kind: FolderKind<FolderRecord> = {
     clusterId: z.string().optional(),
     etcd: z.string().optional(),
     diverged: z.boolean().optional(),
+    claimed: z.array(z.string()).optional(),
+    vacated: z.array(z.object({ memberId: z.string(), address: z.string() })).optional(),
+    supersededAt: z.string().optional(),
   }),
   noun: 'the data of a node of a Holdfast cluster',
 };
@@ -62,6 +71,8 @@ export type OpenNodeFolderOptions = {
   readonly peers: Peers;
   /** The record names the members, and `peers` only this node. */
   readonly managed?: boolean;
+  /** Accepts other addresses for the recorded members. The caller must run `checkAddresses` then. */
+  readonly allowMoves?: boolean;
   readonly tls?: boolean;
   /** Whether a cluster that was created without TLS may continue and change to it. Default: false. */
   readonly fromPlainText?: boolean;
@@ -133,12 +144,15 @@ export class NodeFolder {
     memberId,
     clusterId,
     etcd,
-  }: Omit<FolderRecord, 'nodeId' | 'tls' | 'tlsHere' | 'diverged'>): Promise<string | undefined> {
+    vacated = this.known.vacated,
+  }: Pick<FolderRecord, 'peers' | 'memberId' | 'clusterId' | 'etcd' | 'vacated'>): Promise<
+    string | undefined
+  > {
     const difference = describeDifference(this.known.peers, peers);
     const { known } = this;
     const same = known.memberId === memberId && known.clusterId === clusterId && known.etcd === etcd;
     if (difference !== undefined || !same) {
-      const record = { ...known, peers, memberId, clusterId, etcd };
+      const record = { ...known, peers, memberId, clusterId, etcd, vacated };
       await this.folder.write(record);
       this.known = record;
     }
@@ -147,6 +161,14 @@ export class NodeFolder {
 
   /** Stores the progress of the change to TLS. */
   async noteTls(change: Pick<FolderRecord, 'tls' | 'tlsHere'>): Promise<void> {
+    await this.note(change);
+  }
+
+  async noteMove(change: Pick<FolderRecord, 'claimed' | 'supersededAt'>): Promise<void> {
+    await this.note(change);
+  }
+
+  private async note(change: Partial<FolderRecord>): Promise<void> {
     const record = { ...this.known, ...change };
     await this.folder.write(record);
     this.known = record;
@@ -166,14 +188,14 @@ function requireManaged(
   path: string,
   known: FolderRecord | undefined,
   hasData: boolean,
-  { nodeId, peers }: OpenNodeFolderOptions,
+  { nodeId, peers, allowMoves }: OpenNodeFolderOptions,
 ): FolderRecord {
   if (!known?.origin || known.nodeId !== nodeId)
     throw new FolderError(
       'FOREIGN',
       `neither "holdfast init" nor "holdfast join" has set up ${nodeId} in ${path}`,
     );
-  if (known.peers[nodeId] !== peers[nodeId])
+  if (known.peers[nodeId] !== peers[nodeId] && !(allowMoves && hasData))
     throw new EngineError(
       'PEERS_DIFFER',
       `the cluster knows ${nodeId} at ${known.peers[nodeId] ?? ''}: set "node.address" to that again, or replace the node`,
@@ -191,7 +213,7 @@ async function agree(
   path: string,
   known: FolderRecord | undefined,
   hasData: boolean,
-  { nodeId, peers, tls = false, fromPlainText = false, realPeers }: OpenNodeFolderOptions,
+  { nodeId, peers, tls = false, fromPlainText = false, allowMoves, realPeers }: OpenNodeFolderOptions,
 ): Promise<FolderRecord> {
   // A new node that joins a cluster learns from it whether to use TLS.
   const fresh = { nodeId, peers, ...(tls && !fromPlainText && { tls }) };
@@ -215,10 +237,13 @@ async function agree(
         `this one so: configure it ${began ? 'with' : 'without'}, or export the data and import it into a new cluster`,
     );
   }
-  if (difference === undefined) return known;
+  const ids = (list: Peers): string => Object.keys(list).sort().join();
+  if (difference === undefined || (allowMoves && ids(peers) === ids(known.peers))) return known;
   const addresses = new Set([...Object.values(known.peers), ...Object.values(peers)]);
   const real = await realPeers([...addresses], known.clusterId);
-  if (real && describeDifference(real, peers) === undefined) return { ...known, peers };
+  // The node's own address stays as recorded: another copy of this folder may have changed it.
+  if (real && describeDifference(real, peers) === undefined)
+    return { ...known, peers: { ...peers, [nodeId]: known.peers[nodeId] ?? '' } };
   throw new EngineError(
     'PEERS_DIFFER',
     `the configured peers are not those of the cluster that ${path} belongs to (${difference}): ` +

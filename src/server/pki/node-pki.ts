@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { isRenewalDue, keyFingerprint } from '../../cluster/certs/node-certificate.js';
+import { isRenewalDue, keyFingerprint, namesHost } from '../../cluster/certs/node-certificate.js';
 import type { PkiFolder } from '../../cluster/certs/pki-folder.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
@@ -81,15 +81,20 @@ export class NodePki {
     return this.member.restarting;
   }
 
-  /** Call this before the member starts, because the other members refuse an expired certificate. */
+  /** Call this before the member starts, because the other members refuse a certificate that has expired or names another host. */
   async start(): Promise<void> {
-    const { folder, certificates, nodeId, now, logger } = this.dependencies;
+    const { folder, certificates, nodeId, host, now, logger } = this.dependencies;
     this.member.trusted = await folder.readTrusted();
     await this.renew().catch((error: unknown) => this.report(error));
     if (certificates.current.until.getTime() <= now()) {
       logger.error(
         {},
         `this node cannot renew its expired certificate: check the clock, or empty its data folder and run holdfast join with --replace ${nodeId}`,
+      );
+    } else if (!namesHost(certificates.current.cert.toString(), host)) {
+      logger.error(
+        {},
+        `this node cannot make a certificate for ${host} without the key of its authority: give it its old address, replace it, or use holdfast recover`,
       );
     }
     this.job.start();
@@ -136,7 +141,8 @@ export class NodePki {
 
   private async renew(): Promise<void> {
     const { folder, certificates, nodeId, host, now } = this.dependencies;
-    if (!isRenewalDue(certificates.current.cert.toString(), now())) return;
+    const certificate = certificates.current.cert.toString();
+    if (!isRenewalDue(certificate, now()) && namesHost(certificate, host)) return;
     if (await folder.renew({ nodeId, host }, now())) await this.reload();
   }
 

@@ -1,0 +1,181 @@
+// etcd accepts a member's messages from any address. That lets a folder move to another machine, and it would also let two
+// copies of a folder vote as one member. These checks run before etcd starts (docs/development/decisions/moving.md).
+import { setTimeout as sleep } from 'node:timers/promises';
+import { EngineError } from './engine-error.js';
+import type { EngineLogger } from './engine-logger.js';
+import type { FormationTiming } from './formation.js';
+import type { FolderRecord, NodeFolder } from './node-folder.js';
+import type { ClusterView, PeerClient, PeerMember } from './peer-client.js';
+import type { Peers } from './peers.js';
+import { isOf } from './removal-check.js';
+
+export type AddressCheckOptions = {
+  readonly folder: Pick<NodeFolder, 'record' | 'path' | 'noteMove'>;
+  /** A managed node configures only itself. */
+  readonly configured: Peers;
+  readonly client: Pick<PeerClient, 'cluster'>;
+  readonly logger: EngineLogger;
+  readonly signal?: AbortSignal;
+} & FormationTiming;
+
+/** By the address at which a member of this cluster has responded. */
+type Views = ReadonlyMap<string, ClusterView>;
+
+export const recoverAdvice =
+  'make a new cluster from one folder with "holdfast recover" (docs/admin/recovery.md)';
+
+/**
+ * Resolves when the member may start. One that has moved waits, without a time limit, for a member that has not. Throws
+ * what `checkAddresses` throws, or EngineError CLOSED.
+ */
+export async function awaitSafeStart(options: AddressCheckOptions): Promise<void> {
+  const { folder, configured, logger, signal, interval = 250, patience = 3_000 } = options;
+  let warnAt = performance.now() + patience;
+  while (!(await checkAddresses(options))) {
+    if (performance.now() > warnAt) {
+      warnAt = Infinity;
+      logger.warn(
+        {},
+        `this node has a new address, and waits for a member that has kept its own (${unmoved(folder.record, configured).join(', ')}): ` +
+          `start one, and check the firewall and the certificates; if all have moved, ${recoverAdvice}`,
+      );
+    }
+    await sleep(interval, undefined, { signal }).catch(() => undefined);
+    if (signal?.aborted) throw new EngineError('CLOSED', 'the engine was closed while it started');
+  }
+}
+
+/** Returns whether the member may start now. Throws EngineError DUPLICATE, PEERS_DIFFER. */
+export async function checkAddresses(options: AddressCheckOptions): Promise<boolean> {
+  const { folder, configured } = options;
+  const { record } = folder;
+  if (record.supersededAt !== undefined) throw superseded(folder, record.supersededAt);
+  const views = await askMembers(options);
+  const members = [...views.values()].flatMap((view) => view.members);
+  const supersededAt = findSuccessor(record, members);
+  if (supersededAt !== undefined) {
+    await folder.noteMove({ supersededAt });
+    throw superseded(folder, supersededAt);
+  }
+  refuseRunningCopies(record, views);
+  for (const [id, address] of Object.entries(configured)) {
+    const recorded = record.peers[id] ?? address;
+    const isConfirmed = members.some((member) => member.name === id && member.address === address);
+    if (recorded !== address && views.has(recorded) && !isConfirmed)
+      throw refusal(record, id, address, `${id} still responds there`);
+  }
+  return !isMoving(record, configured) || mayMove(record, configured, views);
+}
+
+/** Whether the cluster, as far as the record knows, still has an earlier address for this node. */
+export function isMoving({ nodeId, peers }: FolderRecord, configured: Peers): boolean {
+  return peers[nodeId] !== configured[nodeId];
+}
+
+/** Asks at every address that a member has or had. */
+export async function askMembers({
+  folder,
+  configured,
+  client,
+  signal,
+}: AddressCheckOptions): Promise<Views> {
+  const { peers, clusterId, vacated = [] } = folder.record;
+  const addresses = [
+    ...Object.values(peers),
+    ...Object.values(configured),
+    ...vacated.map(({ address }) => address),
+  ];
+  const views = new Map<string, ClusterView>();
+  await Promise.all(
+    [...new Set(addresses)].map(async (address) => {
+      const view = await client.cluster(address, { deadline: 1_000, signal });
+      if (view && isOf(view, clusterId)) views.set(address, view);
+    }),
+  );
+  return views;
+}
+
+/**
+ * The address to which another copy of this folder has moved the member. One witness is enough: a list that is out of date
+ * can only have addresses that this folder knows as its own.
+ */
+export function findSuccessor(
+  { nodeId, memberId, peers, claimed = [] }: FolderRecord,
+  members: readonly Pick<PeerMember, 'id' | 'address'>[],
+): string | undefined {
+  const own = [peers[nodeId], ...claimed];
+  return members.find(({ id, address }) => id === memberId && !own.includes(address))?.address;
+}
+
+export function superseded({ record, path }: AddressCheckOptions['folder'], address: string): EngineError {
+  return new EngineError(
+    'DUPLICATE',
+    `${record.nodeId} has moved to ${address}, and ${path} is an old copy of its folder that must never run again: move it away`,
+  );
+}
+
+export function stillRuns({ nodeId, peers }: FolderRecord): EngineError {
+  return new EngineError(
+    'DUPLICATE',
+    `${nodeId} already runs at ${peers[nodeId] ?? ''}, and a copy of its folder must not run beside it: keep that node, and move this copy away`,
+  );
+}
+
+function refuseRunningCopies(record: FolderRecord, views: Views): void {
+  if (views.has(record.peers[record.nodeId] ?? '')) throw stillRuns(record);
+  // An old copy that has started while all others were down would vote in their first election.
+  for (const { memberId, address } of record.vacated ?? []) {
+    const copy = views.get(address)?.members.find((one) => one.id === memberId && one.address === address);
+    if (!copy) continue;
+    throw new EngineError(
+      'DUPLICATE',
+      `${copy.name} has moved, but an old copy of its folder runs at ${address}: stop that one and move its folder away, then start this node again`,
+    );
+  }
+}
+
+function mayMove(record: FolderRecord, configured: Peers, views: Views): boolean {
+  const { nodeId, memberId, peers, claimed = [], vacated = [] } = record;
+  const address = configured[nodeId] ?? '';
+  const refuse = (reason: string, advice: string): EngineError =>
+    refusal(record, nodeId, address, reason, advice);
+  const replace = `replace ${nodeId} (docs/admin/failures.md)`;
+  if (memberId === undefined) throw refuse('this node has never served', replace);
+  if (Object.values(peers).includes(address))
+    throw refuse('the new address belongs to another member', 'choose another port');
+  // A copy that was left behind would take a former address for old news.
+  if (vacated.some((one) => one.memberId === memberId && one.address === address))
+    throw refuse('a node cannot return to an address that it has left', replace);
+  const anchors = unmoved(record, configured);
+  if (anchors.length === 0) throw refuse('no member has kept its address', recoverAdvice);
+  const members = [...views.values()].flatMap((view) => view.members);
+  const learners = new Set(members.filter(({ learner }) => learner).map((member) => member.address));
+  const voters = (addresses: readonly string[]): number =>
+    addresses.filter((one) => !learners.has(one)).length;
+  const up = anchors.filter((one) => views.has(one));
+  // A move that has begun may be committed already, and must be finished.
+  if (voters(up) > voters(Object.values(peers)) / 2 && !claimed.includes(address))
+    throw refuse('a majority runs without this node', replace);
+  return up.length > 0;
+}
+
+/** The addresses of the members that have not moved, as far as the configuration shows. */
+function unmoved({ peers }: FolderRecord, configured: Peers): string[] {
+  return Object.entries(peers).flatMap(([id, address]) =>
+    (configured[id] ?? address) === address ? [address] : [],
+  );
+}
+
+function refusal(
+  record: FolderRecord,
+  id: string,
+  address: string,
+  reason: string,
+  advice?: string,
+): EngineError {
+  return new EngineError(
+    'PEERS_DIFFER',
+    `in "${record.origin ? 'node.address' : 'peers'}", ${id} is ${address} instead of ${record.peers[id] ?? ''}, but ${reason}: ` +
+      `correct the configuration${advice === undefined ? '' : `, or ${advice}`}`,
+  );
+}

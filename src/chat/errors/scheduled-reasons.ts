@@ -19,4 +19,8 @@ export const scheduledReasons = {
     'FAILED_PRECONDITION',
     'The servers could not send this message within a day after its time: choose a new time.',
   ],
+  SCHEDULED_HELD: [
+    'FAILED_PRECONDITION',
+    'The servers were restored to an earlier state, so this message may already have been sent, changed or cancelled: send it, choose a new time, or delete it.',
+  ],
 } as const;

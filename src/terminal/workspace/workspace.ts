@@ -20,6 +20,7 @@ import { Navigation } from '../navigation/navigation.js';
 import { NewDeviceNotice } from '../panels/account/new-device-notice.js';
 import { HelpPanel } from '../panels/help-panel.js';
 import { FilePanels } from '../panels/messages/file-panels.js';
+import { UnsentScheduledNotice } from '../panels/messages/unsent-scheduled-notice.js';
 import { Panels } from '../panels/panels.js';
 import type { Look } from '../render/row.js';
 import type { MessageBlocks } from '../timeline/message-blocks.js';
@@ -61,6 +62,7 @@ export class Workspace {
   private readonly completion: MentionCompletion;
   private readonly sending: MessageSending;
   private readonly newDevices: NewDeviceNotice;
+  private readonly unsentScheduled: UnsentScheduledNotice;
   private readonly listKeys: ListKeys;
   private readonly conversationKeys: ConversationKeys;
 
@@ -85,6 +87,7 @@ export class Workspace {
       leave: (action) => this.data.leave(action),
     });
     this.newDevices = new NewDeviceNotice({ client: session.client, model, say });
+    this.unsentScheduled = new UnsentScheduledNotice({ client: session.client, model, say });
     const { panelOpener } = this.navigation;
     const { client, outbox, saved } = session;
     this.attention = new Attention(client.clock);
@@ -133,6 +136,7 @@ export class Workspace {
   start(): void {
     this.parts.session.outbox.on((event) => this.onOutbox(event));
     void this.drafts.start();
+    this.unsentScheduled.start();
     this.data.start();
     this.newDevices.start();
   }
@@ -153,6 +157,7 @@ export class Workspace {
 
   /** Sends what was submitted, saves drafts, and ends all running work. */
   async close(): Promise<void> {
+    this.unsentScheduled.close();
     this.alarm.close();
     this.newDevices.close();
     await this.settleSending();

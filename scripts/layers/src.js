@@ -11,7 +11,7 @@ export const arrows = {
   storage: ['cluster/etcd-client', 'platform'],
   chat: ['model', 'platform/jobs', 'storage/blobs', 'storage/kv'],
   adapters: ['chat', 'model', 'platform'],
-  data: ['chat', 'model', 'platform/text', 'storage/blobs', 'storage/kv'],
+  data: ['chat', 'model', 'platform/folder', 'platform/text', 'storage/blobs', 'storage/kv', 'storage/lmdb'],
   server: ['adapters', 'api', 'chat', 'cluster', 'data', 'model', 'platform', 'storage', 'wire'],
   client: ['api', 'model', 'platform/text', 'wire'],
   'client-node': ['client', 'platform/folder', 'wire'],
@@ -43,7 +43,7 @@ export const layers = {
     ['outbound-http'],
     ['acme', 'ldap', 'link-previews', 'oidc', 'outgoing-hooks', 'pictures', 'push', 'search-index', 'smtp'],
   ],
-  'src/data': [['store-io'], ['backup', 'export', 'importers']],
+  'src/data': [['store-io'], ['backup', 'export', 'importers'], ['repository']],
   'src/data/importers': [['source'], ['mattermost', 'slack'], ['.']],
   'src/data/export': [['format'], ['read', 'write']],
 };

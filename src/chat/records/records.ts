@@ -428,6 +428,9 @@ export const records = {
   linkSecret: defineRecord<{ readonly secret: Uint8Array }>('secret of links', 1, { secret: kinds.bytes }),
   /** Seals what others have entrusted to the service (src/chat/single-sign-on/oidc/token-cipher.ts). */
   sealSecret: defineRecord<{ readonly secret: Uint8Array }>('secret of seals', 1, { secret: kinds.bytes }),
+  backupSecret: defineRecord<{ readonly secret: Uint8Array }>('secret of backups', 1, {
+    secret: kinds.bytes,
+  }),
   schema: defineRecord<{ readonly version: number }>('schema', 1, { version: number }),
   rewind: defineRecord<Rewind>('rewind', 1, { keptUntil: number, reopenedAt: number, generation: number }),
   incarnation: defineRecord<{ readonly id: string }>('incarnation', 1, { id: text }),

@@ -118,6 +118,7 @@ export const keys = {
   ownersProvided: (): Key => encodeKey(['z', 'owners']),
   linkSecret: (): Key => encodeKey(['z', 'links']),
   sealSecret: (): Key => encodeKey(['z', 'seal']),
+  backupSecret: (): Key => encodeKey(['z', 'fingerprints']),
   importMarker: (): Key => encodeKey(['z', 'import']),
   pushPosition: (): Key => encodeKey(['z', 'push']),
 };

@@ -19,6 +19,7 @@ const ofTheStore = [
   'ownersProvided',
   'linkSecret',
   'sealSecret',
+  'backupSecret',
   'importMarker',
   'pushPosition',
 ];

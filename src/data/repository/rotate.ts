@@ -1,0 +1,151 @@
+// Removes manifests first, and then the objects that no manifest names. run-marker.ts explains why the order of the steps
+// makes this safe beside writers.
+import { manifestPath, parseManifestPath, parseObjectPath, seriesOf, timeOfName } from './layout.js';
+import { manifestNames } from './list-snapshots.js';
+import { readManifest } from './manifest.js';
+import type { Manifest, SnapshotInfo } from './manifest.js';
+import { RepositoryError, isUnreadable } from './repository-error.js';
+import { retained, spanOf } from './retention.js';
+import type { Retention } from './retention.js';
+import { listMarkers, liveRuns, putMarker } from './run-marker.js';
+import type { RunMarker } from './run-marker.js';
+import { day, inSeries, newestOfEachSeries, succeeds } from './series.js';
+import type { Target } from './target.js';
+import { TaskPool } from './task-pool.js';
+
+export type RotateOptions = {
+  /** Of the store whose snapshots are rotated. */
+  readonly incarnation: string;
+  readonly retention: Retention;
+  readonly now: () => number;
+  readonly signal?: AbortSignal | undefined;
+};
+
+export type Rotation = {
+  readonly removedSnapshots: readonly string[];
+  readonly removedObjects: number;
+  readonly freedBytes: number;
+};
+
+/** After this time, a run counts as killed even if no later one has succeeded. */
+const maxRunAge = 3 * day;
+/** Number of runs before a series can end another one. */
+const minRuns = 3;
+
+/** Deletes nothing if a manifest cannot be read. Throws RepositoryError. */
+export async function rotate(target: Target, options: RotateOptions): Promise<Rotation> {
+  const { incarnation, retention, now, signal } = options;
+  const series = seriesOf(incarnation);
+  const names = await manifestNames(target);
+  const markers = await listMarkers(target);
+  const sizes = new Map<string, number>();
+  for await (const { name, size } of target.list('objects')) if (parseObjectPath(name)) sizes.set(name, size);
+
+  const good: SnapshotInfo[] = [];
+  const snapshots: SnapshotInfo[] = [];
+  for (const listed of names) {
+    signal?.throwIfAborted();
+    const manifest = await manifestUnlessGone(target, listed);
+    if (!manifest) continue;
+    const { snapshot, objects } = manifest;
+    snapshots.push(snapshot);
+    // As long as a snapshot has a marker, its writer may withdraw it.
+    const isFinal = !markers.some(({ name }) => name === snapshot.name);
+    if (isFinal && objects.every(({ path, size }) => sizes.get(path) === size)) good.push(snapshot);
+  }
+  const own = inSeries(good, series);
+  const dropped = chooseDropped(snapshots, own, retention);
+  for (const { name } of dropped) await target.remove(manifestPath(name));
+  await revokeRuns(target, markers, good, now());
+  const freed = await sweep(target, sizes, signal);
+  return { removedSnapshots: dropped.map(({ name }) => name), ...freed };
+}
+
+/** `good`: the complete snapshots of the rotating series, newest first. */
+function chooseDropped(
+  all: readonly SnapshotInfo[],
+  good: readonly SnapshotInfo[],
+  retention: Retention,
+): SnapshotInfo[] {
+  const [newest] = good;
+  if (!newest) return [];
+  const own = inSeries(all, newest.series);
+  // An incomplete snapshot displaces no complete one, but stays for its time: the missing object may be put back.
+  const kept = new Set([...retained(good, retention), ...retained(own, retention)].map(({ name }) => name));
+  // The number of runs keeps a jump of the clock from ending another series.
+  const isEstablished = newest.sequence >= Math.max(retention.last ?? 0, minRuns);
+  const ended = newestOfEachSeries(all).filter(
+    (other) => isEstablished && succeeds(newest, other, spanOf(retention)),
+  );
+  return [
+    ...own.filter(({ name, sequence }) => !kept.has(name) && sequence <= newest.sequence),
+    ...ended.flatMap(({ series }) => (series === newest.series ? [] : inSeries(all, series))),
+  ].reverse();
+}
+
+async function revokeRuns(
+  target: Target,
+  markers: readonly RunMarker[],
+  good: readonly SnapshotInfo[],
+  now: number,
+): Promise<void> {
+  const live = liveRuns(markers);
+  for (const marker of markers) {
+    const isOvertaken = good.some(
+      ({ series, sequence }) => series === marker.series && sequence > marker.sequence,
+    );
+    if (isOvertaken) await target.remove(marker.path);
+    else if (live.includes(marker) && now - timeOfName(marker.name) > maxRunAge)
+      // This marker stays, so that a manifest that the run still puts cannot displace the last good one.
+      await putMarker(target, marker, 'cancelled');
+  }
+}
+
+/** `unused`: the sizes of all objects, listed before this call. */
+async function sweep(
+  target: Target,
+  unused: Map<string, number>,
+  signal: AbortSignal | undefined,
+): Promise<Omit<Rotation, 'removedSnapshots'>> {
+  const partial: string[] = [];
+  for await (const { name } of target.list('snapshots'))
+    if (parseManifestPath(name)?.isPartial) partial.push(name);
+  const live = liveRuns(await listMarkers(target));
+  const freed = { removedObjects: 0, freedBytes: 0 };
+  const names = await manifestNames(target);
+  for (const name of names) {
+    signal?.throwIfAborted();
+    const manifest = await manifestUnlessGone(target, name);
+    // Another rotation is at work, and a successor of this snapshot may have taken over its objects.
+    if (!manifest) return freed;
+    for (const { path } of manifest.objects) unused.delete(path);
+  }
+  // A writer that began during the steps above can use a manifest that another rotation removed before it was listed.
+  live.push(...liveRuns(await listMarkers(target)));
+  if ((await manifestNames(target)).some((name) => !names.includes(name))) return freed;
+  await TaskPool.run(async (pool) => {
+    for (const [path, size] of unused) {
+      signal?.throwIfAborted();
+      if (live.some(({ series }) => series === parseObjectPath(path)?.series)) continue;
+      await pool.add(0, () => target.remove(path));
+      freed.removedObjects += 1;
+      freed.freedBytes += size;
+    }
+  });
+  for (const path of partial)
+    if (!live.some(({ name }) => name === parseManifestPath(path)?.name)) await target.remove(path);
+  return freed;
+}
+
+async function manifestUnlessGone(target: Target, name: string): Promise<Manifest | undefined> {
+  try {
+    return await readManifest(target, name);
+  } catch (cause) {
+    if (!isUnreadable(cause)) throw cause;
+    if (cause.code === 'NO_SNAPSHOT') return undefined;
+    const advice = cause.code === 'NEWER' ? '' : ': put back a copy of that file, or delete it';
+    throw new RepositoryError(cause.code, `old backups are not removed, because ${cause.message}${advice}`, {
+      cause,
+    });
+  }
+}

@@ -6,7 +6,7 @@ export const layers = {
     ['network'],
     ['peers'],
     ['acme', 'blobs', 'forwarding', 'leadership', 'pki'],
-    ['enrolment'],
+    ['enrolment', 'survivor'],
     ['status'],
     ['metrics', 'rpc'],
     ['auth', 'grpc', 'operator'],

@@ -37,6 +37,7 @@ export const layers = {
   'src/storage': [
     ['blobs', 'kv'],
     ['etcd', 'lmdb'],
+    ['etcd-files'],
   ],
   'src/storage/blobs': [['.'], ['contract', 's3']],
   'src/adapters': [

@@ -40,6 +40,7 @@ import type { Addresses } from '../rpc/route.js';
 import { collectClusterStatus } from '../status/cluster-status.js';
 import type { Cluster, ClusterStatus, NodeStatus, LocalChunks } from '../status/cluster.js';
 import { NodeStatusReporter, isCorrupt } from '../status/node-status-reporter.js';
+import { OwnCopy } from '../survivor/own-copy.js';
 import type { Backend } from './backend.js';
 import { ClusterBlobs } from './cluster-blobs.js';
 import { ClusterSchema } from './cluster-schema.js';
@@ -78,6 +79,7 @@ export class ClusterBackend implements Backend, Cluster {
   readonly joining: Cluster['joining'];
   private readonly schema: ClusterSchema;
   private readonly blobs: ClusterBlobs;
+  readonly ownCopy: OwnCopy;
   private readonly reporter: NodeStatusReporter;
   /** The members as this node's member has last listed them. */
   private members: readonly ClusterMember[] = [];
@@ -177,8 +179,18 @@ export class ClusterBackend implements Backend, Cluster {
       otherNodes: () => this.otherNodes,
       leads: () => this.leads,
     });
+    this.ownCopy = new OwnCopy({
+      logger,
+      nodeFolder: join(config.serverData, nodeId),
+      peers: () => engine.knownPeers,
+      onRead: (stored) => {
+        this.trust.adopt(stored);
+        this.clusterId = stored.clusterId;
+        this.members = stored.members;
+      },
+    });
     this.reporter = new NodeStatusReporter({
-      ...{ config, settings, engine, peers: this.peers, clock, logger },
+      ...{ config, settings, engine, peers: this.peers, ownCopy: this.ownCopy, clock, logger },
       commitSecret: () => this.directory.commitSecret,
       addresses: () => this.own,
       missing: () => this.missing,
@@ -228,8 +240,10 @@ export class ClusterBackend implements Backend, Cluster {
   async start(beforeAnnouncing?: (store: Store) => Promise<void>): Promise<Store> {
     await this.trust.pki?.start();
     await this.engine.start();
+    this.ownCopy.start();
     await this.engine.whenServing();
     this.store = await this.openStore();
+    await this.ownCopy.close();
     await this.schema.requireKnown(this.store);
     await beforeAnnouncing?.(this.store);
     await awaitCondition(this.end.signal, async () => (await this.trust.start()) && this.join());
@@ -316,10 +330,12 @@ export class ClusterBackend implements Backend, Cluster {
   }
 
   async status(): Promise<ClusterStatus> {
-    const own = this.reporter.status((await this.engine.status()).member);
-    const members = await this.listMembers();
-    const { engine, directory, peers, nodeClient } = this;
-    const settings = { peers: engine.knownPeers };
+    // etcd responds to nothing before its first majority.
+    const engine = this.store ? this.engine : undefined;
+    const own = this.reporter.status((await engine?.status())?.member);
+    const members = engine ? await this.listMembers() : this.members;
+    const { directory, peers, nodeClient } = this;
+    const settings = { peers: this.engine.knownPeers };
     return collectClusterStatus(own, members, { settings, engine, directory, monitor: peers, nodeClient });
   }
 
@@ -347,6 +363,7 @@ export class ClusterBackend implements Backend, Cluster {
     this.end.abort();
     await Promise.all([
       this.statusJob.close(),
+      this.ownCopy.close(),
       this.peers.close(),
       this.leadership.close(),
       this.trust.close(),
@@ -364,7 +381,7 @@ export class ClusterBackend implements Backend, Cluster {
     const onWritten = (bytes: number) => this.engine.maintenance.noteWritten(bytes);
     const { observe } = this;
     const leaderNode = this.leaderLink;
-    const options = { client: this.engine.client, full, onWritten, observe, leaderNode };
+    const options = { client: this.engine.client, full, onWritten, observe, leaderNode, now: this.clock.now };
     return retryStore(this.end.signal, () => EtcdStore.open(options));
   }
 
@@ -437,7 +454,7 @@ export class ClusterBackend implements Backend, Cluster {
 
   private async meet(): Promise<void> {
     try {
-      if (this.directory.secret === undefined) await this.directory.secrets.read();
+      if (!this.announced) await this.directory.secrets.read();
       await this.directory.refresh();
       if (this.announced) return;
       const { own } = this;

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import type { Logger } from 'pino';
+import { ChatError } from '../../chat/errors/chat-error.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';
@@ -30,10 +31,18 @@ export type ClusterBlobsDependencies = {
 
 /** Opens the blob store of a node: the disks of all nodes, and the bucket if one is configured. */
 export class ClusterBlobs {
-  /** Set as soon as the disk is open, so that other nodes need not wait for the bucket. */
-  localChunks: LocalChunks | undefined;
+  /** Other nodes can read from the start, which may never find a majority, and write as soon as the disk is open. */
+  localChunks: LocalChunks;
 
-  constructor(private readonly dependencies: ClusterBlobsDependencies) {}
+  constructor(private readonly dependencies: ClusterBlobsDependencies) {
+    const disk = DiskBlobs.forReading(join(dependencies.nodeFolder, filesFolder));
+    const refuse = async (): Promise<never> => Promise.reject(new ChatError('STORE_UNAVAILABLE'));
+    this.localChunks = {
+      take: refuse,
+      removeHere: refuse,
+      readHere: (chunk, from, to) => disk.read(chunk, from, to, 'node'),
+    };
+  }
 
   async open(turns: BlockScheduler, store: Store | undefined): Promise<BlobStore> {
     const { nodeFolder, s3, nodeClient, logger, signal, otherNodes, leads } = this.dependencies;

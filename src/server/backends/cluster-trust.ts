@@ -16,6 +16,7 @@ import { PeerAccess } from '../peers/peer-access.js';
 import { SecretReconciler } from '../peers/secret-reconciler.js';
 import { NodePki } from '../pki/node-pki.js';
 import type { ClusterStatus } from '../status/cluster.js';
+import type { StoredCluster } from '../survivor/stored-cluster.js';
 
 /** Milliseconds between reads of the members and the secrets: usually, and at least. */
 const interval = 1_000;
@@ -88,6 +89,13 @@ export class ClusterTrust {
       run: async () => this.check(),
       onError: (err) => logger.debug({ err }, "the members or the nodes' secrets cannot be read now"),
     });
+  }
+
+  /** Trusts the nodes that the member's files name, until the member serves. */
+  adopt({ members, records, secrets }: StoredCluster): void {
+    this.members = members;
+    this.directory.adopt(records);
+    if (secrets) this.directory.secrets.adopt(secrets);
   }
 
   /** Call this once the member serves, until it returns true. */

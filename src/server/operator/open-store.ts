@@ -34,14 +34,21 @@ export async function openStore(config: Config): Promise<Store> {
 export async function openMoment(config: Config, onWarning?: (warning: string) => void): Promise<Moment> {
   const { cluster, serverData } = config;
   try {
-    const warning = await checkDataLayout(config);
-    if (warning !== undefined) onWarning?.(warning);
+    await checkLayout(config, onWarning);
     return await requireKnown(
       cluster ? await openNodeMoment(serverData, cluster.nodeId) : await LmdbMoment.open(serverData),
     );
   } catch (cause) {
     throw asStartError(cause);
   }
+}
+
+/** Throws StartError if the configuration overlooks its data. */
+export async function checkLayout(config: Config, onWarning?: (warning: string) => void): Promise<void> {
+  const warning = await checkDataLayout(config).catch((cause: unknown) => {
+    throw asStartError(cause);
+  });
+  if (warning !== undefined) onWarning?.(warning);
 }
 
 /** Closes the store and throws SchemaError if its schema is newer than this program. */

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { newestSchema } from '../../chat/store-access/schema.js';
+import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
 import { NodeSecrets } from './node-secrets.js';
@@ -38,6 +39,17 @@ export type NodeRecord = z.infer<typeof recordSchema>;
 /** Returns undefined for records that no node has written. */
 export function decodeNodeRecord(value: Uint8Array): NodeRecord | undefined {
   return recordSchema.safeParse(parse(value)).data;
+}
+
+/** By node id. `entries`: those with `nodePrefix`. */
+export function decodeNodeRecords(entries: readonly KeyValue[]): ReadonlyMap<string, NodeRecord> {
+    const records = new Map<string, NodeRecord>();
+    for (const { key: stored, value } of entries) {
+      const record = decodeNodeRecord(value);
+      const nodeId = Buffer.from(stored).toString().slice(nodePrefix.length);
+      if (record) records.set(nodeId, record);
+    }
+return records;
 }
 
 /**
@@ -105,12 +117,11 @@ export class NodeDirectory {
   async refresh(): Promise<void> {
     const request = { ...prefixRange(nodePrefix), serializable: true };
     const { kvs } = await this.client.range(request, { deadline });
-    const records = new Map<string, NodeRecord>();
-    for (const { key: stored, value } of kvs) {
-      const record = decodeNodeRecord(value);
-      const nodeId = Buffer.from(stored).toString().slice(nodePrefix.length);
-      if (record) records.set(nodeId, record);
-    }
+    this.records = decodeNodeRecords(kvs);
+  }
+
+  /** Uses these records until the next `refresh`. */
+  adopt(records: ReadonlyMap<string, NodeRecord>): void {
     this.records = records;
   }
 }

@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
+import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
 import { deleteKey, put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
 import type { TxnOperation } from '../../cluster/etcd-client/txn-operations.js';
 
+export const secretPrefix = 's/';
 // These keys are separate from those of the store. Nodes up to 0.3.0 read the first two, once.
 const keys = {
   secret: 's/nodes',
@@ -46,6 +48,25 @@ export function randomSecret(): string {
   return randomBytes(32).toString('base64url');
 }
 
+/** `entries`: those with `secretPrefix`. Undefined if a secret is missing. */
+export function decodeSecrets(entries: readonly KeyValue[]): StoredSecrets | undefined {
+  const secret = find(entries, keys.secret)?.text;
+  const commitSecret = find(entries, keys.commitSecret)?.text;
+  if (secret === undefined || commitSecret === undefined) return undefined;
+  const rotation = find(entries, keys.rotation);
+  return {
+    ...(rotation ? rotationSchema.parse(JSON.parse(rotation.text)) : { holders: [] }),
+    current: { secret, commitSecret },
+    revision: rotation?.revision ?? 0n,
+    requestRevision: find(entries, keys.requested)?.revision ?? 0n,
+  };
+}
+
+function find(entries: readonly KeyValue[], name: string): { text: string; revision: bigint } | undefined {
+  const entry = entries.find(({ key }) => Buffer.from(key).toString() === name);
+  return entry && { text: Buffer.from(entry.value).toString(), revision: entry.modRevision };
+}
+
 /** The secrets that the nodes of a cluster share, in etcd. Methods throw EtcdError. */
 export class NodeSecrets {
   private stored: StoredSecrets | undefined;
@@ -65,34 +86,24 @@ export class NodeSecrets {
 
   /** The first node that finds a secret missing creates it. `serializable`: needs no majority, but may be behind. */
   async read(serializable = true): Promise<StoredSecrets> {
-    const { kvs } = await this.client.range({ ...prefixRange('s/'), serializable }, { deadline });
-    const entries = new Map(
-      kvs.map(({ key, value, modRevision }) => [
-        Buffer.from(key).toString(),
-        { text: Buffer.from(value).toString(), modRevision },
-      ]),
-    );
-    const secret = entries.get(keys.secret)?.text;
-    const commitSecret = entries.get(keys.commitSecret)?.text;
+    const { kvs } = await this.client.range({ ...prefixRange(secretPrefix), serializable }, { deadline });
+    const stored = decodeSecrets(kvs);
     // A full etcd refuses every transaction with a put, even in the branch that is not taken.
-    if (secret === undefined || commitSecret === undefined) {
-      const key = secret === undefined ? keys.secret : keys.commitSecret;
+    if (!stored) {
+      const key = find(kvs, keys.secret) ? keys.commitSecret : keys.secret;
       await this.client.txn(
         { compare: [unchanged(key, 0n)], success: [put(key, randomSecret())] },
         { deadline },
       );
       return this.read(serializable);
     }
-    const rotation = entries.get(keys.rotation);
-    const stored = {
-      ...(rotation ? rotationSchema.parse(JSON.parse(rotation.text)) : { holders: [] }),
-      current: { secret, commitSecret },
-      revision: rotation?.modRevision ?? 0n,
-      requestRevision: entries.get(keys.requested)?.modRevision ?? 0n,
-    };
-    // Concurrent reads can end in any order.
-    if (!this.stored || stored.revision >= this.stored.revision) this.stored = stored;
+    this.adopt(stored);
     return stored;
+  }
+
+  /** Ignores an older state: concurrent reads can end in any order. */
+  adopt(stored: StoredSecrets): void {
+    if (!this.stored || stored.revision >= this.stored.revision) this.stored = stored;
   }
 
   /** Returns false if another node was faster. A new `next` fulfils the request for a rotation. */

@@ -11,20 +11,21 @@ import { siteStatus } from './site-status.js';
 
 export type ClusterStatusDependencies = {
   readonly settings: Pick<ClusterConfig, 'peers'>;
-  readonly engine: Pick<Engine, 'diverged'>;
+  /** Undefined if its member would not respond. */
+  readonly engine: Pick<Engine, 'diverged'> | undefined;
   readonly directory: NodeDirectory;
   readonly monitor: Pick<PeerMonitor, 'addresses'>;
   readonly nodeClient: Pick<NodeClient, 'getNode'>;
 };
 
-/** Asks every other node for its status. `members`: undefined if etcd does not list them; then the configured peers count. */
+/** Asks every other node for its status. `members`: none if etcd does not list them; then the configured peers count. */
 export async function collectClusterStatus(
   own: NodeStatus,
   members: readonly ClusterMember[] | undefined,
   dependencies: ClusterStatusDependencies,
 ): Promise<ClusterStatus> {
   const { settings, engine, directory } = dependencies;
-  const peers = members
+  const peers = members?.length
     ? members.map((member) => ({ ...member, memberId: member.id, id: member.name || member.address }))
     : Object.entries(settings.peers).map(([id, address]) => ({
         id,
@@ -33,7 +34,7 @@ export async function collectClusterStatus(
         memberId: '',
       }));
   // A node that has just joined has not announced its addresses yet.
-  if (peers.some(({ id }) => !directory.get(id))) await directory.refresh().catch(() => undefined);
+  if (engine && peers.some(({ id }) => !directory.get(id))) await directory.refresh().catch(() => undefined);
   const nodes = await Promise.all(
     peers.map(async ({ id, address, learner, memberId }) => ({
       learner,
@@ -42,7 +43,7 @@ export async function collectClusterStatus(
     })),
   );
   const isSilent = ({ status }: (typeof nodes)[number]) => status.health === NodeHealth.UNREACHABLE;
-  const diverged = nodes.some(isSilent) ? await engine.diverged() : new Set<string>();
+  const diverged = engine && nodes.some(isSilent) ? await engine.diverged() : new Set<string>();
   for (const node of nodes) if (isSilent(node)) node.status.diverged = diverged.has(node.memberId);
   const voters = nodes.filter(({ learner }) => !learner);
   const healthy = voters.filter(({ status }) => status.health === NodeHealth.HEALTHY).length;

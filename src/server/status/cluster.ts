@@ -9,6 +9,7 @@ import type { Leadership } from '../leadership/leadership.js';
 import type { PeerAccess } from '../peers/peer-access.js';
 import type { NodeIdentity } from '../peers/peer-headers.js';
 import type { NodePki } from '../pki/node-pki.js';
+import type { OwnCopy } from '../survivor/own-copy.js';
 import type { SettingDigests } from './settings-comparison.js';
 import type { SiteStatus } from './site-status.js';
 import type { Joining } from '../enrolment/joining.js';
@@ -46,6 +47,8 @@ export interface Cluster {
   readonly leaderChanges: number;
   /** Undefined for a single server. */
   readonly peerAccess?: PeerAccess;
+  /** Undefined for a single server. */
+  readonly ownCopy?: Pick<OwnCopy, 'logEnd'>;
   /** Undefined unless this is a managed node. */
   readonly pki?: Pick<NodePki, 'rotate' | 'progress' | 'authorityRevision'> | undefined;
   /** Undefined unless this is a managed node. */
@@ -54,7 +57,7 @@ export interface Cluster {
   packs?: PackTotals | undefined;
   /** Undefined if there are no other nodes. */
   readonly forwardingTarget?: ForwardingTarget;
-  /** Undefined if there are no other nodes, and while this one is starting. */
+  /** Undefined if there are no other nodes. Only reads while this one is starting. */
   readonly localChunks?: LocalChunks | undefined;
 }
 

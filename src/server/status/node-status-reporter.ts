@@ -13,6 +13,7 @@ import type { ClusterConfig, Config } from '../config/config.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import type { PeerMonitor } from '../peers/peer-monitor.js';
 import { build, version } from '../process/version.js';
+import type { OwnCopy } from '../survivor/own-copy.js';
 import type { NodeStatus } from './cluster.js';
 import { SettingsComparison } from './settings-comparison.js';
 import { sharedSettings } from './shared-settings.js';
@@ -28,6 +29,7 @@ export type NodeStatusDependencies = {
   readonly settings: ClusterConfig;
   readonly engine: Engine;
   readonly peers: PeerMonitor;
+  readonly ownCopy: Pick<OwnCopy, 'database'>;
   readonly clock: ServiceClock;
   readonly logger: Logger;
   readonly commitSecret: () => string | undefined;
@@ -102,7 +104,11 @@ export class NodeStatusReporter {
       ...copies,
       ...encodeClock(clock.read()),
     };
-    if (!member) return { ...base, health: NodeHealth.NO_QUORUM, fault: this.fault };
+    if (!member) {
+      const { revision = 0, sizeBytes = 0 } = this.dependencies.ownCopy.database ?? {};
+      const stored = { appliedRevision: BigInt(revision), databaseBytes: BigInt(sizeBytes) };
+      return { ...base, ...stored, health: NodeHealth.NO_QUORUM, fault: this.fault };
+    }
     const reaches = this.dependencies.reaches(member);
     const voting = member.leads && reaches ? NodeRole.LEADER : NodeRole.FOLLOWER;
     return {

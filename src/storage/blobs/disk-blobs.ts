@@ -52,6 +52,11 @@ export class DiskBlobs implements BlobStore {
     return new DiskBlobs(folder, reserve, turns);
   }
 
+  /** Unlike `open`, creates and removes nothing. */
+  static forReading(folder: string): DiskBlobs {
+    return new DiskBlobs(folder, 0, new BlockScheduler());
+  }
+
   async put(
     name: string,
     bytes: AsyncIterable<Uint8Array, unknown>,

@@ -53,6 +53,8 @@ export type EtcdStoreOptions = {
   readonly leaderNode?: LeaderNode;
   /** Called after each batch of commits. */
   readonly observe?: (report: BatchReport) => void;
+  /** Dates each batch in the Raft log. Default: batches have no time. */
+  readonly now?: () => number;
 };
 
 /** The store that all nodes of a cluster share. Uses this node's etcd member. */
@@ -81,6 +83,7 @@ export class EtcdStore implements Store {
       keyspace: this.keyspace,
       leader: this.leader,
       space: this.space,
+      now: options.now,
       observe: options.observe ?? (() => undefined),
     });
     const { leaderNode } = options;

@@ -24,6 +24,7 @@ export type GroupCommitDependencies = {
   readonly leader: Pick<LeaderWatch, 'begin' | 'observe'>;
   readonly space: Space;
   readonly observe: (report: BatchReport) => void;
+  readonly now?: (() => number) | undefined;
 };
 
 type Pending = {
@@ -180,6 +181,7 @@ export class GroupCommit {
       const request = encodeBatch(
         batch.map(({ commit }) => commit),
         keyspace,
+        this.dependencies.now?.(),
       );
       const deadline = Math.min(...batch.map(({ expires }) => expires)) - begun;
       const answer = await client.txnBytes(request, { deadline, signal: call.signal });

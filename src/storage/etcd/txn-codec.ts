@@ -1,5 +1,6 @@
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { Compare_CompareTarget } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
+import type { TxnRequest } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import { readFields, readMessage } from '../../cluster/etcd-client/read-fields.js';
 import { readHeader } from '../../cluster/etcd-client/response-header.js';
 import type { ResponseHeader } from '../../cluster/etcd-client/response-header.js';
@@ -9,10 +10,10 @@ import type { Keyspace } from './keyspace.js';
 
 /** Field numbers in proto/etcd. */
 const txnFields = { compare: 1, success: 2, failure: 3 } as const;
-const opFields = { put: 2, deleteRange: 3, txn: 4 } as const;
+const opFields = { range: 1, put: 2, deleteRange: 3, txn: 4 } as const;
 const compareFields = { target: 2, key: 3, modRevision: 6 } as const;
 const putFields = { key: 1, value: 2 } as const;
-const rangeFields = { key: 1, rangeEnd: 2 } as const;
+const rangeFields = { key: 1, rangeEnd: 2, limit: 3 } as const;
 const answerFields = { header: 1, succeeded: 2, responses: 3 } as const;
 const responseFields = { txn: 4 } as const;
 
@@ -21,9 +22,9 @@ const neverHeld = -1;
 
 /**
  * Encodes several commits as one etcd transaction. Each commit is a nested transaction with its own checks
- * and outcome.
+ * and outcome. `time`: milliseconds since 1970, for `batchTime`.
  */
-export function encodeBatch(commits: readonly Commit[], keyspace: Keyspace): Buffer {
+export function encodeBatch(commits: readonly Commit[], keyspace: Keyspace, time?: number): Buffer {
   const writer = new BinaryWriter();
   for (const commit of commits) {
     writeMessage(writer, txnFields.success, () => {
@@ -31,6 +32,7 @@ export function encodeBatch(commits: readonly Commit[], keyspace: Keyspace): Buf
     });
   }
   if (commits.some(hasPuts)) writeNeverDone(writer, keyspace);
+  if (time !== undefined) writeTime(writer, keyspace, time);
   const { buffer, byteOffset, length } = writer.finish();
   return Buffer.from(buffer, byteOffset, length);
 }
@@ -52,6 +54,16 @@ export function decodeBatch(
   if (!header || succeeded.length !== count) throw new Error('etcd answered to another number of commits');
   const { revision } = header;
   return { header, results: succeeded.map((ok) => ({ ok, revision })) };
+}
+
+/** Whether `encodeBatch` has written a transaction of the Raft log. */
+export function isBatch({ success }: TxnRequest): boolean {
+  return success[0]?.request.case === 'requestTxn';
+}
+
+export function batchTime({ failure }: TxnRequest): number | undefined {
+  const last = failure.at(-1)?.request;
+  return last?.case === 'requestRange' ? Number(last.value.limit) : undefined;
 }
 
 export function hasPuts({ writes }: Commit): boolean {
@@ -85,6 +97,16 @@ function readSucceeded(reader: BinaryReader, end: number): boolean {
 function writeNeverDone(writer: BinaryWriter, { all }: Keyspace): void {
   writeMessage(writer, txnFields.failure, () => {
     writeMessage(writer, opFields.put, () => writeBytes(writer, putFields.key, all.key));
+  });
+}
+
+/** etcd's log has no times. The limit of a read that never runs brings one there, and nothing into the database. */
+function writeTime(writer: BinaryWriter, { all }: Keyspace, time: number): void {
+  writeMessage(writer, txnFields.failure, () => {
+    writeMessage(writer, opFields.range, () => {
+      writeBytes(writer, rangeFields.key, all.key);
+      writer.tag(rangeFields.limit, WireType.Varint).int64(Math.ceil(time));
+    });
   });
 }
 

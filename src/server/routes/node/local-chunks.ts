@@ -7,7 +7,7 @@ import type { LocalChunks } from '../../status/cluster.js';
 
 /**
  * The chunks of files that this node shares with the others. Throws TOKEN_MALFORMED unless one of them makes the
- * call, and STORE_UNAVAILABLE while this node is starting.
+ * call, and STORE_UNAVAILABLE on a single server.
  */
 export function localChunks(call: RequestContext): LocalChunks {
   requireNode(call);

@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/internal/v1/node.proto.
  */
 export const file_holdfast_internal_v1_node: GenFile = /*@__PURE__*/
-  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSIfCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCCKWAQoPR2V0Tm9kZVJlc3BvbnNlEh8KBG5vZGUYASABKAsyES5ob2xkZmFzdC52MS5Ob2RlEioKBWNsb2NrGAIgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ2xvY2sSNgoIc2V0dGluZ3MYAyABKAsyJC5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cyKUAQoOU2V0dGluZ0RpZ2VzdHMSDgoGa2V5X2lkGAEgASgJEkIKB2RpZ2VzdHMYAiADKAsyMS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cy5EaWdlc3RzRW50cnkaLgoMRGlnZXN0c0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWQoFQ2xvY2sSEQoJd2FsbF90aW1lGAEgASgBEhkKDHNlcnZpY2VfdGltZRgCIAEoAUgAiAEBEhEKCWNvbmZpcm1lZBgDIAEoCEIPCg1fc2VydmljZV90aW1lIo8BChBTaGFyZUxpdmVSZXF1ZXN0Ei4KB3ByZXNlbnQYASADKAsyHS5ob2xkZmFzdC5pbnRlcm5hbC52MS5QcmVzZW50EiMKBnR5cGluZxgCIAMoCzITLmhvbGRmYXN0LnYxLlR5cGluZxImCgVjYWxscxgDIAMoCzIXLmhvbGRmYXN0LnYxLkNhbGxTaWduYWwiSAoHUHJlc2VudBISCgphY2NvdW50X2lkGAEgASgJEhIKCmFjdGl2ZV9mb3IYAiABKA0SFQoNY29ubmVjdGVkX2ZvchgDIAEoDSITChFTaGFyZUxpdmVSZXNwb25zZSKjAQoNQ29tbWl0UmVxdWVzdBINCgVub25jZRgBIAEoDBINCgVwcm9vZhgCIAEoDBI2Cgdjb21taXRzGAMgAygLMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuRm9yd2FyZGVkQ29tbWl0EjwKCm9wZXJhdGlvbnMYBCADKAsyKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRPcGVyYXRpb24igAEKEkZvcndhcmRlZE9wZXJhdGlvbhIOCgZudW1iZXIYASABKA0SDwoHZXhwaXJlcxgCIAEoARIXCg9jb252ZXJzYXRpb25faWQYAyABKAkSDQoFZXBvY2gYBCABKA0SDgoGdW5zdXJlGAUgASgIEhEKCW9wZXJhdGlvbhgGIAEoCSLVAQoQT3BlcmF0aW9uT3V0Y29tZRIOCgZudW1iZXIYASABKA0SNQoGc3RhdHVzGAIgASgOMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuT3BlcmF0aW9uU3RhdHVzEg0KBWVwb2NoGAMgASgNEhAKCHJldmlzaW9uGAQgASgDEg4KBnJlc3VsdBgFIAEoCRIOCgZyZWFzb24YBiABKAkSDwoHbWVzc2FnZRgHIAEoCRIYCgtyZXRyeV9kZWxheRgIIAEoDUgAiAEBQg4KDF9yZXRyeV9kZWxheSKSAQoPRm9yd2FyZGVkQ29tbWl0Eg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEi4KBmNoZWNrcxgDIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleUNoZWNrEi4KBndyaXRlcxgEIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleVdyaXRlIikKCEtleUNoZWNrEgsKA2tleRgBIAEoDBIQCghyZXZpc2lvbhgCIAEoAyJBCghLZXlXcml0ZRILCgNrZXkYASABKAwSDwoFdmFsdWUYAiABKAxIABINCgNlbmQYAyABKAxIAEIICgZjaGFuZ2Ui5QEKDkNvbW1pdFJlc3BvbnNlEg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjUKCG91dGNvbWVzGAMgAygLMiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0T3V0Y29tZRIPCgdsZWF2aW5nGAQgASgIEg0KBWNsb2NrGAUgASgBEhoKEm9wZXJhdGlvbnNfdmVyc2lvbhgGIAEoDRJCChJvcGVyYXRpb25fb3V0Y29tZXMYByADKAsyJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25PdXRjb21lImoKDUNvbW1pdE91dGNvbWUSDgoGbnVtYmVyGAEgASgNEhAKCHJldmlzaW9uGAIgASgDEg0KBWVycm9yGAMgASgJEg8KB21lc3NhZ2UYBCABKAkSFwoPZmFpbGVkX3JldmlzaW9uGAUgASgDIjMKBVBpZWNlEgwKBG5hbWUYASABKAkSDAoEc2l6ZRgCIAEoDRIOCgZoYXNoZXMYAyABKAwiTgoQVGFrZVBpZWNlUmVxdWVzdBIqCgVwaWVjZRgBIAEoCzIbLmhvbGRmYXN0LmludGVybmFsLnYxLlBpZWNlEg4KBmhvbGRlchgCIAEoCSITChFUYWtlUGllY2VSZXNwb25zZSJYChBSZWFkUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDAoEZnJvbRgCIAEoDRIKCgJ0bxgDIAEoDSIhChFSZWFkUGllY2VSZXNwb25zZRIMCgRkYXRhGAEgASgMIiQKE1JlbW92ZVBpZWNlc1JlcXVlc3QSDQoFbmFtZXMYASADKAkiFgoUUmVtb3ZlUGllY2VzUmVzcG9uc2UiIwoSU2VhcmNoSW5kZXhSZXF1ZXN0Eg0KBXF1ZXJ5GAEgASgJIiUKE1NlYXJjaEluZGV4UmVzcG9uc2USDgoGYW5zd2VyGAEgASgJIhUKE0dldENhbmRpZGFjeVJlcXVlc3QigwEKFEdldENhbmRpZGFjeVJlc3BvbnNlEhAKCGVsaWdpYmxlGAEgASgIEhUKDWFwcGxpZWRfaW5kZXgYAiABKAQSDwoHdmVyc2lvbhgDIAEoCRIxCglsYXN0X21vdmUYBCABKAsyHi5ob2xkZmFzdC5pbnRlcm5hbC52MS5MYXN0TW92ZSInCghMYXN0TW92ZRILCgNhZ2UYASABKAESDgoGc3RyZWFrGAIgASgNIjgKFFByb2JlUmFmdFBvcnRSZXF1ZXN0Eg8KB25vZGVfaWQYASABKAkSDwoHdGltZW91dBgCIAEoDSI9ChVQcm9iZVJhZnRQb3J0UmVzcG9uc2USFgoJcmVhY2hhYmxlGAEgASgISACIAQFCDAoKX3JlYWNoYWJsZSqoAQoPT3BlcmF0aW9uU3RhdHVzEiAKHE9QRVJBVElPTl9TVEFUVVNfVU5TUEVDSUZJRUQQABIZChVPUEVSQVRJT05fU1RBVFVTX0RPTkUQARIcChhPUEVSQVRJT05fU1RBVFVTX1JFRlVTRUQQAhIbChdPUEVSQVRJT05fU1RBVFVTX0ZFTkNFRBADEh0KGU9QRVJBVElPTl9TVEFUVVNfREVDTElORUQQBDL2BgoLTm9kZVNlcnZpY2USVgoHR2V0Tm9kZRIkLmhvbGRmYXN0LmludGVybmFsLnYxLkdldE5vZGVSZXF1ZXN0GiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Tm9kZVJlc3BvbnNlElwKCVNoYXJlTGl2ZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlNoYXJlTGl2ZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5TaGFyZUxpdmVSZXNwb25zZRJXCgZDb21taXQSIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRSZXF1ZXN0GiQuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0UmVzcG9uc2UoATABElwKCVRha2VQaWVjZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlRha2VQaWVjZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlUGllY2VSZXNwb25zZRJeCglSZWFkUGllY2USJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkUGllY2VSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVhZFBpZWNlUmVzcG9uc2UwARJlCgxSZW1vdmVQaWVjZXMSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZW1vdmVQaWVjZXNSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVtb3ZlUGllY2VzUmVzcG9uc2USYgoLU2VhcmNoSW5kZXgSKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZWFyY2hJbmRleFJlcXVlc3QaKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZWFyY2hJbmRleFJlc3BvbnNlEmUKDEdldENhbmRpZGFjeRIpLmhvbGRmYXN0LmludGVybmFsLnYxLkdldENhbmRpZGFjeVJlcXVlc3QaKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXRDYW5kaWRhY3lSZXNwb25zZRJoCg1Qcm9iZVJhZnRQb3J0EiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUHJvYmVSYWZ0UG9ydFJlcXVlc3QaKy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Qcm9iZVJhZnRQb3J0UmVzcG9uc2ViBnByb3RvMw", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
+  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9ub2RlLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSIwCg5HZXROb2RlUmVxdWVzdBINCgVwcm9iZRgBIAEoCBIPCgdsb2dfZW5kGAIgASgIIsUBCg9HZXROb2RlUmVzcG9uc2USHwoEbm9kZRgBIAEoCzIRLmhvbGRmYXN0LnYxLk5vZGUSKgoFY2xvY2sYAiABKAsyGy5ob2xkZmFzdC5pbnRlcm5hbC52MS5DbG9jaxI2CghzZXR0aW5ncxgDIAEoCzIkLmhvbGRmYXN0LmludGVybmFsLnYxLlNldHRpbmdEaWdlc3RzEi0KB2xvZ19lbmQYBCABKAsyHC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Mb2dFbmQiVwoGTG9nRW5kEgwKBHRlcm0YASABKAQSDQoFaW5kZXgYAiABKAQSHAoPbGFzdF93cml0ZV90aW1lGAMgASgBSACIAQFCEgoQX2xhc3Rfd3JpdGVfdGltZSKUAQoOU2V0dGluZ0RpZ2VzdHMSDgoGa2V5X2lkGAEgASgJEkIKB2RpZ2VzdHMYAiADKAsyMS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZXR0aW5nRGlnZXN0cy5EaWdlc3RzRW50cnkaLgoMRGlnZXN0c0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWQoFQ2xvY2sSEQoJd2FsbF90aW1lGAEgASgBEhkKDHNlcnZpY2VfdGltZRgCIAEoAUgAiAEBEhEKCWNvbmZpcm1lZBgDIAEoCEIPCg1fc2VydmljZV90aW1lIo8BChBTaGFyZUxpdmVSZXF1ZXN0Ei4KB3ByZXNlbnQYASADKAsyHS5ob2xkZmFzdC5pbnRlcm5hbC52MS5QcmVzZW50EiMKBnR5cGluZxgCIAMoCzITLmhvbGRmYXN0LnYxLlR5cGluZxImCgVjYWxscxgDIAMoCzIXLmhvbGRmYXN0LnYxLkNhbGxTaWduYWwiSAoHUHJlc2VudBISCgphY2NvdW50X2lkGAEgASgJEhIKCmFjdGl2ZV9mb3IYAiABKA0SFQoNY29ubmVjdGVkX2ZvchgDIAEoDSITChFTaGFyZUxpdmVSZXNwb25zZSKjAQoNQ29tbWl0UmVxdWVzdBINCgVub25jZRgBIAEoDBINCgVwcm9vZhgCIAEoDBI2Cgdjb21taXRzGAMgAygLMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuRm9yd2FyZGVkQ29tbWl0EjwKCm9wZXJhdGlvbnMYBCADKAsyKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Gb3J3YXJkZWRPcGVyYXRpb24igAEKEkZvcndhcmRlZE9wZXJhdGlvbhIOCgZudW1iZXIYASABKA0SDwoHZXhwaXJlcxgCIAEoARIXCg9jb252ZXJzYXRpb25faWQYAyABKAkSDQoFZXBvY2gYBCABKA0SDgoGdW5zdXJlGAUgASgIEhEKCW9wZXJhdGlvbhgGIAEoCSLVAQoQT3BlcmF0aW9uT3V0Y29tZRIOCgZudW1iZXIYASABKA0SNQoGc3RhdHVzGAIgASgOMiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuT3BlcmF0aW9uU3RhdHVzEg0KBWVwb2NoGAMgASgNEhAKCHJldmlzaW9uGAQgASgDEg4KBnJlc3VsdBgFIAEoCRIOCgZyZWFzb24YBiABKAkSDwoHbWVzc2FnZRgHIAEoCRIYCgtyZXRyeV9kZWxheRgIIAEoDUgAiAEBQg4KDF9yZXRyeV9kZWxheSKSAQoPRm9yd2FyZGVkQ29tbWl0Eg4KBm51bWJlchgBIAEoDRIPCgdleHBpcmVzGAIgASgBEi4KBmNoZWNrcxgDIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleUNoZWNrEi4KBndyaXRlcxgEIAMoCzIeLmhvbGRmYXN0LmludGVybmFsLnYxLktleVdyaXRlIikKCEtleUNoZWNrEgsKA2tleRgBIAEoDBIQCghyZXZpc2lvbhgCIAEoAyJBCghLZXlXcml0ZRILCgNrZXkYASABKAwSDwoFdmFsdWUYAiABKAxIABINCgNlbmQYAyABKAxIAEIICgZjaGFuZ2Ui5QEKDkNvbW1pdFJlc3BvbnNlEg0KBW5vbmNlGAEgASgMEg0KBXByb29mGAIgASgMEjUKCG91dGNvbWVzGAMgAygLMiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0T3V0Y29tZRIPCgdsZWF2aW5nGAQgASgIEg0KBWNsb2NrGAUgASgBEhoKEm9wZXJhdGlvbnNfdmVyc2lvbhgGIAEoDRJCChJvcGVyYXRpb25fb3V0Y29tZXMYByADKAsyJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5PcGVyYXRpb25PdXRjb21lImoKDUNvbW1pdE91dGNvbWUSDgoGbnVtYmVyGAEgASgNEhAKCHJldmlzaW9uGAIgASgDEg0KBWVycm9yGAMgASgJEg8KB21lc3NhZ2UYBCABKAkSFwoPZmFpbGVkX3JldmlzaW9uGAUgASgDIjMKBVBpZWNlEgwKBG5hbWUYASABKAkSDAoEc2l6ZRgCIAEoDRIOCgZoYXNoZXMYAyABKAwiTgoQVGFrZVBpZWNlUmVxdWVzdBIqCgVwaWVjZRgBIAEoCzIbLmhvbGRmYXN0LmludGVybmFsLnYxLlBpZWNlEg4KBmhvbGRlchgCIAEoCSITChFUYWtlUGllY2VSZXNwb25zZSJYChBSZWFkUGllY2VSZXF1ZXN0EioKBXBpZWNlGAEgASgLMhsuaG9sZGZhc3QuaW50ZXJuYWwudjEuUGllY2USDAoEZnJvbRgCIAEoDRIKCgJ0bxgDIAEoDSIhChFSZWFkUGllY2VSZXNwb25zZRIMCgRkYXRhGAEgASgMIiQKE1JlbW92ZVBpZWNlc1JlcXVlc3QSDQoFbmFtZXMYASADKAkiFgoUUmVtb3ZlUGllY2VzUmVzcG9uc2UiIwoSU2VhcmNoSW5kZXhSZXF1ZXN0Eg0KBXF1ZXJ5GAEgASgJIiUKE1NlYXJjaEluZGV4UmVzcG9uc2USDgoGYW5zd2VyGAEgASgJIhUKE0dldENhbmRpZGFjeVJlcXVlc3QigwEKFEdldENhbmRpZGFjeVJlc3BvbnNlEhAKCGVsaWdpYmxlGAEgASgIEhUKDWFwcGxpZWRfaW5kZXgYAiABKAQSDwoHdmVyc2lvbhgDIAEoCRIxCglsYXN0X21vdmUYBCABKAsyHi5ob2xkZmFzdC5pbnRlcm5hbC52MS5MYXN0TW92ZSInCghMYXN0TW92ZRILCgNhZ2UYASABKAESDgoGc3RyZWFrGAIgASgNIjgKFFByb2JlUmFmdFBvcnRSZXF1ZXN0Eg8KB25vZGVfaWQYASABKAkSDwoHdGltZW91dBgCIAEoDSI9ChVQcm9iZVJhZnRQb3J0UmVzcG9uc2USFgoJcmVhY2hhYmxlGAEgASgISACIAQFCDAoKX3JlYWNoYWJsZSqoAQoPT3BlcmF0aW9uU3RhdHVzEiAKHE9QRVJBVElPTl9TVEFUVVNfVU5TUEVDSUZJRUQQABIZChVPUEVSQVRJT05fU1RBVFVTX0RPTkUQARIcChhPUEVSQVRJT05fU1RBVFVTX1JFRlVTRUQQAhIbChdPUEVSQVRJT05fU1RBVFVTX0ZFTkNFRBADEh0KGU9QRVJBVElPTl9TVEFUVVNfREVDTElORUQQBDL2BgoLTm9kZVNlcnZpY2USVgoHR2V0Tm9kZRIkLmhvbGRmYXN0LmludGVybmFsLnYxLkdldE5vZGVSZXF1ZXN0GiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuR2V0Tm9kZVJlc3BvbnNlElwKCVNoYXJlTGl2ZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlNoYXJlTGl2ZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5TaGFyZUxpdmVSZXNwb25zZRJXCgZDb21taXQSIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Db21taXRSZXF1ZXN0GiQuaG9sZGZhc3QuaW50ZXJuYWwudjEuQ29tbWl0UmVzcG9uc2UoATABElwKCVRha2VQaWVjZRImLmhvbGRmYXN0LmludGVybmFsLnYxLlRha2VQaWVjZVJlcXVlc3QaJy5ob2xkZmFzdC5pbnRlcm5hbC52MS5UYWtlUGllY2VSZXNwb25zZRJeCglSZWFkUGllY2USJi5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZWFkUGllY2VSZXF1ZXN0GicuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVhZFBpZWNlUmVzcG9uc2UwARJlCgxSZW1vdmVQaWVjZXMSKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5SZW1vdmVQaWVjZXNSZXF1ZXN0GiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVtb3ZlUGllY2VzUmVzcG9uc2USYgoLU2VhcmNoSW5kZXgSKC5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZWFyY2hJbmRleFJlcXVlc3QaKS5ob2xkZmFzdC5pbnRlcm5hbC52MS5TZWFyY2hJbmRleFJlc3BvbnNlEmUKDEdldENhbmRpZGFjeRIpLmhvbGRmYXN0LmludGVybmFsLnYxLkdldENhbmRpZGFjeVJlcXVlc3QaKi5ob2xkZmFzdC5pbnRlcm5hbC52MS5HZXRDYW5kaWRhY3lSZXNwb25zZRJoCg1Qcm9iZVJhZnRQb3J0EiouaG9sZGZhc3QuaW50ZXJuYWwudjEuUHJvYmVSYWZ0UG9ydFJlcXVlc3QaKy5ob2xkZmFzdC5pbnRlcm5hbC52MS5Qcm9iZVJhZnRQb3J0UmVzcG9uc2ViBnByb3RvMw", [file_holdfast_v1_cluster, file_holdfast_v1_message]);
 
 /**
  * @generated from message holdfast.internal.v1.GetNodeRequest
@@ -28,6 +28,13 @@ export type GetNodeRequest = Message<"holdfast.internal.v1.GetNodeRequest"> & {
    * @generated from field: bool probe = 1;
    */
   probe: boolean;
+
+  /**
+   * Asks a node without a majority how far its copy goes.
+   *
+   * @generated from field: bool log_end = 2;
+   */
+  logEnd: boolean;
 };
 
 /**
@@ -59,6 +66,13 @@ export type GetNodeResponse = Message<"holdfast.internal.v1.GetNodeResponse"> & 
    * @generated from field: holdfast.internal.v1.SettingDigests settings = 3;
    */
   settings?: SettingDigests | undefined;
+
+  /**
+   * Only on request, and only from a node without a majority.
+   *
+   * @generated from field: holdfast.internal.v1.LogEnd log_end = 4;
+   */
+  logEnd?: LogEnd | undefined;
 };
 
 /**
@@ -67,6 +81,37 @@ export type GetNodeResponse = Message<"holdfast.internal.v1.GetNodeResponse"> & 
  */
 export const GetNodeResponseSchema: GenMessage<GetNodeResponse> = /*@__PURE__*/
   messageDesc(file_holdfast_internal_v1_node, 1);
+
+/**
+ * The last entry of a member's Raft log, committed or not.
+ *
+ * @generated from message holdfast.internal.v1.LogEnd
+ */
+export type LogEnd = Message<"holdfast.internal.v1.LogEnd"> & {
+  /**
+   * @generated from field: uint64 term = 1;
+   */
+  term: bigint;
+
+  /**
+   * @generated from field: uint64 index = 2;
+   */
+  index: bigint;
+
+  /**
+   * Of the last write to the store, in milliseconds since 1970. Missing if the log does not tell.
+   *
+   * @generated from field: optional double last_write_time = 3;
+   */
+  lastWriteTime?: number | undefined;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.LogEnd.
+ * Use `create(LogEndSchema)` to create a new message.
+ */
+export const LogEndSchema: GenMessage<LogEnd> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_node, 2);
 
 /**
  * HMACs of the settings that should be equal on all nodes, with the nodes' second secret as the key.
@@ -94,7 +139,7 @@ export type SettingDigests = Message<"holdfast.internal.v1.SettingDigests"> & {
  * Use `create(SettingDigestsSchema)` to create a new message.
  */
 export const SettingDigestsSchema: GenMessage<SettingDigests> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 2);
+  messageDesc(file_holdfast_internal_v1_node, 3);
 
 /**
  * Times are milliseconds since 1970.
@@ -129,7 +174,7 @@ export type Clock = Message<"holdfast.internal.v1.Clock"> & {
  * Use `create(ClockSchema)` to create a new message.
  */
 export const ClockSchema: GenMessage<Clock> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 3);
+  messageDesc(file_holdfast_internal_v1_node, 4);
 
 /**
  * Times are milliseconds from now on, since clocks differ.
@@ -158,7 +203,7 @@ export type ShareLiveRequest = Message<"holdfast.internal.v1.ShareLiveRequest"> 
  * Use `create(ShareLiveRequestSchema)` to create a new message.
  */
 export const ShareLiveRequestSchema: GenMessage<ShareLiveRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 4);
+  messageDesc(file_holdfast_internal_v1_node, 5);
 
 /**
  * @generated from message holdfast.internal.v1.Present
@@ -185,7 +230,7 @@ export type Present = Message<"holdfast.internal.v1.Present"> & {
  * Use `create(PresentSchema)` to create a new message.
  */
 export const PresentSchema: GenMessage<Present> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 5);
+  messageDesc(file_holdfast_internal_v1_node, 6);
 
 /**
  * @generated from message holdfast.internal.v1.ShareLiveResponse
@@ -198,7 +243,7 @@ export type ShareLiveResponse = Message<"holdfast.internal.v1.ShareLiveResponse"
  * Use `create(ShareLiveResponseSchema)` to create a new message.
  */
 export const ShareLiveResponseSchema: GenMessage<ShareLiveResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 6);
+  messageDesc(file_holdfast_internal_v1_node, 7);
 
 /**
  * @generated from message holdfast.internal.v1.CommitRequest
@@ -238,7 +283,7 @@ export type CommitRequest = Message<"holdfast.internal.v1.CommitRequest"> & {
  * Use `create(CommitRequestSchema)` to create a new message.
  */
 export const CommitRequestSchema: GenMessage<CommitRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 7);
+  messageDesc(file_holdfast_internal_v1_node, 8);
 
 /**
  * A change to a conversation, which the other node authorises, orders and commits.
@@ -290,7 +335,7 @@ export type ForwardedOperation = Message<"holdfast.internal.v1.ForwardedOperatio
  * Use `create(ForwardedOperationSchema)` to create a new message.
  */
 export const ForwardedOperationSchema: GenMessage<ForwardedOperation> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 8);
+  messageDesc(file_holdfast_internal_v1_node, 9);
 
 /**
  * @generated from message holdfast.internal.v1.OperationOutcome
@@ -350,7 +395,7 @@ export type OperationOutcome = Message<"holdfast.internal.v1.OperationOutcome"> 
  * Use `create(OperationOutcomeSchema)` to create a new message.
  */
 export const OperationOutcomeSchema: GenMessage<OperationOutcome> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 9);
+  messageDesc(file_holdfast_internal_v1_node, 10);
 
 /**
  * @generated from message holdfast.internal.v1.ForwardedCommit
@@ -387,7 +432,7 @@ export type ForwardedCommit = Message<"holdfast.internal.v1.ForwardedCommit"> & 
  * Use `create(ForwardedCommitSchema)` to create a new message.
  */
 export const ForwardedCommitSchema: GenMessage<ForwardedCommit> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 10);
+  messageDesc(file_holdfast_internal_v1_node, 11);
 
 /**
  * @generated from message holdfast.internal.v1.KeyCheck
@@ -411,7 +456,7 @@ export type KeyCheck = Message<"holdfast.internal.v1.KeyCheck"> & {
  * Use `create(KeyCheckSchema)` to create a new message.
  */
 export const KeyCheckSchema: GenMessage<KeyCheck> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 11);
+  messageDesc(file_holdfast_internal_v1_node, 12);
 
 /**
  * @generated from message holdfast.internal.v1.KeyWrite
@@ -453,7 +498,7 @@ export type KeyWrite = Message<"holdfast.internal.v1.KeyWrite"> & {
  * Use `create(KeyWriteSchema)` to create a new message.
  */
 export const KeyWriteSchema: GenMessage<KeyWrite> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 12);
+  messageDesc(file_holdfast_internal_v1_node, 13);
 
 /**
  * @generated from message holdfast.internal.v1.CommitResponse
@@ -508,7 +553,7 @@ export type CommitResponse = Message<"holdfast.internal.v1.CommitResponse"> & {
  * Use `create(CommitResponseSchema)` to create a new message.
  */
 export const CommitResponseSchema: GenMessage<CommitResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 13);
+  messageDesc(file_holdfast_internal_v1_node, 14);
 
 /**
  * @generated from message holdfast.internal.v1.CommitOutcome
@@ -551,7 +596,7 @@ export type CommitOutcome = Message<"holdfast.internal.v1.CommitOutcome"> & {
  * Use `create(CommitOutcomeSchema)` to create a new message.
  */
 export const CommitOutcomeSchema: GenMessage<CommitOutcome> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 14);
+  messageDesc(file_holdfast_internal_v1_node, 15);
 
 /**
  * @generated from message holdfast.internal.v1.Piece
@@ -580,7 +625,7 @@ export type Piece = Message<"holdfast.internal.v1.Piece"> & {
  * Use `create(PieceSchema)` to create a new message.
  */
 export const PieceSchema: GenMessage<Piece> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 15);
+  messageDesc(file_holdfast_internal_v1_node, 16);
 
 /**
  * @generated from message holdfast.internal.v1.TakePieceRequest
@@ -604,7 +649,7 @@ export type TakePieceRequest = Message<"holdfast.internal.v1.TakePieceRequest"> 
  * Use `create(TakePieceRequestSchema)` to create a new message.
  */
 export const TakePieceRequestSchema: GenMessage<TakePieceRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 16);
+  messageDesc(file_holdfast_internal_v1_node, 17);
 
 /**
  * @generated from message holdfast.internal.v1.TakePieceResponse
@@ -617,7 +662,7 @@ export type TakePieceResponse = Message<"holdfast.internal.v1.TakePieceResponse"
  * Use `create(TakePieceResponseSchema)` to create a new message.
  */
 export const TakePieceResponseSchema: GenMessage<TakePieceResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 17);
+  messageDesc(file_holdfast_internal_v1_node, 18);
 
 /**
  * @generated from message holdfast.internal.v1.ReadPieceRequest
@@ -646,7 +691,7 @@ export type ReadPieceRequest = Message<"holdfast.internal.v1.ReadPieceRequest"> 
  * Use `create(ReadPieceRequestSchema)` to create a new message.
  */
 export const ReadPieceRequestSchema: GenMessage<ReadPieceRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 18);
+  messageDesc(file_holdfast_internal_v1_node, 19);
 
 /**
  * @generated from message holdfast.internal.v1.ReadPieceResponse
@@ -663,7 +708,7 @@ export type ReadPieceResponse = Message<"holdfast.internal.v1.ReadPieceResponse"
  * Use `create(ReadPieceResponseSchema)` to create a new message.
  */
 export const ReadPieceResponseSchema: GenMessage<ReadPieceResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 19);
+  messageDesc(file_holdfast_internal_v1_node, 20);
 
 /**
  * @generated from message holdfast.internal.v1.RemovePiecesRequest
@@ -680,7 +725,7 @@ export type RemovePiecesRequest = Message<"holdfast.internal.v1.RemovePiecesRequ
  * Use `create(RemovePiecesRequestSchema)` to create a new message.
  */
 export const RemovePiecesRequestSchema: GenMessage<RemovePiecesRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 20);
+  messageDesc(file_holdfast_internal_v1_node, 21);
 
 /**
  * @generated from message holdfast.internal.v1.RemovePiecesResponse
@@ -693,7 +738,7 @@ export type RemovePiecesResponse = Message<"holdfast.internal.v1.RemovePiecesRes
  * Use `create(RemovePiecesResponseSchema)` to create a new message.
  */
 export const RemovePiecesResponseSchema: GenMessage<RemovePiecesResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 21);
+  messageDesc(file_holdfast_internal_v1_node, 22);
 
 /**
  * @generated from message holdfast.internal.v1.SearchIndexRequest
@@ -712,7 +757,7 @@ export type SearchIndexRequest = Message<"holdfast.internal.v1.SearchIndexReques
  * Use `create(SearchIndexRequestSchema)` to create a new message.
  */
 export const SearchIndexRequestSchema: GenMessage<SearchIndexRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 22);
+  messageDesc(file_holdfast_internal_v1_node, 23);
 
 /**
  * @generated from message holdfast.internal.v1.SearchIndexResponse
@@ -731,7 +776,7 @@ export type SearchIndexResponse = Message<"holdfast.internal.v1.SearchIndexRespo
  * Use `create(SearchIndexResponseSchema)` to create a new message.
  */
 export const SearchIndexResponseSchema: GenMessage<SearchIndexResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 23);
+  messageDesc(file_holdfast_internal_v1_node, 24);
 
 /**
  * @generated from message holdfast.internal.v1.GetCandidacyRequest
@@ -744,7 +789,7 @@ export type GetCandidacyRequest = Message<"holdfast.internal.v1.GetCandidacyRequ
  * Use `create(GetCandidacyRequestSchema)` to create a new message.
  */
 export const GetCandidacyRequestSchema: GenMessage<GetCandidacyRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 24);
+  messageDesc(file_holdfast_internal_v1_node, 25);
 
 /**
  * @generated from message holdfast.internal.v1.GetCandidacyResponse
@@ -784,7 +829,7 @@ export type GetCandidacyResponse = Message<"holdfast.internal.v1.GetCandidacyRes
  * Use `create(GetCandidacyResponseSchema)` to create a new message.
  */
 export const GetCandidacyResponseSchema: GenMessage<GetCandidacyResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 25);
+  messageDesc(file_holdfast_internal_v1_node, 26);
 
 /**
  * The last attempt to move leadership nearer to the majority.
@@ -812,7 +857,7 @@ export type LastMove = Message<"holdfast.internal.v1.LastMove"> & {
  * Use `create(LastMoveSchema)` to create a new message.
  */
 export const LastMoveSchema: GenMessage<LastMove> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 26);
+  messageDesc(file_holdfast_internal_v1_node, 27);
 
 /**
  * @generated from message holdfast.internal.v1.ProbeRaftPortRequest
@@ -836,7 +881,7 @@ export type ProbeRaftPortRequest = Message<"holdfast.internal.v1.ProbeRaftPortRe
  * Use `create(ProbeRaftPortRequestSchema)` to create a new message.
  */
 export const ProbeRaftPortRequestSchema: GenMessage<ProbeRaftPortRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 27);
+  messageDesc(file_holdfast_internal_v1_node, 28);
 
 /**
  * @generated from message holdfast.internal.v1.ProbeRaftPortResponse
@@ -855,7 +900,7 @@ export type ProbeRaftPortResponse = Message<"holdfast.internal.v1.ProbeRaftPortR
  * Use `create(ProbeRaftPortResponseSchema)` to create a new message.
  */
 export const ProbeRaftPortResponseSchema: GenMessage<ProbeRaftPortResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_internal_v1_node, 28);
+  messageDesc(file_holdfast_internal_v1_node, 29);
 
 /**
  * @generated from enum holdfast.internal.v1.OperationStatus

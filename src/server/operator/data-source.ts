@@ -1,0 +1,85 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { memberStatus } from '../../cluster/etcd-supervisor/member-status.js';
+import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import type { Moment } from '../../storage/kv/moment.js';
+import { StoreError } from '../../storage/kv/store-error.js';
+import { withBlobs } from '../blobs/with-blobs.js';
+import type { Config } from '../config/config.js';
+import { StartError } from '../process/start-error.js';
+import type { Survivor } from '../survivor/survivor.js';
+import { openLocalEtcd } from './local-etcd.js';
+import { checkLayout, openMoment } from './open-store.js';
+
+/** Milliseconds to wait for a leader, which is longer than an election, and between two questions. */
+const leaderTimeout = 3_000;
+const interval = 100;
+
+export type DataSource = {
+  readonly moment: Moment;
+  readonly contents: Pick<BlobStore, 'read'>;
+  /** The time that the data is of. */
+  readonly now: () => number;
+};
+
+/** A node's own copy, which no majority has confirmed. */
+export type Behind = { readonly nodeId: string; readonly lastWriteTime: number };
+
+export type DataSourceOptions = {
+  readonly signal: AbortSignal;
+  readonly onWarning?: ((warning: string) => void) | undefined;
+  /** Called before the data is used, if it may be behind. */
+  readonly onBehind?: ((behind: Behind) => void) | undefined;
+};
+
+/** Opens a server's data for a backup or an export. A node without a majority gives its own copy. Throws StartError. */
+export async function withDataSource<T>(
+  config: Config,
+  { signal, onWarning, onBehind }: DataSourceOptions,
+  use: (source: DataSource) => Promise<T>,
+): Promise<T> {
+  await checkLayout(config, onWarning);
+  const opened = (await openCurrent(config, signal)) ?? (await openSurvivor(config, signal));
+  try {
+    if (!('position' in opened))
+      return await withBlobs(config, opened, async (contents) => use({ moment: opened, contents, now: Date.now }));
+    const { lastWriteTime } = opened.position;
+    onBehind?.({ nodeId: opened.nodeId, lastWriteTime });
+    return await use({ moment: opened.moment, contents: opened.blobs, now: () => lastWriteTime });
+  } finally {
+    await opened.close();
+  }
+}
+
+/** Undefined without a majority. */
+async function openCurrent(config: Config, signal: AbortSignal): Promise<Moment | undefined> {
+  if (!config.cluster) return openMoment(config);
+  if (!(await hasLeader(config.serverData, config.cluster.nodeId, signal))) return undefined;
+  return openMoment(config).catch((error: unknown) => {
+    if (error instanceof StartError && error.cause instanceof StoreError) return undefined;
+    throw error;
+  });
+}
+
+/** Returns the current data after all if the majority is back. */
+async function openSurvivor(config: Config, signal: AbortSignal): Promise<Survivor | Moment> {
+  const { MemberWritesError, Survivor } = await import('../survivor/survivor.js');
+  return Survivor.open(config, { signal }).catch(async (error: unknown) => {
+    if (error instanceof MemberWritesError) return openMoment(config);
+    throw error;
+  });
+}
+
+async function hasLeader(serverData: string, nodeId: string, signal: AbortSignal): Promise<boolean> {
+  const node = await openLocalEtcd(serverData, nodeId).catch(() => undefined);
+  if (!node) return false;
+  try {
+    for (const end = performance.now() + leaderTimeout; performance.now() < end; await sleep(interval)) {
+      const status = await memberStatus(node.client, { deadline: leaderTimeout, signal }).catch(() => undefined);
+      signal.throwIfAborted();
+      if (status?.hasLeader) return true;
+    }
+    return false;
+  } finally {
+    await node.close();
+  }
+}

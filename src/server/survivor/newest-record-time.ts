@@ -1,0 +1,23 @@
+import { backupParts, kindOf } from '../../data/backup/backup-kind.js';
+import { MomentReader } from '../../data/store-io/moment-reader.js';
+import { limits } from '../../storage/kv/limits.js';
+import type { Moment } from '../../storage/kv/moment.js';
+
+/** Fields that tell when something has happened, unlike those that tell when something is due. */
+const fields = ['createTime', 'editTime', 'lastTime', 'saveTime'] as const;
+
+/** A lower bound for the time of the last write: deletions, for example, leave no time. Undefined for an empty store. */
+export async function newestRecordTime(moment: Moment, signal?: AbortSignal): Promise<number | undefined> {
+  const reader = new MomentReader(moment, async () => Promise.resolve(), limits.readEntries);
+  let newest = 0;
+  for (const { range } of backupParts) {
+    for await (const { entries } of reader.pages(range)) {
+      signal?.throwIfAborted();
+      for (const { key, value } of entries) {
+        const record: Partial<Record<(typeof fields)[number], number>> = kindOf(key)?.record.decode(value) ?? {};
+        for (const field of fields) newest = Math.max(newest, record[field] ?? 0);
+      }
+    }
+  }
+  return newest || undefined;
+}

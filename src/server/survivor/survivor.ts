@@ -1,0 +1,164 @@
+import { access, constants, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { records } from '../../chat/records/records.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { SchemaError, requireKnownSchema } from '../../chat/store-access/schema.js';
+import { keys } from '../../chat/store-keys/keys.js';
+import { pkiFiles } from '../../cluster/certs/pki-files.js';
+import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
+import { etcdFolder } from '../../cluster/etcd-supervisor/member-flags.js';
+import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
+import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
+import type { FolderRecord } from '../../cluster/etcd-supervisor/node-folder.js';
+import { openTransport } from '../../cluster/etcd-supervisor/peer-client.js';
+import { isForeign } from '../../platform/folder/folder-error.js';
+import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
+import { MemberCopy } from '../../storage/etcd-files/member-copy.js';
+import type { Moment } from '../../storage/kv/moment.js';
+import { StoreError } from '../../storage/kv/store-error.js';
+import { ChunkClient } from '../blobs/chunk-client.js';
+import { filesFolder } from '../blobs/files-folder.js';
+import { peerTlsOf } from '../config/config.js';
+import type { Config } from '../config/config.js';
+import { NodeClient } from '../peers/node-client.js';
+import { StartError } from '../process/start-error.js';
+import type { CopyPosition } from './copy-position.js';
+import { newestRecordTime } from './newest-record-time.js';
+import { storedCluster } from './stored-cluster.js';
+import type { StoredCluster } from './stored-cluster.js';
+import { Survey } from './survey.js';
+import type { SurveyedMember } from './survey.js';
+import { SurvivorBlobs } from './survivor-blobs.js';
+
+/** etcd writes for a moment when it starts or stops, also without a majority. The pause is in milliseconds. */
+const attempts = 3;
+const pause = 500;
+
+export type SurvivorOptions = {
+  readonly signal?: AbortSignal | undefined;
+  /** The folder of any node of the cluster. Default: that of the configured node. */
+  readonly folder?: string | undefined;
+};
+
+/** The member goes on writing, so it probably has a majority. */
+export class MemberWritesError extends StartError {}
+
+/** The data of one node, running or stopped, without a majority. Neither locks nor changes the node's folder. */
+export class Survivor {
+  readonly clusterId: string;
+  /** Includes this node. */
+  readonly members: readonly ClusterMember[];
+  /** From this node's disk, the bucket, and the other nodes that respond. */
+  readonly blobs: Pick<BlobStore, 'read'>;
+
+  private constructor(
+    readonly nodeId: string,
+    readonly moment: Moment,
+    readonly position: Required<CopyPosition>,
+    cluster: StoredCluster,
+    ownBlobs: Pick<BlobStore, 'read'>,
+    private readonly others: Survey,
+  ) {
+    this.clusterId = cluster.clusterId;
+    this.members = cluster.members;
+    this.blobs = new SurvivorBlobs(ownBlobs, new ChunkClient(others.client), async () => others.reachable());
+  }
+
+  /** Throws StartError. */
+  static async open(config: Config, options: SurvivorOptions = {}): Promise<Survivor> {
+    const { signal, folder = join(config.serverData, config.cluster?.nodeId ?? '') } = options;
+    const record = await readFolderRecord(folder);
+    let copy: MemberCopy | undefined;
+    try {
+      copy = await openCopy(folder, signal);
+      await requireKnownSchema(copy);
+      const { table, revision, log } = copy;
+      const cluster = storedCluster(copy, (prefix) => table.range(prefixRange(prefix)), record.peers);
+      const lastWriteTime = log.lastWriteTime ?? (await newestRecordTime(copy, signal)) ?? Date.now();
+      const position = { revision, log: log.end, lastWriteTime };
+      const blobs = await openBlobs(config, folder, copy);
+      const survey = await openSurvey(config, folder, record, cluster);
+      return new Survivor(record.nodeId, copy, position, cluster, blobs, survey);
+    } catch (cause) {
+      await copy?.close();
+      signal?.throwIfAborted();
+      throw toStartError(cause, folder);
+    }
+  }
+
+  /** Asks the other members. */
+  async survey(): Promise<readonly SurveyedMember[]> {
+    return this.others.members();
+  }
+
+  /** Idempotent. */
+  async close(): Promise<void> {
+    this.others.client.close();
+    await this.moment.close();
+  }
+}
+
+async function readFolderRecord(folder: string): Promise<FolderRecord> {
+  await access(folder, constants.R_OK).catch((cause: unknown) => {
+    if (isForeign(cause)) throw toStartError(cause, folder);
+  });
+  const record = await NodeFolder.look(folder);
+  if (!record) throw new StartError(`${folder} has no data of a node: run this command on the machine that has it`);
+  if (record.diverged)
+    throw new StartError(`the data in ${folder} differs from that of the other nodes: use another node, or a backup`);
+  return record;
+}
+
+async function openCopy(folder: string, signal: AbortSignal | undefined): Promise<MemberCopy> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await MemberCopy.open(join(folder, etcdFolder), signal);
+    } catch (cause) {
+      if (!(cause instanceof StoreError) || cause.code !== 'UNAVAILABLE') throw cause;
+      if (attempt === attempts)
+        throw new MemberWritesError(`the node in ${folder} still takes writes, so it seems to have a majority`, { cause });
+      await sleep(pause, undefined, { signal });
+    }
+  }
+}
+
+async function openBlobs({ files: { s3 } }: Config, folder: string, moment: Moment): Promise<Pick<BlobStore, 'read'>> {
+  const disk = DiskBlobs.forReading(join(folder, filesFolder));
+  const stored = s3 && (await readRecord(moment, keys.incarnation(), records.incarnation));
+  if (!stored) return disk;
+  const { besideBucket } = await import('../blobs/open-bucket.js');
+  return besideBucket(s3, stored.record.id, disk);
+}
+
+/** A managed node has its certificates in its folder. They may have expired, which must not keep its data locked away. */
+async function openSurvey(
+  config: Config,
+  folder: string,
+  { nodeId, origin }: FolderRecord,
+  cluster: StoredCluster,
+): Promise<Survey> {
+  try {
+    const raft = await openTransport(peerTlsOf(origin ? { ...config, raftTls: pkiFiles(folder) } : config));
+    const own = origin && (await raft.tls?.());
+    const read = async (path: string | undefined) => (path === undefined ? undefined : readFile(path));
+    const authorities = own ? { own } : { grpc: await read(config.tls?.ca), raft: await read(config.raftTls?.ca) };
+    return new Survey(nodeId, cluster, new NodeClient(authorities), raft);
+  } catch (cause) {
+    throw new StartError(`the node's certificates cannot be read: ${(cause as Error).message}`, { cause });
+  }
+}
+
+function toStartError(cause: unknown, folder: string): StartError {
+  return cause instanceof StartError ? cause : new StartError(explain(cause as Error, folder), { cause });
+}
+
+function explain(cause: Error & { readonly code?: unknown }, folder: string): string {
+  if (cause instanceof SchemaError) return cause.message;
+  if (isForeign(cause))
+    return `the data in ${folder} belongs to another user: run this command with sudo, or as the user who runs the server`;
+  if (String(cause.code).startsWith('SQLITE'))
+    return `a temporary copy of the data cannot be written (${cause.message}): set TMPDIR to a folder with enough space`;
+  return `the data in ${folder} cannot be read (${cause.message}): use another node, or a backup`;
+}

@@ -1,0 +1,72 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { dataPrefix } from '../etcd/etcd-store.js';
+import { Keyspace } from '../etcd/keyspace.js';
+import { limits } from '../kv/limits.js';
+import type { Moment } from '../kv/moment.js';
+import type { Entry, KeyRange, ReadRequest, Snapshot } from '../kv/store.js';
+import { validateRange, validateRead } from '../kv/validate.js';
+import { LogReplay } from './log-replay.js';
+import { readMemberFiles } from './member-files.js';
+import type { MemberFiles } from './member-files.js';
+import type { RaftLog } from './raft-log.js';
+import { ScratchTable } from './scratch-table.js';
+
+const keyspace = new Keyspace(dataPrefix);
+
+/**
+ * Everything that one member has: its database with its whole log applied (docs/development/decisions/survivor.md). Once
+ * open, it does not depend on the member's folder.
+ */
+export class MemberCopy implements Moment {
+  private constructor(
+    /** All of etcd's keys, also those outside the store. */
+    readonly table: ScratchTable,
+    readonly revision: number,
+    readonly members: MemberFiles['members'],
+    readonly log: Pick<RaftLog, 'clusterId' | 'end' | 'lastWriteTime'>,
+  ) {}
+
+  /** Throws like `readMemberFiles` and `ScratchTable`. */
+  static async open(dataFolder: string, signal?: AbortSignal): Promise<MemberCopy> {
+    const table = ScratchTable.open();
+    try {
+      const { log, appliedIndex, revision, alarms, members } = await readMemberFiles(dataFolder, table, signal);
+      const replay = new LogReplay(table, revision, alarms);
+      for (const request of log.requestsAfter(appliedIndex)) replay.apply(request);
+      const { clusterId, end, lastWriteTime } = log;
+      return new MemberCopy(table, replay.revision, members, { clusterId, end, lastWriteTime });
+    } catch (error) {
+      table.close();
+      throw error;
+    }
+  }
+
+  async read(requests: readonly ReadRequest[]): Promise<Snapshot> {
+    validateRead(requests);
+    // SQLite blocks, and a long row of reads must not keep signals waiting.
+    await nextTurn();
+    return { revision: this.revision, results: requests.map((request) => this.entries(request)) };
+  }
+
+  async count(range: KeyRange): Promise<number> {
+    validateRange(range);
+    return Promise.resolve(this.table.count(keyspace.rangeToEtcd(range)));
+  }
+
+  async close(): Promise<void> {
+    this.table.close();
+    return Promise.resolve();
+  }
+
+  private entries(request: ReadRequest): Entry[] {
+    const found =
+      'key' in request
+        ? this.table.range({ key: keyspace.toEtcd(request.key) })
+        : this.table.range(keyspace.rangeToEtcd(request), { ...request, limit: request.limit ?? limits.readEntries });
+    return found.map(({ key, value, modRevision }) => ({
+      key: keyspace.fromEtcd(key),
+      value,
+      revision: Number(modRevision),
+    }));
+  }
+}

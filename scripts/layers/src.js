@@ -34,11 +34,7 @@ export const arrows = {
 export const layers = {
   'src/platform': [['.'], ['folder', 'jobs', 'text', 'tools']],
   'src/cluster': [['certs', 'etcd-client'], ['etcd-supervisor'], ['launcher']],
-  'src/storage': [
-    ['blobs', 'kv'],
-    ['etcd', 'lmdb'],
-    ['etcd-files'],
-  ],
+  'src/storage': [['blobs', 'kv'], ['etcd', 'lmdb'], ['etcd-files']],
   'src/storage/blobs': [['.'], ['contract', 's3']],
   'src/adapters': [
     ['outbound-http'],

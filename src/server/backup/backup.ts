@@ -8,7 +8,8 @@ import type { FillOutcome } from '../../data/store-io/fill-store.js';
 import { withBlobs } from '../blobs/with-blobs.js';
 import { readConfig } from '../config/config.js';
 import { readLocalConfig } from '../config/local-config.js';
-import { openMoment, openStore } from '../operator/open-store.js';
+import { withDataSource } from '../operator/data-source.js';
+import { openStore } from '../operator/open-store.js';
 import { version } from '../process/version.js';
 import { applyBackup } from './apply-backup.js';
 import { exitStatusOf, wait } from './export-import.js';
@@ -26,8 +27,7 @@ export async function backUpData(
 ): Promise<BackupTrailer> {
   const { write, signal, onProgress } = options;
   const config = readLocalConfig(options);
-  const moment = await openMoment(config, options.onWarning);
-  try {
+  return withDataSource(config, options, async ({ moment, contents, now }) => {
     // The records of users are read twice.
     const total = (await estimateLines(moment)) + (await moment.count(keys.users()));
     let entries = 0;
@@ -35,13 +35,8 @@ export async function backUpData(
       entries += more;
       onProgress(Math.min(entries / total, 1));
     };
-    const settings = { program: version, now: Date.now, wait, write, signal, onEntries };
-    return await withBlobs(config, moment, async (contents) =>
-      writeBackup(moment, { ...settings, contents }),
-    );
-  } finally {
-    await moment.close();
-  }
+    return writeBackup(moment, { program: version, now, wait, write, signal, onEntries, contents });
+  });
 }
 
 /** Reads a backup to its end. Throws TransferError if it is damaged or incomplete. */

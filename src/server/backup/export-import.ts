@@ -13,7 +13,9 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import { withBlobs } from '../blobs/with-blobs.js';
 import { ConfigError, readConfig } from '../config/config.js';
 import { readLocalConfig } from '../config/local-config.js';
-import { openMoment, openStore } from '../operator/open-store.js';
+import { withDataSource } from '../operator/data-source.js';
+import type { Behind } from '../operator/data-source.js';
+import { openStore } from '../operator/open-store.js';
 import { StartError } from '../process/start-error.js';
 import { awaitSchema } from './await-schema.js';
 
@@ -27,6 +29,8 @@ export type TransferOptions = {
   readonly signal: AbortSignal;
   /** Called if the folder has other data, which a backup or an export leaves out. */
   readonly onWarning?: (warning: string) => void;
+  /** Called if a backup or an export reads a node that has no majority. */
+  readonly onBehind?: (behind: Behind) => void;
 };
 
 /** The schema that a store needs for each version of the format. */
@@ -48,16 +52,11 @@ export async function exportData(
   },
 ): Promise<Trailer> {
   const config = readLocalConfig(options);
-  const moment = await openMoment(config, options.onWarning);
-  try {
+  return withDataSource(config, options, async ({ moment, contents, now }) => {
     const total = (await estimateLines(moment)) + (await estimatePacked(moment));
-    return await withBlobs(config, moment, async (contents) => {
-      const lines = exportStore(moment, { now: Date.now, wait, contents });
-      return writeExport(counted(lines, total, options), options.write);
-    });
-  } finally {
-    await moment.close();
-  }
+    const lines = exportStore(moment, { now, wait, contents });
+    return writeExport(counted(lines, total, options), options.write);
+  });
 }
 
 /**

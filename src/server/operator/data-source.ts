@@ -41,7 +41,9 @@ export async function withDataSource<T>(
   const opened = (await openCurrent(config, signal)) ?? (await openSurvivor(config, signal));
   try {
     if (!('position' in opened))
-      return await withBlobs(config, opened, async (contents) => use({ moment: opened, contents, now: Date.now }));
+      return await withBlobs(config, opened, async (contents) =>
+        use({ moment: opened, contents, now: Date.now }),
+      );
     const { lastWriteTime } = opened.position;
     onBehind?.({ nodeId: opened.nodeId, lastWriteTime });
     return await use({ moment: opened.moment, contents: opened.blobs, now: () => lastWriteTime });
@@ -74,7 +76,9 @@ async function hasLeader(serverData: string, nodeId: string, signal: AbortSignal
   if (!node) return false;
   try {
     for (const end = performance.now() + leaderTimeout; performance.now() < end; await sleep(interval)) {
-      const status = await memberStatus(node.client, { deadline: leaderTimeout, signal }).catch(() => undefined);
+      const status = await memberStatus(node.client, { deadline: leaderTimeout, signal }).catch(
+        () => undefined,
+      );
       signal.throwIfAborted();
       if (status?.hasLeader) return true;
     }

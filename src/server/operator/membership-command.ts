@@ -2,6 +2,7 @@ import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
 import { Membership } from '../../cluster/etcd-supervisor/membership.js';
 import type { ClusterMember, MemberHealth } from '../../cluster/etcd-supervisor/membership.js';
 import { PeerClient, openTransport } from '../../cluster/etcd-supervisor/peer-client.js';
+import { programName } from '../../platform/text/program-name.js';
 import { ConfigError, peerTlsOf } from '../config/config.js';
 import { readLocalConfig } from '../config/local-config.js';
 import type { LocalConfigRequest } from '../config/local-config.js';
@@ -32,6 +33,12 @@ export async function withMembership<T>(
   const { client, close } = await openLocalEtcd(serverData, cluster.nodeId);
   try {
     return await act(new Membership({ client, peers: new PeerClient(transport) }), cluster.managed === true);
+  } catch (cause) {
+    if (!(cause instanceof EngineError) || cause.code !== 'UNAVAILABLE') throw cause;
+    const message =
+      `the cluster does not answer through ${cluster.nodeId}, and this needs a majority of the nodes: bring the others back, ` +
+      `or if they are lost for good, make a new cluster from a survivor with "${programName()} recover"`;
+    throw new EngineError('UNAVAILABLE', message, { cause });
   } finally {
     await close();
   }

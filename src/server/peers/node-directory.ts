@@ -43,13 +43,13 @@ export function decodeNodeRecord(value: Uint8Array): NodeRecord | undefined {
 
 /** By node id. `entries`: those with `nodePrefix`. */
 export function decodeNodeRecords(entries: readonly KeyValue[]): ReadonlyMap<string, NodeRecord> {
-    const records = new Map<string, NodeRecord>();
-    for (const { key: stored, value } of entries) {
-      const record = decodeNodeRecord(value);
-      const nodeId = Buffer.from(stored).toString().slice(nodePrefix.length);
-      if (record) records.set(nodeId, record);
-    }
-return records;
+  const records = new Map<string, NodeRecord>();
+  for (const { key: stored, value } of entries) {
+    const record = decodeNodeRecord(value);
+    const nodeId = Buffer.from(stored).toString().slice(nodePrefix.length);
+    if (record) records.set(nodeId, record);
+  }
+  return records;
 }
 
 /**

@@ -14,7 +14,8 @@ export async function newestRecordTime(moment: Moment, signal?: AbortSignal): Pr
     for await (const { entries } of reader.pages(range)) {
       signal?.throwIfAborted();
       for (const { key, value } of entries) {
-        const record: Partial<Record<(typeof fields)[number], number>> = kindOf(key)?.record.decode(value) ?? {};
+        const record: Partial<Record<(typeof fields)[number], number>> =
+          kindOf(key)?.record.decode(value) ?? {};
         for (const field of fields) newest = Math.max(newest, record[field] ?? 0);
       }
     }

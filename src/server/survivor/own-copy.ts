@@ -41,6 +41,8 @@ export class OwnCopy {
     this.dataFolder = join(dependencies.nodeFolder, etcdFolder);
     this.job = new Job({
       ...{ name: 'own_copy', firstDelay, interval },
+      // It ends with the start, so an alert must not miss its runs.
+      observer: undefined,
       run: async () => this.read(),
       onError: (error) => this.report(error),
     });

@@ -1,7 +1,11 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import { GetNodeRequestSchema, GetNodeResponseSchema, NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
+import {
+  GetNodeRequestSchema,
+  GetNodeResponseSchema,
+  NodeService,
+} from '../../api/holdfast/internal/v1/node_pb.js';
 import type { GetNodeResponse } from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { PeerClient } from '../../cluster/etcd-supervisor/peer-client.js';
@@ -94,7 +98,10 @@ export class Survey {
   ): Promise<GetNodeResponse | undefined> {
     const bytes = Buffer.from(toBinary(GetNodeRequestSchema, create(GetNodeRequestSchema, request)));
     try {
-      return fromBinary(GetNodeResponseSchema, await this.client.ask(NodeService.method.getNode, node, bytes, timeout));
+      return fromBinary(
+        GetNodeResponseSchema,
+        await this.client.ask(NodeService.method.getNode, node, bytes, timeout),
+      );
     } catch {
       return undefined;
     }

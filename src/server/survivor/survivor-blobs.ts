@@ -37,11 +37,17 @@ export class SurvivorBlobs implements Pick<BlobStore, 'read'> {
   private async *sources(): AsyncGenerator<Pick<BlobStore, 'read'>> {
     yield this.own;
     this.nodes ??= this.findNodes();
-    for (const node of await this.nodes) yield { read: (chunk, from, to) => this.readFrom(node, chunk, from, to) };
+    for (const node of await this.nodes)
+      yield { read: (chunk, from, to) => this.readFrom(node, chunk, from, to) };
   }
 
   /** Ends at a damaged block. */
-  private async *readFrom(node: NodeAddress, chunk: Chunk, from: number, to: number): AsyncGenerator<Uint8Array> {
+  private async *readFrom(
+    node: NodeAddress,
+    chunk: Chunk,
+    from: number,
+    to: number,
+  ): AsyncGenerator<Uint8Array> {
     let at = from - (from % blockBytes);
     const end = Math.min(chunk.size, Math.ceil(to / blockBytes) * blockBytes);
     try {
@@ -52,7 +58,8 @@ export class SurvivorBlobs implements Pick<BlobStore, 'read'> {
       }
     } catch (cause) {
       const code = ((cause as Error).cause as Partial<ServiceError> | undefined)?.code;
-      if (code !== status.UNAVAILABLE && code !== status.DEADLINE_EXCEEDED && code !== status.CANCELLED) throw cause;
+      if (code !== status.UNAVAILABLE && code !== status.DEADLINE_EXCEEDED && code !== status.CANCELLED)
+        throw cause;
       // A node that hangs must not delay every further chunk.
       if (code === status.DEADLINE_EXCEEDED)
         this.nodes = this.nodes?.then((nodes) => [...nodes.filter((other) => other !== node), node]);

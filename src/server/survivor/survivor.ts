@@ -105,9 +105,12 @@ async function readFolderRecord(folder: string): Promise<FolderRecord> {
     if (isForeign(cause)) throw toStartError(cause, folder);
   });
   const record = await NodeFolder.look(folder);
-  if (!record) throw new StartError(`${folder} has no data of a node: run this command on the machine that has it`);
+  if (!record)
+    throw new StartError(`${folder} has no data of a node: run this command on the machine that has it`);
   if (record.diverged)
-    throw new StartError(`the data in ${folder} differs from that of the other nodes: use another node, or a backup`);
+    throw new StartError(
+      `the data in ${folder} differs from that of the other nodes: use another node, or a backup`,
+    );
   return record;
 }
 
@@ -118,13 +121,20 @@ async function openCopy(folder: string, signal: AbortSignal | undefined): Promis
     } catch (cause) {
       if (!(cause instanceof StoreError) || cause.code !== 'UNAVAILABLE') throw cause;
       if (attempt === attempts)
-        throw new MemberWritesError(`the node in ${folder} still takes writes, so it seems to have a majority`, { cause });
+        throw new MemberWritesError(
+          `the node in ${folder} still takes writes, so it seems to have a majority`,
+          { cause },
+        );
       await sleep(pause, undefined, { signal });
     }
   }
 }
 
-async function openBlobs({ files: { s3 } }: Config, folder: string, moment: Moment): Promise<Pick<BlobStore, 'read'>> {
+async function openBlobs(
+  { files: { s3 } }: Config,
+  folder: string,
+  moment: Moment,
+): Promise<Pick<BlobStore, 'read'>> {
   const disk = DiskBlobs.forReading(join(folder, filesFolder));
   const stored = s3 && (await readRecord(moment, keys.incarnation(), records.incarnation));
   if (!stored) return disk;
@@ -143,7 +153,9 @@ async function openSurvey(
     const raft = await openTransport(peerTlsOf(origin ? { ...config, raftTls: pkiFiles(folder) } : config));
     const own = origin && (await raft.tls?.());
     const read = async (path: string | undefined) => (path === undefined ? undefined : readFile(path));
-    const authorities = own ? { own } : { grpc: await read(config.tls?.ca), raft: await read(config.raftTls?.ca) };
+    const authorities = own
+      ? { own }
+      : { grpc: await read(config.tls?.ca), raft: await read(config.raftTls?.ca) };
     return new Survey(nodeId, cluster, new NodeClient(authorities), raft);
   } catch (cause) {
     throw new StartError(`the node's certificates cannot be read: ${(cause as Error).message}`, { cause });

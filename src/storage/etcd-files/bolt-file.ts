@@ -10,7 +10,15 @@ const pageFlags = { branch: 1, leaf: 2 };
 /** Bytes of the header of a page, of an element and of a bucket. */
 const headerBytes = 16;
 /** Offsets in a meta page. */
-const metaFields = { magic: 16, version: 20, pageSize: 24, root: 32, pages: 56, transaction: 64, checksum: 72 };
+const metaFields = {
+  magic: 16,
+  version: 20,
+  pageSize: 24,
+  root: 32,
+  pages: 56,
+  transaction: 64,
+  checksum: 72,
+};
 const metaBytes = 80;
 /** The second meta page lies at the page size of the machine that created the file. */
 const metaPositions = [0, 4_096, 8_192, 16_384, 32_768, 65_536];

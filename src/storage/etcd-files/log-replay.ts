@@ -40,7 +40,9 @@ export class LogReplay {
   /** All comparisons, also nested ones, see the state before the transaction. */
   private choose({ compare, success, failure }: TxnRequest): Operation[] {
     const branch = compare.every((one) => this.holds(one)) ? success : failure;
-    return branch.flatMap(({ request }) => (request.case === 'requestTxn' ? this.choose(request.value) : [request]));
+    return branch.flatMap(({ request }) =>
+      request.case === 'requestTxn' ? this.choose(request.value) : [request],
+    );
   }
 
   private holds(compare: Compare): boolean {
@@ -63,7 +65,9 @@ export class LogReplay {
 
   private put({ key, value }: PutRequest, modRevision: bigint): void {
     const { createRevision = modRevision, version = 0n } = this.table.range({ key })[0] ?? {};
-    this.table.put(create(KeyValueSchema, { key, value, createRevision, modRevision, version: version + 1n }));
+    this.table.put(
+      create(KeyValueSchema, { key, value, createRevision, modRevision, version: version + 1n }),
+    );
   }
 
   private isRaised(type: AlarmType): boolean {
@@ -72,7 +76,9 @@ export class LogReplay {
 
   private changeAlarm(request: AlarmRequest): void {
     if (request.action === AlarmRequest_AlarmAction.GET) return;
-    const others = this.alarms.filter(({ memberID, alarm }) => memberID !== request.memberID || alarm !== request.alarm);
+    const others = this.alarms.filter(
+      ({ memberID, alarm }) => memberID !== request.memberID || alarm !== request.alarm,
+    );
     this.alarms = request.action === AlarmRequest_AlarmAction.ACTIVATE ? [...others, request] : others;
   }
 }

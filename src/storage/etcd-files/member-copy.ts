@@ -30,7 +30,11 @@ export class MemberCopy implements Moment {
   static async open(dataFolder: string, signal?: AbortSignal): Promise<MemberCopy> {
     const table = ScratchTable.open();
     try {
-      const { log, appliedIndex, revision, alarms, members } = await readMemberFiles(dataFolder, table, signal);
+      const { log, appliedIndex, revision, alarms, members } = await readMemberFiles(
+        dataFolder,
+        table,
+        signal,
+      );
       const replay = new LogReplay(table, revision, alarms);
       for (const request of log.requestsAfter(appliedIndex)) replay.apply(request);
       const { clusterId, end, lastWriteTime } = log;
@@ -62,7 +66,10 @@ export class MemberCopy implements Moment {
     const found =
       'key' in request
         ? this.table.range({ key: keyspace.toEtcd(request.key) })
-        : this.table.range(keyspace.rangeToEtcd(request), { ...request, limit: request.limit ?? limits.readEntries });
+        : this.table.range(keyspace.rangeToEtcd(request), {
+            ...request,
+            limit: request.limit ?? limits.readEntries,
+          });
     return found.map(({ key, value, modRevision }) => ({
       key: keyspace.fromEtcd(key),
       value,

@@ -33,12 +33,17 @@ export type MemberFiles = {
  * Reads etcd's data folder, whether or not etcd runs, and passes the keys of the database to `sink`. Throws StoreError
  * UNAVAILABLE if etcd has written meanwhile, CORRUPT, and errors of the file system.
  */
-export async function readMemberFiles(dataFolder: string, sink: KeySink, signal?: AbortSignal): Promise<MemberFiles> {
+export async function readMemberFiles(
+  dataFolder: string,
+  sink: KeySink,
+  signal?: AbortSignal,
+): Promise<MemberFiles> {
   const log = await readMemberLog(dataFolder);
   // A crash can come between the receipt of the leader's snapshot and its renaming.
   const received = `${log.snapshot.index.toString(16).padStart(16, '0')}.snap.db`;
   const isPending =
-    existsSync(databasePath(dataFolder, received)) && (await readAppliedIndex(dataFolder)) < log.snapshot.index;
+    existsSync(databasePath(dataFolder, received)) &&
+    (await readAppliedIndex(dataFolder)) < log.snapshot.index;
   return withDatabase(databasePath(dataFolder, isPending ? received : 'db'), async (database) => {
     // A compaction can remove the last revision, if that is a deletion.
     let revision = Math.max(1, await readNumber(database, 'scheduledCompactRev'));
@@ -69,7 +74,9 @@ export async function readMemberLog(dataFolder: string): Promise<RaftLog> {
 }
 
 async function readAppliedIndex(dataFolder: string): Promise<number> {
-  return withDatabase(databasePath(dataFolder, 'db'), async (database) => readNumber(database, 'consistent_index'));
+  return withDatabase(databasePath(dataFolder, 'db'), async (database) =>
+    readNumber(database, 'consistent_index'),
+  );
 }
 
 function databasePath(dataFolder: string, name: string): string {

@@ -9,7 +9,11 @@ import {
   RequestEnvelopeSchema,
   WalSnapshotSchema,
 } from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
-import type { InternalRaftRequest, RaftEntry, WalRecord } from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
+import type {
+  InternalRaftRequest,
+  RaftEntry,
+  WalRecord,
+} from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
 import { batchTime, isBatch } from '../etcd/txn-codec.js';
 import { StoreError } from '../kv/store-error.js';
 import { recordTypes, walRecords } from './wal-records.js';

@@ -39,7 +39,11 @@ export class ScratchTable implements KeySink {
 
   put({ key, createRevision, modRevision, version, value }: KeyValue): void {
     const numbers = [createRevision, modRevision, version].map(Number);
-    this.prepare('REPLACE INTO entry VALUES (?, ?, ?, ?, ?)').run([Buffer.from(key), ...numbers, Buffer.from(value)]);
+    this.prepare('REPLACE INTO entry VALUES (?, ?, ?, ?, ?)').run([
+      Buffer.from(key),
+      ...numbers,
+      Buffer.from(value),
+    ]);
   }
 
   delete(key: Uint8Array): void {
@@ -65,7 +69,9 @@ export class ScratchTable implements KeySink {
   }
 
   count(range: EtcdRange): number {
-    const [row] = this.prepare(`SELECT COUNT(*) AS count ${inRange}`).all(bounds(range)) as { count: number }[];
+    const [row] = this.prepare(`SELECT COUNT(*) AS count ${inRange}`).all(bounds(range)) as {
+      count: number;
+    }[];
     return row?.count ?? 0;
   }
 

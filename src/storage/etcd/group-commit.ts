@@ -181,7 +181,7 @@ export class GroupCommit {
       const request = encodeBatch(
         batch.map(({ commit }) => commit),
         keyspace,
-        this.dependencies.now?.(),
+        this.parts.now?.(),
       );
       const deadline = Math.min(...batch.map(({ expires }) => expires)) - begun;
       const answer = await client.txnBytes(request, { deadline, signal: call.signal });

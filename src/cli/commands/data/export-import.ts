@@ -1,12 +1,14 @@
 import type { Command } from 'commander';
 import type { Counts } from '../../../data/export/format/export-line.js';
 import type { TransferOptions } from '../../../server/backup/export-import.js';
+import type { Behind } from '../../../server/operator/data-source.js';
 import { amount, incomplete, readFile, runOnFile, sizeOf } from '../../files/data-file-task.js';
 import { openTarget } from '../../files/export-target.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 import { importHistory, withImportOptions } from '../import/import-options.js';
 import type { ImportOptions } from '../import/import-options.js';
+import { behindJson, behindWarning } from './behind.js';
 
 type NodeOption = { readonly nodeId?: string };
 
@@ -25,7 +27,7 @@ export function addTransferCommands(program: Command): void {
     .description("write a server's data to a file, without sessions")
     .addHelpText(
       'after',
-      '\nA single server may run or not. In a cluster, the node on this machine has to run. The file contains every' +
+      '\nThe server may run or not. A node that is stopped or has no majority may be behind. The file contains every' +
         `\nmessage in readable form.\n${examples('holdfast export backup.jsonl', 'holdfast export - config.json | gzip > backup.jsonl.gz')}`,
     )
     .action(
@@ -70,6 +72,7 @@ export function addTransferCommands(program: Command): void {
 async function runExport(session: CliSession, path: string, server: Server): Promise<void> {
   const target = await openTarget(path);
   let unreadable = 0;
+  let behind: Behind | undefined;
   try {
     const trailer = await runOnFile(session, path, load, async ({ exportData }, signal, progress) =>
       exportData({
@@ -78,6 +81,10 @@ async function runExport(session: CliSession, path: string, server: Server): Pro
         signal,
         write: (text) => target.write(text),
         onWarning: (warning) => session.output.note(`Warning: ${warning}.`),
+        onBehind: (found) => {
+          behind = found;
+          session.output.note(behindWarning(found));
+        },
         onProgress: (part) => progress.update('exporting', part),
         onUnreadable: () => (unreadable += 1),
       }),
@@ -91,6 +98,7 @@ async function runExport(session: CliSession, path: string, server: Server): Pro
         exported: path,
         ...counts,
         ...(unreadable > 0 && { unreadable }),
+        ...behindJson(behind),
         sha256,
       });
   } catch (error) {

@@ -40,6 +40,15 @@ function row(node: ClusterNode, status: ClusterStatus): readonly string[] {
   ].map((cell) => printable(cell));
 }
 
+/** A further line without a majority. */
+function recovery({ nodes }: ClusterStatus): string {
+  const answering = nodes.filter(({ health }) => health !== 'unreachable');
+  const voters = (some: readonly ClusterNode[]): number =>
+    some.filter(({ role }) => role !== 'learner').length;
+  if (nodes.some(({ health }) => health === 'healthy') || voters(answering) > voters(nodes) / 2) return '';
+  return `\nBring the other nodes back. If they are lost for good, "${programName()} recover" makes a new cluster from a survivor.`;
+}
+
 /** A further line if the nodes run different versions. */
 function upgrade(status: ClusterStatus): string {
   const isHalfDone = status.nodes.some((node) => versionMark(node, status) !== undefined);
@@ -115,7 +124,7 @@ export function addStatusCommand(program: Command): void {
       act<ServerOptions>(async (session, _, options) => {
         const status = await read(session, options);
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
-        const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultTolerance(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
+        const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultTolerance(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));
         session.output.print([lines, ...warnings, ...siteLines(status)].join('\n'), statusJson(status));
       }),

@@ -7,7 +7,8 @@ export const getNode = unary(NodeService.method.getNode, 'read', async (call, { 
   requireNode(call);
   if (!probe) {
     const node = await call.cluster.node();
-    const end = logEnd && node.health !== NodeHealth.HEALTHY ? await call.cluster.ownCopy?.logEnd() : undefined;
+    const end =
+      logEnd && node.health !== NodeHealth.HEALTHY ? await call.cluster.ownCopy?.logEnd() : undefined;
     return { node, ...(end && { logEnd: { ...end, term: BigInt(end.term), index: BigInt(end.index) } }) };
   }
   const { cachedNode, clock, settingDigests } = call.cluster;

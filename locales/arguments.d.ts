@@ -69,6 +69,10 @@ export type MessageArguments = {
   'admin.messagesOf': { title: string };
   'admin.lastBackup': { time: string };
   'admin.oldBackup': { time: string; days: number };
+  'admin.backupFailed': { time: string; error: string };
+  'admin.backupFailedEarlier': { time: string; error: string };
+  'admin.nextBackup': { target: string; time: string };
+  'admin.backupRunning': { target: string };
   'admin.from': { address: string };
   'app.unreadable': { detail: string };
   'app.showThis': { lowerCaseLabel: string; label: string };

@@ -243,3 +243,43 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.instance }} cannot get or renew a public certificate'
+      - alert: HoldfastCertificateExpiring
+        expr: >-
+          holdfast_certificate_expiring > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The {{ $labels.kind }} certificate of {{ $labels.instance }} expires soon'
+      - alert: HoldfastCertificateExpired
+        expr: >-
+          (holdfast_certificate_expiry_timestamp_seconds > 0) < time()
+        for: 0m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The {{ $labels.kind }} certificate of {{ $labels.instance }} has expired'
+      - alert: HoldfastBackupOld
+        expr: >-
+          time() - (max without (instance) (holdfast_backup_last_success_timestamp_seconds) > 0) > (1.25 * (max without (instance) (holdfast_backup_interval_seconds) > 0) or max without (instance) (holdfast_backup_interval_seconds) + 7 * 86400)
+        for: 1h
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The last good backup is {{ $value | humanizeDuration }} old'
+      - alert: HoldfastBackupNeverSucceeded
+        expr: >-
+          max without (instance) (holdfast_backup_interval_seconds) > 0 and max without (instance) (holdfast_backup_last_success_timestamp_seconds) == 0
+        for: 2h
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Backups are configured, but none has succeeded'
+      - alert: HoldfastBackupFailing
+        expr: >-
+          max without (instance) (holdfast_backup_failures) > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Backups fail: "holdfast admin last-backup" says why'

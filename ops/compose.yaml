@@ -11,7 +11,7 @@ x-common: &common
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']
-  volumes: ['data:/var/lib/holdfast']
+  volumes: ['data:/var/lib/holdfast', 'backups:/var/backups/holdfast']
 
 services:
   # A single server without TLS, for this machine only.
@@ -34,3 +34,4 @@ services:
 
 volumes:
   data:
+  backups:

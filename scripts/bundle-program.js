@@ -22,6 +22,7 @@ export async function bundleProgram(folder) {
       // These run in processes of their own.
       decoder: join(folder, 'adapters/pictures/decoder-process.js'),
       'search-index': join(folder, 'adapters/search-index/index-process.js'),
+      'scheduled-backup': join(folder, 'server/scheduled-backups/backup-process.js'),
       'push-post': join(folder, 'adapters/push/post-thread.js'),
     },
     platform: 'node',

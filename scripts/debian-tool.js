@@ -112,6 +112,14 @@ export function provideForExamples(name) {
   });
 }
 
+/** As provideStrace, for the tests of the alerts. Debian's prometheus has it, or depends on it. */
+export function providePromtool() {
+  return provide('promtool', async (folder) => {
+    const files = await unpackPackages(folder, ['prometheus']);
+    wrap(join(folder, 'bin', 'promtool'), join(files, 'usr', 'bin', 'promtool'), []);
+  });
+}
+
 /** As provideStrace, for the monitoring of the operations guide. */
 export function providePrometheus() {
   return provide('prometheus', async (folder) => {

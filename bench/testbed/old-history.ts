@@ -42,7 +42,7 @@ export class OldHistory {
   private people = 0;
 
   private constructor(
-    readonly members: EtcdMembers,
+    private readonly etcd: EtcdMembers | undefined,
     readonly store: Store,
     private readonly filler: Filler,
     /** A member of all conversations. */
@@ -53,12 +53,22 @@ export class OldHistory {
   static async open(cluster: MeasuredCluster): Promise<OldHistory> {
     const etcd = await EtcdMembers.open(cluster.nodes.map(({ dataFolder }) => dataFolder));
     const store = await EtcdStore.open({ client: etcd.client(0), feedBytes: 1_000_000 });
-    const filler = new Filler(store);
-    await filler.start();
     const client = new Client(cluster.node(0).address, credentials.createInsecure());
     const metadata = await join(client, 'ann').finally(() => client.close());
+    return OldHistory.ofStore(store, metadata, etcd);
+  }
+
+  /** `metadata`: of a login in this store. */
+  static async ofStore(store: Store, metadata: Metadata, etcd?: EtcdMembers): Promise<OldHistory> {
+    const filler = new Filler(store);
+    await filler.start();
     const caller = await filler.chat.sessions.authenticate(String(metadata.get('authorization')[0]).slice(7));
     return new OldHistory(etcd, store, filler, { metadata, caller });
+  }
+
+  get members(): EtcdMembers {
+    if (!this.etcd) throw new Error('a single server has no members');
+    return this.etcd;
   }
 
   /** A conversation with one message. */
@@ -153,7 +163,7 @@ export class OldHistory {
 
   async close(): Promise<void> {
     await this.filler.close();
-    await this.members.close();
+    await this.etcd?.close();
   }
 
   /** `eventually` looks too rarely after a while to time anything by it. */

@@ -75,6 +75,7 @@ export const users = {
   debootstrap: ['test/testkit/hosts/debian-root', 'test/testkit/hosts/systemd-machine'],
   helm: ['test/long/helm-chart'],
   prometheus: ['test/hosts/operations-guide'],
+  promtool: ['test/docs/alerts.test'],
   alertmanager: ['test/testkit/external/alertmanager'],
 };
 

@@ -11,7 +11,7 @@ const samples = ['test/browser/newcomers.test.ts', 'test/robustness/files.test.t
 const basics = ['build', 'strace', 'script'];
 /** System tests whatever they need: they sit out real timeouts, overload a server, or interrupt it at every step. */
 const lengthy = [
-  ...['test/terminal/', 'test/cli/outbox.test', 'test/transfer/faults.test'],
+  ...['test/terminal/', 'test/scheduled-backups/', 'test/cli/outbox.test', 'test/transfer/faults.test'],
   ...['cut-off-store', 'group-half-done', 'pack-faults'].map((name) => `test/domain/${name}.test`),
   ...['chat-model', 'client-failover', 'login-flood', 'lost-role', 'slow-download', 'slow-readers'].map(
     (name) => `test/integration/${name}.test`,

@@ -11,6 +11,7 @@ import {
   provideNginx,
   providePebble,
   providePrometheus,
+  providePromtool,
   provideSlapd,
   provideStrace,
 } from '../debian-tool.js';
@@ -44,6 +45,7 @@ const tools = {
   ],
   helm: [provideHelm, 'micromamba install -c conda-forge kubernetes-helm'],
   prometheus: [providePrometheus, 'sudo apt install prometheus'],
+  promtool: [providePromtool, 'sudo apt install prometheus'],
   alertmanager: [provideAlertmanager, 'sudo apt install prometheus-alertmanager'],
 };
 

@@ -1,6 +1,7 @@
 // The API's data as clients use it: plain objects that can be compared, stored as JSON and shown.
 
 import type {
+  BackupSchedule,
   Conversation,
   Draft,
   Invitation as SharedInvitation,
@@ -20,6 +21,7 @@ export type {
   ClientKind,
   BlockedPerson,
   AuditEntry,
+  BackupSchedule,
   Conversation,
   ConversationKind,
   Draft,
@@ -287,6 +289,8 @@ export type ClusterStatus = {
   readonly siteLossSurvivedNow?: boolean | undefined;
   /** Maximum size of a node's database in bytes; 0: the size of its disk. */
   readonly quotaBytes: number;
+  /** Only for administrators, and only if backups are scheduled. */
+  readonly backupSchedule?: BackupSchedule;
   /** Old messages in compressed files, and those that are due. Missing until there is something to pack. */
   readonly packs?: { readonly messages: number; readonly bytes: number; readonly waiting: number };
 };

@@ -118,6 +118,25 @@ export type LastBackup = {
   readonly time?: Time;
   /** Shell command that makes a backup, on the machine of the server that answered. Empty if unknown. */
   readonly command: string;
+  /** Missing unless backups are scheduled. */
+  readonly schedule?: BackupSchedule;
+};
+
+/** The state of scheduled backups. A single server has the node id `standalone`. */
+export type BackupSchedule = {
+  /** A folder, or `s3://BUCKET/PREFIX`. */
+  readonly target: string;
+  /** Not in the future while a backup is due. */
+  readonly nextTime: Time;
+  /** The last good backup is older than the schedule allows. */
+  readonly overdue: boolean;
+  /** The node that takes a backup now. */
+  readonly runningOn?: string;
+  readonly lastSuccess?: { readonly time: Time; readonly nodeId: string; readonly snapshot: string };
+  /** Stays after a later success. */
+  readonly lastFailure?: { readonly time: Time; readonly nodeId: string; readonly error: string };
+  /** Since the last attempt without an error. */
+  readonly failures: number;
 };
 
 /** While a legal hold exists, nothing of its account or group is erased. */

@@ -45,6 +45,8 @@ import { WebServer } from './http/web-server.js';
 import { ClientAddresses } from './limits/client-address.js';
 import { RequestLimits } from './limits/request-limits.js';
 import { addAcmeMetrics } from './metrics/acme-metrics.js';
+import { addBackupMetrics } from './metrics/backup-metrics.js';
+import { addCertificateMetrics } from './metrics/certificate-metrics.js';
 import { JobMetrics } from './metrics/job-metrics.js';
 import { addLeadershipMetrics } from './metrics/leadership-metrics.js';
 import { addLimitMetrics, addNodeMetrics } from './metrics/node-metrics.js';
@@ -65,6 +67,7 @@ import { operatorRoutes, routes } from './routes/routes.js';
 import { RequestLog } from './rpc/request-log.js';
 import type { Addresses, ServerContext } from './rpc/route.js';
 import { requireValidUtf8 } from './rpc/strict-utf8.js';
+import { ScheduledBackups } from './scheduled-backups/scheduled-backups.js';
 import type { Cluster } from './status/cluster.js';
 import { joinRoutes } from './routes/join/routes.js';
 
@@ -99,6 +102,7 @@ export class HoldfastServer implements ServerContext {
   private readonly log: RequestLog;
   private operators: OperatorSocket | undefined;
   readonly limits: RequestLimits;
+  readonly scheduledBackups: ScheduledBackups;
   private readonly dataStart: DataStart;
   private gate: RestoreGate | undefined;
   private serving: Chat | undefined;
@@ -138,6 +142,9 @@ export class HoldfastServer implements ServerContext {
     addPackMetrics(log.registry, backend.cluster);
     addLimitMetrics(log.registry, this.limits);
     addAcmeMetrics(log.registry, acme);
+    addCertificateMetrics(log.registry, { ...certificates, acme, now: backend.cluster.clock.now });
+    this.scheduledBackups = new ScheduledBackups({ config, node: backend, logger, observer: jobMetrics });
+    addBackupMetrics(log.registry, this.scheduledBackups, config.backup);
     metrics.addTo(log.registry);
     jobMetrics.addTo(log.registry);
     this.providers = (config.signIn?.providers ?? []).map(
@@ -369,6 +376,7 @@ export class HoldfastServer implements ServerContext {
     await this.startChat(chat, store);
     await this.noteBackup(chat);
     this.serving = chat;
+    this.scheduledBackups.start(store, contents);
     this.backend.executeForwarded = chat.executeForwarded;
     this.showReady();
     this.showing = setInterval(() => this.showReady(), readyInterval);
@@ -518,7 +526,8 @@ export class HoldfastServer implements ServerContext {
       port?.close(grace),
     );
     const acme = this.acme?.close();
-    await Promise.all([chat, Promise.all(ports).finally(() => this.contents?.close?.())]);
+    const backups = this.scheduledBackups.close();
+    await Promise.all([chat, backups, Promise.all(ports).finally(() => this.contents?.close?.())]);
     this.pictures?.close();
     this.webPictures?.close();
     await this.backend.close();

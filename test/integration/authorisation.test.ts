@@ -736,7 +736,9 @@ function toText(value: unknown): string {
 /** Only on the operator's socket or the peer port. */
 const unserved = () =>
   services.filter(({ name }) =>
-    ['AuthorityService', 'CertificateService', 'JoinService', 'JoinTokenService'].includes(name),
+    ['AuthorityService', 'BackupService', 'CertificateService', 'JoinService', 'JoinTokenService'].includes(
+      name,
+    ),
   );
 const served = () => services.filter((service) => !unserved().includes(service));
 

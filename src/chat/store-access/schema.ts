@@ -26,6 +26,7 @@ export const firstSchemaWith = {
   extendedScheduledIds: 6,
   forwarding: 6,
   acme: 6,
+  scheduledBackups: 6,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

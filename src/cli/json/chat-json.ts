@@ -14,6 +14,7 @@ import type {
   Session,
 } from '../../client/types.js';
 import { formatTarget } from '../arguments/target.js';
+import { backupScheduleJson } from './backup-json.js';
 import { fileJson, waitingFileJson } from './files-json.js';
 import { groupEventJson, groupJson, mentionJson } from './group-json.js';
 import { iso } from './iso-time.js';
@@ -72,6 +73,7 @@ export function statusJson(status: ClusterStatus) {
     packed_messages: status.packs?.messages ?? 0,
     pack_bytes: status.packs?.bytes ?? 0,
     messages_to_pack: status.packs?.waiting ?? 0,
+    ...(status.backupSchedule && { backup_schedule: backupScheduleJson(status.backupSchedule) }),
     sites: (status.sites ?? []).map((site) => ({
       name: site.name,
       node_ids: site.nodeIds,

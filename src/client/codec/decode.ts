@@ -25,6 +25,7 @@ import type {
   Message,
   Session,
 } from '../types.js';
+import { decodeBackupSchedule } from './decode-backup.js';
 import { decodeGroup, decodeGroupEvent, decodeMember, decodeNotifications } from './decode-group.js';
 import { decodeNews, decodeThread } from './decode-thread.js';
 import { decodeTime } from './decode-time.js';
@@ -145,6 +146,7 @@ export function decodeStatus(status: cluster.GetStatusResponse): ClusterStatus {
     siteLossSurvived: survivals[status.siteLoss],
     siteLossSurvivedNow: survivals[status.siteLossNow],
     quotaBytes,
+    ...(status.backupSchedule && { backupSchedule: decodeBackupSchedule(status.backupSchedule) }),
     ...(packs && {
       packs: {
         messages: Number(packs.messages),

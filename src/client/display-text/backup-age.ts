@@ -4,6 +4,7 @@ import type { LastBackup, Time } from '../types.js';
 export const oldBackupDays = 7;
 
 /** Whether it is time for another backup: the last one is old, or none is known. */
-export function isBackupDue({ time }: LastBackup, now: Time): boolean {
+export function isBackupDue({ time, schedule }: LastBackup, now: Time): boolean {
+  if (schedule) return schedule.overdue || !schedule.lastSuccess;
   return time === undefined || now - time > oldBackupDays * 86_400_000;
 }

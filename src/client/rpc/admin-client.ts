@@ -14,6 +14,7 @@ import {
   suspensionCauses,
 } from '../../wire/service-names.js';
 import { ClientError } from '../client-error.js';
+import { decodeBackupSchedule } from '../codec/decode-backup.js';
 import { decodeMember } from '../codec/decode-group.js';
 import { decodeReports } from '../codec/decode-reports.js';
 import { decodeTime } from '../codec/decode-time.js';
@@ -203,11 +204,15 @@ export class AdminClient {
   }
 
   async lastBackup(options: RequestOptions = {}): Promise<LastBackup> {
-    const { backupTime, command } = await this.repeat(
+    const { backupTime, command, schedule } = await this.repeat(
       (admin, call) => admin.getLastBackup({}, call),
       options,
     );
-    return { command, ...(backupTime && { time: decodeTime(backupTime) }) };
+    return {
+      command,
+      ...(backupTime && { time: decodeTime(backupTime) }),
+      ...(schedule && { schedule: decodeBackupSchedule(schedule) }),
+    };
   }
 
   /** Tells the service that a backup of the data as of `time` was made. */

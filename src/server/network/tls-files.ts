@@ -84,11 +84,17 @@ async function read(name: string, path: string): Promise<Buffer> {
   }
 }
 
+/** All certificates of a PEM file. Throws if one is malformed. */
+export function parseCertificates(bytes: Buffer): X509Certificate[] {
+  const blocks = bytes.toString().match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  return blocks.map((block) => new X509Certificate(block));
+}
+
 /** Returns at least one certificate. */
 function parse(name: string, path: string, bytes: Buffer): X509Certificate[] {
-  const blocks = bytes.toString().match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   try {
-    if (blocks.length > 0) return blocks.map((block) => new X509Certificate(block));
+    const certificates = parseCertificates(bytes);
+    if (certificates.length > 0) return certificates;
   } catch {
     // Reported below as a missing certificate.
   }

@@ -28,7 +28,13 @@ const routed = (list: readonly Route[]) => list.map(({ method }) => nameOf(metho
 it('has exactly one route for each method of every service, but none for joining', () => {
   const served = services.filter(
     ({ name }) =>
-      !['AuthorityService', 'CertificateService', 'JoinService', 'JoinTokenService'].includes(name),
+      ![
+        'AuthorityService',
+        'BackupService',
+        'CertificateService',
+        'JoinService',
+        'JoinTokenService',
+      ].includes(name),
   );
   expect(routed(routes)).toEqual(declared(served));
 });
@@ -38,11 +44,16 @@ it.each(services)('lists the methods of $name, and no others, in its folder', as
   expect((lists as Route[][]).map(routed)).toEqual([declared([service])]);
 });
 
-it('offers only administration, imports, the authority, certificates, join tokens and the status on the operator socket', () => {
+it('offers only administration, imports, the authority, backups, certificates, join tokens and the status on the operator socket', () => {
   const offered = services.filter(({ name }) =>
-    ['AdminService', 'AuthorityService', 'CertificateService', 'ImportService', 'JoinTokenService'].includes(
-      name,
-    ),
+    [
+      'AdminService',
+      'AuthorityService',
+      'BackupService',
+      'CertificateService',
+      'ImportService',
+      'JoinTokenService',
+    ].includes(name),
   );
   expect(routed(operatorRoutes)).toEqual([...declared(offered), 'ClusterService.GetStatus'].sort());
 });

@@ -2,6 +2,7 @@ import type { Route } from '../rpc/route.js';
 import { accountRoutes } from './account/routes.js';
 import { adminRoutes } from './admin/routes.js';
 import { authorityRoutes } from './authority/routes.js';
+import { backupRoutes } from './backup/routes.js';
 import { botRoutes } from './bot/routes.js';
 import { callRoutes } from './call/routes.js';
 import { certificateRoutes } from './certificate/routes.js';
@@ -56,6 +57,7 @@ export const operatorRoutes: readonly Route[] = [
   ...importRoutes,
   ...joinTokenRoutes,
   ...authorityRoutes,
+  ...backupRoutes,
   ...certificateRoutes,
   getStatus,
 ];

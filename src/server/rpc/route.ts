@@ -16,6 +16,7 @@ import type { Acme } from '../acme/acme.js';
 import { RequestDeadline } from '../limits/request-deadline.js';
 import type { RequestKind } from '../limits/request-deadline.js';
 import type { RequestLimits } from '../limits/request-limits.js';
+import type { BackupScheduler } from '../status/backup-scheduler.js';
 import type { Cluster } from '../status/cluster.js';
 
 /** The addresses that clients are given. */
@@ -39,6 +40,7 @@ export interface ServerContext {
   readonly limits: RequestLimits;
   /** Undefined without `acme` in the configuration. */
   readonly acme?: Acme | undefined;
+  readonly scheduledBackups?: BackupScheduler | undefined;
   /** Returns false for an invalid level. */
   readonly setLogLevel?: (level: string) => boolean;
   /** A shell command that backs up the data, to be run on this machine. */
@@ -90,6 +92,10 @@ export class RequestContext implements ServerContext {
 
   get backupCommand(): string | undefined {
     return this.base.backupCommand;
+  }
+
+  get scheduledBackups(): BackupScheduler | undefined {
+    return this.base.scheduledBackups;
   }
 
   get acme(): Acme | undefined {

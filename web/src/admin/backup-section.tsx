@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import { isBackupDue, oldBackupDays } from '../../../src/client/display-text/backup-age.js';
-import type { LastBackup } from '../../../src/client/types.js';
+import type { BackupSchedule, LastBackup } from '../../../src/client/types.js';
 import { Button } from '../ui/controls/button.js';
 import { copyText } from '../ui/feedback/copy-text.js';
 import { Notice } from '../ui/feedback/notice.js';
@@ -12,7 +12,7 @@ import { t } from '../i18n/translate.js';
 import styles from './servers-tab.module.css';
 import { useAdmin } from './use-admin.js';
 
-/** The time of the last backup, and the command for the next one. */
+/** The time of the last backup, and the schedule or the command for the next one. */
 export function BackupSection() {
   const admin = useAdmin();
   const [backup, setBackup] = useState<LastBackup>();
@@ -23,8 +23,11 @@ export function BackupSection() {
     <Section title={t('admin.backup')}>
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
       {!backup && problem === '' && <PaneLoading />}
-      {backup && <Notice look={isBackupDue(backup, Date.now()) ? 'warn' : 'good'}>{textOf(backup)}</Notice>}
-      {backup && backup.command !== '' && (
+      {backup?.schedule && <Schedule schedule={backup.schedule} />}
+      {backup && !backup.schedule && (
+        <Notice look={isBackupDue(backup, Date.now()) ? 'warn' : 'good'}>{textOf(backup)}</Notice>
+      )}
+      {backup && !backup.schedule && backup.command !== '' && (
         <>
           <p className={styles.note}>{t('admin.backupHow')}</p>
           <pre className={styles.command} tabIndex={0} role="region" aria-label={t('admin.backupCommand')}>
@@ -37,6 +40,32 @@ export function BackupSection() {
       )}
     </Section>
   );
+}
+
+function Schedule({ schedule }: { readonly schedule: BackupSchedule }) {
+  const { target, overdue, failures, lastSuccess, lastFailure } = schedule;
+  const failure = lastFailure && { time: whenAndWhere(lastFailure), error: lastFailure.error };
+  return (
+    <>
+      <Notice look={lastSuccess && !overdue ? 'good' : 'warn'}>
+        {lastSuccess
+          ? t('admin.lastBackup', { time: whenAndWhere(lastSuccess) })
+          : t('admin.noScheduledBackup')}
+        {overdue && ` ${t('admin.backupOverdue')}`}
+      </Notice>
+      {failure && failures > 0 && <Notice look="bad">{t('admin.backupFailed', failure)}</Notice>}
+      <p className={styles.note}>
+        {schedule.runningOn === undefined
+          ? t('admin.nextBackup', { target, time: dateAndTime(schedule.nextTime) })
+          : t('admin.backupRunning', { target })}
+      </p>
+      {failure && failures === 0 && <p className={styles.note}>{t('admin.backupFailedEarlier', failure)}</p>}
+    </>
+  );
+}
+
+function whenAndWhere({ time, nodeId }: { readonly time: number; readonly nodeId: string }): string {
+  return nodeId === 'standalone' ? dateAndTime(time) : `${dateAndTime(time)} (${nodeId})`;
 }
 
 function textOf(backup: LastBackup): string {

@@ -4,13 +4,15 @@
 
 import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
+import type { Timestamp } from "@bufbuild/protobuf/wkt";
+import { file_google_protobuf_timestamp } from "@bufbuild/protobuf/wkt";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file holdfast/v1/cluster.proto.
  */
 export const file_holdfast_v1_cluster: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9jbHVzdGVyLnByb3RvEgtob2xkZmFzdC52MSI+CgpCcm9rZW5MaW5rEg8KB25vZGVfaWQYASABKAkSDwoHYWRkcmVzcxgCIAEoCRIOCgZyZWFzb24YAyABKAkiMgoJUm91bmRUcmlwEg8KB25vZGVfaWQYASABKAkSFAoMbWlsbGlzZWNvbmRzGAIgASgBIjEKEERpZmZlcmluZ1NldHRpbmcSCwoDa2V5GAEgASgJEhAKCG5vZGVfaWRzGAIgAygJIqsGCgROb2RlEgoKAmlkGAEgASgJEhYKDnNlcnZlcl9hZGRyZXNzGAIgASgJEhMKC3dlYl9hZGRyZXNzGAMgASgJEhQKDHJhZnRfYWRkcmVzcxgEIAEoCRIjCgRyb2xlGAUgASgOMhUuaG9sZGZhc3QudjEuTm9kZVJvbGUSJwoGaGVhbHRoGAYgASgOMhcuaG9sZGZhc3QudjEuTm9kZUhlYWx0aBIPCgd2ZXJzaW9uGAcgASgJEhgKEGFwcGxpZWRfcmV2aXNpb24YCCABKAQSFgoOZGF0YWJhc2VfYnl0ZXMYCSABKAQSHQoVZGF0YWJhc2VfYnl0ZXNfaW5fdXNlGAogASgEEiYKBXNwYWNlGAsgASgOMhcuaG9sZGZhc3QudjEuU3BhY2VMZXZlbBINCgVidWlsZBgMIAEoCRIQCghkaXZlcmdlZBgNIAEoCBIXCg9kaXNrX2ZyZWVfYnl0ZXMYDiABKAQSGgoSbWlzc2luZ19maWxlX2J5dGVzGA8gASgEEhoKEnVuaW5kZXhlZF9tZXNzYWdlcxgQIAEoBBIlCgVmYXVsdBgRIAEoDjIWLmhvbGRmYXN0LnYxLk5vZGVGYXVsdBIsCgtjbG9ja19zdGF0ZRgSIAEoDjIXLmhvbGRmYXN0LnYxLkNsb2NrU3RhdGUSFwoPY2xvY2tfb2Zmc2V0X21zGBMgASgSEi0KDGJyb2tlbl9saW5rcxgUIAMoCzIXLmhvbGRmYXN0LnYxLkJyb2tlbkxpbmsSHgoWdW5kZXJfcmVwbGljYXRlZF9maWxlcxgVIAEoDRIeChZ1bmRlcl9yZXBsaWNhdGVkX3BhY2tzGBYgASgNEhcKD2NoZWNraW5nX2NvcGllcxgXIAEoCBIMCgRzaXRlGBggASgJEisKC3JvdW5kX3RyaXBzGBkgAygLMhYuaG9sZGZhc3QudjEuUm91bmRUcmlwEjkKEmRpZmZlcmluZ19zZXR0aW5ncxgaIAMoCzIdLmhvbGRmYXN0LnYxLkRpZmZlcmluZ1NldHRpbmcSHgoWc2V0dGluZ3NfY29tcGFyZWRfd2l0aBgbIAMoCSKEAQoEU2l0ZRIMCgRuYW1lGAEgASgJEhAKCG5vZGVfaWRzGAIgAygJEg4KBnZvdGVycxgDIAEoDRIjCgRsb3NzGAQgASgOMhUuaG9sZGZhc3QudjEuU2l0ZUxvc3MSJwoIbG9zc19ub3cYBSABKA4yFS5ob2xkZmFzdC52MS5TaXRlTG9zcyJJCgtTdG9yZUxpbWl0cxITCgtxdW90YV9ieXRlcxgBIAEoBBISCgp0ZXh0X2J5dGVzGAIgASgNEhEKCXBhZ2Vfc2l6ZRgDIAEoDSJCCgVQYWNrcxIQCghtZXNzYWdlcxgBIAEoBBINCgVieXRlcxgCIAEoBBIYChB3YWl0aW5nX21lc3NhZ2VzGAMgASgEIg0KC1BpbmdSZXF1ZXN0IkIKDFBpbmdSZXNwb25zZRINCgVyZWFkeRgBIAEoCBIPCgdub2RlX2lkGAIgASgJEhIKCmNsdXN0ZXJfaWQYAyABKAkiKwoQR2V0U3RhdHVzUmVxdWVzdBIXCg9wcm9iZV9yYWZ0X3BvcnQYASABKAgiLwoJUmFmdFByb2JlEg8KB25vZGVfaWQYASABKAkSEQoJcmVhY2hhYmxlGAIgASgIIqkDChFHZXRTdGF0dXNSZXNwb25zZRIgCgVub2RlcxgBIAMoCzIRLmhvbGRmYXN0LnYxLk5vZGUSHAoUZmF1bHRzX3RvbGVyYXRlZF9ub3cYAiABKA0SHAoUZmF1bHRzX3RvbGVyYXRlZF9tYXgYAyABKA0SKAoGbGltaXRzGAQgASgLMhguaG9sZGZhc3QudjEuU3RvcmVMaW1pdHMSDwoHbm9kZV9pZBgFIAEoCRIhCgVwYWNrcxgGIAEoCzISLmhvbGRmYXN0LnYxLlBhY2tzEiAKBXNpdGVzGAcgAygLMhEuaG9sZGZhc3QudjEuU2l0ZRIoCglzaXRlX2xvc3MYCCABKA4yFS5ob2xkZmFzdC52MS5TaXRlTG9zcxIsCg1zaXRlX2xvc3Nfbm93GAkgASgOMhUuaG9sZGZhc3QudjEuU2l0ZUxvc3MSDwoHc2VydmVycxgKIAMoCRITCgt3ZWJfc2VydmVycxgLIAMoCRIrCgtyYWZ0X3Byb2JlcxgMIAMoCzIWLmhvbGRmYXN0LnYxLlJhZnRQcm9iZRILCgN1cmwYDSABKAkqhAEKCE5vZGVSb2xlEhkKFU5PREVfUk9MRV9VTlNQRUNJRklFRBAAEhgKFE5PREVfUk9MRV9TVEFOREFMT05FEAESFAoQTk9ERV9ST0xFX0xFQURFUhACEhYKEk5PREVfUk9MRV9GT0xMT1dFUhADEhUKEU5PREVfUk9MRV9MRUFSTkVSEAQqegoKTm9kZUhlYWx0aBIbChdOT0RFX0hFQUxUSF9VTlNQRUNJRklFRBAAEhcKE05PREVfSEVBTFRIX0hFQUxUSFkQARIZChVOT0RFX0hFQUxUSF9OT19RVU9SVU0QAhIbChdOT0RFX0hFQUxUSF9VTlJFQUNIQUJMRRADKl4KCU5vZGVGYXVsdBIaChZOT0RFX0ZBVUxUX1VOU1BFQ0lGSUVEEAASGAoUTk9ERV9GQVVMVF9ESVNLX0ZVTEwQARIbChdOT0RFX0ZBVUxUX0RJU0tfRkFJTElORxACKmgKClNwYWNlTGV2ZWwSGwoXU1BBQ0VfTEVWRUxfVU5TUEVDSUZJRUQQABISCg5TUEFDRV9MRVZFTF9PSxABEhMKD1NQQUNFX0xFVkVMX0xPVxACEhQKEFNQQUNFX0xFVkVMX0ZVTEwQAyqTAQoKQ2xvY2tTdGF0ZRIbChdDTE9DS19TVEFURV9VTlNQRUNJRklFRBAAEhkKFUNMT0NLX1NUQVRFX0NPTkZJUk1FRBABEhgKFENMT0NLX1NUQVRFX09VVFZPVEVEEAISGwoXQ0xPQ0tfU1RBVEVfVU5DT05GSVJNRUQQAxIWChJDTE9DS19TVEFURV9KVU1QRUQQBCpZCghTaXRlTG9zcxIZChVTSVRFX0xPU1NfVU5TUEVDSUZJRUQQABIWChJTSVRFX0xPU1NfU1VSVklWRUQQARIaChZTSVRFX0xPU1NfTk9UX1NVUlZJVkVEEAIymQEKDkNsdXN0ZXJTZXJ2aWNlEkoKCUdldFN0YXR1cxIdLmhvbGRmYXN0LnYxLkdldFN0YXR1c1JlcXVlc3QaHi5ob2xkZmFzdC52MS5HZXRTdGF0dXNSZXNwb25zZRI7CgRQaW5nEhguaG9sZGZhc3QudjEuUGluZ1JlcXVlc3QaGS5ob2xkZmFzdC52MS5QaW5nUmVzcG9uc2ViBnByb3RvMw");
+  fileDesc("Chlob2xkZmFzdC92MS9jbHVzdGVyLnByb3RvEgtob2xkZmFzdC52MSI+CgpCcm9rZW5MaW5rEg8KB25vZGVfaWQYASABKAkSDwoHYWRkcmVzcxgCIAEoCRIOCgZyZWFzb24YAyABKAkiMgoJUm91bmRUcmlwEg8KB25vZGVfaWQYASABKAkSFAoMbWlsbGlzZWNvbmRzGAIgASgBIjEKEERpZmZlcmluZ1NldHRpbmcSCwoDa2V5GAEgASgJEhAKCG5vZGVfaWRzGAIgAygJIqsGCgROb2RlEgoKAmlkGAEgASgJEhYKDnNlcnZlcl9hZGRyZXNzGAIgASgJEhMKC3dlYl9hZGRyZXNzGAMgASgJEhQKDHJhZnRfYWRkcmVzcxgEIAEoCRIjCgRyb2xlGAUgASgOMhUuaG9sZGZhc3QudjEuTm9kZVJvbGUSJwoGaGVhbHRoGAYgASgOMhcuaG9sZGZhc3QudjEuTm9kZUhlYWx0aBIPCgd2ZXJzaW9uGAcgASgJEhgKEGFwcGxpZWRfcmV2aXNpb24YCCABKAQSFgoOZGF0YWJhc2VfYnl0ZXMYCSABKAQSHQoVZGF0YWJhc2VfYnl0ZXNfaW5fdXNlGAogASgEEiYKBXNwYWNlGAsgASgOMhcuaG9sZGZhc3QudjEuU3BhY2VMZXZlbBINCgVidWlsZBgMIAEoCRIQCghkaXZlcmdlZBgNIAEoCBIXCg9kaXNrX2ZyZWVfYnl0ZXMYDiABKAQSGgoSbWlzc2luZ19maWxlX2J5dGVzGA8gASgEEhoKEnVuaW5kZXhlZF9tZXNzYWdlcxgQIAEoBBIlCgVmYXVsdBgRIAEoDjIWLmhvbGRmYXN0LnYxLk5vZGVGYXVsdBIsCgtjbG9ja19zdGF0ZRgSIAEoDjIXLmhvbGRmYXN0LnYxLkNsb2NrU3RhdGUSFwoPY2xvY2tfb2Zmc2V0X21zGBMgASgSEi0KDGJyb2tlbl9saW5rcxgUIAMoCzIXLmhvbGRmYXN0LnYxLkJyb2tlbkxpbmsSHgoWdW5kZXJfcmVwbGljYXRlZF9maWxlcxgVIAEoDRIeChZ1bmRlcl9yZXBsaWNhdGVkX3BhY2tzGBYgASgNEhcKD2NoZWNraW5nX2NvcGllcxgXIAEoCBIMCgRzaXRlGBggASgJEisKC3JvdW5kX3RyaXBzGBkgAygLMhYuaG9sZGZhc3QudjEuUm91bmRUcmlwEjkKEmRpZmZlcmluZ19zZXR0aW5ncxgaIAMoCzIdLmhvbGRmYXN0LnYxLkRpZmZlcmluZ1NldHRpbmcSHgoWc2V0dGluZ3NfY29tcGFyZWRfd2l0aBgbIAMoCSKEAQoEU2l0ZRIMCgRuYW1lGAEgASgJEhAKCG5vZGVfaWRzGAIgAygJEg4KBnZvdGVycxgDIAEoDRIjCgRsb3NzGAQgASgOMhUuaG9sZGZhc3QudjEuU2l0ZUxvc3MSJwoIbG9zc19ub3cYBSABKA4yFS5ob2xkZmFzdC52MS5TaXRlTG9zcyJJCgtTdG9yZUxpbWl0cxITCgtxdW90YV9ieXRlcxgBIAEoBBISCgp0ZXh0X2J5dGVzGAIgASgNEhEKCXBhZ2Vfc2l6ZRgDIAEoDSJCCgVQYWNrcxIQCghtZXNzYWdlcxgBIAEoBBINCgVieXRlcxgCIAEoBBIYChB3YWl0aW5nX21lc3NhZ2VzGAMgASgEIg0KC1BpbmdSZXF1ZXN0IkIKDFBpbmdSZXNwb25zZRINCgVyZWFkeRgBIAEoCBIPCgdub2RlX2lkGAIgASgJEhIKCmNsdXN0ZXJfaWQYAyABKAkiKwoQR2V0U3RhdHVzUmVxdWVzdBIXCg9wcm9iZV9yYWZ0X3BvcnQYASABKAgiLwoJUmFmdFByb2JlEg8KB25vZGVfaWQYASABKAkSEQoJcmVhY2hhYmxlGAIgASgIIt8DChFHZXRTdGF0dXNSZXNwb25zZRIgCgVub2RlcxgBIAMoCzIRLmhvbGRmYXN0LnYxLk5vZGUSHAoUZmF1bHRzX3RvbGVyYXRlZF9ub3cYAiABKA0SHAoUZmF1bHRzX3RvbGVyYXRlZF9tYXgYAyABKA0SKAoGbGltaXRzGAQgASgLMhguaG9sZGZhc3QudjEuU3RvcmVMaW1pdHMSDwoHbm9kZV9pZBgFIAEoCRIhCgVwYWNrcxgGIAEoCzISLmhvbGRmYXN0LnYxLlBhY2tzEiAKBXNpdGVzGAcgAygLMhEuaG9sZGZhc3QudjEuU2l0ZRIoCglzaXRlX2xvc3MYCCABKA4yFS5ob2xkZmFzdC52MS5TaXRlTG9zcxIsCg1zaXRlX2xvc3Nfbm93GAkgASgOMhUuaG9sZGZhc3QudjEuU2l0ZUxvc3MSDwoHc2VydmVycxgKIAMoCRITCgt3ZWJfc2VydmVycxgLIAMoCRIrCgtyYWZ0X3Byb2JlcxgMIAMoCzIWLmhvbGRmYXN0LnYxLlJhZnRQcm9iZRILCgN1cmwYDSABKAkSNAoPYmFja3VwX3NjaGVkdWxlGA4gASgLMhsuaG9sZGZhc3QudjEuQmFja3VwU2NoZWR1bGUi6gEKDkJhY2t1cFNjaGVkdWxlEg4KBnRhcmdldBgBIAEoCRItCgluZXh0X3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEg8KB292ZXJkdWUYAyABKAgSEgoKcnVubmluZ19vbhgEIAEoCRIwCgxsYXN0X3N1Y2Nlc3MYBSABKAsyGi5ob2xkZmFzdC52MS5CYWNrdXBBdHRlbXB0EjAKDGxhc3RfZmFpbHVyZRgGIAEoCzIaLmhvbGRmYXN0LnYxLkJhY2t1cEF0dGVtcHQSEAoIZmFpbHVyZXMYByABKA0iawoNQmFja3VwQXR0ZW1wdBIoCgR0aW1lGAEgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIPCgdub2RlX2lkGAIgASgJEhAKCHNuYXBzaG90GAMgASgJEg0KBWVycm9yGAQgASgJKoQBCghOb2RlUm9sZRIZChVOT0RFX1JPTEVfVU5TUEVDSUZJRUQQABIYChROT0RFX1JPTEVfU1RBTkRBTE9ORRABEhQKEE5PREVfUk9MRV9MRUFERVIQAhIWChJOT0RFX1JPTEVfRk9MTE9XRVIQAxIVChFOT0RFX1JPTEVfTEVBUk5FUhAEKnoKCk5vZGVIZWFsdGgSGwoXTk9ERV9IRUFMVEhfVU5TUEVDSUZJRUQQABIXChNOT0RFX0hFQUxUSF9IRUFMVEhZEAESGQoVTk9ERV9IRUFMVEhfTk9fUVVPUlVNEAISGwoXTk9ERV9IRUFMVEhfVU5SRUFDSEFCTEUQAypeCglOb2RlRmF1bHQSGgoWTk9ERV9GQVVMVF9VTlNQRUNJRklFRBAAEhgKFE5PREVfRkFVTFRfRElTS19GVUxMEAESGwoXTk9ERV9GQVVMVF9ESVNLX0ZBSUxJTkcQAipoCgpTcGFjZUxldmVsEhsKF1NQQUNFX0xFVkVMX1VOU1BFQ0lGSUVEEAASEgoOU1BBQ0VfTEVWRUxfT0sQARITCg9TUEFDRV9MRVZFTF9MT1cQAhIUChBTUEFDRV9MRVZFTF9GVUxMEAMqkwEKCkNsb2NrU3RhdGUSGwoXQ0xPQ0tfU1RBVEVfVU5TUEVDSUZJRUQQABIZChVDTE9DS19TVEFURV9DT05GSVJNRUQQARIYChRDTE9DS19TVEFURV9PVVRWT1RFRBACEhsKF0NMT0NLX1NUQVRFX1VOQ09ORklSTUVEEAMSFgoSQ0xPQ0tfU1RBVEVfSlVNUEVEEAQqWQoIU2l0ZUxvc3MSGQoVU0lURV9MT1NTX1VOU1BFQ0lGSUVEEAASFgoSU0lURV9MT1NTX1NVUlZJVkVEEAESGgoWU0lURV9MT1NTX05PVF9TVVJWSVZFRBACMpkBCg5DbHVzdGVyU2VydmljZRJKCglHZXRTdGF0dXMSHS5ob2xkZmFzdC52MS5HZXRTdGF0dXNSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuR2V0U3RhdHVzUmVzcG9uc2USOwoEUGluZxIYLmhvbGRmYXN0LnYxLlBpbmdSZXF1ZXN0GhkuaG9sZGZhc3QudjEuUGluZ1Jlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp]);
 
 /**
  * Another node whose Raft port answers, but not its port for files and other requests between nodes.
@@ -592,6 +594,13 @@ export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
    * @generated from field: string url = 13;
    */
   url: string;
+
+  /**
+   * Only for administrators, and only if backups are scheduled.
+   *
+   * @generated from field: holdfast.v1.BackupSchedule backup_schedule = 14;
+   */
+  backupSchedule?: BackupSchedule | undefined;
 };
 
 /**
@@ -600,6 +609,105 @@ export type GetStatusResponse = Message<"holdfast.v1.GetStatusResponse"> & {
  */
 export const GetStatusResponseSchema: GenMessage<GetStatusResponse> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_cluster, 11);
+
+/**
+ * The state of scheduled backups.
+ *
+ * @generated from message holdfast.v1.BackupSchedule
+ */
+export type BackupSchedule = Message<"holdfast.v1.BackupSchedule"> & {
+  /**
+   * A folder, or s3://BUCKET/PREFIX.
+   *
+   * @generated from field: string target = 1;
+   */
+  target: string;
+
+  /**
+   * Not in the future while a backup is due.
+   *
+   * @generated from field: google.protobuf.Timestamp next_time = 2;
+   */
+  nextTime?: Timestamp | undefined;
+
+  /**
+   * The last good backup is older than the schedule allows.
+   *
+   * @generated from field: bool overdue = 3;
+   */
+  overdue: boolean;
+
+  /**
+   * Id of the node that takes a backup now; empty if none does.
+   *
+   * @generated from field: string running_on = 4;
+   */
+  runningOn: string;
+
+  /**
+   * @generated from field: holdfast.v1.BackupAttempt last_success = 5;
+   */
+  lastSuccess?: BackupAttempt | undefined;
+
+  /**
+   * Stays after a later success.
+   *
+   * @generated from field: holdfast.v1.BackupAttempt last_failure = 6;
+   */
+  lastFailure?: BackupAttempt | undefined;
+
+  /**
+   * Failures since the last attempt without an error.
+   *
+   * @generated from field: uint32 failures = 7;
+   */
+  failures: number;
+};
+
+/**
+ * Describes the message holdfast.v1.BackupSchedule.
+ * Use `create(BackupScheduleSchema)` to create a new message.
+ */
+export const BackupScheduleSchema: GenMessage<BackupSchedule> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_cluster, 12);
+
+/**
+ * @generated from message holdfast.v1.BackupAttempt
+ */
+export type BackupAttempt = Message<"holdfast.v1.BackupAttempt"> & {
+  /**
+   * @generated from field: google.protobuf.Timestamp time = 1;
+   */
+  time?: Timestamp | undefined;
+
+  /**
+   * "standalone" for a single server.
+   *
+   * @generated from field: string node_id = 2;
+   */
+  nodeId: string;
+
+  /**
+   * Set for a success.
+   *
+   * @generated from field: string snapshot = 3;
+   */
+  snapshot: string;
+
+  /**
+   * Set for a failure, in English.
+   *
+   * @generated from field: string error = 4;
+   */
+  error: string;
+};
+
+/**
+ * Describes the message holdfast.v1.BackupAttempt.
+ * Use `create(BackupAttemptSchema)` to create a new message.
+ */
+export const BackupAttemptSchema: GenMessage<BackupAttempt> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_cluster, 13);
 
 /**
  * @generated from enum holdfast.v1.NodeRole

@@ -2,7 +2,9 @@ import type { Command } from 'commander';
 import { isBackupDue, oldBackupDays } from '../../../client/display-text/backup-age.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
+import { backupScheduleJson } from '../../json/backup-json.js';
 import { iso } from '../../json/iso-time.js';
+import { backupScheduleLines } from '../../output/backup-lines.js';
 import { localTime } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
@@ -16,12 +18,17 @@ export function addLastBackupCommand(admin: Command): void {
   ).action(
     administrate(async ({ admin: calls, session }) => {
       const backup = await calls.lastBackup();
-      const { time, command } = backup;
+      const { time, command, schedule } = backup;
       const due = isBackupDue(backup, serverClock.time());
-      const age = due ? `, more than ${oldBackupDays} days ago` : '';
+      const age = due && !schedule ? `, more than ${oldBackupDays} days ago` : '';
       const known =
         time === undefined ? 'No backup is known.' : `The last backup is of ${localTime(time)}${age}.`;
-      session.output.print(known, { backup_time: time === undefined ? null : iso(time), due, command });
+      session.output.print([known, ...backupScheduleLines(schedule)].join('\n'), {
+        backup_time: time === undefined ? null : iso(time),
+        due,
+        command,
+        ...(schedule && { backup_schedule: backupScheduleJson(schedule) }),
+      });
       if (due && command !== '') session.output.note(`To make one: ${printable(command)}`);
     }),
   );

@@ -8,6 +8,7 @@ import { versionMark, versionText } from '../../../client/display-text/version-t
 import type { ClusterNode, ClusterStatus } from '../../../client/types.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { statusJson } from '../../json/chat-json.js';
+import { backupScheduleLines } from '../../output/backup-lines.js';
 import { table } from '../../output/lines.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
@@ -126,7 +127,12 @@ export function addStatusCommand(program: Command): void {
         const head = ['node', 'role', 'health', 'gRPC', 'web', 'Raft', 'version', 'revision', 'database'];
         const lines = `${table([head, ...status.nodes.map((node) => row(node, status))])}\n${faultTolerance(status)}${recovery(status)}${upgrade(status)}${packed(status)}${disks(status)}${differences(status)}`;
         const warnings = status.nodes.flatMap(nodeWarnings).map((text) => printable(text));
-        session.output.print([lines, ...warnings, ...siteLines(status)].join('\n'), statusJson(status));
+        session.output.print(
+          [lines, ...warnings, ...backupScheduleLines(status.backupSchedule), ...siteLines(status)].join(
+            '\n',
+          ),
+          statusJson(status),
+        );
       }),
     );
 }

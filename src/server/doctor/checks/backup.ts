@@ -1,3 +1,5 @@
+import type { BackupSchedule } from '../../../model/types.js';
+import { describeSchedule, emptyRecord } from '../../scheduled-backups/schedule-record.js';
 import type { CheckContext } from '../check-context.js';
 import { ok, skipped, warning } from '../finding.js';
 import type { Finding } from '../finding.js';
@@ -6,14 +8,43 @@ import { Unavailable } from '../probes/attempt.js';
 const day = 86_400_000;
 /** As on the page for administrators. */
 const maxAge = 7 * day;
-const advice = 'Run "holdfast backup", and schedule it daily (docs/admin/backup.md).';
+const advice = 'Run "holdfast backup", and schedule backups (docs/admin/scheduled-backups.md).';
+const retryAdvice = 'Run "holdfast backup --now", and fix what it reports.';
 
-export async function checkBackup({ stored, now }: CheckContext): Promise<Finding[]> {
+export async function checkBackup({ config, stored, now }: CheckContext): Promise<Finding[]> {
   const facts = await stored;
   if (facts instanceof Unavailable) return [skipped('Not checked', facts.reason)];
-  const { lastBackup } = facts;
+  const { lastBackup, backupSchedule = emptyRecord } = facts;
+  if (config.backup) return judgeSchedule(describeSchedule(config.backup, backupSchedule, now));
   if (lastBackup === undefined) return [warning('BACKUP_NONE', 'No backup is known.', advice)];
   return now - lastBackup > maxAge
     ? [warning('BACKUP_OLD', `The last backup is ${Math.floor((now - lastBackup) / day)} days old.`, advice)]
-    : [ok(`The last backup is of ${new Date(lastBackup).toISOString().slice(0, 16).replace('T', ' ')} UTC.`)];
+    : [ok(`The last backup is of ${utc(lastBackup)}.`)];
+}
+
+function judgeSchedule({ target, overdue, failures, lastSuccess, lastFailure }: BackupSchedule): Finding[] {
+  const findings: Finding[] = [];
+  if (lastSuccess) {
+    const message = `The last good backup is of ${whenAndWhere(lastSuccess)}.`;
+    findings.push(
+      overdue ? warning('BACKUP_OLD', `${message} The next is overdue.`, retryAdvice) : ok(message),
+    );
+  } else findings.push(warning('BACKUP_NONE', `No backup to ${target} has succeeded yet.`, retryAdvice));
+  if (lastFailure) {
+    const message = `attempt failed ${whenAndWhere(lastFailure)}: ${lastFailure.error}.`;
+    findings.push(
+      failures > 0
+        ? warning('BACKUP_FAILED', `The last ${message}`, retryAdvice)
+        : ok(`An earlier ${message}`),
+    );
+  }
+  return findings;
+}
+
+function whenAndWhere({ time, nodeId }: { readonly time: number; readonly nodeId: string }): string {
+  return nodeId === 'standalone' ? utc(time) : `${utc(time)} on ${nodeId}`;
+}
+
+function utc(time: number): string {
+  return `${new Date(time).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
 }

@@ -10,10 +10,13 @@ import type { Config } from '../../config/config.js';
 import { openLocalEtcd } from '../../operator/local-etcd.js';
 import { NodeDirectory } from '../../peers/node-directory.js';
 import type { NodeRecord } from '../../peers/node-directory.js';
+import { scheduleKey, scheduleRecord } from '../../scheduled-backups/schedule-record.js';
+import type { ScheduleRecord } from '../../scheduled-backups/schedule-record.js';
 import { Unavailable, attempt } from './attempt.js';
 
 export type StoredFacts = {
   readonly lastBackup: number | undefined;
+  readonly backupSchedule?: ScheduleRecord | undefined;
   /** Of the first 1,000 subscriptions, the most used first. The rest of an endpoint is a secret. */
   readonly pushOrigins: readonly string[];
   readonly nodes: ReadonlyMap<string, NodeRecord>;
@@ -35,8 +38,12 @@ async function readSingle(folder: string): Promise<StoredFacts> {
   const { LmdbMoment } = await import('../../../storage/lmdb/lmdb-moment.js');
   const moment = await LmdbMoment.open(folder);
   try {
-    const { results } = await moment.read([{ key: serviceKeys.backup() }, pushKeys.subscriptions()]);
-    const facts = decode(results[0] ?? [], results[1] ?? []);
+    const { results } = await moment.read([
+      { key: serviceKeys.backup() },
+      pushKeys.subscriptions(),
+      { key: scheduleKey },
+    ]);
+    const facts = decode(results[0] ?? [], results[1] ?? [], results[2] ?? []);
     return {
       ...facts,
       lastBackup: (await readBackupNote(folder))?.time ?? facts.lastBackup,
@@ -53,18 +60,19 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
     const keyspace = new Keyspace(dataPrefix);
     const directory = new NodeDirectory(client);
     const local = { serializable: true, limit: BigInt(limits.readEntries) };
-    const [backup, subscriptions] = await Promise.all([
+    const [backup, subscriptions, schedule] = await Promise.all([
       client.range({ key: keyspace.toEtcd(serviceKeys.backup()), ...local }, { deadline }),
       client.range({ ...keyspace.rangeToEtcd(pushKeys.subscriptions()), ...local }, { deadline }),
+      client.range({ key: keyspace.toEtcd(scheduleKey), ...local }, { deadline }),
       directory.refresh(),
     ]);
-    return { ...decode(backup.kvs, subscriptions.kvs), nodes: directory.all };
+    return { ...decode(backup.kvs, subscriptions.kvs, schedule.kvs), nodes: directory.all };
   } finally {
     await close();
   }
 }
 
-function decode([backup]: Values, subscriptions: Values): Omit<StoredFacts, 'nodes'> {
+function decode([backup]: Values, subscriptions: Values, [schedule]: Values): Omit<StoredFacts, 'nodes'> {
   const counts = new Map<string, number>();
   for (const { value } of subscriptions) {
     const { origin } = new URL(records.pushSubscription.decode(value).endpoint);
@@ -72,6 +80,7 @@ function decode([backup]: Values, subscriptions: Values): Omit<StoredFacts, 'nod
   }
   return {
     lastBackup: backup && serviceRecords.backup.decode(backup.value).time,
+    backupSchedule: schedule && scheduleRecord.decode(schedule.value),
     pushOrigins: [...counts].sort(([, a], [, b]) => b - a).map(([origin]) => origin),
   };
 }

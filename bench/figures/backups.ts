@@ -1,0 +1,77 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Figure } from '../figure.js';
+import { Row } from '../report/row.js';
+import { median, quantile } from '../report/statistics.js';
+import { BackedUpService } from '../testbed/backed-up-service.js';
+import type { MeasuredBackup } from '../testbed/backed-up-service.js';
+import type { Testbed } from '../testbed/testbed.js';
+
+/** Milliseconds between the starts of two sends. */
+const sendInterval = 20;
+const megabyte = 1_000_000;
+
+export const backups: Figure = {
+  id: 'backups',
+  title: 'Scheduled backups',
+  about: 'of messages and 1 kB of files for each, encrypted, into a folder on the same disk',
+  onlyWhenNamed: true,
+
+  async measure({ sizes }, { rounds }) {
+    const row = (name: string, unit: string, floor: string, atMost: number): Row =>
+      new Row({ name, unit, floor, aims: [{ of: 'median', atMost }] });
+    const bytes = row('a second backup after 1 % more', 'MB', 'the first', 0.1);
+    const memory = row('peak memory of a backup', 'MB', 'a tenth of the data', 1.5);
+    const single = row('a send during a backup, single server', 'ms', 'before and after', 1.3);
+    const five = row('a send during a backup, five nodes', 'ms', 'before and after', 1.3);
+    for (let round = 0; round < rounds; round += 1) {
+      const tenth = await BackedUpService.with(1, sizes.many / 10, async (service) => service.backUp());
+      await BackedUpService.with(1, sizes.many, async (service) => {
+        const first = await backUpBesideSends(service, sizes, single);
+        memory.add(first.memory / megabyte, tenth.memory / megabyte);
+        await service.addOnePercent();
+        const second = await service.backUp();
+        bytes.add(second.bytes / megabyte, first.bytes / megabyte);
+        bytes.note('seconds', second.seconds);
+        memory.note('the second backup, MB', second.memory / megabyte);
+      });
+      const first = await BackedUpService.with(5, sizes.many, async (service) =>
+        backUpBesideSends(service, sizes, five),
+      );
+      memory.note('on one of five nodes, MB', first.memory / megabyte);
+    }
+    return [bytes, memory, single, five];
+  },
+};
+
+async function backUpBesideSends(
+  service: BackedUpService,
+  { seconds, warmUp }: Testbed['sizes'],
+  row: Row,
+): Promise<MeasuredBackup> {
+  await service.sendMany(warmUp * 200);
+  const before = await timeSends(service, sleep(seconds * 1_500));
+  const backup = service.backUp();
+  const during = await timeSends(service, backup);
+  const after = await timeSends(service, sleep(seconds * 1_500));
+  row.add(median(during), median([...before, ...after]));
+  row.note('before, ms', median(before));
+  row.note('after, ms', median(after));
+  row.note('p99 meanwhile, ms', quantile(during, 0.99));
+  row.note('p99 before and after, ms', quantile([...before, ...after], 0.99));
+  row.note('seconds of the backup', (await backup).seconds);
+  return backup;
+}
+
+/** Sends at a fixed rate, so that a stall counts for every send that it delays. */
+async function timeSends(service: BackedUpService, until: Promise<unknown>): Promise<number[]> {
+  const sends: Promise<number>[] = [];
+  const timer = setInterval(() => {
+    const began = performance.now();
+    const send = service.send().then(() => performance.now() - began);
+    // Thrown below.
+    send.catch(() => undefined);
+    sends.push(send);
+  }, sendInterval);
+  await until.finally(() => clearInterval(timer));
+  return Promise.all(sends);
+}

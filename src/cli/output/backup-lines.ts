@@ -1,0 +1,25 @@
+import { printable } from '../../client/display-text/printable.js';
+import type { BackupSchedule } from '../../client/types.js';
+import { localTime } from './lines.js';
+
+export function backupScheduleLines(schedule: BackupSchedule | undefined): string[] {
+  if (!schedule) return [];
+  const { target, overdue, failures, runningOn, lastSuccess: good, lastFailure: bad } = schedule;
+  const lines = [
+    runningOn === undefined
+      ? `The next backup to ${target} is ${overdue ? 'overdue since' : 'due'} ${localTime(schedule.nextTime)}.`
+      : `A backup to ${target} is running${on(runningOn)}.`,
+    good
+      ? `The last good one is of ${localTime(good.time)}${on(good.nodeId)}: ${good.snapshot}`
+      : 'None has succeeded yet.',
+  ];
+  if (bad)
+    lines.push(
+      `${failures > 0 ? 'The last' : 'An earlier'} attempt failed ${localTime(bad.time)}${on(bad.nodeId)}: ${bad.error}`,
+    );
+  return lines.map((line) => printable(line));
+}
+
+function on(nodeId: string): string {
+  return nodeId === 'standalone' ? '' : ` on ${nodeId}`;
+}

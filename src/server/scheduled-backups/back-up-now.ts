@@ -1,0 +1,46 @@
+import { connect } from 'node:net';
+import { createClient } from '@connectrpc/connect';
+import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
+import { BackupService } from '../../api/holdfast/internal/v1/backup_pb.js';
+import { ConfigError } from '../config/config.js';
+import { readLocalConfig } from '../config/local-config.js';
+import type { LocalConfigRequest } from '../config/local-config.js';
+import { findOperatorSocket } from '../operator/operator-client.js';
+import { StartError } from '../process/start-error.js';
+import type { TakenSnapshot } from '../status/backup-scheduler.js';
+
+/**
+ * Lets the running server take a backup, so that it has the user, sandbox and credentials of a scheduled one. Throws
+ * ConfigError or StartError.
+ */
+export async function backUpNow(
+  request: LocalConfigRequest & { readonly signal: AbortSignal },
+): Promise<TakenSnapshot> {
+  const { signal } = request;
+  if (!readLocalConfig(request).backup)
+    throw new ConfigError('the configuration has no "backup": see docs/admin/scheduled-backups.md');
+  const socket = await findOperatorSocket(request).catch((cause: unknown) => {
+    if (((cause as Error).cause as NodeJS.ErrnoException | undefined)?.code === 'EACCES') throw cause;
+    throw new StartError('the server is not running: start it, or use "holdfast backup FILE"', { cause });
+  });
+  const baseUrl = 'http://localhost';
+  const sessionManager = new Http2SessionManager(
+    baseUrl,
+    {},
+    { createConnection: () => connect(socket.path) },
+  );
+  try {
+    const client = createClient(BackupService, createGrpcTransport({ baseUrl, sessionManager }));
+    const response = await client.takeBackup({}, { signal }).catch((cause: unknown) => {
+      signal.throwIfAborted();
+      throw new StartError('the server has stopped during the backup, or is of an older version', { cause });
+    });
+    const { snapshot, error, target, time, writtenBytes, unreadable } = response;
+    if (snapshot === '') throw new StartError(`no backup was taken: ${error}`);
+    if (error !== '' && unreadable === 0) throw new StartError(`${snapshot} was taken, but ${error}`);
+    return { snapshot, target, time, writtenBytes, unreadable };
+  } finally {
+    sessionManager.abort();
+    await socket.close();
+  }
+}

@@ -1,0 +1,257 @@
+// Every node watches one record. When a backup is due, one node claims it with a checked commit, and renews the claim
+// while it works. The claim only saves work: two backups at once do no harm.
+import { createHash } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Logger } from 'pino';
+import { saysUnfinished } from '../../chat/store-access/import-state.js';
+import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
+import { keys } from '../../chat/store-keys/keys.js';
+import type { BackupSchedule, Time } from '../../model/types.js';
+import { Job } from '../../platform/jobs/job.js';
+import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
+import type { Store } from '../../storage/kv/store.js';
+import { targetName } from '../config/backup-config.js';
+import type { BackupConfig } from '../config/backup-config.js';
+import type { BackupOutcome } from '../status/backup-scheduler.js';
+import { describeSchedule, nextBackupTime } from './schedule-record.js';
+import type { ScheduleRecord } from './schedule-record.js';
+import { ScheduleStore } from './schedule-store.js';
+import type { ScheduleState } from './schedule-store.js';
+
+export type BackupJobOptions = {
+  readonly config: BackupConfig;
+  readonly store: Store;
+  readonly nodeId: string;
+  readonly node: { readonly alone: boolean; readonly leads: boolean };
+  readonly now: () => Time;
+  /** A monotonic clock, in milliseconds. */
+  readonly elapsed: () => number;
+  /** Takes one backup. Ends at once when the signal aborts. */
+  readonly take: (signal: AbortSignal) => Promise<BackupOutcome>;
+  readonly logger: Pick<Logger, 'debug' | 'info' | 'warn'>;
+  readonly observer: JobObserver | undefined;
+  /** Milliseconds between reads of the record. Default: 1,000. */
+  readonly pollInterval?: number;
+};
+
+// All in milliseconds.
+const claimTimeout = 30_000;
+const rankDelay = 2_000;
+const firstRetry = 60_000;
+const maxRetry = 3_600_000;
+const releaseTimeout = 500;
+
+const pollsPerRenewal = 5;
+const maxErrorLength = 500;
+const upgrading = 'backups begin once the upgrade of all servers is finished';
+const stopping = 'the server is stopping';
+
+export class BackupJob {
+  private readonly job: Job;
+  private readonly shared: ScheduleStore;
+  private readonly destination: string;
+  private readonly pollInterval: number;
+  private readonly requests: ((outcome: BackupOutcome) => void)[] = [];
+  /** The last good backup when this node started. */
+  private snapshotAtStart: string | undefined;
+  /** Since when this node has wanted a backup and seen the same record. */
+  private waiting: { readonly revision: ScheduleState['revision']; readonly since: number } | undefined;
+  /** This node's consecutive failures, and when it may try again. */
+  private backoff = { failures: 0, until: -Infinity };
+  /** Kept until the store has it. */
+  private unrecorded: BackupOutcome | undefined;
+  private awaitsUpgrade = false;
+
+  constructor(private readonly options: BackupJobOptions) {
+    const { config, store, observer, logger, pollInterval = 1_000 } = options;
+    this.pollInterval = pollInterval;
+    this.shared = new ScheduleStore(store);
+    this.destination = createHash('sha256')
+      .update(JSON.stringify([targetName(config), config.recipients.toSorted()]))
+      .digest('base64url');
+    this.job = new Job({
+      name: 'backup',
+      observer,
+      firstDelay: 0,
+      interval: pollInterval,
+      run: async () => this.run(),
+      onError: (err) => logger.debug({ err }, 'no backup was taken'),
+    });
+  }
+
+  get schedule(): BackupSchedule | undefined {
+    const { config, nodeId, now } = this.options;
+    const { cached } = this.shared;
+    if (!cached) return undefined;
+    const record = this.awaitsUpgrade ? { ...cached, ...this.failure(cached, nodeId, upgrading) } : cached;
+    return describeSchedule(config, record, now());
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  async takeNow(): Promise<BackupOutcome> {
+    if (this.job.closed) return { error: stopping };
+    this.job.wake();
+    return new Promise((resolve) => this.requests.push(resolve));
+  }
+
+  /** Hands a running backup over to the other nodes. */
+  async close(): Promise<void> {
+    await this.job.close();
+    this.refuseRequests(stopping);
+    if (this.unrecorded) await this.record(AbortSignal.timeout(releaseTimeout)).catch(() => undefined);
+  }
+
+  private async run(): Promise<JobResult> {
+    const { signal } = this.job;
+    try {
+      await this.record(signal);
+      if (!(await this.claim(signal))) return 'skipped';
+    } catch (error) {
+      this.refuseRequests(
+        signal.aborted
+          ? stopping
+          : 'the store does not respond or is full; "holdfast backup FILE" may still work',
+      );
+      throw error;
+    }
+    const requests = this.requests.splice(0);
+    const outcome = await this.takeClaimed();
+    // A stop is no failure.
+    this.unrecorded = signal.aborted ? { taken: outcome.taken } : outcome;
+    try {
+      signal.throwIfAborted();
+      this.noteOutcome(outcome);
+      await this.record(signal);
+    } finally {
+      for (const respond of requests) respond(outcome);
+    }
+    if (outcome.error !== undefined) throw new Error(outcome.error);
+    return undefined;
+  }
+
+  private async claim(signal: AbortSignal): Promise<boolean> {
+    const { nodeId, elapsed } = this.options;
+    const state = await this.shared.read(signal);
+    const { record, revision } = state;
+    this.snapshotAtStart ??= record.snapshot;
+    const wanted = this.requests.length > 0 || record.holder !== '' || this.isDue(record);
+    if (!wanted) {
+      this.waiting = undefined;
+      return false;
+    }
+    if (this.waiting?.revision !== revision) this.waiting = { revision, since: elapsed() };
+    if (elapsed() - this.waiting.since < this.claimDelay(record)) return false;
+    const obstacle = await this.findObstacle(signal);
+    this.awaitsUpgrade = obstacle === upgrading;
+    if (obstacle !== undefined) {
+      this.waiting = undefined;
+      this.refuseRequests(obstacle);
+      return false;
+    }
+    const abandoned =
+      record.holder !== '' && this.failure(record, record.holder, 'the server stopped responding');
+    return this.shared.replace(state, { ...abandoned, holder: nodeId }, signal);
+  }
+
+  private isDue(record: ScheduleRecord): boolean {
+    const { config, elapsed } = this.options;
+    if (elapsed() < this.backoff.until) return false;
+    // Only once after a start, or nodes with different settings would take turns without end.
+    if (record.destination !== this.destination && record.snapshot === this.snapshotAtStart) return true;
+    const now = this.options.now();
+    return now >= nextBackupTime(config, record, now);
+  }
+
+  /**
+   * The node of the last good backup goes first, because its folder has the files already. Then come followers, the
+   * leader, and nodes that have failed.
+   */
+  private claimDelay(record: ScheduleRecord): number {
+    const { nodeId, node } = this.options;
+    if (node.alone) return 0;
+    if (record.holder !== '' && record.holder !== nodeId) return claimTimeout;
+    if (this.requests.length > 0) return 0;
+    if (this.backoff.failures > 0) return 3 * rankDelay;
+    if (record.node === nodeId) return 0;
+    return node.leads ? 2 * rankDelay : rankDelay;
+  }
+
+  private async findObstacle(signal: AbortSignal): Promise<string | undefined> {
+    const store: Pick<Store, 'read'> = {
+      read: async (requests) => this.options.store.read(requests, { signal }),
+    };
+    const { results } = await store.read([{ key: keys.importMarker() }, { ...keys.accounts(), limit: 1 }]);
+    const [marker, account] = results.map(([entry]) => entry);
+    if (saysUnfinished(marker)) return 'a restore or an import is not finished';
+    if (!account) return 'the service has no accounts yet';
+    return (await hasSchema(store, firstSchemaWith.scheduledBackups)) ? undefined : upgrading;
+  }
+
+  /** Never throws. */
+  private async takeClaimed(): Promise<BackupOutcome> {
+    const end = new AbortController();
+    const onClose = (): void => end.abort(new Error(stopping));
+    if (this.job.closed) onClose();
+    this.job.signal.addEventListener('abort', onClose);
+    const renewing = this.renewClaim(end);
+    try {
+      return await this.options.take(end.signal);
+    } catch (error) {
+      return { error: error instanceof Error ? error.message : String(error) };
+    } finally {
+      this.job.signal.removeEventListener('abort', onClose);
+      end.abort();
+      await renewing;
+    }
+  }
+
+  private async renewClaim(end: AbortController): Promise<void> {
+    const { signal } = end;
+    while (await sleep(pollsPerRenewal * this.pollInterval, true, { signal }).catch(() => false)) {
+      // An election is no reason to give up.
+      const held = await this.shared.updateAs(this.options.nodeId, () => ({}), signal).catch(() => true);
+      if (!held) end.abort(new Error('another node has taken over'));
+    }
+  }
+
+  private noteOutcome({ taken, error }: BackupOutcome): void {
+    const { config, elapsed, logger } = this.options;
+    const { failures } = this.backoff;
+    const delay = Math.min(firstRetry * 2 ** failures, maxRetry, config.interval);
+    this.backoff = taken
+      ? { failures: 0, until: -Infinity }
+      : { failures: failures + 1, until: elapsed() + delay };
+    if (taken) logger.info(taken, 'a backup was taken');
+    if (error !== undefined) logger.warn({ target: targetName(config) }, `the backup failed: ${error}`);
+  }
+
+  /** Stores the last outcome, if there is one, and releases the claim. */
+  private async record(signal: AbortSignal): Promise<void> {
+    if (!this.unrecorded) return;
+    const { taken, error } = this.unrecorded;
+    const { nodeId, now } = this.options;
+    const success = taken && {
+      ...{ snapshot: taken.snapshot, node: nodeId, destination: this.destination, failures: 0 },
+      ...{ time: Math.round(taken.time), endTime: Math.round(now()) },
+    };
+    const change = (record: ScheduleRecord): Partial<ScheduleRecord> => ({
+      holder: '',
+      ...success,
+      ...(error !== undefined && this.failure(record, nodeId, error)),
+    });
+    await this.shared.updateAs(nodeId, change, signal);
+    this.unrecorded = undefined;
+  }
+
+  private failure({ failures }: ScheduleRecord, errorNode: string, error: string): Partial<ScheduleRecord> {
+    const errorTime = Math.round(this.options.now());
+    return { failures: failures + 1, errorNode, errorTime, error: error.slice(0, maxErrorLength) };
+  }
+
+  private refuseRequests(error: string): void {
+    for (const respond of this.requests.splice(0)) respond({ error });
+  }
+}

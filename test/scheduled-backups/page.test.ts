@@ -1,0 +1,33 @@
+import { rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { generateIdentity, identityToRecipient } from 'age-encryption';
+import { expect, it } from 'vitest';
+import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
+import { ServerProcess } from '../testkit/server/server-process.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+const browser = TestBrowser.use();
+
+it('shows the last good backup and the last failure in Administration', async () => {
+  const home = await temporaryFolder();
+  const folder = join(home, 'backups');
+  const backup = { folder, recipients: [await identityToRecipient(await generateIdentity())] };
+  const { address, webAddress, configPath } = await ServerProcess.start(home, { config: { backup } });
+  const ann = await browser.person({ viewport: phone });
+  await ann.signUp(webAddress, 'ann');
+  const shell = new CommandLine(home, address);
+  await shell.run(['admin', 'role', 'ann', 'owner', '--config', configPath]);
+  expect((await shell.run(['backup', '--now', configPath])).status).toBe(0);
+  await rm(folder, { recursive: true });
+  await writeFile(folder, '');
+  expect((await shell.run(['backup', '--now', configPath])).err).toContain('no backup was taken');
+
+  const { page } = ann;
+  await page.reload();
+  await page.getByRole('button', { name: /^Account/ }).click();
+  await page.getByRole('menuitem', { name: 'Administration' }).click();
+  await page.getByRole('link', { name: 'Servers' }).click();
+  await page.getByText('The last backup is of').waitFor();
+  await page.getByText(/The last attempt failed on .*a file is in the place of a folder/).waitFor();
+});

@@ -14,6 +14,7 @@ export const layers = {
     ['public-url', 'scheduled-backups'],
     ['backends', 'doctor', 'routes', 'setup'],
     ['.'],
+    ['recovery'],
   ],
   'src/server/doctor': [['finding.ts', 'probes'], ['check-context.ts'], ['checks'], ['doctor.ts']],
   // One folder for each service in proto/. No service imports another.

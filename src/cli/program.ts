@@ -33,6 +33,7 @@ import { addClusterCommand } from './commands/servers/cluster.js';
 import { addDoctorCommand } from './commands/servers/doctor.js';
 import { addSetupCommands } from './commands/servers/init-join.js';
 import { addNodeCommands } from './commands/servers/node.js';
+import { addRecoverCommand } from './commands/servers/recover.js';
 import { addServeCommand } from './commands/servers/serve.js';
 import { addStatusCommand } from './commands/servers/status.js';
 import { statusMeanings } from './errors/cli-error.js';
@@ -117,6 +118,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addNodeCommands(program);
   addCertsCommand(program);
   addBackupCommands(program);
+  addRecoverCommand(program);
   addTransferCommands(program);
   program.commandsGroup('Your shell:');
   addCompletionCommand(program);

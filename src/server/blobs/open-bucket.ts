@@ -68,6 +68,6 @@ async function noSpool(): Promise<never> {
  * A folder in the bucket for the files of one store. What the store does not refer to is deleted, so two services may not
  * share one, and neither may a copy that was restored from a backup and the original, which has newer files.
  */
-function ownFolder(s3: S3Config, incarnation: string): S3Settings {
+export function ownFolder(s3: S3Config, incarnation: string): S3Settings {
   return { ...s3, prefix: `${s3.prefix}${incarnation}/` };
 }

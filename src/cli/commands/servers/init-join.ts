@@ -67,7 +67,7 @@ function withNodeOptions(command: Command): Command {
     );
 }
 
-function portNumber(text: string): number {
+export function portNumber(text: string): number {
   if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text);
   throw new InvalidArgumentError('It must be a whole number up to 65535.');
 }

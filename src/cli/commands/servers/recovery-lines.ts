@@ -1,0 +1,82 @@
+import { join } from 'node:path';
+import { printable } from '../../../client/display-text/printable.js';
+import { programName } from '../../../platform/text/program-name.js';
+import { serverWords } from '../../../platform/text/server-words.js';
+import { shellWord } from '../../../platform/text/shell-word.js';
+import { reportName } from '../../../server/recovery/recovery-report.js';
+import type { RecoveryReport } from '../../../server/recovery/recovery-report.js';
+import type { Recovery, RecoveryOutcome } from '../../../server/recovery/recovery.js';
+import type { Copy, Survivors } from '../../../server/recovery/survivors.js';
+import { iso } from '../../json/iso-time.js';
+
+const maxListed = 50;
+
+const states: Readonly<Record<Copy['state'], string>> = {
+  folder: 'readable',
+  damaged: 'its database cannot be read, so only its files are used',
+  'same-cluster': 'responds, but does not tell how new its data is',
+  'other-cluster': 'belongs to another cluster; if it was recovered already, join it instead',
+  unidentified: 'something unknown responds; if it was recovered already, join it instead',
+  unreachable: 'unreachable',
+};
+
+/** What the operator reads before the question. */
+export function describePlan(plan: RecoveryReport, { copies, couldRestart }: Survivors): string[] {
+  const { source, newest, missing_files: files, lost_messages: messages } = plan;
+  const lines = ['The nodes of the old cluster:', ...copies.map(describeCopy)];
+  lines.push(
+    newest === source
+      ? `The newest survivor is ${newest}, and its data is used.`
+      : `Warning: the newest survivor is ${newest}, but the data of ${source} is used. To lose less, recover on ${newest}, or copy its folder here for --from.`,
+    `The last write that ${source} has is from ${plan.last_write_time}. Later writes may be missing, even acknowledged ones.`,
+    files.length === 0 ? 'No file is missing.' : 'These files are missing on all survivors:',
+    ...listed(files.map(({ name, owner, size, id }) => `${name} (${size} bytes, from ${owner || 'a deleted account'}, id ${id})`)),
+  );
+  if (messages.length > 0)
+    lines.push(
+      'These old messages are missing on all survivors, and become placeholders. A backup may still have them:',
+      ...listed(messages.map((lost) => `${lost.conversation}: messages ${lost.first_seq} to ${lost.last_seq}`)),
+    );
+  lines.push(
+    'Warning: recently revoked access and deleted texts can return: sessions, passwords, tokens, memberships.',
+    plan.sessions ? 'Everybody stays signed in; --no-sessions signs everybody out.' : 'Everybody is signed out.',
+  );
+  if (couldRestart && copies.length > 1)
+    lines.push('Warning: these survivors would be a majority. If you can start them instead, nothing is lost.');
+  return lines;
+}
+
+export function describeOutcome(
+  { configPath, folder, options }: Recovery,
+  { report, already }: RecoveryOutcome,
+  running: boolean,
+): string[] {
+  const { node_id: id, address, peer_port: peerPort, old_bucket_folder: bucketFolder } = report;
+  const { serverAddresses, webAddresses } = options.config;
+  const lines = [
+    `${id} ${already ? 'was recovered already, and is' : 'is now'} a new cluster at ${address}, with the data up to ${report.last_write_time}.`,
+    `The old folder is kept in ${report.kept_folder}. The report is ${join(folder, reportName)}.`,
+  ];
+  if (bucketFolder !== null) lines.push(`The files were copied. Delete ${bucketFolder} in the bucket when you delete the old folder.`);
+  if (serverAddresses.length + webAddresses.length > 0)
+    lines.push('Take the lost machines out of "server_addresses" and "web_addresses".');
+  const asUser = options.service ? 'runuser -u holdfast -- ' : '';
+  if (!running) lines.push('Start it:', `  ${asUser}${programName()} serve ${shellWord(configPath)} --node-id ${id}`);
+  lines.push(
+    `To add machines, let them reach port ${peerPort} too, print a token here, and join on each of them:`,
+    `  ${programName()} node token${serverWords(configPath, id)}`,
+    `  ${programName()} join TOKEN --address NAME${options.service ? '' : ' --dir FOLDER'}`,
+    'Other survivors add --after-recovery to that. Never start or recover another node of the old cluster.',
+  );
+  return lines;
+}
+
+function describeCopy({ nodeId, place, state, position }: Copy): string {
+  const time = position?.lastWriteTime === undefined ? '' : `, last write ${iso(position.lastWriteTime)}`;
+  return `  ${printable(`${nodeId} (${place})`)}: ${position ? `revision ${position.revision}${time}` : states[state]}`;
+}
+
+function listed(items: readonly string[]): string[] {
+  const lines = items.slice(0, maxListed).map((item) => `  ${printable(item)}`);
+  return items.length > maxListed ? [...lines, `  and ${items.length - maxListed} more, which --json lists`] : lines;
+}

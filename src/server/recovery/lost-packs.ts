@@ -1,0 +1,164 @@
+// A log has no gaps, and pins, reactions, threads and counts refer to its messages. So a pack that no survivor has is
+// replaced by one of the same length, whose messages say that they were lost.
+import { randomBytes } from 'node:crypto';
+import { isGroupId } from '../../chat/context/ids.js';
+import { decodeMessage, plainMessage, putMessage, readMessage } from '../../chat/message-log/message-log.js';
+import type { StoredMessage } from '../../chat/message-log/message-log.js';
+import { encodeBlock } from '../../chat/packs/pack-block.js';
+import type { PackedRow } from '../../chat/packs/pack-block.js';
+import { PackFiles } from '../../chat/packs/pack-files.js';
+import { blockOf, endOf, firstIn, messageSeries, packKeys, senderSeries } from '../../chat/packs/pack-keys.js';
+import { isPackKey, packOf } from '../../chat/packs/pack-keys.js';
+import { packFileOf, packRecords } from '../../chat/packs/pack-records.js';
+import { PackedReader } from '../../chat/packs/packed-reader.js';
+import { records } from '../../chat/records/records.js';
+import type { MessageRecord } from '../../chat/records/records.js';
+import { noSenders, senderBlock, withAside, withSender } from '../../chat/records/sender-blocks.js';
+import { keys, messageRange } from '../../chat/store-keys/keys.js';
+import { threadKeys } from '../../chat/store-keys/thread-keys.js';
+import { inOrder } from '../../data/store-io/in-order.js';
+import { MomentReader } from '../../data/store-io/moment-reader.js';
+import { hashOf, inBlocks } from '../../storage/blobs/blob-store.js';
+import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import { decodeKey, rangeOf } from '../../storage/kv/key-codec.js';
+import type { Moment } from '../../storage/kv/moment.js';
+import type { Entry } from '../../storage/kv/store.js';
+import { wait } from '../backup/export-import.js';
+
+export const lostText = '(This message was lost with its server. Its sender and time are unknown.)';
+const lostTitle = '(lost)';
+
+/** The messages from `first` to `last`, both included. */
+export type LostPack = { readonly conversationId: string; readonly first: number; readonly last: number };
+
+/** A store at one moment, with its files and packs. */
+export type Data = { readonly moment: Moment; readonly blobs: Pick<BlobStore, 'read'> };
+
+/** A view of the data in which all packs can be read. `lost`: in the order of their messages. */
+export async function replaceLostPacks(data: Data, lost: readonly LostPack[]): Promise<Data> {
+  if (lost.length === 0) return data;
+  const rows = new Map<string, Uint8Array>();
+  const files = new Map<string | undefined, Buffer>();
+  const replace = (entry: Entry): Entry =>
+    isPackKey(entry.key) ? { ...entry, value: rows.get(entry.key.join()) ?? entry.value } : entry;
+  const view: Data = {
+    moment: {
+      count: async (range) => data.moment.count(range),
+      close: async () => data.moment.close(),
+      read: async (requests) => {
+        const snapshot = await data.moment.read(requests);
+        return { ...snapshot, results: snapshot.results.map((entries) => entries.map(replace)) };
+      },
+    },
+    blobs: {
+      read: (chunk, from, to) => {
+        const file = files.get(packFileOf(chunk.name));
+        return file ? inOrder([file.subarray(from, to)]) : data.blobs.read(chunk, from, to);
+      },
+    },
+  };
+  for (const pack of lost) {
+    const { conversationId, first, last } = pack;
+    const { bytes, ...content } = await encodePack(pack, await placeholders(view, pack, lost));
+    const fileId = randomBytes(16).toString('base64url');
+    files.set(fileId, bytes);
+    rows.set(
+      packKeys.pack(conversationId, packOf(messageSeries, first)).join(),
+      packRecords.pack.encode({ ...content, last, fileId, restored: true }),
+    );
+  }
+  return view;
+}
+
+async function placeholders(view: Data, pack: LostPack, lost: readonly LostPack[]): Promise<MessageRecord[]> {
+  const { conversationId: id, first, last } = pack;
+  const store = new MomentReader(view.moment, wait, 500);
+  const log = new PackedReader(view.moment, new PackFiles(view.blobs));
+  let end = last + 1;
+  for (const other of lost) if (other.conversationId === id && other.first === end) end = other.last + 1;
+  // Messages that have changed since they were packed are still in the store.
+  const known: StoredMessage[] = [];
+  for await (const entry of store.entries(messageRange(id, first, end))) known.push(decodeMessage(entry));
+  const after = await readMessage(log, id, end);
+  if (after) known.push(after);
+  const traces = await readTraces(store, pack);
+  let previous = first > 1 ? (await readMessage(log, id, first - 1))?.record : undefined;
+  const messages: MessageRecord[] = [];
+  for (let seq = first; seq <= last; seq += 1) {
+    const next = known.find((message) => message.seq >= seq);
+    previous =
+      next?.seq === seq
+        ? next.record
+        : {
+            ...plainMessage,
+            ...(isGroupId(id) ? { sender: 1, ordinal: 0 } : directSender(seq, previous, next)),
+            ...{ clientMessageId: `lost-message-${seq}`, text: lostText, appended: null },
+            ...{ mentions: [], event: '', subjects: [] },
+            createTime: (previous ?? next?.record)?.createTime ?? 0,
+            ...traces.get(seq),
+          };
+    messages.push(previous);
+  }
+  return messages;
+}
+
+/** Each message of a direct conversation counts those of its sender, so the numbers must meet the next known one. */
+function directSender(
+  seq: number,
+  previous: MessageRecord | undefined,
+  next: StoredMessage | undefined,
+): Pick<MessageRecord, 'sender' | 'ordinal'> {
+  const byFirstMember = (at: number, { sender, ordinal }: MessageRecord): number =>
+    sender === 0 ? ordinal : at - ordinal;
+  const sent = previous ? byFirstMember(seq - 1, previous) : 0;
+  const due = next ? byFirstMember(next.seq, next.record) - Number(next.record.sender === 0) : Infinity;
+  return sent < due ? { sender: 0, ordinal: sent + 1 } : { sender: 1, ordinal: seq - sent };
+}
+
+/** What other rows say about the lost messages, by their numbers. */
+async function readTraces(
+  store: MomentReader,
+  { conversationId: id, first, last }: LostPack,
+): Promise<ReadonlyMap<number, Partial<MessageRecord>>> {
+  const traces = new Map<number, Partial<MessageRecord>>();
+  for await (const { key } of store.entries({ start: keys.kept(id, first), end: keys.kept(id, last + 1) }))
+    traces.set(Number(decodeKey(key)[3]), { text: null, appended: 0 });
+  for await (const { key, value } of store.entries(threadKeys.threads(id, first, last + 1)))
+    if (records.thread.decode(value).titled) traces.set(Number(decodeKey(key)[3]), { title: lostTitle });
+  for await (const { key, value } of store.entries(rangeOf(['c', id, 'tr']))) {
+    const [thread = 0, seq = 0] = decodeKey(key).slice(3).map(Number);
+    if (seq >= first && seq <= last) traces.set(seq, { thread, sender: records.answer.decode(value).sender });
+  }
+  return traces;
+}
+
+/** Equal texts compress to far less than one chunk. */
+async function encodePack(
+  { conversationId: id, first, last }: LostPack,
+  messages: readonly MessageRecord[],
+): Promise<{ readonly bytes: Buffer; readonly ends: number[]; readonly hashes: Buffer }> {
+  const senderRows: PackedRow[] = [];
+  const firstRow = firstIn(senderSeries, packOf(messageSeries, first));
+  const endRow = isGroupId(id) ? endOf(senderSeries, last) : 0;
+  for (let number = firstRow; number < endRow; number += 1) {
+    const at = (number - firstRow) * senderBlock;
+    // Sender 0: none of them counts as unread.
+    let senders = noSenders;
+    for (const { thread } of messages.slice(at, at + senderBlock))
+      senders = withAside(withSender(senders, 0), thread > 0);
+    senderRows.push({ number, revision: 0, value: records.senders.encode({ senders }) });
+  }
+  const blocks = [senderRows];
+  for (const [i, record] of messages.entries()) {
+    const number = first + i;
+    // A message that is still in the store overrides this copy.
+    const { value } = putMessage(id, number, { ...record, text: record.text && lostText });
+    (blocks[blockOf(messageSeries, number)] ??= []).push({ number, revision: 0, value });
+  }
+  const parts = await Promise.all(blocks.map(encodeBlock));
+  const bytes = Buffer.concat(parts);
+  const hashes: Buffer[] = [];
+  for await (const block of inBlocks(inOrder(parts))) hashes.push(hashOf(block));
+  let size = 0;
+  return { bytes, ends: parts.map(({ length }) => (size += length)), hashes: Buffer.concat(hashes) };
+}

@@ -389,6 +389,8 @@ it('every command prints one object a line with --json, and nothing else', async
   walked.add('chat');
   // init-join.test.ts has their objects.
   walked.add('init').add('join');
+  // test/robustness/recovery.test.ts has its object.
+  walked.add('recover');
   const all = allNodes(commandTree(createProgram({ json: false })));
   const commands = all.filter(
     ({ path, children, name }) => path !== '' && children.length === 0 && name !== 'help',

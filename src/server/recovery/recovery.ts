@@ -83,33 +83,30 @@ export class Recovery {
       throw new StartError(`another recovery is running in ${serverData}: wait until it ends`, { cause });
     });
     try {
-      const resumes = !existsSync(this.folder) && (await readReport(this.staged.folder)) !== undefined;
-      if (resumes) await this.install();
-      const outcome = await this.recoverIfNeeded();
+      const report = existsSync(this.folder) ? undefined : await readReport(this.staged.folder);
+      if (report && this.options.withoutSessions && report.sessions)
+        throw new StartError('the interrupted recovery keeps sessions: finish it without --no-sessions, then repeat it with that');
+      if (report) await this.install();
+      const outcome = report ? { report, already: false } : await this.recoverIfNeeded();
       await rm(this.staged.serverData, { recursive: true, force: true });
-      return resumes ? { ...outcome, already: false } : outcome;
+      return outcome;
     } finally {
       await lock.release();
     }
   }
 
   private async recoverIfNeeded(): Promise<RecoveryOutcome> {
-    const { config, withoutSessions, from, note } = this.options;
+    const { config, from, note } = this.options;
     const record = await NodeFolder.look(this.folder);
     if (!record) throw this.noData();
-    const node = await planNode(config, this.options, record.peers);
-    const earlier = await readReport(this.folder);
-    const { address, peerPort } = this.options;
-    const moves = record.peers[node.id] !== node.address && (address !== undefined || !earlier);
-    if (Object.keys(record.peers).length === 1 && !moves) {
-      if (!earlier)
-        throw new StartError(`${node.id} is a majority by itself, so there is nothing to recover: start it`);
-      if (!(withoutSessions && earlier.sessions) && (peerPort ?? earlier.peer_port) === earlier.peer_port)
-        return { report: earlier, already: true };
-    }
-    note('Looking for survivors …');
-    const survivors = await Survivors.find(config, this.folder, from);
+    const survivors = await Survivors.open(config, this.folder);
     try {
+      const node = await planNode(config, this.options, record.peers);
+      const staysAlone = survivors.own.members.length === 1 && record.peers[node.id] === node.address;
+      const earlier = staysAlone ? await this.findSameRecovery(node) : undefined;
+      if (earlier) return { report: earlier, already: true };
+      note('Looking for survivors …');
+      await survivors.find(from);
       const plan = await this.plan(node, survivors);
       await this.options.confirm(plan.report, survivors);
       await survivors.requireNoMajority();
@@ -117,6 +114,14 @@ export class Recovery {
     } finally {
       await survivors.close();
     }
+  }
+
+  /** For a cluster of one node. Undefined if this run asks for more than the recovery that has made it. */
+  private async findSameRecovery({ id, peerPort }: NewNode): Promise<RecoveryReport | undefined> {
+    const { config, withoutSessions } = this.options;
+    const earlier = await readReport(this.folder);
+    if (!earlier) throw new StartError(`${id} is a majority by itself, so there is nothing to recover: start it`);
+    return (withoutSessions && earlier.sessions) || peerPort !== config.peerPort ? undefined : earlier;
   }
 
   private async plan(node: NewNode, survivors: Survivors): Promise<Plan> {

@@ -47,20 +47,18 @@ export class Survivors {
     this.copies.push({ nodeId: own.nodeId, place: folder, state: 'folder', position: own.position });
   }
 
+  /** Reads this node's own folder. Throws StartError. */
+  static async open(config: Config, folder: string): Promise<Survivors> {
+    return new Survivors(config, folder, await Survivor.open(config));
+  }
+
   /** `from`: folders of other nodes, or their `server_data`. Throws StartError, also if a majority is reachable. */
-  static async find(config: Config, folder: string, from: readonly string[]): Promise<Survivors> {
-    const survivors = new Survivors(config, folder, await Survivor.open(config));
-    try {
-      const members = await survivors.requireNoMajority();
-      for (const path of await survivors.findFolders(from)) await survivors.addFolder(path);
-      for (const { name, address, state, position } of members)
-        if (state !== 'unreachable' || !survivors.copies.some(({ nodeId }) => nodeId === name))
-          survivors.copies.push({ nodeId: name || address, place: address, state, position });
-      return survivors;
-    } catch (error) {
-      await survivors.close();
-      throw error;
-    }
+  async find(from: readonly string[]): Promise<void> {
+    const members = await this.requireNoMajority();
+    for (const path of await this.findFolders(from)) await this.addFolder(path);
+    for (const { name, address, state, position } of members)
+      if (state !== 'unreachable' || !this.copies.some(({ nodeId }) => nodeId === name))
+        this.copies.push({ nodeId: name || address, place: address, state, position });
   }
 
   get data(): Data {

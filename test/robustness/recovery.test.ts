@@ -1,0 +1,89 @@
+import { readFile, readdir, rm } from 'node:fs/promises';
+import { dirname, join as joinPath } from 'node:path';
+import { expect, it } from 'vitest';
+import { freePorts } from '../../harness/free-port.js';
+import { NodeFolder } from '../../src/cluster/etcd-supervisor/node-folder.js';
+import type { RecoveryReport } from '../../src/server/recovery/recovery-report.js';
+import { connect, join, login, refusalOf } from '../testkit/client/api-client.js';
+import { ManagedCluster, ManagedNode, succeeded } from '../testkit/cluster/managed-cluster.js';
+import { chunksIn, contentAt, loseFile, sendFile, textsAt } from '../testkit/cluster/recovery.js';
+import { TestCluster } from '../testkit/cluster/test-cluster.js';
+import { startMinio } from '../testkit/external/minio.js';
+
+it('a cluster with a bucket is recovered, and the old majority comes back without disturbing it', async () => {
+  const minio = await startMinio();
+  const { endpoint, bucket, accessKey, secretKey } = await minio.newBucket();
+  const s3 = { endpoint, bucket, access_key: accessKey, secret_key: secretKey };
+  const cluster = await ManagedCluster.start(3, { files: { s3 } });
+  const [first, second, third] = cluster.nodes as [ManagedNode, ManagedNode, ManagedNode];
+  succeeded(await first.run('admin', 'registration', 'open'));
+  const ann = await join(connect(first.address), 'ann');
+  const kept = await sendFile(first, ann, 'kept');
+  await first.stop();
+  await sendFile(second, ann, 'lost');
+  const recover = async () => first.command('recover', first.configPath, '--yes', '--json');
+  await third.kill();
+  const refusal = await recover();
+  expect(refusal.stdout + refusal.stderr).toContain('a majority is reachable (node1, node2)');
+  expect(await readdir(dirname(first.folder))).toEqual(['node1']);
+
+  await second.kill();
+  const report = JSON.parse(succeeded(await recover())) as RecoveryReport;
+  expect(report).toMatchObject({ newest: 'node1', missing_files: [], already: false });
+  expect(await chunksIn(joinPath(minio.folder, bucket), kept)).toHaveLength(2);
+  await Promise.all(cluster.nodes.map(async (node) => node.start()));
+  const [old, current] = [await NodeFolder.look(report.kept_folder), await NodeFolder.look(first.folder)];
+  expect(current?.clusterId).toMatch(/./);
+  expect(current?.clusterId).not.toBe(old?.clusterId);
+
+  const added = await sendFile(first, ann, 'new');
+  const stray = await sendFile(second, ann, 'stray');
+  expect(await textsAt(second, ann)).toEqual(['kept', 'lost', 'stray']);
+  // A cluster deletes only in the folder to which it writes.
+  const oldObjects = joinPath(minio.folder, bucket, report.old_bucket_folder ?? '');
+  expect(await chunksIn(oldObjects, stray)).toHaveLength(1);
+  await rm(oldObjects, { recursive: true });
+  expect(JSON.parse(succeeded(await recover()))).toMatchObject({ ...report, already: true });
+
+  const token = await cluster.token();
+  expect((await second.join(token)).stderr).toContain('--after-recovery');
+  expect((await second.join(token, '--after-recovery')).stderr).toContain('node2 still runs');
+  await second.stop();
+  succeeded(await second.join(token, '--after-recovery'));
+  await second.start();
+  succeeded(await second.join(token, '--after-recovery'));
+  expect(await textsAt(second, ann)).toEqual(['kept', 'new']);
+  expect(await contentAt(second, ann, kept)).toBe('kept');
+  expect(await contentAt(second, ann, added)).toBe('new');
+}, 480_000);
+
+it('hand-written peers are recovered from the newest folder, with an unchanged file, and grow by join', async () => {
+  const cluster = await TestCluster.start(4);
+  const [first, second] = [cluster.node(0), cluster.node(1)];
+  const ann = await join(first.client, 'ann');
+  await first.stop();
+  const [collected, missing] = [await sendFile(second, ann, 'plan.txt'), await sendFile(second, ann, 'gone.txt')];
+  await textsAt(second, ann);
+  await Promise.all(cluster.others(0).map(async (node) => node.kill()));
+  for (const node of cluster.others(0, 1)) await node.loseData();
+  await loseFile(second.dataFolder, missing);
+  const config = await readFile(first.configPath, 'utf8');
+  const other = await ManagedNode.create('zeta');
+  const words = ['recover', first.configPath, '--node-id', 'node1', '--peer-port', String(await freePorts(1))];
+
+  const asked = await other.command(...words);
+  expect(asked.stderr).toContain('add --yes');
+  expect(asked.stdout).toMatch(/newest survivor is node2[^]*last write[^]*gone\.txt \(8 bytes, from ann[^]*--no-sessions/);
+  expect(asked.stdout).not.toContain('plan.txt');
+  expect(await readdir(dirname(first.dataFolder))).toEqual(['node1', 'node2']);
+
+  succeeded(await other.command(...words, '--yes', '--no-sessions'));
+  expect(await readFile(first.configPath, 'utf8')).toBe(config);
+  await first.start();
+  expect(await refusalOf(textsAt(first, ann))).toMatch(/unauthenticated/i);
+  const again = await login(connect(first.address), 'ann');
+  expect(await contentAt(first, again, collected)).toBe('plan.txt');
+  succeeded(await other.join(succeeded(await other.command('node', 'token', '--config', first.configPath)).trim()));
+  await other.start();
+  expect(await textsAt(other, again)).toEqual(['plan.txt', 'gone.txt']);
+}, 480_000);

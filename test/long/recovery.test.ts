@@ -30,7 +30,8 @@ it('recover moves to a new address although it is killed after every step, and c
   const killed = new CommandLine(home, '', {
     NODE_OPTIONS: `--import=${new URL('../testkit/server/kill-at-each-step.js', import.meta.url).href}`,
     STEPS_FILE: steps,
-    STEPS_PATTERN: 'before-recovery|(node1|recovering|incarnation|backup|(config|recovery|holdfast).json)$|^rename .*/files/',
+    STEPS_PATTERN:
+      'before-recovery|(node1|recovering|incarnation|backup|(config|recovery|holdfast).json)$|^rename .*/files/',
   });
   let taken = '';
   for (;;) {

@@ -43,7 +43,7 @@ it('a cluster with a bucket is recovered, and the old majority comes back withou
   const oldObjects = joinPath(minio.folder, bucket, report.old_bucket_folder ?? '');
   expect(await chunksIn(oldObjects, stray)).toHaveLength(1);
   await rm(oldObjects, { recursive: true });
-  expect(JSON.parse(succeeded(await recover()))).toMatchObject({ ...report, already: true });
+  expect(JSON.parse(succeeded(await recover()))).toMatchObject({ ...report, already: true, running: true });
 
   const token = await cluster.token();
   expect((await second.join(token)).stderr).toContain('--after-recovery');
@@ -62,18 +62,30 @@ it('hand-written peers are recovered from the newest folder, with an unchanged f
   const [first, second] = [cluster.node(0), cluster.node(1)];
   const ann = await join(first.client, 'ann');
   await first.stop();
-  const [collected, missing] = [await sendFile(second, ann, 'plan.txt'), await sendFile(second, ann, 'gone.txt')];
+  const [collected, missing] = [
+    await sendFile(second, ann, 'plan.txt'),
+    await sendFile(second, ann, 'gone.txt'),
+  ];
   await textsAt(second, ann);
   await Promise.all(cluster.others(0).map(async (node) => node.kill()));
   for (const node of cluster.others(0, 1)) await node.loseData();
   await loseFile(second.dataFolder, missing);
   const config = await readFile(first.configPath, 'utf8');
   const other = await ManagedNode.create('zeta');
-  const words = ['recover', first.configPath, '--node-id', 'node1', '--peer-port', String(await freePorts(1))];
+  const words = [
+    'recover',
+    first.configPath,
+    '--node-id',
+    'node1',
+    '--peer-port',
+    String(await freePorts(1)),
+  ];
 
   const asked = await other.command(...words);
   expect(asked.stderr).toContain('add --yes');
-  expect(asked.stdout).toMatch(/newest survivor is node2[^]*last write[^]*gone\.txt \(8 bytes, from ann[^]*--no-sessions/);
+  expect(asked.stdout).toMatch(
+    /newest survivor is node2[^]*last write[^]*gone\.txt \(8 bytes, from ann[^]*--no-sessions/,
+  );
   expect(asked.stdout).not.toContain('plan.txt');
   expect(await readdir(dirname(first.dataFolder))).toEqual(['node1', 'node2']);
 
@@ -83,7 +95,9 @@ it('hand-written peers are recovered from the newest folder, with an unchanged f
   expect(await refusalOf(textsAt(first, ann))).toMatch(/unauthenticated/i);
   const again = await login(connect(first.address), 'ann');
   expect(await contentAt(first, again, collected)).toBe('plan.txt');
-  succeeded(await other.join(succeeded(await other.command('node', 'token', '--config', first.configPath)).trim()));
+  succeeded(
+    await other.join(succeeded(await other.command('node', 'token', '--config', first.configPath)).trim()),
+  );
   await other.start();
   expect(await textsAt(other, again)).toEqual(['plan.txt', 'gone.txt']);
 }, 480_000);

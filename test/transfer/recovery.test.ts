@@ -36,7 +36,9 @@ it('lost packs become placeholders, with which the chat, packing and exports go 
   await chat.packer.survey();
   for (const conversationId of [direct, group]) {
     await chat.messages.delete(ann, { conversationId, seqs: [5], forEveryone: true });
-    await blobs.remove((await readPacks(store, conversationId)).packs.flatMap(chunksOf).map(({ name }) => name));
+    await blobs.remove(
+      (await readPacks(store, conversationId)).packs.flatMap(chunksOf).map(({ name }) => name),
+    );
   }
   const moment = await LmdbMoment.open(folder);
   onTestFinished(() => moment.close());
@@ -71,14 +73,18 @@ it('lost packs become placeholders, with which the chat, packing and exports go 
 
 it("a recovery keeps public certificates and providers' tokens, but no secret of the old cluster", async () => {
   const [old, store] = [await openStore(), await openStore()];
-  const put = async (key: Key, value: Uint8Array) => old.commit({ checks: [], writes: [{ type: 'put', key, value }] });
+  const put = async (key: Key, value: Uint8Array) =>
+    old.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   const get = async (key: Key) => (await store.read([{ key }])).results[0]?.[0]?.value ?? new Uint8Array();
   const cipherOf = (of: Store) => new TokenCipher({ store: of, random: randomBytes });
   const secrets = [acmeKeys.certificate('chat.example'), acmeKeys.account('ca'), keys.linkSecret()];
   for (const key of secrets) await put(key, Buffer.from('old'));
   const key = signInKeys.session('a'.repeat(22), 's');
   const session = { provider: 'work', issuer: 'i', subject: 'ann', sid: '', refreshExpireTime: 0 };
-  await put(key, records.outsideSession.encode({ ...session, refreshToken: await cipherOf(old).close('token') }));
+  await put(
+    key,
+    records.outsideSession.encode({ ...session, refreshToken: await cipherOf(old).close('token') }),
+  );
 
   await carryOver(old, store, 'new');
   expect((await Promise.all(secrets.map(get))).map(({ length }) => length)).toEqual([3, 0, 0]);

@@ -75,7 +75,12 @@ async function* packsOf(moment: Moment): AsyncGenerator<LostPack & { readonly pa
   for await (const conversationId of conversationIds(reader))
     for await (const { key, value } of reader.entries(packKeys.packs(conversationId))) {
       const pack = packRecords.pack.decode(value);
-      yield { conversationId, first: firstIn(messageSeries, Number(decodeKey(key)[3])), last: pack.last, pack };
+      yield {
+        conversationId,
+        first: firstIn(messageSeries, Number(decodeKey(key)[3])),
+        last: pack.last,
+        pack,
+      };
     }
 }
 
@@ -86,7 +91,9 @@ async function visitUploads(moment: Moment, visit: (chunk: Chunk) => Promise<voi
     const chunks = entries.filter(({ key }) => kindOf(key)?.record === records.piece);
     while (chunks.length > 0) {
       const some = chunks.splice(0, concurrency);
-      const outcomes = await Promise.allSettled(some.map(async ({ value }) => visit(records.piece.decode(value))));
+      const outcomes = await Promise.allSettled(
+        some.map(async ({ value }) => visit(records.piece.decode(value))),
+      );
       for (const [i, { key }] of some.entries()) {
         const outcome = outcomes[i];
         if (outcome?.status !== 'rejected') continue;

@@ -7,7 +7,14 @@ import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { encodeBlock } from '../../chat/packs/pack-block.js';
 import type { PackedRow } from '../../chat/packs/pack-block.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
-import { blockOf, endOf, firstIn, messageSeries, packKeys, senderSeries } from '../../chat/packs/pack-keys.js';
+import {
+  blockOf,
+  endOf,
+  firstIn,
+  messageSeries,
+  packKeys,
+  senderSeries,
+} from '../../chat/packs/pack-keys.js';
 import { isPackKey, packOf } from '../../chat/packs/pack-keys.js';
 import { packFileOf, packRecords } from '../../chat/packs/pack-records.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';

@@ -59,11 +59,13 @@ export async function planConfig(
   if (file.settings.node === undefined) return undefined;
   if (cluster.peers[node.id] === node.address && peerPort === node.peerPort) return undefined;
   const path = await realpath(file.path);
-  await Promise.all([path, dirname(path)].map(async (one) => access(one, constants.W_OK))).catch((cause: unknown) => {
-    throw new StartError(
-      `${file.path} cannot be written: put ${JSON.stringify(settingsOf(node)).slice(1, -1)} there, then run this again`,
-      { cause },
-    );
-  });
+  await Promise.all([path, dirname(path)].map(async (one) => access(one, constants.W_OK))).catch(
+    (cause: unknown) => {
+      throw new StartError(
+        `${file.path} cannot be written: put ${JSON.stringify(settingsOf(node)).slice(1, -1)} there, then run this again`,
+        { cause },
+      );
+    },
+  );
   return file.with(settingsOf(node));
 }

@@ -18,7 +18,12 @@ const schema = z.object({
   ),
   missing_files: z.array(z.object({ id: z.string(), name: z.string(), owner: z.string(), size: z.number() })),
   lost_messages: z.array(
-    z.object({ conversation_id: z.string(), conversation: z.string(), first_seq: z.number(), last_seq: z.number() }),
+    z.object({
+      conversation_id: z.string(),
+      conversation: z.string(),
+      first_seq: z.number(),
+      last_seq: z.number(),
+    }),
   ),
   sessions: z.boolean(),
   kept_folder: z.string(),

@@ -85,7 +85,9 @@ export class Recovery {
     try {
       const report = existsSync(this.folder) ? undefined : await readReport(this.staged.folder);
       if (report && this.options.withoutSessions && report.sessions)
-        throw new StartError('the interrupted recovery keeps sessions: finish it without --no-sessions, then repeat it with that');
+        throw new StartError(
+          'the interrupted recovery keeps sessions: finish it without --no-sessions, then repeat it with that',
+        );
       if (report) await this.install();
       const outcome = report ? { report, already: false } : await this.recoverIfNeeded();
       await rm(this.staged.serverData, { recursive: true, force: true });
@@ -120,7 +122,8 @@ export class Recovery {
   private async findSameRecovery({ id, peerPort }: NewNode): Promise<RecoveryReport | undefined> {
     const { config, withoutSessions } = this.options;
     const earlier = await readReport(this.folder);
-    if (!earlier) throw new StartError(`${id} is a majority by itself, so there is nothing to recover: start it`);
+    if (!earlier)
+      throw new StartError(`${id} is a majority by itself, so there is nothing to recover: start it`);
     return (withoutSessions && earlier.sessions) || peerPort !== config.peerPort ? undefined : earlier;
   }
 
@@ -146,7 +149,10 @@ export class Recovery {
       })),
       missing_files: [...inventory.missingFiles],
       lost_messages: inventory.lostMessages.map(({ conversationId, conversation, first, last }) => ({
-        conversation_id: conversationId, conversation, first_seq: first, last_seq: last,
+        conversation_id: conversationId,
+        conversation,
+        first_seq: first,
+        last_seq: last,
       })),
       sessions: !withoutSessions,
       kept_folder: keptPath(this.folder, Date.now()),
@@ -187,7 +193,10 @@ export class Recovery {
     await this.requirePorts(node);
     const data = await replaceLostPacks(survivors.data, inventory.lostMessages);
     const { lastWriteTime } = survivors.source.position;
-    const report = { ...planned, missing_files: await staged.build(node, data, { ...options, lastWriteTime }) };
+    const report = {
+      ...planned,
+      missing_files: await staged.build(node, data, { ...options, lastWriteTime }),
+    };
     // A chunk is damaged before its end, or a survivor has gone.
     const agreed = new Set(planned.missing_files.map(({ id }) => id));
     if (report.missing_files.some(({ id }) => !agreed.has(id))) {
@@ -212,7 +221,8 @@ export class Recovery {
       { host: listen.host, port: peerPort, option: '--peer-port' },
     ];
     await requireFreePorts(ports, this.options.note).catch((error: unknown) => {
-      if (((error as Error).cause as NodeJS.ErrnoException | undefined)?.code !== 'EADDRNOTAVAIL') throw error;
+      if (((error as Error).cause as NodeJS.ErrnoException | undefined)?.code !== 'EADDRNOTAVAIL')
+        throw error;
       throw new StartError(
         `${listen.host} is not an address of this machine: give its own with --address, or correct "raft_host"`,
         { cause: error },

@@ -91,10 +91,17 @@ export class StagedNode {
     const config = this.configOf(node);
     await withNodeStore(config, env, async (store) =>
       applyBackup(store, config, {
-        open, checked, withoutSessions,
+        open,
+        checked,
+        withoutSessions,
         finish: async () => {
           await carryOver(data.moment, store, incarnation);
-          await recordRewind(store, { keptUntil, now: Date.now(), previous: await readRewind(data.moment), wait });
+          await recordRewind(store, {
+            keptUntil,
+            now: Date.now(),
+            previous: await readRewind(data.moment),
+            wait,
+          });
         },
       }),
     );

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -141,8 +140,7 @@ export class Survivors {
 
   private async addFolder(place: string): Promise<void> {
     // Chunks are checked by their hashes, so even a folder with a damaged database can give some.
-    const files = join(place, filesFolder);
-    if (existsSync(files)) this.disks.push(await DiskBlobs.open(files, { beside: true }));
+    this.disks.push(DiskBlobs.forReading(join(place, filesFolder)));
     const { nodeId = '' } = (await NodeFolder.readRecord(place)) ?? {};
     let other = await Survivor.open(this.config, { folder: place }).catch((error: unknown) => {
       if (!(error instanceof StartError)) throw error;
@@ -156,7 +154,8 @@ export class Survivors {
         return;
       }
       this.copies.push({ nodeId, place, state: 'folder', position: other.position });
-      if (compareCopies(other.position, this.source.position) > 0) [this.source, other] = [other, this.source];
+      if (compareCopies(other.position, this.source.position) > 0)
+        [this.source, other] = [other, this.source];
     } finally {
       if (other !== this.own) await other.close();
     }

@@ -9,7 +9,10 @@ export function addRecoverCommand(program: Command): void {
     .description('make a new cluster from a surviving node, after a majority is lost for good')
     .argument('[config]', "the node's configuration file; by default the installed one")
     .option('--node-id <id>', 'the surviving node on this machine')
-    .option('--address <host>', 'where other nodes reach it, if that has changed; HOST:PORT for another Raft port than 9888')
+    .option(
+      '--address <host>',
+      'where other nodes reach it, if that has changed; HOST:PORT for another Raft port than 9888',
+    )
     .option('--peer-port <number>', 'the second port between nodes', portNumber)
     .option(
       '--from <folder>',

@@ -30,19 +30,30 @@ export function describePlan(plan: RecoveryReport, { copies, couldRestart }: Sur
       : `Warning: the newest survivor is ${newest}, but the data of ${source} is used. To lose less, recover on ${newest}, or copy its folder here for --from.`,
     `The last write that ${source} has is from ${plan.last_write_time}. Later writes may be missing, even acknowledged ones.`,
     files.length === 0 ? 'No file is missing.' : 'These files are missing on all survivors:',
-    ...listed(files.map(({ name, owner, size, id }) => `${name} (${size} bytes, from ${owner || 'a deleted account'}, id ${id})`)),
+    ...listed(
+      files.map(
+        ({ name, owner, size, id }) =>
+          `${name} (${size} bytes, from ${owner || 'a deleted account'}, id ${id})`,
+      ),
+    ),
   );
   if (messages.length > 0)
     lines.push(
       'These old messages are missing on all survivors, and become placeholders. A backup may still have them:',
-      ...listed(messages.map((lost) => `${lost.conversation}: messages ${lost.first_seq} to ${lost.last_seq}`)),
+      ...listed(
+        messages.map((lost) => `${lost.conversation}: messages ${lost.first_seq} to ${lost.last_seq}`),
+      ),
     );
   lines.push(
     'Warning: recently revoked access and deleted texts can return: sessions, passwords, tokens, memberships.',
-    plan.sessions ? 'Everybody stays signed in; --no-sessions signs everybody out.' : 'Everybody is signed out.',
+    plan.sessions
+      ? 'Everybody stays signed in; --no-sessions signs everybody out.'
+      : 'Everybody is signed out.',
   );
   if (couldRestart && copies.length > 1)
-    lines.push('Warning: these survivors would be a majority. If you can start them instead, nothing is lost.');
+    lines.push(
+      'Warning: these survivors would be a majority. If you can start them instead, nothing is lost.',
+    );
   return lines;
 }
 
@@ -57,11 +68,13 @@ export function describeOutcome(
     `${id} ${already ? 'was recovered already, and is' : 'is now'} a new cluster at ${address}, with the data up to ${report.last_write_time}.`,
     `The old folder is kept in ${report.kept_folder}. The report is ${join(folder, reportName)}.`,
   ];
-  if (bucketFolder !== null) lines.push(`The files were copied. Delete ${bucketFolder} in the bucket when you delete the old folder.`);
+  if (bucketFolder !== null)
+    lines.push(`The files were copied. Delete ${bucketFolder} in the bucket when you delete the old folder.`);
   if (serverAddresses.length + webAddresses.length > 0)
     lines.push('Take the lost machines out of "server_addresses" and "web_addresses".');
   const asUser = options.service ? 'runuser -u holdfast -- ' : '';
-  if (!running) lines.push('Start it:', `  ${asUser}${programName()} serve ${shellWord(configPath)} --node-id ${id}`);
+  if (!running)
+    lines.push('Start it:', `  ${asUser}${programName()} serve ${shellWord(configPath)} --node-id ${id}`);
   lines.push(
     `To add machines, let them reach port ${peerPort} too, print a token here, and join on each of them:`,
     `  ${programName()} node token${serverWords(configPath, id)}`,
@@ -78,5 +91,7 @@ function describeCopy({ nodeId, place, state, position }: Copy): string {
 
 function listed(items: readonly string[]): string[] {
   const lines = items.slice(0, maxListed).map((item) => `  ${printable(item)}`);
-  return items.length > maxListed ? [...lines, `  and ${items.length - maxListed} more, which --json lists`] : lines;
+  return items.length > maxListed
+    ? [...lines, `  and ${items.length - maxListed} more, which --json lists`]
+    : lines;
 }

@@ -21,7 +21,11 @@ export type RecoverFlags = NewNodeFlags & {
   readonly yes?: boolean;
 };
 
-export async function runRecover(session: CliSession, configPath: string | undefined, flags: RecoverFlags): Promise<void> {
+export async function runRecover(
+  session: CliSession,
+  configPath: string | undefined,
+  flags: RecoverFlags,
+): Promise<void> {
   try {
     const recovery = await createRecovery(session, configPath ?? servicePaths.config, flags);
     const outcome = await recovery.run();
@@ -45,7 +49,11 @@ export async function runRecover(session: CliSession, configPath: string | undef
   }
 }
 
-async function createRecovery(session: CliSession, configPath: string, flags: RecoverFlags): Promise<Recovery> {
+async function createRecovery(
+  session: CliSession,
+  configPath: string,
+  flags: RecoverFlags,
+): Promise<Recovery> {
   const { nodeId, address, peerPort, from = [], sessions, yes } = flags;
   const { env } = process;
   const { cluster, ...config } = readLocalConfig({ configPath, nodeId, env });

@@ -4,6 +4,8 @@ export type PushPayload = {
   readonly id: string;
   /** Number of the message. 0: the conversation has nothing more to show. */
   readonly seq: number;
+  /** With a message, once history has been rewound. Numbers of different generations cannot be compared. */
+  readonly generation?: number;
   /** With 0: the number of the last message that this is true of. Later ones may arrive first, and they stay. */
   readonly upTo?: number;
   /** The same message as before, after an edit: it replaces what is shown, without a sound. */

@@ -221,6 +221,10 @@ it('notifies while the page is closed: what the push service got is shown, once,
   await notes().toContain('eve: last');
   expect(String(await inWorkerNow(inWorker))).not.toContain('a mistake');
 
+  // After a restore, a new message has the number of a lost one.
+  await push({ id: 'other', seq: 2, generation: 7, sender: 'eve', text: 'restored' });
+  await notes().toContain('eve: restored !');
+
   // On an iPhone a tag replaces nothing, and even a repeated message has to be shown.
   await inWorkerNow(`{
     self.cards = new Set();

@@ -80,6 +80,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('schedule', ['ben', '2h', 'Later'], scheduled);
   await walkHere('scheduled', [], scheduled);
   const [later] = await ScheduledClient.of(people.ann.client).list();
+  await walkHere('reschedule', [later?.id ?? '', '3h'], scheduled);
   await walkHere('unschedule', [later?.id ?? ''], ['id', 'cancelled']);
   await walk('mute', ['ben'], ['conversation_id', 'notifications']);
   await walk('unmute', ['ben'], ['conversation_id', 'notifications']);

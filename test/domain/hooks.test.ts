@@ -7,6 +7,7 @@ import { folderOf, move, said, seenBy, slackTeam } from '../testkit/data/imports
 import { Receiver, hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { write } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';
+import { markRewound } from '../testkit/store/mark-rewound.js';
 
 const hooks = { caller: new HookPost(['127.0.0.1'], hour), interval: 5 };
 
@@ -84,6 +85,36 @@ it('the next node repeats only the event that was under way, with its number', a
   await write((await startChat({ store, clock, hooks })).chat, ben, id, 'four');
   const lines = (await receiver.lines(5)).map((line) => line.replace('message.created ', ''));
   expect(lines).toEqual(['1 one', '2 two', '2 two', '3 three', '4 four']);
+});
+
+it('after a rewind, a change does not get the id of a lost one', async () => {
+  const { chat, store, clock, ben, id, receiver, say } = await world({ events: ['changes'] });
+  receiver.reply = () => undefined;
+  const seq = await say('one');
+  await chat.changes.edit(ben, { conversationId: id, seq, text: 'two', clientEditId: 'e' });
+  await receiver.lines(1);
+  await chat.close();
+  await markRewound(store, clock.now);
+  await startChat({ store, clock, hooks });
+  await receiver.lines(2);
+  expect(new Set(receiver.received.map(({ body }) => body.id)).size).toBe(2);
+});
+
+it('after a rewind, a pending command is not carried out again, and the group is told', async () => {
+  const { chat, store, clock, ben, id, receiver, say } = await world({ command: 'deploy', events: [] });
+  receiver.reply = () => undefined;
+  const seq = await say('/deploy old');
+  await receiver.lines(1);
+  await chat.close();
+  clock.now += 1_000;
+  await markRewound(store, clock.now);
+  clock.now += 1_000;
+  receiver.reply = () => ({});
+  const { chat: next } = await startChat({ store, clock, hooks });
+  await write(next, ben, id, '/deploy new');
+  expect((await receiver.lines(2))[1]).toContain('new');
+  const later = await next.changes.get(ben, { conversationId: id, seqs: [seq + 1, seq + 2] });
+  expect(later.map(({ text }) => text).join()).toContain('/deploy is not sent again');
 });
 
 it('two nodes that both think it is their turn give each event the same number', async () => {

@@ -9,6 +9,7 @@ import { mailKeys } from '../../src/chat/store-keys/mail-keys.js';
 import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
 import { silentLogger } from '../testkit/domain/test-chat.js';
 import { MailServer } from '../testkit/external/mail-server.js';
+import { markRewound } from '../testkit/store/mark-rewound.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** So many people who are due for an email. */
@@ -62,6 +63,18 @@ it.each([
   expect(await nextMinute()).toBe(0);
   server.trouble = undefined;
   expect(await nextMinute()).toBe(8);
+});
+
+it('sends nothing during a restore, and after the rewind nothing of which it may have told', async () => {
+  const { store, since, nextMinute } = await start(1);
+  const key = keys.importMarker();
+  const value = records.importMarker.encode({ file: '', run: '', line: 1, state: 'unfinished' });
+  await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
+  expect(await nextMinute()).toBe(0);
+  await markRewound(store, 500, 60_000);
+  await store.commit({ checks: [], writes: [{ type: 'delete', key }] });
+  await nextMinute();
+  expect(since.mock.calls).toEqual([['p0', 500, true]]);
 });
 
 it('gets past a recipient at whom the server always closes', async () => {

@@ -14,6 +14,7 @@ import { login, password, say, silentLogger, startChat } from '../testkit/domain
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { PushService } from '../testkit/external/push-service.js';
 import type { PushDevice } from '../testkit/external/push-service.js';
+import { markRewound } from '../testkit/store/mark-rewound.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 function webPush(allowed = ['127.0.0.1'], elapsed = () => performance.now(), patience = 10_000): WebPush {
@@ -64,6 +65,14 @@ it('a message reaches a device on which nothing is open, once', async () => {
   expect(headers).toMatchObject({ ttl: '86400', urgency: 'high', 'content-encoding': 'aes128gcm' });
   await say(chat, ben, 'ann', 'again');
   expect(await told(phone, 2)).toEqual(['the pumps have stopped', 'again']);
+});
+
+it('after a rewind, a device learns that the numbers are of another history', async () => {
+  const { chat, store, ben, phone, told } = await world();
+  await markRewound(store, 5, 7);
+  await say(chat, ben, 'ann', 'back');
+  await told(phone, 1);
+  expect(phone.pushed[0]?.payload).toMatchObject({ seq: 1, generation: 7 });
 });
 
 it('what a device shows follows what is read, edited and deleted elsewhere', async () => {

@@ -12,6 +12,7 @@ import { groupOf } from '../testkit/domain/group-requests.js';
 import { Subscriber, login, password, startChat, say } from '../testkit/domain/test-chat.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 import type { Fate } from '../testkit/store/faulty-store.js';
+import { markRewound } from '../testkit/store/mark-rewound.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
@@ -127,6 +128,39 @@ it('after an interruption, reports no sent message as refused, and sends none da
       isSent ? [] : [{ refusal: { reason: 'SCHEDULED_TOO_LATE' } }],
     );
   }
+});
+
+it('after a rewind, holds what came due meanwhile until its author decides, and sends the rest', async () => {
+  const { store, chat, clock, ann, ben, request } = await start();
+  for (const id of ['a', 'b', 'c']) await chat.scheduled.schedule(ann, request(id));
+  await chat.scheduled.schedule(ann, request('later', undefined, 50 * hour));
+  // The restoring machine's clock is an hour ahead.
+  await markRewound(store, clock.now, clock.now + 49 * hour);
+  clock.now += 48 * hour;
+  const device = new Subscriber(chat, ann, { personal: true });
+  await device.caughtUp();
+  await chat.scheduler.round();
+  const reasons = (await chat.scheduled.list(ann)).map(({ refusal }) => refusal?.reason);
+  expect(reasons).toEqual(['SCHEDULED_HELD', 'SCHEDULED_HELD', 'SCHEDULED_HELD', undefined]);
+  await device.until(({ body }) => body.type === 'scheduledChanged');
+  await chat.scheduled.update(ann, 'a', { sendTime: 'now' });
+  await device.message('text a');
+  await chat.scheduled.update(ann, 'b', { sendTime: clock.now + 1 });
+  await chat.scheduled.cancel(ann, 'c');
+  clock.now += 2 * hour;
+  await chat.scheduler.round();
+  expect(await texts(chat, ben)).toEqual(['text a', 'text b', 'text later']);
+});
+
+it.each([true, false])('after a rewind, holds a message that was being sent unless it is there: %s', async (isSent) => {
+  const { store, chat, clock, ann, request, failing } = await start();
+  await say(chat, ann, 'ben', 'hello');
+  await chat.scheduled.schedule(ann, request('a'));
+  clock.now += hour;
+  await (await failing(isSent ? 1 : 0, 'killedAfter')).chat.scheduler.round().catch(() => undefined);
+  await markRewound(store, clock.now);
+  await chat.scheduler.round();
+  expect(await chat.scheduled.list(ann)).toMatchObject(isSent ? [] : [{ refusal: { reason: 'SCHEDULED_HELD' } }]);
 });
 
 it('sends nothing while an import is unfinished', async () => {

@@ -10,6 +10,8 @@ export type ShownByPage = { readonly tag: string; readonly seq: number };
 
 /** Numbers of the last messages that were shown, by conversation, so that a repeated one is recognised after it was closed. */
 const shownPath = '/shown-notes';
+/** The generations that these numbers belong to. Empty unless the servers were restored. */
+const generationsPath = '/shown-generations';
 const cacheName = 'notes';
 const mostKept = 200;
 
@@ -24,6 +26,7 @@ export async function showPush(payload: PushPayload): Promise<void> {
 async function show(payload: PushPayload): Promise<void> {
   const { id: tag, seq, upTo = Infinity, quiet = false, unread } = payload;
   const shown = await worker.registration.getNotifications({ tag });
+  if (await forgetLostNumbers(payload)) for (const note of shown.splice(0)) note.close();
   // Push services keep no order, and a dozing phone gets what is urgent first.
   if (shown.some((note) => seqOf(note) > upTo)) return;
   const last = Math.max(await lastShown(tag, seq), ...shown.map(seqOf));
@@ -95,18 +98,36 @@ async function isPushedByApple(): Promise<boolean> {
 /** Returns the number of the last message that was shown of a conversation, and remembers this one. */
 async function lastShown(id: string, seq: number): Promise<number> {
   try {
-    const cache = await caches.open(cacheName);
-    const stored = await cache.match(shownPath);
-    const known = new Map((await stored?.json()) as [string, number][] | undefined);
-    const last = known.get(id) ?? 0;
-    if (seq > last) {
-      known.delete(id);
-      known.set(id, seq);
-      await cache.put(shownPath, new Response(JSON.stringify([...known].slice(-mostKept))));
-    }
-    return last;
+    return await updateNumber(shownPath, id, (last) => Math.max(last, seq));
   } catch {
     // The browser stores nothing: a repeated message is shown again.
     return 0;
   }
+}
+
+/** After a restore, new messages get the numbers of lost ones. Returns whether this is the conversation's first since. */
+async function forgetLostNumbers({ id, generation }: PushPayload): Promise<boolean> {
+  if (generation === undefined) return false;
+  try {
+    if ((await updateNumber(generationsPath, id, () => generation)) === generation) return false;
+    await updateNumber(shownPath, id, () => 0);
+  } catch {
+    // Showing a message twice is better than never.
+  }
+  return true;
+}
+
+/** Changes a conversation's number in a stored list. Returns the previous one, or 0. */
+async function updateNumber(path: string, id: string, change: (last: number) => number): Promise<number> {
+  const cache = await caches.open(cacheName);
+  const stored = await cache.match(path);
+  const known = new Map((await stored?.json()) as [string, number][] | undefined);
+  const last = known.get(id) ?? 0;
+  const next = change(last);
+  if (next !== last) {
+    known.delete(id);
+    known.set(id, next);
+    await cache.put(path, new Response(JSON.stringify([...known].slice(-mostKept))));
+  }
+  return last;
 }

@@ -131,6 +131,7 @@ export class ScheduledJob {
         const isSent = await this.isSent(accountId, folded, id, record);
         return rows.commit(isSent ? undefined : { ...record, state: 'refused', refusal });
       };
+      if (rows.isInDoubt) return refuse('SCHEDULED_HELD');
       const caller = await this.callerOf(accountId, folded);
       if (!caller) return refuse('ACCOUNT_DISABLED');
       const latest = record.sendTime + longestLateness;

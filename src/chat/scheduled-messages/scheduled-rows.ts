@@ -17,6 +17,8 @@ export class ScheduledRows {
     readonly record: ScheduledRecord | undefined,
     /** Number of the account's scheduled messages. */
     readonly count: number,
+    /** A restore has brought the message back after its time. The lost history may have sent, changed or cancelled it. */
+    readonly isInDoubt: boolean,
     private readonly checks: readonly Check[],
   ) {}
 
@@ -26,13 +28,18 @@ export class ScheduledRows {
       scheduledKeys.message(accountId, id),
       scheduledKeys.count(accountId),
     ];
-    const { results } = await store.read(wanted.map((key) => ({ key })));
-    const [profile, message, count] = results.map((entries) => entries[0]);
+    const { results } = await store.read([...wanted, keys.rewind()].map((key) => ({ key })));
+    const [profile, message, count, rewound] = results.map((entries) => entries[0]);
+    const stored = storedRecord(message, records.scheduled);
+    const rewind = storedRecord(rewound, records.rewind);
+    // By revision, so that the author's later decision counts even if the restoring machine's clock was ahead.
+    const isRestored = stored !== undefined && rewind !== undefined && stored.revision < rewind.revision;
     return new ScheduledRows(
       ...([store, accountId, id] as const),
       storedRecord(profile, records.profile)?.record,
-      storedRecord(message, records.scheduled)?.record,
+      stored?.record,
       storedRecord(count, records.scheduling)?.record.count ?? 0,
+      isRestored && stored.record.sendTime <= rewind.record.reopenedAt,
       wanted.map((key, i) => ({ key, revision: results[i]?.[0]?.revision ?? null })),
     );
   }

@@ -30,19 +30,21 @@ export function isReported(hook: HookRecord, message: Message, isChange: boolean
 
 /**
  * The id of the hook's next event. It is the same for each attempt, on each node, and no other event has it. The time of its
- * message is in it, because numbers are used again after a backup is restored.
+ * message is in it, because numbers are used again after a backup is restored. A change can concern a restored
+ * message, so it also needs the `generation` of the history.
  */
-export function eventId({ secret, lastNumber }: HookRecord, message?: Message): string {
+export function eventId({ secret, lastNumber }: HookRecord, message?: Message, generation?: number): string {
   const hash = createHash('sha256')
     .update(secret)
     .update(String(message?.createTime ?? 0));
+  if (generation !== undefined) hash.update(` ${generation}`);
   return `evt_${hash.digest('hex').slice(0, 16)}_${lastNumber + 1}`;
 }
 
 /** The request for the hook's next event, signed as Standard Webhooks 1.0 describes. */
-export function requestFor({ groupId, record }: StoredHook, message: Message, now: Time): HookHttpRequest {
-  const id = eventId(record, message);
+export function requestFor({ groupId, record }: StoredHook, message: Message, now: Time, generation?: number): HookHttpRequest {
   const isChange = (record.queue[0] ?? 0) < 0;
+  const id = eventId(record, message, isChange ? generation : undefined);
   const body = JSON.stringify({
     type: typeOf(record, message, isChange),
     id,

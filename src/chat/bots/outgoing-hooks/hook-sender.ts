@@ -12,6 +12,7 @@ import type { HookRecord } from '../../records/bot-records.js';
 import { records } from '../../records/records.js';
 import { importUnfinished } from '../../store-access/import-state.js';
 import { readRecord } from '../../store-access/optimistic.js';
+import { readRewind } from '../../store-access/rewind.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
 import { keys } from '../../store-keys/keys.js';
 import type { StoredHook } from '../accounts/group-bots.js';
@@ -150,13 +151,20 @@ export class HookSender {
       await this.save(hook, done);
       return 0;
     }
+    const rewind = await readRewind(context.store);
+    if (isCommand && rewind && message.createTime <= rewind.keptUntil) {
+      const text = `/${record.command} is not sent again: the servers were restored, and it may have been carried out before.`;
+      await this.tell(hook, bot, 'answer', text, message);
+      await this.save(hook, done);
+      return 0;
+    }
     if (isCommand && context.now() - message.createTime > commandPatience) {
       const why = record.problem === '' ? '' : `: ${record.problem}`;
       await this.tell(hook, bot, 'answer', `/${record.command} got no answer${why}.`, message);
       await this.save(hook, done);
       return 0;
     }
-    const answer = await caller.call(requestFor(hook, message, context.now()), signal);
+    const answer = await caller.call(requestFor(hook, message, context.now(), rewind?.generation), signal);
     const isTaken = answer.status >= 200 && answer.status < 300;
     if (!isTaken && signal.aborted) return 0;
     const problem = isTaken ? '' : problemOf(answer);

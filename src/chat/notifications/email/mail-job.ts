@@ -11,8 +11,10 @@ import { inUseFor } from '../../presence/presence-tracker.js';
 import type { MailBoxRecord } from '../../records/mail-records.js';
 import { records } from '../../records/records.js';
 import { isSuspended } from '../../service/suspension.js';
+import { importUnfinished } from '../../store-access/import-state.js';
 import { applied, readRecord } from '../../store-access/optimistic.js';
 import { readPages } from '../../store-access/read-pages.js';
+import { readRewind } from '../../store-access/rewind.js';
 import { hasSchema } from '../../store-access/schema.js';
 import { keys } from '../../store-keys/keys.js';
 import { mailKeys } from '../../store-keys/mail-keys.js';
@@ -102,6 +104,7 @@ export class MailJob {
     const { context, isMyTurn } = this.parts;
     this.thisRound = { attempts: 0, hasFailed: false };
     for await (const { entries } of readPages(context.store, mailKeys.boxes(), together)) {
+      if (await importUnfinished(context.store)) return;
       for (let at = 0; at < entries.length; at += atOnce) {
         if (this.job.closed || !isMyTurn()) return;
         await Promise.all(entries.slice(at, at + atOnce).map(async (entry) => this.tryToLook(entry)));
@@ -150,7 +153,7 @@ export class MailJob {
   private async tell(box: Box): Promise<void> {
     const { context, digests, service } = this.parts;
     const { accountId, record } = box;
-    const { address, language, secret, awayTime, withText } = record;
+    const { address, language, secret, withText } = record;
     const profile = await readRecord(context.store, keys.profile(accountId), records.profile);
     if (profile?.record.state !== 'active') {
       // A disabled account may come back.
@@ -159,7 +162,8 @@ export class MailJob {
     }
     // A suspended person may have left the organisation, or may only need a reason to sign in again.
     const showsText = withText && !(await isSuspended(context.store, accountId));
-    const content = await withReadBarrier(() => digests.since(accountId, awayTime, showsText));
+    const since = await this.startOfDigest(record);
+    const content = await withReadBarrier(() => digests.since(accountId, since, showsText));
     if (content.listed.length === 0) return;
     if (this.isRoundSpent) {
       this.looked.delete(accountId);
@@ -173,7 +177,7 @@ export class MailJob {
       {
         address,
         language,
-        id: createHmac('sha256', secret).update(String(awayTime)).digest('hex').slice(0, 32),
+        id: createHmac('sha256', secret).update(String(since)).digest('hex').slice(0, 32),
       },
       {
         pages,
@@ -200,6 +204,13 @@ export class MailJob {
       context.logger.warn(details, 'the mail server has not taken a letter');
     }
     if (result !== 'down' || note.begun) await this.takeBack(box, told, result);
+  }
+
+  /** An email that was due before a restore may have been sent in the lost history, so only later messages count. */
+  private async startOfDigest({ awayTime }: MailBoxRecord): Promise<Time> {
+    const { context, patience } = this.parts;
+    const rewind = await readRewind(context.store);
+    return rewind && awayTime + patience <= rewind.reopenedAt ? Math.max(awayTime, rewind.keptUntil) : awayTime;
   }
 
   /** The letter was not taken. */

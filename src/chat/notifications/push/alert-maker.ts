@@ -124,6 +124,7 @@ export class AlertMaker {
       { key: keys.quiet(accountId) },
       ...(await this.accesses.requests(accountId, id)),
       ...seqs.flatMap((seq) => [{ key: keys.message(id, seq) }, { key: keys.hidden(accountId, id, seq) }]),
+      { key: keys.rewind() },
     ];
     const { results } = await this.context.store.read(requests);
     const session = storedRecord(results[0]?.[0], records.session);
@@ -131,6 +132,7 @@ export class AlertMaker {
     if (!session || !subscription || session.record.expireTime <= this.context.now()) return undefined;
     return {
       subscription: subscription.record,
+      rewind: storedRecord(results.at(-1)?.[0], records.rewind)?.record,
       shown: storedRecord(results[2]?.[0], records.alert)?.record,
       blocked: decodeBlocked(results[3]),
       entry: results[4]?.[0],
@@ -189,7 +191,8 @@ export class AlertMaker {
     const sender = await this.nameOf(message);
     const added = message.event && { added: true as const };
     const content = added ?? (subscription.withText ? contentOf(message) : {});
-    return { subscription, shown, message, payload: { id, seq: message.seq, ...place, sender, ...content } };
+    const history = found.rewind && { generation: found.rewind.generation };
+    return { subscription, shown, message, payload: { id, seq: message.seq, ...history, ...place, sender, ...content } };
   }
 
   /** The threads in which these messages are answers, by their roots. */

@@ -6,6 +6,7 @@ import { StoreError } from '../../../storage/kv/store-error.js';
 import type { ChangeBatch, KeyRange, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { records } from '../../records/records.js';
+import { importUnfinished } from '../../store-access/import-state.js';
 import { readRecord } from '../../store-access/optimistic.js';
 import { readPages } from '../../store-access/read-pages.js';
 import { hasSchema } from '../../store-access/schema.js';
@@ -112,6 +113,8 @@ export class PushJob {
     const { context, isMyTurn } = this.parts;
     if (!this.isFollowing && !(isMyTurn() && (await hasSchema(context.store, 3).catch(() => false))))
       return 'skipped';
+    // Sessions are restored last, and a device without its session would lose its subscription.
+    if (!this.isFollowing && (await importUnfinished(context.store))) return 'skipped';
     let continues = false;
     try {
       if (this.isFollowing) await this.notePosition();

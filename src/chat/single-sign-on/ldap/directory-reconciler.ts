@@ -3,6 +3,7 @@ import type { JobResult } from '../../../platform/jobs/job.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { records } from '../../records/records.js';
+import { importUnfinished } from '../../store-access/import-state.js';
 import { readAll } from '../../store-access/read-all.js';
 import { readPages } from '../../store-access/read-pages.js';
 import { hasSchema } from '../../store-access/schema.js';
@@ -63,7 +64,7 @@ export class DirectoryReconciler {
 
   private async round(): Promise<JobResult> {
     const { context, isMyTurn } = this.parts;
-    if (isMyTurn() && (await hasSchema(context.store, 3))) return this.look();
+    if (isMyTurn() && (await hasSchema(context.store, 3)) && !(await importUnfinished(context.store))) return this.look();
     this.missing = new Set();
     return 'skipped';
   }

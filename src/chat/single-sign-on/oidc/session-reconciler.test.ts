@@ -59,8 +59,15 @@ async function start(count: number, { answer = () => 'valid', isInUse = () => tr
   };
   // A node waits before it takes over.
   await pass(12);
-  return { pass, ended };
+  return { store, pass, ended };
 }
+
+it('leaves tokens alone while a restore is unfinished', async () => {
+  const { store, pass } = await start(1, { answer: () => 'valid' });
+  const value = records.importMarker.encode({ file: '', run: '', line: 1, state: 'unfinished' });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.importMarker(), value }] });
+  expect(await pass(40)).toEqual([]);
+});
 
 it('puts any of 1,500 people out within 40 seconds of being disabled', async () => {
   let leavers: readonly number[] = [];

@@ -2,6 +2,7 @@ import { Job } from '../../../platform/jobs/job.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
 import type { SessionStore } from '../../auth/sessions/session-store.js';
 import type { ChatContext } from '../../context/chat-context.js';
+import { importUnfinished } from '../../store-access/import-state.js';
 import { readAll } from '../../store-access/read-all.js';
 import { keys } from '../../store-keys/keys.js';
 import type { PasswordRule } from '../identities/password-rule.js';
@@ -108,6 +109,8 @@ export class SessionReconciler {
     if (this.turnSince === undefined) [this.people, this.listed] = [new Map<string, Person>(), -Infinity];
     this.turnSince ??= now;
     if (now - this.turnSince < every / 4) return 'skipped';
+    // Sessions are restored after their tokens. One whose token was swept before would never be checked again.
+    if (await importUnfinished(context.store)) return 'skipped';
     await this.ask(now);
     if (now - this.swept < sweepEvery) return;
     this.swept = now;

@@ -7,6 +7,7 @@ import { namedAlike } from '../../../client/lookup/find-group.js';
 import { chosenNotifications } from '../../../client/notifications/notification-level.js';
 import { groupNameOf } from '../../../client/rules/conversation-names.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
+import { ScheduledClient } from '../../../client/rpc/scheduled-client.js';
 import type { Conversation, ConversationKind } from '../../../client/types.js';
 import { partOf, withListOptions } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
@@ -52,6 +53,10 @@ export function addConversationCommands(program: Command): void {
           );
         }
         session.output.more(`conversations --limit ${options.limit}`, nextPageToken);
+        // Older servers have no scheduled messages.
+        const scheduled = await ScheduledClient.of(client).list().catch(() => []);
+        if (scheduled.some(({ refusal }) => refusal))
+          session.output.note(`Not all of your scheduled messages were sent: ${session.output.commandLine('scheduled')}`);
       }),
     );
 

@@ -59,7 +59,29 @@ export function addScheduledCommands(program: Command): void {
         else {
           const names = await namesOf(client, messages);
           session.output.print(table(messages.map((one, i) => scheduledRow(one, names[i] ?? ''))), {});
+          if (messages.some(({ refusal }) => refusal)) {
+            const { output } = session;
+            output.note(`To send one, now or at a time: ${output.commandLine('reschedule ID now')}`);
+            output.note(`To delete one: ${output.commandLine('unschedule ID')}`);
+          }
         }
+      }),
+    );
+
+  program
+    .command('reschedule')
+    .argument('<id>', 'the id of the message, as shown by scheduled')
+    .argument('<time...>', 'now, or a time as for schedule')
+    .description('send a scheduled message now, or at another time')
+    .addHelpText('after', examples('holdfast reschedule 3f9a1c07b2e4 now', 'holdfast reschedule 3f9a1c07b2e4 tomorrow 9:00'))
+    .action(
+      act(async (session, [id = '', ...words]) => {
+        const time = words.join(' ');
+        const sendTime = time.toLowerCase() === 'now' ? 'now' : sendTimeOf(time, serverClock.time());
+        const { client } = await session.loggedIn();
+        const message = await ScheduledClient.of(client).update(id, { sendTime });
+        const when = sendTime === 'now' ? 'On its way' : `Scheduled for ${localTime(sendTime)}`;
+        session.output.print(`${when}: ${shortened(printable(message.text), 60)}`, scheduledJson(message));
       }),
     );
 

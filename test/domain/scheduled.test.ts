@@ -152,16 +152,21 @@ it('after a rewind, holds what came due meanwhile until its author decides, and 
   expect(await texts(chat, ben)).toEqual(['text a', 'text b', 'text later']);
 });
 
-it.each([true, false])('after a rewind, holds a message that was being sent unless it is there: %s', async (isSent) => {
-  const { store, chat, clock, ann, request, failing } = await start();
-  await say(chat, ann, 'ben', 'hello');
-  await chat.scheduled.schedule(ann, request('a'));
-  clock.now += hour;
-  await (await failing(isSent ? 1 : 0, 'killedAfter')).chat.scheduler.round().catch(() => undefined);
-  await markRewound(store, clock.now);
-  await chat.scheduler.round();
-  expect(await chat.scheduled.list(ann)).toMatchObject(isSent ? [] : [{ refusal: { reason: 'SCHEDULED_HELD' } }]);
-});
+it.each([true, false])(
+  'after a rewind, holds a message that was being sent unless it is there: %s',
+  async (isSent) => {
+    const { store, chat, clock, ann, request, failing } = await start();
+    await say(chat, ann, 'ben', 'hello');
+    await chat.scheduled.schedule(ann, request('a'));
+    clock.now += hour;
+    await (await failing(isSent ? 1 : 0, 'killedAfter')).chat.scheduler.round().catch(() => undefined);
+    await markRewound(store, clock.now);
+    await chat.scheduler.round();
+    expect(await chat.scheduled.list(ann)).toMatchObject(
+      isSent ? [] : [{ refusal: { reason: 'SCHEDULED_HELD' } }],
+    );
+  },
+);
 
 it('sends nothing while an import is unfinished', async () => {
   const { store, chat, clock, ann, ben, request } = await start();

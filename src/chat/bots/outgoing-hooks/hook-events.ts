@@ -42,7 +42,12 @@ export function eventId({ secret, lastNumber }: HookRecord, message?: Message, g
 }
 
 /** The request for the hook's next event, signed as Standard Webhooks 1.0 describes. */
-export function requestFor({ groupId, record }: StoredHook, message: Message, now: Time, generation?: number): HookHttpRequest {
+export function requestFor(
+  { groupId, record }: StoredHook,
+  message: Message,
+  now: Time,
+  generation?: number,
+): HookHttpRequest {
   const isChange = (record.queue[0] ?? 0) < 0;
   const id = eventId(record, message, isChange ? generation : undefined);
   const body = JSON.stringify({

@@ -210,7 +210,9 @@ export class MailJob {
   private async startOfDigest({ awayTime }: MailBoxRecord): Promise<Time> {
     const { context, patience } = this.parts;
     const rewind = await readRewind(context.store);
-    return rewind && awayTime + patience <= rewind.reopenedAt ? Math.max(awayTime, rewind.keptUntil) : awayTime;
+    return rewind && awayTime + patience <= rewind.reopenedAt
+      ? Math.max(awayTime, rewind.keptUntil)
+      : awayTime;
   }
 
   /** The letter was not taken. */

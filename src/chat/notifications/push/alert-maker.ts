@@ -192,7 +192,12 @@ export class AlertMaker {
     const added = message.event && { added: true as const };
     const content = added ?? (subscription.withText ? contentOf(message) : {});
     const history = found.rewind && { generation: found.rewind.generation };
-    return { subscription, shown, message, payload: { id, seq: message.seq, ...history, ...place, sender, ...content } };
+    return {
+      subscription,
+      shown,
+      message,
+      payload: { id, seq: message.seq, ...history, ...place, sender, ...content },
+    };
   }
 
   /** The threads in which these messages are answers, by their roots. */

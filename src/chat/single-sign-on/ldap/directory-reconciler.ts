@@ -64,7 +64,8 @@ export class DirectoryReconciler {
 
   private async round(): Promise<JobResult> {
     const { context, isMyTurn } = this.parts;
-    if (isMyTurn() && (await hasSchema(context.store, 3)) && !(await importUnfinished(context.store))) return this.look();
+    if (isMyTurn() && (await hasSchema(context.store, 3)) && !(await importUnfinished(context.store)))
+      return this.look();
     this.missing = new Set();
     return 'skipped';
   }

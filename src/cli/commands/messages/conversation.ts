@@ -54,9 +54,13 @@ export function addConversationCommands(program: Command): void {
         }
         session.output.more(`conversations --limit ${options.limit}`, nextPageToken);
         // Older servers have no scheduled messages.
-        const scheduled = await ScheduledClient.of(client).list().catch(() => []);
+        const scheduled = await ScheduledClient.of(client)
+          .list()
+          .catch(() => []);
         if (scheduled.some(({ refusal }) => refusal))
-          session.output.note(`Not all of your scheduled messages were sent: ${session.output.commandLine('scheduled')}`);
+          session.output.note(
+            `Not all of your scheduled messages were sent: ${session.output.commandLine('scheduled')}`,
+          );
       }),
     );
 

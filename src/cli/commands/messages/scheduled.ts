@@ -73,7 +73,10 @@ export function addScheduledCommands(program: Command): void {
     .argument('<id>', 'the id of the message, as shown by scheduled')
     .argument('<time...>', 'now, or a time as for schedule')
     .description('send a scheduled message now, or at another time')
-    .addHelpText('after', examples('holdfast reschedule 3f9a1c07b2e4 now', 'holdfast reschedule 3f9a1c07b2e4 tomorrow 9:00'))
+    .addHelpText(
+      'after',
+      examples('holdfast reschedule 3f9a1c07b2e4 now', 'holdfast reschedule 3f9a1c07b2e4 tomorrow 9:00'),
+    )
     .action(
       act(async (session, [id = '', ...words]) => {
         const time = words.join(' ');

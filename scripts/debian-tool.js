@@ -80,6 +80,14 @@ export function provideNginx() {
   );
 }
 
+/** As provideStrace, for the reference implementation of the backups' encryption. */
+export function provideAge() {
+  return provide('age', async (folder) => {
+    const files = await unpackPackages(folder, ['age']);
+    for (const name of ['age-keygen', 'age']) wrap(join(folder, 'bin', name), join(files, 'usr', 'bin', name), []);
+  });
+}
+
 /** As provideStrace, for the ACME server of the tests. */
 export function providePebble() {
   return provide(

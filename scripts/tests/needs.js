@@ -64,6 +64,7 @@ export const users = {
   ],
   nginx: ['test/testkit/external/nginx', 'test/testkit/hosts/guide-site'],
   minio: ['test/testkit/external/minio'],
+  age: ['test/repository/age.test'],
   pebble: ['test/testkit/external/pebble'],
   slapd: ['test/testkit/external/slapd'],
   heif: ['src/adapters/pictures/previews.test', 'test/long/photo'],

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { provideBedTools } from '../bed-tools.js';
 import { provideFish, provideZsh } from '../debian-shell.js';
 import {
+  provideAge,
   provideAlertmanager,
   provideBrowser,
   provideEtcd,
@@ -31,6 +32,7 @@ const tools = {
   script: [() => assertWorks('script', '--version'), 'sudo apt install bsdutils'],
   nginx: [provideNginx, 'sudo apt install nginx'],
   minio: [provideMinio, 'micromamba install -c conda-forge minio-server'],
+  age: [provideAge, 'sudo apt install age'],
   pebble: [providePebble, 'sudo apt install pebble'],
   slapd: [provideSlapd, 'sudo apt install slapd'],
   heif: [provideHeif, 'sudo apt install libheif-examples'],

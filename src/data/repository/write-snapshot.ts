@@ -193,6 +193,6 @@ async function publish(target: Target, run: Run, manifest: Buffer): Promise<void
     if (!(await isLive(target, run))) throw superseded();
   } catch (error) {
     await target.remove(path).catch(() => undefined);
-    throw error;
+    throw (await isLive(target, run).catch(() => true)) ? error : superseded();
   }
 }

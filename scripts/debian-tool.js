@@ -84,7 +84,8 @@ export function provideNginx() {
 export function provideAge() {
   return provide('age', async (folder) => {
     const files = await unpackPackages(folder, ['age']);
-    for (const name of ['age-keygen', 'age']) wrap(join(folder, 'bin', name), join(files, 'usr', 'bin', name), []);
+    for (const name of ['age-keygen', 'age'])
+      wrap(join(folder, 'bin', name), join(files, 'usr', 'bin', name), []);
   });
 }
 

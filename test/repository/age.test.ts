@@ -35,7 +35,9 @@ it('says what to do with a file that has a passphrase', async () => {
   const encrypter = new Encrypter();
   encrypter.setPassphrase('passphrase');
   encrypter.setScryptWorkFactor(2);
-  await expect(concat(decryptStream([await encrypter.encrypt('text')], [identity]))).rejects.toThrow('with a passphrase');
+  await expect(concat(decryptStream([await encrypter.encrypt('text')], [identity]))).rejects.toThrow(
+    'with a passphrase',
+  );
 });
 
 it("the guide's script gets rows and files out with age", async () => {

@@ -67,7 +67,8 @@ it('frees a deleted file with its last snapshot, and leaves foreign files', asyn
   const first = await run(source, target);
   const [path = ''] = await objectPaths(target, first, 'content');
   const foreign = ['notes', 'objects/mine.age', 'snapshots/mine.jsonl', 'runs/mine', `${path}.copy`];
-  for (const name of [...foreign, `${path}.part`, `${manifestPath(first)}.part`]) await target.put(name, Buffer.from('x'));
+  for (const name of [...foreign, `${path}.part`, `${manifestPath(first)}.part`])
+    await target.put(name, Buffer.from('x'));
   await file.delete();
   // A clock that goes back does not make the new snapshot the old one.
   source.clock.time -= day;
@@ -81,7 +82,8 @@ it('frees a deleted file with its last snapshot, and leaves foreign files', asyn
 it('an incomplete snapshot does not displace the last good one', async () => {
   const [source, target] = [await newSource(), new MemoryTarget()];
   const good = await run(source, target);
-  for (const path of await objectPaths(target, (await source.write(target)).name, 'root')) target.files.delete(path);
+  for (const path of await objectPaths(target, (await source.write(target)).name, 'root'))
+    target.files.delete(path);
   await source.rotate(target);
   await verifySnapshot(target, good);
 });
@@ -134,7 +136,11 @@ it.each([0, 1])('a new service with %i messages never shadows or removes the bac
 });
 
 it('an old majority does not shadow the rebuilt service, and its backups go long after it has stopped', async () => {
-  const [old, rebuilt, target] = [await newSource({ messages: 9 }), await newSource({ generation: 5 }), new MemoryTarget()];
+  const [old, rebuilt, target] = [
+    await newSource({ messages: 9 }),
+    await newSource({ generation: 5 }),
+    new MemoryTarget(),
+  ];
   old.clock.time += day;
   for (let i = 0; i < 4; i += 1) {
     const names = [await run(rebuilt, target, 20), await run(old, target, 20)];

@@ -13,7 +13,14 @@ import { compareRestored, verifyDeep } from '../../src/data/repository/verify-de
 import { verifySnapshot } from '../../src/data/repository/verify-snapshot.js';
 import { inOrder } from '../../src/data/store-io/in-order.js';
 import { inBlocks } from '../../src/storage/blobs/blob-store.js';
-import { MemoryTarget, identity, newSource, objectPaths, recipient, snapshotText } from '../testkit/data/repository.js';
+import {
+  MemoryTarget,
+  identity,
+  newSource,
+  objectPaths,
+  recipient,
+  snapshotText,
+} from '../testkit/data/repository.js';
 import { chunksOf } from '../testkit/data/transfer.js';
 import { MemoryContents, packing, sendMany } from '../testkit/domain/packs.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
@@ -73,7 +80,8 @@ it('a new message in every conversation costs a small part, also if the first sn
 it('nothing in the target confirms a guess', async () => {
   const { source, target, file, name } = await start();
   const all = [...target.files].flat().join('');
-  for (const text of ['secret', file.id, sha256(file.bytes).slice(0, 32), recipient]) expect(all).not.toContain(text);
+  for (const text of ['secret', file.id, sha256(file.bytes).slice(0, 32), recipient])
+    expect(all).not.toContain(text);
   await source.store.commit({ checks: [], writes: [{ type: 'delete', key: keys.backupSecret() }] });
   const other = await source.write(target);
   for (const { fingerprint } of (await readManifest(target, name)).objects)
@@ -133,7 +141,10 @@ it.each<[string, (text: string, other: string) => string]>([
 ])('a %s manifest is not passed over, and stops the rotation but no backup', async (code, change) => {
   const { source, target, name } = await start();
   const path = manifestPath((await source.write(target)).name);
-  await target.put(path, Buffer.from(change(String(target.bytes(path)), String(target.bytes(manifestPath(name))))));
+  await target.put(
+    path,
+    Buffer.from(change(String(target.bytes(path)), String(target.bytes(manifestPath(name))))),
+  );
   const verified = chooseSnapshot(target).then(({ snapshot }) => verifySnapshot(target, snapshot.name));
   await expect(verified).rejects.toMatchObject({ code });
   expect((await source.write(target)).writtenObjects).toBe(1);
@@ -197,7 +208,9 @@ it('scratch folders of failed and killed runs are removed, but not one in use', 
   await withScratchFolder(parent, async (used) => {
     await mkdir(`${used}killed`);
     await writeFile(join(`${used}killed`, 'scratch'), '');
-    await expect(withScratchFolder(parent, () => Promise.reject(new Error('failed')))).rejects.toThrow('failed');
+    await expect(withScratchFolder(parent, () => Promise.reject(new Error('failed')))).rejects.toThrow(
+      'failed',
+    );
     expect((await readdir(parent)).map((name) => join(parent, name))).toEqual([used]);
   });
 });

@@ -35,7 +35,11 @@ it.each<[string, () => Promise<Target>]>([
 });
 
 it('a target that cannot be used says why', async () => {
-  const [source, bucket, file] = [await newSource(), await minio().newBucket(), join(await temporaryFolder(), 'file')];
+  const [source, bucket, file] = [
+    await newSource(),
+    await minio().newBucket(),
+    join(await temporaryFolder(), 'file'),
+  ];
   await writeFile(file, '');
   await expect(source.write(new FolderTarget(file))).rejects.toThrow('a file is in the place of a folder');
   await expect(source.write(new S3Target({ ...bucket, bucket: 'absent' }))).rejects.toThrow('NoSuchBucket');

@@ -9,8 +9,6 @@ const binaryStart = 'age-encryption.org/';
 const armorStart = '-----BEGIN AGE ENCRYPTED FILE-----';
 /** The library keeps a header in memory, however long it is. */
 const maxHeaderBytes = 4 * 1_024 * 1_024;
-/** The library tells this error from others only by its text. */
-const noMatch = "no identity matched any of the file's recipients";
 
 /** Needs the first 34 bytes. True for the binary and the armored form. */
 export function isAgeFile(firstBytes: Uint8Array): boolean {
@@ -35,16 +33,24 @@ export async function* decryptStream(
   chunks: Chunks,
   identities: readonly string[],
 ): AsyncGenerator<Uint8Array> {
+  yield* decryptWith(newDecrypter(identities), chunks);
+}
+
+/** Preparing the keys costs as much as decrypting a small file, so many files share one of these. */
+export function newDecrypter(identities: readonly string[]): Decrypter {
   const decrypter = new Decrypter();
   for (const identity of identities) decrypter.addIdentity(identity);
-  /** The kinds of recipients in the header, if no identity matches. */
-  let types: readonly string[] = [];
+  // The library tries identities in their order.
   decrypter.addIdentity({
     unwrapFileKey: (stanzas: Stanza[]) => {
-      types = stanzas.map(({ args }) => args[0] ?? '');
-      return null;
+      throw wrongKey(stanzas.map(({ args }) => args[0] ?? ''));
     },
   });
+  return decrypter;
+}
+
+/** Like `decryptStream`. */
+export async function* decryptWith(decrypter: Decrypter, chunks: Chunks): AsyncGenerator<Uint8Array> {
   let sourceError: unknown;
   let headerRoom = maxHeaderBytes;
   const source = (async function* (): AsyncGenerator<Uint8Array> {
@@ -64,8 +70,7 @@ export async function* decryptStream(
     headerRoom = Infinity;
     yield* plain;
   } catch (cause) {
-    if (cause === sourceError) throw cause;
-    if (cause instanceof Error && cause.message === noMatch) throw wrongKey(types);
+    if (cause === sourceError || cause instanceof RepositoryError) throw cause;
     throw new RepositoryError('DAMAGED', 'the encrypted backup is damaged or cut off', { cause });
   } finally {
     // Not awaited: a read of a pipe may be pending.

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Decrypter } from 'age-encryption';
 import { z } from 'zod';
 import { newestSchema } from '../../chat/store-access/schema.js';
 import { blockBytes } from '../../storage/blobs/blob-store.js';
@@ -6,7 +7,7 @@ import { backupParts, kindOf } from '../backup/backup-kind.js';
 import { backupVersion } from '../backup/backup-line.js';
 import { BackupTally } from '../backup/backup-tally.js';
 import type { Tallied } from '../backup/backup-tally.js';
-import { decryptStream } from './age-file.js';
+import { decryptWith, newDecrypter } from './age-file.js';
 import { base64, concat, parseJson, slices } from './bytes.js';
 import { hashOfObjects, readManifest } from './manifest.js';
 import type { Manifest, ObjectKind, StoredObject } from './manifest.js';
@@ -36,7 +37,7 @@ export async function* readSnapshot(
   name: string,
   identities: readonly string[],
 ): AsyncGenerator<Uint8Array> {
-  yield* new SnapshotReader(target, await readManifest(target, name), identities).chunks();
+  yield* new SnapshotReader(target, await readManifest(target, name), newDecrypter(identities)).chunks();
 }
 
 class SnapshotReader {
@@ -46,7 +47,7 @@ class SnapshotReader {
   constructor(
     private readonly target: Target,
     private readonly manifest: Manifest,
-    private readonly identities: readonly string[],
+    private readonly decrypter: Decrypter,
   ) {}
 
   async *chunks(): AsyncGenerator<Uint8Array> {
@@ -128,7 +129,7 @@ class SnapshotReader {
   private async decrypt(object: StoredObject): Promise<Buffer> {
     const bytes = await readObject(this.target, this.manifest, object);
     try {
-      return await concat(decryptStream(slices(bytes), this.identities));
+      return await concat(decryptWith(this.decrypter, [bytes]));
     } catch (cause) {
       if (!(cause instanceof RepositoryError) || cause.code !== 'WRONG_KEY')
         throw this.damaged(`${object.path} cannot be decrypted`, cause);

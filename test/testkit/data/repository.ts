@@ -99,7 +99,11 @@ export async function newSource({ generation = 0, messages = 3 } = {}) {
   const incarnation = await readIncarnation({ store, random: randomBytes });
   await provideBackupSecret(store);
   if (generation > 0) await copyRewind(store, { generation, keptUntil: 0, reopenedAt: 0 }, noWait);
-  const moment = { read: store.read.bind(store), count: store.count.bind(store), close: () => Promise.resolve() };
+  const moment = {
+    read: store.read.bind(store),
+    count: store.count.bind(store),
+    close: () => Promise.resolve(),
+  };
   const put = (rows: readonly { key: Key; value: Uint8Array }[]) =>
     store.commit({ checks: [], writes: rows.map((row) => ({ type: 'put', ...row })) });
   const clock = { time: 1_700_000_000_000 };
@@ -119,7 +123,12 @@ export async function newSource({ generation = 0, messages = 3 } = {}) {
       const chunk = await contents.put(`${id}-00000000000`, inOrder([bytes]));
       const key = keys.piece(id, 0);
       await put([{ key, value: records.piece.encode({ ...chunk, time: 0 }) }]);
-      return { id, bytes, chunk, delete: () => store.commit({ checks: [], writes: [{ type: 'delete', key }] }) };
+      return {
+        id,
+        bytes,
+        chunk,
+        delete: () => store.commit({ checks: [], writes: [{ type: 'delete', key }] }),
+      };
     },
     write: async (target: Target, options: Partial<SnapshotOptions> = {}) => {
       const defaults = { target, recipients: [recipient], contents, program: 'test', now, wait: noWait };

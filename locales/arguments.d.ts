@@ -290,6 +290,7 @@ export type MessageArguments = {
   'messages.andOthers': { count: number; names: string };
   'messages.reactedWith': { emoji: string };
   'messages.pinnedPlace': { place: number; count: number };
+  'messages.savedCopyFrom': { time: string };
   'messages.readBy': { count: number };
   'messages.andCountMore': { count: number };
   'messages.alsoBlock': { name: string };
@@ -337,6 +338,7 @@ export type MessageArguments = {
   'settings.mailCodeHint': { address: string };
   'settings.sessionEnded': { device: string };
   'settings.sinceUsed': { since: string; used: string };
+  'settings.offlineLead': { count: number };
   'settings.endSession': { device: string };
   'settings.renameDevice': { device: string };
   'settings.nowPassword': { device: string };

@@ -9,7 +9,7 @@ export const layers = {
     ['session'],
     ['model', 'connection'],
     // Features. People come after files, because avatars are pictures.
-    ['files', 'two-factor'],
+    ['files', 'offline-copy', 'two-factor'],
     ['people'],
     ['bots', 'groups', 'notifications'],
     ['calls', 'search'],
@@ -24,10 +24,10 @@ export const layers = {
   'web/src/calls': [['signaling'], ['media'], ['.']],
   'web/src/conversation': [
     // Features of messages. None of them knows the timeline or the composer.
-    ['editing', 'link-previews', 'mentions', 'pinned', 'reactions', 'stickers', 'threads'],
+    ['editing', 'link-previews', 'mentions', 'reactions', 'stickers', 'threads'],
     ['emoji', 'polls'],
     ['formatting'],
-    ['message-actions', 'scheduled'],
+    ['message-actions', 'pinned', 'scheduled'],
     // The areas of the screen.
     ['composer', 'details', 'header', 'message'],
     ['timeline'],

@@ -6,6 +6,7 @@ import type { ChatSession } from './chat-session.js';
 import { ClientError } from './client-error.js';
 import { CatchUp } from './conversations/catch-up.js';
 import { ConversationList } from './conversations/conversation-list.js';
+import type { ListedConversation } from './conversations/conversation-list.js';
 import { ListLoader } from './conversations/list-loader.js';
 import { ReadMarks } from './conversations/read-marks.js';
 import type { ReadMarksClient } from './conversations/read-marks.js';
@@ -263,6 +264,25 @@ export class ChatModel {
     return conversationId === undefined ? undefined : { conversationId, place };
   }
 
+  /** The position after the last event. Undefined without a connection, and while missed events arrive. */
+  get position(): StreamPosition | undefined {
+    const isLive = this.connection.state === 'connected' && !this.catchingUp.isRunning;
+    const position = isLive ? this.#stream?.position : undefined;
+    return position?.resumeToken ? position : undefined;
+  }
+
+  /** When the last event or heartbeat arrived, by this device's clock. Undefined before the first one. */
+  get syncTime(): number | undefined {
+    return this.#stream?.heardTime;
+  }
+
+  /** Adds conversations of an offline copy to the list, until the next connection. */
+  listOffline(conversations: readonly ListedConversation[]): void {
+    if (this.connection.state === 'connected' || conversations.length === 0) return;
+    this.list.addOld(conversations);
+    this.changed();
+  }
+
   /** Loads more of the list. Throws ClientError. */
   async loadMore(): Promise<void> {
     await this.loader.loadMore();
@@ -352,6 +372,7 @@ export class ChatModel {
 
   private onState(state: StreamState): void {
     if (this.connection.state === 'ended') return;
+    if (state.state === 'connected' && this.loader.loaded) this.list.dropOld();
     this.setConnection(state);
     if (state.state !== 'connected') {
       this.catchingUp.interrupt();

@@ -69,6 +69,8 @@ const forgotten = new Set(['RESUME_TOKEN_INVALID', 'RESUME_TOKEN_MISMATCH']);
  * calls, and learns the addresses of new servers.
  */
 export class EventStream {
+  /** When the last event or heartbeat arrived, by this device's clock. */
+  heardTime: number | undefined;
   private resumeToken: string;
   /** The highest delivered message number, by conversation. */
   private readonly last: Map<string, number>;
@@ -162,6 +164,7 @@ export class EventStream {
         if (next.done) return 'ended';
         servers.answered(server);
         void this.failover.discovery.ask(server, stop.signal);
+        this.heardTime = clock.time();
         const event = this.take(next.value);
         if (this.resync) {
           this.resync = false;

@@ -101,6 +101,15 @@ export class ConversationList {
     this.age();
   }
 
+  /** Like `restore`, for those that are not in the list. The others stay as they are. */
+  addOld(conversations: readonly ListedConversation[]): void {
+    for (const conversation of conversations) {
+      if (this.all.has(conversation.id) || this.left.has(conversation.id)) continue;
+      this.all.set(conversation.id, conversation);
+      this.old.add(conversation.id);
+    }
+  }
+
   /** Nothing is up to date any more. The conversations are shown until the servers' list replaces them. */
   age(): void {
     this.missing.clear();

@@ -70,7 +70,7 @@ export class TestBrowser {
   /** Opens a browser of somebody's own, with nothing kept. It closes with its test. */
   async person(options: PersonOptions = {}): Promise<Person> {
     if (!this.running) throw new Error('the browser was not started');
-    const { hosts = [], keepsPage = false, ...more } = options;
+    const { hosts = [], keepsPage = false, keepsCopy = keepsPage, ...more } = options;
     const context = await this.running.newContext({
       viewport: desktop,
       locale: 'en-GB',
@@ -82,6 +82,7 @@ export class TestBrowser {
     // The default would hold too few for `fetchedParts`.
     await context.addInitScript('performance.setResourceTimingBufferSize(2_000)');
     if (!keepsPage) await context.addInitScript('delete Navigator.prototype.serviceWorker');
+    if (!keepsCopy) await context.addInitScript(withoutCopy);
     // The browser's maker has the real one.
     await context.addInitScript(pushService);
     const person = new Person(context, await context.newPage(), ['127.0.0.1', ...hosts]);
@@ -93,6 +94,9 @@ export class TestBrowser {
     return person;
   }
 }
+
+/** Runs in the page, also in those without storage. */
+const withoutCopy = `try { localStorage.setItem('holdfast/offline-copy-off', ''); } catch {}`;
 
 /** Runs in the page: `window.pushDevice` is where this browser receives notifications; without it, nowhere. */
 const pushService = `{
@@ -126,6 +130,8 @@ export type PersonOptions = BrowserContextOptions & {
    * some tests have them. Default: false.
    */
   readonly keepsPage?: boolean;
+  /** Whether the offline copy is on, whose requests come at random times. Default: as `keepsPage`. */
+  readonly keepsCopy?: boolean;
 };
 
 /** Somebody at a browser. A test fails when their page complains, or asks anyone but the nodes for anything. */

@@ -2,10 +2,11 @@ import type { Page } from 'playwright-core';
 import { eventually } from '../../../harness/deadline.js';
 
 /** Runs in the page: all that the device keeps of the conversations, unsealed. */
-const keptTexts = `(async () => {
+const keptTexts = (store: 'texts' | 'holder'): string => `(async () => {
   const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
   const database = await done(indexedDB.open('holdfast-kept'));
-  const sealed = await done(database.transaction('texts').objectStore('texts').getAll());
+  const values = await done(database.transaction('${store}').objectStore('${store}').getAll());
+  const sealed = values.flatMap((value) => (value.kind ? value : (value.text ?? [])));
   database.close();
   const unseal = async ({ key, iv, bytes }) =>
     new TextDecoder().decode(await crypto.subtle.decrypt({ name: 'AES-GCM', iv }, key, bytes));
@@ -14,7 +15,12 @@ const keptTexts = `(async () => {
 
 /** What the device keeps of the conversations, as JSON. */
 export async function keptOnDevice(page: Page): Promise<string> {
-  return page.evaluate<string>(keptTexts);
+  return page.evaluate<string>(keptTexts('texts'));
+}
+
+/** The texts of the offline copy, as JSON. */
+export async function offlineCopy(page: Page): Promise<string> {
+  return page.evaluate<string>(keptTexts('holder'));
 }
 
 /** Waits until what the device keeps contains this text. */

@@ -3,6 +3,7 @@ import { useFormatKeys } from '../conversation/composer/format-keys.js';
 import { watchChosen } from '../files/upload/chosen-files-store.js';
 import { VoiceBar } from '../files/audio/voice-bar.js';
 import { watchAttempts } from '../conversation/scheduled/watch-attempts.js';
+import { useCopySync } from '../offline-copy/use-copy-sync.js';
 import { useImeEnter } from '../ui/input/use-ime-enter.js';
 import { useSession } from '../session/session-context.js';
 import { sharedDraftsOf } from '../session/shared-drafts.js';
@@ -12,7 +13,7 @@ const signs = ['pointerdown', 'keydown', 'focus'] as const;
 /**
  * What is needed whichever page is open: shows others that the user is active, shares drafts with the user's other
  * devices, looks after chosen files and attempts to schedule, notices a lost network, adds keys to the field for
- * messages, and lets a voice message play on.
+ * messages, updates the offline copy, and lets a voice message play on.
  */
 export function BackgroundTasks() {
   const open = useSession();
@@ -20,6 +21,7 @@ export function BackgroundTasks() {
   const { client } = open.session;
   useImeEnter();
   useFormatKeys();
+  useCopySync(open);
   // Drafts are shared whichever conversation is open.
   useEffect(() => void sharedDraftsOf(open), [open]);
   useEffect(() => watchChosen(open), [open]);

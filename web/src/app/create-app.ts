@@ -21,12 +21,14 @@ import { CspBlockedNodes, headersLoaded, headersNow, policyIn } from '../session
 export function createApp(): App {
   let logins: DatabaseLoginStorage;
   const outboxes = new Map<string, { readonly outbox: PageOutbox; readonly onChange: () => void }>();
+  const cache = isSecureContext ? new OfflineCache() : undefined;
+  const onFull = cache && (async () => cache.eraseCopy());
   const keepIn = async (late: HoldfastDatabase): Promise<void> =>
     app.changeStorage(async () => {
       database = Promise.resolve(late);
       await logins.keepIn(late);
       for (const [accountId, { outbox, onChange }] of outboxes)
-        await outbox.keepIn(new DatabaseOutbox(late, accountId, onChange));
+        await outbox.keepIn(new DatabaseOutbox(late, accountId, onChange, onFull));
     });
   let database: Promise<HoldfastDatabase | undefined> = openDatabase(undefined, keepIn).catch(
     () => undefined,
@@ -62,11 +64,11 @@ export function createApp(): App {
       const kept = await database;
       // An outbox in memory survives logging out.
       const known = outboxes.get(accountId)?.outbox;
-      const outbox = known ?? new PageOutbox(kept && new DatabaseOutbox(kept, accountId, onChange));
+      const outbox = known ?? new PageOutbox(kept && new DatabaseOutbox(kept, accountId, onChange, onFull));
       outboxes.set(accountId, { outbox, onChange });
       return outbox;
     },
-    kept: isSecureContext ? new OfflineCache() : noOfflineStorage,
+    kept: cache ?? noOfflineStorage,
     outboxFiles,
     forgetChosen: async (accountId) =>
       (await import('../files/upload/chosen-files-store.js')).forgetChosen(accountId),

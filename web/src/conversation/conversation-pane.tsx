@@ -31,6 +31,8 @@ import { useNarrow } from '../browser/use-media.js';
 import { useHotkeys } from '../ui/input/use-hotkeys.js';
 import { Composer } from './composer/composer.js';
 import { ConversationHeader } from './header/conversation-header.js';
+import { OfflineNote } from './header/offline-note.js';
+import { useOfflineCopy } from '../offline-copy/use-offline-copy.js';
 import { t } from '../i18n/translate.js';
 import styles from '../ui/styles/split-pane.module.css';
 import { draftName } from '../session/drafts/draft-name.js';
@@ -59,7 +61,9 @@ export function ConversationPane(props: ConversationPaneProps) {
 }
 
 function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
-  const { timeline, snapshot, target, part, thread } = props;
+  const { timeline, target, part, thread } = props;
+  const offline = useOfflineCopy(props.snapshot, timeline.conversationId ?? target.conversationId);
+  const { snapshot } = offline;
   const { saved, drafts, model } = useSession();
   const isLinked = 'at' in useRoute();
   const people = usePeople();
@@ -185,9 +189,17 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
             <ReceiptsNote />
           </LazyBoundary>
         )}
+        {offline.isOffline && messages.length + (offline.pins?.length ?? 0) > 0 && (
+          <OfflineNote time={offline.time} />
+        )}
         {conversation && (
           <LazyBoundary>
-            <PinnedBar key={conversation.id} conversation={conversation} onShow={actions.goTo} />
+            <PinnedBar
+              key={conversation.id}
+              conversation={conversation}
+              offline={offline}
+              onShow={actions.goTo}
+            />
           </LazyBoundary>
         )}
         {conversation?.threadNews && (
@@ -203,6 +215,8 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
           </LazyBoundary>
         ) : (
           <MessageList
+            key={String(offline.isCopy)}
+            isCopy={offline.isCopy}
             partner={partner}
             timeline={timeline}
             snapshot={snapshot}

@@ -13,6 +13,7 @@ import { DeleteAccountSection } from './delete-account-section.js';
 import { DevicesSection } from './devices-section.js';
 import { EmailSection } from './email-section.js';
 import { NotificationsSection } from './notifications-section.js';
+import { OfflineSection } from './offline-section.js';
 import { PasswordSection } from './password-section.js';
 import { PrivacySection } from './privacy-section.js';
 import { SecuritySection } from '../two-factor/security-section.js';
@@ -117,6 +118,7 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
           <Beginning of="data">
             <ExportSection />
           </Beginning>
+          <OfflineSection />
           <DeleteAccountSection hasPassword={hasPassword} />
         </div>
       </div>

@@ -3,6 +3,7 @@ import { ClientError } from '../../../../src/client/client-error.js';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import type { Message } from '../../../../src/client/types.js';
 import { saidIn } from '../../model/messages/preview.js';
+import type { OfflineView } from '../../offline-copy/use-offline-copy.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { PinIcon } from '../../ui/icons/icons.js';
 import { ListIcon } from '../../ui/icons/message-icons.js';
@@ -16,12 +17,16 @@ import { useFolds } from '../../model/messages/use-folds.js';
 
 type PinnedBarProps = {
   readonly conversation: ListedConversation;
+  readonly offline: OfflineView;
   readonly onShow: (seq: number) => void;
 };
 
-/** The pinned messages, one at a time. A click shows the message, and the next click the one before it. */
-export function PinnedBar({ conversation, onShow }: PinnedBarProps) {
-  const pinned = usePinned(conversation.id);
+/**
+ * The pinned messages, one at a time. A click shows the message, and the next click the one before it. Without a server, it
+ * opens all of them.
+ */
+export function PinnedBar({ conversation, offline, onShow }: PinnedBarProps) {
+  const pinned = usePinned(conversation.id, offline.pins);
   const [at, setAt] = useState(0);
   const [isOpen, setIsOpen] = useState(false);
   const { isFolded } = useFolds(conversation.group !== undefined);
@@ -35,6 +40,10 @@ export function PinnedBar({ conversation, onShow }: PinnedBarProps) {
         type="button"
         className={styles.show}
         onClick={() => {
+          if (offline.isOffline) {
+            setIsOpen(true);
+            return;
+          }
           onShow(message.seq);
           setAt(place + 1);
         }}
@@ -58,6 +67,7 @@ export function PinnedBar({ conversation, onShow }: PinnedBarProps) {
         <PinnedDialog
           conversation={conversation}
           messages={pinned}
+          offline={offline}
           onShow={onShow}
           onClose={() => setIsOpen(false)}
         />
@@ -66,11 +76,13 @@ export function PinnedBar({ conversation, onShow }: PinnedBarProps) {
   );
 }
 
-/** Newest message first. */
-function usePinned(conversationId: string): readonly Message[] {
+/** Newest message first. `copied`: those of the offline copy, which stay until a server has answered. */
+function usePinned(conversationId: string, copied: readonly Message[] | undefined): readonly Message[] {
   const { session, model } = useSession();
   const { changes } = session.client;
-  const [pinned, setPinned] = useState<readonly Message[]>([]);
+  const [pinned, setPinned] = useState<readonly Message[]>();
+  const [fallback, setFallback] = useState(copied);
+  if (copied && copied !== fallback) setFallback(copied);
   const isConnected = useChat().connection.state === 'connected';
   useEffect(() => {
     if (!isConnected) return;
@@ -104,5 +116,5 @@ function usePinned(conversationId: string): readonly Message[] {
       stop.abort();
     };
   }, [changes, model, conversationId, isConnected]);
-  return pinned;
+  return pinned ?? fallback ?? [];
 }

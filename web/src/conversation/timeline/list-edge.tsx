@@ -17,16 +17,18 @@ type ListEdgeProps = {
   readonly snapshot: TimelineSnapshot;
   /** There are no messages yet. */
   readonly empty: boolean;
+  /** The messages are from the offline copy. */
+  readonly isCopy?: boolean | undefined;
   /** Stands before the first message of all. Default: the name of the conversation. */
   readonly beginning?: ReactNode;
   readonly onRetry: () => void;
 };
 
 /** Shown above and below the loaded messages: loading, a problem, or the end of the conversation. */
-export function ListEdge({ side, partner, snapshot, empty, beginning, onRetry }: ListEdgeProps) {
+export function ListEdge({ side, partner, snapshot, empty, isCopy, beginning, onRetry }: ListEdgeProps) {
   const { problem, loading, hasOlder, hasNewer, conversation } = snapshot;
   const more = side === 'older' ? hasOlder : hasNewer;
-  const isCutOff = useTrouble() !== undefined && snapshot.messages.length === 0;
+  const isCutOff = useTrouble() !== undefined && (isCopy === true || snapshot.messages.length === 0);
   if (problem && problem.reason !== 'ACCOUNT_NOT_FOUND' && more) {
     return (
       <div className={styles.edge} role="status">

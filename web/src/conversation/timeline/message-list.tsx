@@ -55,6 +55,8 @@ type MessageListProps = {
   readonly sent: number;
   /** The details or a dialog may cover the list. */
   readonly covered: boolean;
+  /** The messages are from the offline copy, not from `timeline`. Looking at them loads and marks nothing. */
+  readonly isCopy?: boolean;
   /** For a thread: the name of the list, and what stands before its first message. */
   readonly label?: string;
   readonly beginning?: ReactNode;
@@ -153,6 +155,7 @@ export function MessageList(props: MessageListProps) {
       const kept = keeper.current;
       if (!box || !kept || messages.length === 0) return;
       setAtBottom(kept.atBottom);
+      if (props.isCopy) return;
       const { scrollTop, scrollHeight, clientHeight } = box;
       const seqs = seqsInSight(kept);
       const [first] = seqs;
@@ -202,7 +205,7 @@ export function MessageList(props: MessageListProps) {
 
   const onFocus = useRowFocus(content);
 
-  const lastSent = useRef(0);
+  const lastSent = useRef(sent);
   useLayoutEffect(() => {
     if (sent === lastSent.current) return;
     lastSent.current = sent;
@@ -288,6 +291,7 @@ export function MessageList(props: MessageListProps) {
           partner={partner}
           snapshot={snapshot}
           empty={rows.length === 0}
+          isCopy={props.isCopy}
           beginning={props.beginning}
           onRetry={() => void (messages.length === 0 ? timeline.showLatest() : timeline.loadOlder())}
         />

@@ -1,4 +1,4 @@
-import { OfflineCache } from '../../session/storage/offline-cache.js';
+import { OfflineCache, pictureKeys } from '../../session/storage/offline-cache.js';
 import { seal, unseal } from '../../session/storage/sealed-text.js';
 import { resizePicture } from './resize-picture.js';
 
@@ -13,7 +13,7 @@ const database = new OfflineCache();
 export async function cachedThumbnail(fileId: string): Promise<Blob | undefined> {
   const sealed = await database.change(async (transaction) => {
     const store = transaction.objectStore('holder');
-    const place = (await store.getAllKeys()).find((key) => key.endsWith(`\n${fileId}`));
+    const place = (await store.getAllKeys(pictureKeys())).find((key) => key.endsWith(`\n${fileId}`));
     return place === undefined ? undefined : (await store.get(place))?.picture;
   });
   return sealed && new Blob([Uint8Array.from(await unseal(sealed), (letter) => letter.charCodeAt(0))]);
@@ -27,7 +27,7 @@ export async function cacheThumbnail(
   const isOfFile = (key: string) => key.endsWith(`\n${id}`);
   const before = await database.change(async (transaction) => {
     const [holder, store] = [transaction.objectStore('holder'), transaction.objectStore('texts')];
-    if ((await holder.getAllKeys()).some(isOfFile)) return undefined;
+    if ((await holder.getAllKeys(pictureKeys())).some(isOfFile)) return undefined;
     const names = (await store.getAllKeys()).filter((name) => name.includes(conversationId));
     const texts = await Promise.all(names.map(async (name) => store.get(name)));
     return { names, texts, version: (await holder.get('holder'))?.version };
@@ -44,7 +44,7 @@ export async function cacheThumbnail(
     const holder = await store.get('holder');
     // The message may have been erased meanwhile.
     if (!holder || holder.version !== before.version) return false;
-    const places = (await store.getAllKeys()).filter((key) => key !== 'holder');
+    const places = await store.getAllKeys(pictureKeys());
     if (places.some(isOfFile)) return true;
     for (const oldest of places.slice(0, 1 - most.pictures)) await store.delete(oldest);
     await store.put({ ...holder, picture }, [Date.now(), name, id].join('\n'));

@@ -8,11 +8,12 @@ const strict = { durability: 'strict' } as const;
 
 /** An account's outbox in IndexedDB, shared by all tabs. */
 export class DatabaseOutbox implements OutboxStorage {
-  /** `onChange`: called after each change by this tab, to notify the others. */
+  /** `onChange`: called after each change by this tab, to notify the others. `onFull`: frees space on the device. */
   constructor(
     private readonly database: HoldfastDatabase,
     private readonly accountId: string,
     private readonly onChange: () => void = () => undefined,
+    private readonly onFull?: () => Promise<void>,
   ) {}
 
   async load(): Promise<readonly OutboxRecord[]> {
@@ -26,7 +27,15 @@ export class DatabaseOutbox implements OutboxStorage {
 
   async put(record: OutboxRecord): Promise<void> {
     const key: [string, string] = [this.accountId, record.key];
-    await this.change((outbox) => outbox.put(record, record.change ? ['change', ...key] : key));
+    const put = async (): Promise<void> =>
+      this.change((outbox) => outbox.put(record, record.change ? ['change', ...key] : key));
+    try {
+      await put();
+    } catch (error) {
+      if (!this.onFull || (error as Error).name !== 'QuotaExceededError') throw error;
+      await this.onFull();
+      await put();
+    }
   }
 
   async remove(key: string): Promise<void> {

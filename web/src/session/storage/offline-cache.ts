@@ -17,16 +17,20 @@ type Holder = {
 interface KeptSchema extends DBSchema {
   texts: { key: string; value: SealedText };
   /**
-   * One with the key `holder`, and the pictures of `files/pictures/thumbnail-cache.ts`. They are in this store because all versions
-   * of the page empty it at logout, and none reads it as a whole.
+   * One with the key `holder`, the pictures of `files/pictures/thumbnail-cache.ts`, and the texts of `DatabaseCopy`. They are
+   * in this store because all versions of the page empty it at logout, and none reads it as a whole.
    */
-  holder: { key: string; value: Holder & { readonly picture?: SealedText } };
+  holder: { key: string; value: Holder & { readonly picture?: SealedText; readonly text?: SealedText } };
 }
 
 type Connection = IDBPDatabase<KeptSchema>;
 type Transaction = IDBPTransaction<KeptSchema, ['texts', 'holder'], 'readwrite'>;
 
 const key = 'holder';
+export const copyPrefix = 'offline-copy/';
+export const copyKeys = (): IDBKeyRange => IDBKeyRange.bound(copyPrefix, `${copyPrefix}\uffff`);
+/** They begin with a digit. */
+export const pictureKeys = (): IDBKeyRange => IDBKeyRange.upperBound(key, true);
 
 /** Where the browser keeps what an account has read: sealed, and until the account logs out. */
 export interface OfflineStorage {
@@ -70,6 +74,11 @@ export class OfflineCache implements OfflineStorage {
       await transaction.objectStore('texts').clear();
       await transaction.objectStore('holder').clear();
     });
+  }
+
+  /** Erases the offline copy, and stops its writer. */
+  async eraseCopy(): Promise<void> {
+    await this.change(async (transaction) => transaction.objectStore('holder').delete(copyKeys()));
   }
 
   /** Runs an action in a transaction. Browsers close connections by themselves; then it runs again with a new one. */
@@ -161,7 +170,7 @@ async function erasePictures(
   isWhole: boolean,
 ): Promise<void> {
   const store = transaction.objectStore('holder');
-  for (const place of await store.getAllKeys()) {
+  for (const place of await store.getAllKeys(pictureKeys())) {
     const [, name = '', fileId] = place.split('\n');
     if (fileId && (isWhole || texts.has(name)) && !texts.get(name)?.includes(fileId))
       await store.delete(place);

@@ -1,0 +1,220 @@
+import { randomUUID } from 'node:crypto';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import { freePorts } from '../../harness/free-port.js';
+import { desktop, phone, TestBrowser } from '../testkit/browser/browser.js';
+import { inOutbox, offlineCopy } from '../testkit/browser/on-device.js';
+import { createLogin, storeLogin } from '../testkit/browser/stored-login.js';
+import { connect, withToken } from '../testkit/client/api-client.js';
+import { untilAvailable } from '../testkit/client/until-available.js';
+import { TestCluster } from '../testkit/cluster/test-cluster.js';
+import { ServerProcess } from '../testkit/server/server-process.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+const browser = TestBrowser.use();
+
+const runbook = [
+  '**When the database is down**',
+  ...[1, 2, 3, 4, 5, 6].map((step) => `${step}. Check replica ${step}, and note its revision.`),
+  '```\nsystemctl restart database\n```',
+  'Then call the owner.',
+].join('\n');
+
+/** Ben has written in the group Operations, which has a pinned runbook. Ann has not opened the page yet. */
+async function prepare(
+  server: { readonly address: string; readonly webAddress: string },
+  later: number,
+  keepsPage = false,
+) {
+  const client = connect(server.address);
+  const login = await createLogin(server.webAddress, 'ann');
+  const ben = withToken((await createLogin(server.webAddress, 'ben')).token.text);
+  const group = async (title: string) => {
+    const { conversation } = await untilAvailable(() =>
+      client.conversations.createGroup({ title, usernames: ['ann'] }, ben),
+    );
+    const conversationId = conversation?.id ?? '';
+    const target = { case: 'conversationId' as const, value: conversationId };
+    const say = async (text: string) => {
+      const request = { target, text, clientMessageId: randomUUID() };
+      const { message } = await untilAvailable(() => client.messages.sendMessage(request, ben));
+      return { conversationId, seq: message?.seq ?? 0n };
+    };
+    return { conversationId, target, say };
+  };
+  const operations = await group('Operations');
+  const pinned = await operations.say(runbook);
+  const old = await operations.say('an old checklist');
+  await untilAvailable(() => client.messages.pinMessage(pinned, ben));
+  for (let i = 1; i <= later; i += 1) await operations.say(`update ${i}.`);
+  const ann = await browser.person({ keepsPage, keepsCopy: true });
+  ann.nodesFail = true;
+  await ann.page.addInitScript(storeLogin(login));
+  const open = async () => {
+    await ann.page.goto(server.webAddress);
+    await ann.loggedInAs('ann');
+  };
+  return { client, ann, asAnn: withToken(login.token.text), ben, group, operations, pinned, old, open };
+}
+
+async function copied(page: Page, has: readonly string[], lacks: readonly string[] = []): Promise<void> {
+  await eventually(`the copy has ${has.join()} and lacks ${lacks.join()}`, async () => {
+    const copy = await offlineCopy(page);
+    return has.every((text) => copy.includes(text)) && !lacks.some((text) => copy.includes(text));
+  });
+}
+
+async function openOperations(page: Page): Promise<void> {
+  await page
+    .getByRole('navigation', { name: 'Conversations' })
+    .getByRole('link', { name: /Operations/ })
+    .click();
+}
+
+async function readsCopy(page: Page, text: string): Promise<void> {
+  await page.getByRole('list', { name: 'Messages in Operations' }).getByText(text).waitFor();
+  await page
+    .getByRole('note')
+    .getByText(/^Saved copy from .*\d\d:\d\d/)
+    .waitFor();
+  await page.getByRole('button', { name: /^Pinned message/ }).click();
+  await page.getByRole('dialog').locator('pre').getByText('systemctl restart database').waitFor();
+  await page.getByRole('dialog').getByText('Then call the owner.').waitFor();
+}
+
+it('shows the pins and newest messages of a group that was never opened while all servers are gone', async () => {
+  const [port = 0] = await freePorts(1);
+  const config = { host: '127.0.0.1', web_port: port };
+  const folder = await temporaryFolder();
+  const server = await ServerProcess.start(folder, { config });
+  const { ann, asAnn, operations, open } = await prepare(server, 60, true);
+  const { page } = ann;
+  await open();
+  await copied(page, ['call the owner', 'update 59.'], ['an old checklist']);
+  await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
+  await server.stop();
+  await openOperations(page);
+  await readsCopy(page, 'update 59.');
+
+  // The model's cache lacks the group, as it does those far down the list.
+  await page.addInitScript(`indexedDB.open('holdfast-kept').onsuccess = ({ target: { result } }) =>
+    result.transaction('texts', 'readwrite').objectStore('texts').clear()`);
+  await page.setViewportSize(phone);
+  await open();
+  await openOperations(page);
+  await readsCopy(page, 'update 59.');
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await page
+    .getByRole('list', { name: 'Messages in Operations' })
+    .getByText('update 60.')
+    .scrollIntoViewIfNeeded();
+
+  // The copy lacks the first unread messages, so reading begins there.
+  const again = await ServerProcess.start(folder, { config });
+  await page.getByText('an old checklist').waitFor();
+  expect(await page.getByText(/^Saved copy/).count()).toBe(0);
+  const { conversation } = await connect(again.address).conversations.getConversation(
+    { target: operations.target },
+    asAnn,
+  );
+  expect(conversation?.readSeq).toBeLessThan(30n);
+  await page.setViewportSize(desktop);
+  await page.getByRole('button', { name: /^Account/ }).click();
+  await page.getByRole('menuitem', { name: 'Log out' }).click();
+  await eventually('the copy is erased', async () => (await offlineCopy(page)) === '');
+});
+
+it('shows the copy while the survivor answers that it is unavailable', async () => {
+  const cluster = await TestCluster.start(3);
+  await cluster.pagesKnowAll();
+  const { ann, open } = await prepare(cluster.node(0), 2);
+  const { page } = ann;
+  await open();
+  await copied(page, ['call the owner', 'update 1.']);
+  await Promise.all([cluster.node(1).kill(), cluster.node(2).kill()]);
+  await openOperations(page);
+  await readsCopy(page, 'update 1.');
+  await page.reload();
+  await readsCopy(page, 'update 1.');
+});
+
+it('follows what changed while the page was closed, in one tab, and ends with a revoked login', async () => {
+  const server = await ServerProcess.start(await temporaryFolder(), {
+    config: { host: '127.0.0.1', web_port: 0 },
+  });
+  const { client, ann, asAnn, ben, group, operations, pinned, old, open } = await prepare(server, 55);
+  const [left, deleted] = [await group('Left'), await group('Deleted')];
+  for (const one of [left, deleted]) await one.say('confidential');
+  const [typo, mistake] = [await operations.say('a typo'), await operations.say('a mistake')];
+  await open();
+  await copied(ann.page, ['call the owner', 'a typo', 'confidential'], ['"missing"']);
+  await ann.closeTab();
+  await client.messages.pinMessage({ ...pinned, remove: true }, ben);
+  await client.messages.pinMessage(old, ben);
+  await client.messages.editMessage({ ...typo, text: 'corrected', clientEditId: 'edit' }, ben);
+  await client.messages.deleteMessages(
+    { conversationId: mistake.conversationId, seqs: [mistake.seq], forEveryone: true },
+    ben,
+  );
+  await client.conversations.removeMember({ conversationId: left.conversationId, username: 'ann' }, ben);
+  await client.conversations.deleteGroup({ conversationId: deleted.conversationId }, ben);
+  await operations.say('meanwhile');
+  const requests: string[] = [];
+  ann.context.on('request', (request) =>
+    requests.push(...(/ListMessages|ListPinned|MarkRead/.exec(request.url()) ?? [])),
+  );
+  await open();
+  const second = await ann.context.newPage();
+  await second.goto(server.webAddress);
+  await copied(
+    second,
+    ['an old checklist', 'corrected', 'meanwhile'],
+    ['call the owner', 'a typo', 'a mistake', 'confidential'],
+  );
+  await ann.page.close();
+  ann.page = second;
+  await operations.say('for the second tab');
+  await copied(second, ['for the second tab']);
+  expect(requests).toEqual(['ListPinned']);
+  await client.sessions.logout({}, asAnn);
+  await eventually('the copy is erased', async () => (await offlineCopy(second)) === '');
+});
+
+it('can be switched off, and gives its space to the outbox', async () => {
+  const server = await ServerProcess.start(await temporaryFolder(), {
+    config: { host: '127.0.0.1', web_port: 0 },
+  });
+  const { ann, open } = await prepare(server, 1);
+  const { page } = ann;
+  await open();
+  await copied(page, ['call the owner']);
+  await page.goto(`${server.webAddress}/#/settings/data`);
+  const choice = page.getByRole('checkbox', { name: 'Keep such a copy here' });
+  await choice.uncheck();
+  await eventually('the copy is erased', async () => (await offlineCopy(page)) === '');
+  await choice.check();
+  await copied(page, ['call the owner']);
+
+  await ann.talkTo('ben');
+  await page.route('**/SendMessage', (route) => route.abort());
+  // The device is full until the copy is erased.
+  await page.evaluate(`{
+    const { put, delete: remove } = IDBObjectStore.prototype;
+    let isFull = true;
+    IDBObjectStore.prototype.put = function (...all) {
+      if (isFull && this.name === 'outbox') throw new DOMException('full', 'QuotaExceededError');
+      return put.apply(this, all);
+    };
+    IDBObjectStore.prototype.delete = function (key) {
+      if (key.lower === 'offline-copy/') isFull = false;
+      return remove.call(this, key);
+    };
+    undefined;
+  }`);
+  await ann.say('ben', 'urgent');
+  await eventually('the copy is erased', async () => (await offlineCopy(page)) === '');
+  await inOutbox(page, 'urgent');
+  await page.reload();
+  await ann.unsent('ben').filter({ hasText: 'urgent' }).waitFor();
+});

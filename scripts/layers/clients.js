@@ -14,7 +14,7 @@ export const layers = {
     ['files', 'login', 'presence'],
     ['display-text'],
     ['people.ts'],
-    ['input', 'lookup'],
+    ['input', 'lookup', 'rewind'],
     ['outbox'],
     ['contract', 'conversations', 'outbox.ts'],
     ['cache', 'chat-session.ts'],

@@ -1,3 +1,4 @@
+import type { Rewind } from '../model/rewind.js';
 import type { AccountFiles } from './account-export/account-file.js';
 import type { Accounts } from './accounts/accounts.js';
 import type { Administration } from './admin/administration.js';
@@ -109,6 +110,8 @@ export interface Chat {
   readonly serviceReports: Pick<ServiceReports, 'list' | 'count' | 'dismiss'>;
   readonly delivery: Delivery;
   readonly live: LiveSignals;
+  /** The restore or recovery that has filled the store, if any. Throws STORE_UNAVAILABLE. */
+  rewind(): Rewind | undefined;
   /** Follows the store's change feed and resumes unfinished tasks. */
   start(): Promise<void>;
   /** Ends subscriptions with SHUTTING_DOWN and waits for running work. Idempotent. */

@@ -50,6 +50,7 @@ import { PasswordRule } from './single-sign-on/identities/password-rule.js';
 import { passwordsOnly } from './single-sign-on/identities/sign-in-provider.js';
 import type { DirectoryOptions } from './single-sign-on/ldap/create-directory.js';
 import { readIncarnation } from './store-access/incarnation.js';
+import { RewindWatcher } from './store-access/rewind-watcher.js';
 import { UnfinishedTasks } from './tasks/unfinished-tasks.js';
 import type { TaskRunner } from './tasks/unfinished-tasks.js';
 import { createThreads } from './threads/create-threads.js';
@@ -148,6 +149,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const context = { ...given, store: packs.store };
 
   let incarnation = '';
+  const rewindWatcher = new RewindWatcher(given.store);
   const passwordRule = new PasswordRule(context, signIn);
   const hooks: CoreHooks = {
     loginRule: passwordRule,
@@ -160,6 +162,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       onWritten?.();
     },
     onBatch(batch) {
+      rewindWatcher.take(batch);
       packs.take(batch);
       if (batch) coordinator.take(batch);
       chunkFetcher.take(batch);
@@ -221,9 +224,11 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     quiet: notifications.quiet,
     delivery,
     live,
+    rewind: () => rewindWatcher.current(),
     async start() {
       incarnation = await readIncarnation(context);
       await feed.start();
+      await rewindWatcher.load();
       await coordinator.start();
       live.start();
       await tasks.start();

@@ -32,6 +32,7 @@ import { PeopleClient } from './rpc/people-client.js';
 import { ThreadClient } from './rpc/thread-client.js';
 import type { FailoverDependencies, RequestOptions } from './transport/failover.js';
 import { Failover } from './transport/failover.js';
+import { RewindTracker } from './transport/rewind-tracker.js';
 import { usableAddresses } from './transport/server-discovery.js';
 import type { AddressKind } from './transport/server-discovery.js';
 import { ServerList } from './transport/server-list.js';
@@ -46,6 +47,7 @@ import type {
   Notifications,
   Page,
   PageRequest,
+  Rewind,
   SavedSession,
   Session,
   Target,
@@ -62,6 +64,10 @@ export type ChatClientOptions = {
   readonly addresses: AddressKind;
   /** Called with all known servers, the one in use first, so that they can be stored with the session. */
   readonly onServers?: ((servers: readonly string[]) => void) | undefined;
+  /** What `onRewind` has reported last. The client uses no server with an older history. */
+  readonly rewind?: Rewind | undefined;
+  /** Called when the service turns out to be restored or recovered, so that this can be stored with the session. */
+  readonly onRewind?: ((rewind: Rewind) => void) | undefined;
   /** Milliseconds during which a call is repeated. A hanging server can add a few seconds. Default: 15,000. */
   readonly patience?: number | undefined;
   /**
@@ -155,7 +161,10 @@ export class ChatClient {
     const { servers, createTransport, addresses, onServers, preferNear } = options;
     const { clock = systemClock, random = systemRandom } = options;
     const list = new ServerList(servers, { clock, random, ...(onServers && { onChange: onServers }) });
-    const parts = { servers: list, createTransport, addresses, preferNear, clock, random };
+    const { rewind, onRewind } = options;
+    const rewinds = new RewindTracker(rewind, (rewind ?? onRewind) !== undefined);
+    if (onRewind) rewinds.subscribe(onRewind);
+    const parts = { servers: list, rewinds, createTransport, addresses, preferNear, clock, random };
     return new ChatClient(options, parts, new Failover(parts, { patience: options.patience }));
   }
 
@@ -183,6 +192,15 @@ export class ChatClient {
    */
   extend<T>(create: (calls: Failover) => T): T {
     return create(this.#calls);
+  }
+
+  /** A client for message numbers that are known by now. After a rewind, its writes with numbers throw MESSAGE_REWOUND. */
+  pinGeneration(): ChatClient {
+    return new ChatClient(this.options, this.parts, this.#calls.pinGeneration());
+  }
+
+  get rewinds(): RewindTracker {
+    return this.#calls.rewinds;
   }
 
   get clock(): Clock {
@@ -267,9 +285,10 @@ export class ChatClient {
     const account = decodeAccount(requiredField(reply.account));
     const { id: accountId, username } = account;
     const { token, remembered, recoveryCodes } = reply;
+    const { latest: rewind } = this.rewinds;
     return {
       ...{ account, remembered, recoveryCodes },
-      saved: { username, accountId, token, servers: this.servers },
+      saved: { username, accountId, token, servers: this.servers, ...(rewind && { rewind }) },
     };
   }
 

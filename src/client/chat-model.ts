@@ -212,10 +212,13 @@ export class ChatModel {
       threads,
       deliveries: this.deliveries,
     });
-    if (kept) {
+    const { generation } = client.rewinds;
+    session.history.lookUp = (id, seq) => timelines.find(id, seq);
+    if (kept && (kept.overview.position.generation ?? 0) !== generation) this.isOutdated = true;
+    else if (kept) {
       memory.restore(kept);
       timelines.restore(kept.timelines);
-      if (memory.isFresh(kept)) this.from = kept.overview.position;
+      if (memory.isFresh(kept)) this.from = { ...kept.overview.position, generation };
       else this.isOutdated = true;
     }
     if (!texts) return;
@@ -227,6 +230,7 @@ export class ChatModel {
   start(): void {
     if (this.running) return;
     this.unlisten = [
+      this.session.client.rewinds.subscribe(() => this.rewind()),
       this.session.outbox.on((event) => this.onOutbox(event)),
       this.session.onEnded((error) => this.setConnection({ state: 'ended', error })),
     ];
@@ -392,6 +396,17 @@ export class ChatModel {
     this.loader.loadMissing();
   }
 
+  /** Forgets all message numbers at once, so that nothing acts on them. The stream's resync loads everything again. */
+  private rewind(): void {
+    this.marks.clear();
+    this.threads.clear();
+    this.deliveries.forget(undefined);
+    this.list.rewind();
+    this.loader.reset();
+    for (const timeline of this.timelines.all) timeline.rewind();
+    this.changed();
+  }
+
   private setConnection(connection: ConnectionView): void {
     this.connection = connection;
     this.changed();
@@ -438,6 +453,7 @@ export class ChatModel {
       this.deliveries.confirm(event.message);
       this.withdrawals.see(event.message);
     }
+    this.session.sent.apply(event);
     this.list.apply(event);
     if (this.hasThreads) this.threads.apply(event);
     for (const timeline of this.timelines.all) timeline.apply(event);

@@ -5,7 +5,11 @@ import type { EventStream, StreamOptions } from './event-stream.js';
 import { Outbox } from './outbox.js';
 import { ClientSender } from './outbox/client-sender.js';
 import type { OutboxFiles } from './outbox/outbox-files.js';
+import { OutboxHistory } from './outbox/outbox-history.js';
 import type { OutboxStorage } from './outbox/outbox-storage.js';
+import { SentLog } from './rewind/sent-log.js';
+import { MemorySentStorage } from './rewind/sent-storage.js';
+import type { SentStorage } from './rewind/sent-storage.js';
 import type { SavedSession, SessionIdentity } from './types.js';
 
 export type ChatSessionOptions = {
@@ -14,6 +18,8 @@ export type ChatSessionOptions = {
   readonly saved: SavedSession;
   /** Holds the outbox of this account only. */
   readonly storage: OutboxStorage;
+  /** Holds the messages that this account has sent lately, for `LostMessages`. Default: memory. */
+  readonly sent?: SentStorage | undefined;
   /** The files of this outbox. Without it, messages with files can't be sent. */
   readonly files?: (client: ChatClient) => OutboxFiles;
   /** Milliseconds after which an attempt to send a message counts as failed. Default: 5,000. */
@@ -37,11 +43,13 @@ export class ChatSession {
     /** Makes calls with the token of this login. */
     readonly client: ChatClient,
     readonly outbox: Outbox,
+    readonly history: OutboxHistory,
     refusals: Listeners<ClientError>,
   ) {
     refusals.add((error) => {
       if (this.ended) return;
       this.ended = error;
+      this.sent.clear({ keepLost: true });
       this.enders.call(error);
     });
   }
@@ -54,8 +62,14 @@ export class ChatSession {
     const own = client.as(token, (error) => refusals.call(error), options.onProofNeeded);
     const { clock, random } = client;
     const sender = new ClientSender(own, tryFor);
-    const outbox = await Outbox.open({ storage, sender, files: options.files?.(own), clock, random });
-    return new ChatSession(identity, own, outbox, refusals);
+    own.rewinds.learn(saved.rewind);
+    const history = new OutboxHistory(own, new SentLog(options.sent ?? new MemorySentStorage(), own.rewinds));
+    const outbox = await Outbox.open({ storage, sender, history, files: options.files?.(own), clock, random });
+    return new ChatSession(identity, own, outbox, history, refusals);
+  }
+
+  get sent(): SentLog {
+    return this.history.sent;
   }
 
   /** Starts sending the messages in the outbox. */
@@ -76,7 +90,10 @@ export class ChatSession {
     return this.client.subscribe({
       ...options,
       onState: (state) => {
-        if (state.state === 'connected') this.outbox.wake();
+        if (state.state === 'connected') {
+ this.outbox.wake();
+ this.sent.prune(this.client.clock.time());
+}
         options.onState?.(state);
       },
     });
@@ -85,5 +102,6 @@ export class ChatSession {
   /** Stops sending. The session stays valid. Idempotent. */
   async close(): Promise<void> {
     await this.outbox.close();
+    await this.sent.settled();
   }
 }

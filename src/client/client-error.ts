@@ -1,3 +1,5 @@
+import type { Rewind } from '../model/rewind.js';
+import { decodeRewind } from '../wire/generation.js';
 import { Code, ConnectError } from '@connectrpc/connect';
 import { ErrorInfoSchema, RetryInfoSchema } from '../api/google/rpc/error_details_pb.js';
 import { errorText } from '../model/i18n/error-messages.js';
@@ -16,6 +18,8 @@ export type ClientReason =
   | 'GROUP_AMBIGUOUS'
   /** A file on this device can't be read or written, for the reason in the message. */
   | 'FILE_UNUSABLE'
+  /** The request names a message by a number from before a rewind. Nothing was done. */
+  | 'MESSAGE_REWOUND'
   /** The storage of the outbox cannot be written. The outbox tries again later. */
   | 'OUTBOX_FAILED';
 
@@ -27,6 +31,8 @@ export const reasonWords: Readonly<Record<string, ReasonText | undefined>> = {};
 const sentences = {
   UNREACHABLE: 'No server can be reached.',
   CONNECTION_LOST: 'The connection broke before the answer came. The request may have taken effect.',
+  HISTORY_REWOUND: 'The service was restored to an earlier state: load your data again.',
+  SERVER_SUPERSEDED: 'This server has an older history than this device has seen: ask its operator.',
 };
 
 /** Reasons that concern one server. Another one may succeed. */
@@ -37,6 +43,7 @@ const serverTrouble = new Set([
   'STORE_UNAVAILABLE',
   'OUTCOME_UNKNOWN',
   'SHUTTING_DOWN',
+  'SERVER_SUPERSEDED',
 ]);
 
 const undone = new Set([
@@ -44,6 +51,8 @@ const undone = new Set([
   'TLS_FAILED',
   'STORE_UNAVAILABLE',
   'SHUTTING_DOWN',
+  'HISTORY_REWOUND',
+  'SERVER_SUPERSEDED',
   'CONTENDED',
   'IMPORT_UNFINISHED',
   'FILES_UNAVAILABLE',
@@ -65,15 +74,19 @@ export class ClientError extends Error {
     options: {
       /** Milliseconds after which trying again makes sense. */
       readonly retryDelay?: number | undefined;
+      readonly rewind?: Rewind | undefined;
       readonly cause?: unknown;
     } = {},
   ) {
     const words = reasonWords[reason] ?? errorText(reason, message);
     super(typeof words === 'string' ? words : words(message), { cause: options.cause });
     this.retryDelay = options.retryDelay;
+    this.rewind = options.rewind;
   }
 
   readonly retryDelay: number | undefined;
+  /** With a server's HISTORY_REWOUND. */
+  readonly rewind: Rewind | undefined;
 
   static from(cause: unknown): ClientError {
     for (let at = cause, depth = 0; at instanceof Error && depth < 5; at = at.cause, depth += 1) {
@@ -85,7 +98,7 @@ export class ClientError extends Error {
       const [retry] = error.findDetails(RetryInfoSchema);
       const delay = retry?.retryDelay;
       const retryDelay = delay && Number(delay.seconds) * 1_000 + delay.nanos / 1_000_000;
-      return new ClientError(error.code, info.reason, error.rawMessage, { retryDelay, cause });
+      return new ClientError(error.code, info.reason, error.rawMessage, { retryDelay, rewind: decodeRewind(info.metadata), cause });
     }
     // There is no answer, or it is not from a Holdfast server but from a proxy, for example.
     if (wasNotSent(error)) return ClientError.ofConnection('UNREACHABLE', cause);
@@ -98,7 +111,12 @@ export class ClientError extends Error {
     return ClientError.ofConnection('CONNECTION_LOST', undefined);
   }
 
-  private static ofConnection(reason: keyof typeof sentences, cause: unknown): ClientError {
+  static messageRewound(): ClientError {
+    const message = 'The service was restored, and the message that this refers to may be lost: check the conversation.';
+    return new ClientError(Code.FailedPrecondition, 'MESSAGE_REWOUND', message);
+  }
+
+  static ofConnection(reason: keyof typeof sentences, cause?: unknown): ClientError {
     return new ClientError(Code.Unavailable, reason, sentences[reason], { cause });
   }
 

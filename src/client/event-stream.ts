@@ -13,6 +13,8 @@ export type StreamPosition = {
   readonly resumeToken: string;
   /** The highest message number that was delivered since the token, by conversation. */
   readonly delivered: Readonly<Record<string, number>>;
+  /** Of the history that the position is in, if that was rewound. */
+  readonly generation?: number | undefined;
 };
 
 export type StreamState =
@@ -77,6 +79,7 @@ export class EventStream {
   /** The part of `last` that was delivered since the resume token. Servers send these messages again after a resume. */
   private readonly sinceToken: Map<string, number>;
   private resync = false;
+  private generation: number | undefined;
 
   constructor(
     private readonly failover: Failover,
@@ -84,12 +87,14 @@ export class EventStream {
   ) {
     this.resumeToken = options.from?.resumeToken ?? '';
     this.sinceToken = new Map(Object.entries(options.from?.delivered ?? {}));
+    this.generation = options.from?.generation;
     this.last = new Map(this.sinceToken);
   }
 
   /** The position after the last delivered event. */
   get position(): StreamPosition {
-    return { resumeToken: this.resumeToken, delivered: Object.fromEntries(this.sinceToken) };
+    const { resumeToken, generation } = this;
+    return { resumeToken, delivered: Object.fromEntries(this.sinceToken), ...(generation ? { generation } : {}) };
   }
 
   /**
@@ -102,6 +107,8 @@ export class EventStream {
     for (let failures = 0, left = servers.all.length; !stopped();) {
       const server = servers.pick();
       const began = clock.now();
+      const { generation } = this.failover.rewinds;
+      if ((this.generation ?? generation) !== generation) this.restart();
       let error;
       try {
         const end = yield* this.connection(server, signal, firstDeadline * 2 ** Math.min(failures, 2));
@@ -116,10 +123,9 @@ export class EventStream {
         error = this.failover.judged(server, cause, signal);
       }
       if (stopped()) return;
+      if (this.failover.rewinds.generation !== generation) continue;
       if (forgotten.has(error.reason) && this.resumeToken !== '') {
-        this.resumeToken = '';
-        this.forget(undefined);
-        this.resync = true;
+        this.restart();
         continue;
       }
       if (error.final || error.sessionOver) throw error;
@@ -138,6 +144,13 @@ export class EventStream {
     }
   }
 
+  /** Gives up the position. The next connection begins with a resync. */
+  private restart(): void {
+    this.resumeToken = '';
+    this.forget(undefined);
+    this.resync = true;
+  }
+
   /** The events of one connection, until it ends, breaks, or the client moves to a nearer server. */
   private async *connection(
     server: string,
@@ -152,6 +165,9 @@ export class EventStream {
     const unwatch = servers.onLeft((left, why) => {
       if (left === server) stop.abort(why === 'moved' ? moved : ClientError.lost());
     });
+    const { rewinds } = this.failover;
+    const { generation } = rewinds;
+    const unsubscribe = rewinds.subscribe(() => stop.abort(moved));
     try {
       const { headers } = this.failover;
       const { messages } = this.failover.on(server);
@@ -163,6 +179,8 @@ export class EventStream {
         const next = await withTimeout(clock, limit, stop.signal, () => iterator.next());
         if (next.done) return 'ended';
         servers.answered(server);
+        this.generation = generation;
+        rewinds.isKnown = true;
         void this.failover.discovery.ask(server, stop.signal);
         this.heardTime = clock.time();
         const event = this.take(next.value);
@@ -181,6 +199,7 @@ export class EventStream {
     } finally {
       outer.removeEventListener('abort', forward);
       unwatch();
+      unsubscribe();
       stop.abort();
     }
   }

@@ -14,7 +14,7 @@ import {
   view,
 } from './outbox/outbox-entry.js';
 import type { ChangeEntry, OutboxEntry, OutboxItem } from './outbox/outbox-entry.js';
-import type { OutboxExtras } from './outbox/outbox-storage.js';
+import type { OutboxExtras, OutboxRecord } from './outbox/outbox-storage.js';
 import { checkText } from './rules/text-validation.js';
 import type { Message, OutboxTarget } from './types.js';
 
@@ -59,7 +59,7 @@ export class Outbox {
   /** The edits, deletions and reactions, like `entries`. */
   get changes(): readonly ChangeEntry[] {
     this.changeSnapshot ??= [...this.items.values()].flatMap((item) =>
-      item.record.change ? changeView(item, item.record.change) : [],
+      item.record.change ? { ...changeView(item, item.record.change), ...(this.parts.history?.isStale(item.record) && { isStale: true as const }) } : [],
     );
     return this.changeSnapshot;
   }
@@ -136,32 +136,34 @@ export class Outbox {
 
   /**
    * Adds an edit, a deletion or a reaction, like `add`, and returns its key. `changes` has it at once. An empty text is left
-   * to the server, which accepts it for a message with files.
+   * to the server, which accepts it for a message with files. `origin`: for numbers that may come from before a rewind.
    */
-  async change(change: MessageChange): Promise<string> {
+  async change(change: MessageChange, origin: Pick<OutboxRecord, 'generation' | 'referents'> = {}): Promise<string> {
     if (change.kind === 'edit' && change.text !== '') checkText(change.text);
     const { clock, random } = this.parts;
     const key = random.id();
-    await this.enqueue(newItem(changeRecord(change, key, this.nextOrder(), clock.time())));
+    await this.enqueue(newItem({ ...changeRecord(change, key, this.nextOrder(), clock.time()), ...origin }));
     return key;
   }
 
   /** The version of a message that the user sees: its last waiting edit, or the stored one. Read it when editing begins. */
   baseOf(message: Message): EditBase {
     const waiting = this.changes.findLast(
-      ({ change, state }) => state !== 'refused' && change.kind === 'edit' && affects(change, message),
+      ({ change, state, isStale }) => !isStale && state !== 'refused' && change.kind === 'edit' && affects(change, message),
     );
     return waiting ? { clientEditId: waiting.key } : { editTime: message.editTime };
   }
 
   /** Sends a refused change again. `base`: after EDIT_CONFLICT, the version that the user has chosen to replace. */
   async retry({ key, change }: ChangeEntry, base?: EditBase): Promise<void> {
-    await this.change({ ...change, ...(base && { base }) });
+    const { generation, referents } = this.items.get(key)?.record ?? {};
+    await this.change({ ...change, ...(base && { base }) }, { generation, referents });
     await this.drop(key);
   }
 
   private enqueue(item: OutboxItem): Promise<OutboxEntry> {
     const { key } = item.record;
+    item.record = this.parts.history?.stamp(item.record) ?? item.record;
     item.state = 'held';
     this.items.set(key, item);
     this.changed();

@@ -436,6 +436,16 @@ export class Timeline {
     }
   }
 
+  /** Forgets all messages, whose numbers can mean others now. */
+  rewind(): void {
+    this.returns += 1;
+    this.through = 0;
+    this.reading = undefined;
+    this.direct.clear();
+    this.queue.dropChanges();
+    this.hide();
+  }
+
   /** A server has stored an entry of the outbox. */
   sent(entry: OutboxEntry, conversationId: string): void {
     if (isSameName(this.name, entry.target.username)) this.learnId(conversationId);
@@ -492,7 +502,7 @@ export class Timeline {
   }
 
   private get changes(): readonly ChangeEntry[] {
-    return this.parts.outbox.changes.filter(({ change }) => change.conversationId === this.id);
+    return this.parts.outbox.changes.filter(({ change, isStale }) => !isStale && change.conversationId === this.id);
   }
 
   private get unconfirmed(): readonly Unconfirmed[] {

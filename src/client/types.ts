@@ -12,9 +12,11 @@ import type {
   Reaction,
   Typing,
 } from '../model/types.js';
+import type { Rewind } from '../model/rewind.js';
 import type { Thread, ThreadNews } from '../model/threads.js';
 import type { CallSignal } from '../model/calls.js';
 
+export type { Rewind };
 export type { ListedThread, Thread, ThreadNews } from '../model/threads.js';
 export type {
   Account,
@@ -204,6 +206,8 @@ export type SavedSession = {
   readonly token: string;
   /** Addresses for the transport; the one in use comes first. */
   readonly servers: readonly string[];
+  /** The newest one that this login has seen. */
+  readonly rewind?: Rewind | undefined;
 };
 
 /** A login without its token. */

@@ -178,6 +178,8 @@ export const reasons = {
     'The server does not know whether this was done: check, or send it again with the same client_message_id.',
   ],
   IMPORT_UNFINISHED: ['UNAVAILABLE', 'Data is being imported into this server: try again after the import.'],
+  HISTORY_REWOUND: ['UNAVAILABLE', 'The service was restored to an earlier state: load your data again.'],
+  SERVER_SUPERSEDED: ['UNAVAILABLE', 'This server has an older history than this device has seen: ask its operator.'],
   UPGRADE_UNFINISHED: [
     'FAILED_PRECONDITION',
     'A server of this service still runs an older version that does not support this: upgrade all servers first.',
@@ -223,13 +225,15 @@ export class ChatError extends Error {
   readonly code: StatusCode;
   /** Milliseconds to wait before a retry; undefined: no recommendation. */
   readonly retryDelay: number | undefined;
+  /** Details for programs, which get them in `ErrorInfo`. */
+  readonly metadata: Record<string, string> | undefined;
 
   constructor(
     readonly reason: Reason,
     /**
      * `about`: put before the message; tells which of several inputs the error concerns, such as a username.
      */
-    options: { cause?: unknown; retryDelay?: number; about?: string } = {},
+    options: { cause?: unknown; retryDelay?: number; about?: string; metadata?: Record<string, string> } = {},
   ) {
     const [code, sentence] = reasons[reason];
     const { about } = options;
@@ -237,5 +241,6 @@ export class ChatError extends Error {
     super(message, 'cause' in options ? { cause: options.cause } : undefined);
     this.code = code;
     this.retryDelay = options.retryDelay;
+    this.metadata = options.metadata;
   }
 }

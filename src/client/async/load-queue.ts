@@ -70,6 +70,11 @@ export class LoadQueue {
     this.parts.onChange();
   }
 
+  /** Drops the changes that are not shown yet. */
+  dropChanges(): void {
+    this.changes = [];
+  }
+
   /** Repeats only what failed, so that readers stay at their place. */
   retry(): void {
     const failed = [...this.failed];

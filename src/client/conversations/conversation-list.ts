@@ -117,6 +117,12 @@ export class ConversationList {
     for (const id of this.all.keys()) this.old.add(id);
   }
 
+  /** Forgets the message numbers, which a rewind has made meaningless. */
+  rewind(): void {
+    for (const { added: _, ...known } of this.all.values())
+      this.all.set(known.id, { ...known, headSeq: 0, readSeq: 0, unreadCount: 0, lastMessage: undefined });
+  }
+
   /** Removes old conversations that the beginning of the servers' list does not contain, except for wanted ones. */
   dropOld(): void {
     for (const id of this.old) if (!this.missing.has(id)) this.drop(id);

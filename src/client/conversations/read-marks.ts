@@ -20,6 +20,7 @@ export class ReadMarks {
   private readonly held = new Map<string, number>();
   /** Ends the pause of each group that has one. */
   private readonly pausing = new Map<string, AbortController>();
+  private clears = 0;
   private running: Promise<void> | undefined;
 
   constructor(
@@ -79,8 +80,16 @@ export class ReadMarks {
     this.wanted.delete(conversationId);
   }
 
+  /** Forgets all cursors. */
+  clear(): void {
+    this.held.clear();
+    this.wanted.clear();
+    this.clears += 1;
+  }
+
   /** Makes one attempt to send what still waits, also for the end of a pause. */
   async finish(): Promise<void> {
+    const { clears } = this;
     const held = [...this.held];
     this.held.clear();
     const stop = new AbortController();
@@ -88,6 +97,7 @@ export class ReadMarks {
       try {
         await this.client.markRead({ conversationId, seq }, { signal: stop.signal, patience: 0 });
       } catch {
+        if (clears !== this.clears) return;
         // The next call of `flush` tries again.
         this.wanted.set(conversationId, Math.max(seq, this.wanted.get(conversationId) ?? 0));
       }

@@ -119,6 +119,13 @@ export class ThreadStates {
     for (const [key, seq] of unsent) if (parseThreadKey(key).threadSeq) this.readHere.set(key, seq);
   }
 
+  /** Forgets all threads and read positions. */
+  clear(): void {
+    for (const map of [this.all, this.readHere, this.wanted]) map.clear();
+    this.version += 1;
+    this.view.changed();
+  }
+
   /** Keeps threads up to date although no timeline shows them, until the returned function is called. */
   hold(keys: () => Iterable<string>): () => void {
     this.held.add(keys);

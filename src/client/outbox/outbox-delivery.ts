@@ -11,6 +11,7 @@ import type { MessageChange } from './outbox-change.js';
 import { changeRecord, changeView, extrasOf, newItem, view } from './outbox-entry.js';
 import type { ChangeEntry, OutboxEntry, OutboxItem } from './outbox-entry.js';
 import type { OutboxFiles } from './outbox-files.js';
+import type { OutboxHistory } from './outbox-history.js';
 import { OutboxOrder } from './outbox-order.js';
 import type { OutboxSender } from './outbox-sender.js';
 import type { OutboxRecord, OutboxStorage } from './outbox-storage.js';
@@ -20,6 +21,8 @@ export type OutboxDependencies = {
   readonly sender: OutboxSender;
   /** Needed for messages with files. */
   readonly files?: OutboxFiles | undefined;
+  /** Needed to get over a restore of the service. */
+  readonly history?: OutboxHistory | undefined;
   readonly clock: Clock;
   readonly random: Random;
 };
@@ -48,6 +51,7 @@ const maxSending = 8;
 export class OutboxDelivery {
   private sending = 0;
   private running = false;
+  private unsubscribe: (() => void) | undefined;
   /** Ends the pauses after failures. */
   private pausing = new AbortController();
 
@@ -64,12 +68,21 @@ export class OutboxDelivery {
 
   start(): void {
     this.running = true;
+    this.unsubscribe ??= this.parts.history?.client.rewinds.subscribe(() => {
+      // Running attempts have the old numbers.
+      for (const item of this.items.values()) item.stop.abort();
+      this.wake();
+      this.pump();
+      this.emit({ type: 'changed' });
+    });
     this.pump();
   }
 
   /** Stops sending, and resolves once nothing is being sent. */
   async close(): Promise<void> {
     this.running = false;
+    this.unsubscribe?.();
+    this.unsubscribe = undefined;
     const items = [...this.items.values()];
     for (const item of items) item.stop.abort();
     this.pausing.abort();
@@ -88,7 +101,7 @@ export class OutboxDelivery {
     const order = new OutboxOrder();
     let started = false;
     for (const item of this.items.values()) {
-      if (item.record.refusal) continue;
+      if (item.record.refusal && !this.parts.history?.isStale(item.record)) continue;
       const free = order.admitItem(item);
       if (!free || item.state !== 'waiting' || this.sending >= maxSending) continue;
       item.state = 'sending';
@@ -101,12 +114,16 @@ export class OutboxDelivery {
 
   private async send(item: OutboxItem): Promise<void> {
     const { key } = item.record;
+    const { history } = this.parts;
     this.sending += 1;
     let event: OutboxEvent | undefined;
     try {
-      event = await this.deliver(item);
-      if (item.record.refusal) item.state = 'waiting';
-      else this.items.delete(key);
+      if (history?.isStale(item.record)) event = await this.rebase(item, history);
+      else {
+        event = await this.deliver(item);
+        if (item.record.refusal || (!event && history?.isStale(item.record))) item.state = 'waiting';
+        else this.items.delete(key);
+      }
     } catch (cause) {
       if (item.stop.signal.aborted) item.state = item.isHeld ? 'held' : 'waiting';
       else event = await this.fail(item, problemOf(cause));
@@ -118,8 +135,21 @@ export class OutboxDelivery {
     this.emit({ type: 'changed' });
   }
 
+  private async rebase(item: OutboxItem, history: OutboxHistory): Promise<OutboxEvent | undefined> {
+    const { storage } = this.parts;
+    const { record: before, stop } = item;
+    const rebased = await history.rebase(before, stop.signal);
+    const kept = await storage.get(before.key);
+    stop.signal.throwIfAborted();
+    // Another process may have rebased, delivered or edited it meanwhile.
+    const isSame = kept?.text === before.text && kept.generation === before.generation && kept.tried === before.tried;
+    if (isSame) await (rebased ? storage.put(rebased) : storage.remove(before.key));
+    this.adopt(item, isSame ? rebased : kept);
+    return isSame && rebased?.refusal && !before.refusal ? { type: 'refused', entry: view(item) } : undefined;
+  }
+
   private async deliver(item: OutboxItem): Promise<OutboxEvent | undefined> {
-    const { storage, sender } = this.parts;
+    const { storage, sender, history } = this.parts;
     const { signal } = item.stop;
     const { change } = item.record;
     if (change) {
@@ -131,7 +161,7 @@ export class OutboxDelivery {
     const record = await prepareFirstTry(storage, sender, item.record, signal);
     if (!record) return undefined;
     item.record = record;
-    if (record.refusal) return undefined;
+    if (record.refusal || history?.isStale(record)) return undefined;
     // The conversation's id may be known only now, which can allow other entries to be sent.
     this.pump();
     const { key, target, text, clientMessageId, knownSeq = 0 } = record;
@@ -145,15 +175,16 @@ export class OutboxDelivery {
       sent = kept;
       message = await this.store({ ...request, text: kept.text }, kept, signal);
     }
+    history?.sent.add(message, sent);
     if (isEditedElsewhere(message, sent)) {
       // A server refuses this edit, and the user chooses between the texts.
       const { conversationId, seq } = message;
-      const edit = changeRecord(
+      const edit = { generation: sent.generation, ...changeRecord(
         { kind: 'edit', conversationId, seq, text: sent.text, base: {} },
         `${key}-edit`,
         sent.order,
         sent.addTime,
-      );
+      ) };
       await storage.put(edit);
       if (!this.items.has(edit.key)) this.items.set(edit.key, newItem(edit));
     }
@@ -163,16 +194,18 @@ export class OutboxDelivery {
   }
 
   private async deliverChange(item: OutboxItem, change: MessageChange): Promise<OutboxEvent | undefined> {
-    const { storage, sender } = this.parts;
+    const { storage, sender, history } = this.parts;
     const { key } = item.record;
     const kept = await storage.get(key);
     if (kept) item.record = kept;
-    if (!kept || kept.refusal) return undefined;
+    if (!kept || kept.refusal || history?.isStale(kept)) return undefined;
     if (!sender.change) throw new Error('this program sends no changes');
     let event: OutboxEvent | undefined;
     try {
       if (change.kind !== 'react' || !this.isSuperseded(item, change)) {
         const message = await sender.change(change, key, item.stop.signal);
+        if (message) history?.sent.update(message);
+        if (change.kind === 'delete') history?.sent.remove(change.conversationId, change.seqs);
         event = { type: 'changeStored', changeEntry: changeView(item, change), message };
       }
     } catch (error) {
@@ -187,7 +220,7 @@ export class OutboxDelivery {
   private isSuperseded({ record: { key, order } }: OutboxItem, change: MessageChange): boolean {
     return [...this.items.values()].some(({ record, state }) => {
       const next = record.change;
-      if (record.order <= order || state === 'held') return false;
+      if (record.order <= order || state === 'held' || this.parts.history?.isStale(record)) return false;
       if (next?.kind === 'edit') return next.base?.clientEditId === key;
       return (
         next?.kind === 'react' &&

@@ -22,6 +22,8 @@ export type OutboxEntry = OutboxExtras & {
 /** An edit, a deletion or a reaction in the outbox. The `key` of an edit is also its `clientEditId`. */
 export type ChangeEntry = Pick<OutboxEntry, 'key' | 'addTime' | 'state' | 'problem'> & {
   readonly change: MessageChange;
+  /** Its numbers come from before a rewind and are not checked yet, so it must not be shown on messages. */
+  readonly isStale?: true;
 };
 
 /** The working state of an entry. */

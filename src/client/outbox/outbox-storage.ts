@@ -1,3 +1,4 @@
+import type { MessageIdentity } from '../rewind/kept-history.js';
 import type { MessageExtras, OutboxTarget, Time } from '../types.js';
 import type { MessageChange } from './outbox-change.js';
 import type { WaitingFile } from './outbox-files.js';
@@ -20,6 +21,10 @@ export type OutboxRecord = OutboxExtras & {
   readonly addTime: Time;
   /** The last known message number of the conversation before the first attempt; undefined until then. */
   readonly knownSeq?: number | undefined;
+  /** Of the history that its message numbers come from. */
+  readonly generation?: number | undefined;
+  /** The messages that these numbers mean, as far as they were known. */
+  readonly referents?: readonly MessageIdentity[] | undefined;
   /** It may have been sent. */
   readonly tried: boolean;
   /** Its texts before it was edited, oldest first. A server may have stored it with one of them. */

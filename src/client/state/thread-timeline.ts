@@ -1,3 +1,4 @@
+import { ClientError } from '../client-error.js';
 import { messagesIn } from '../cache/cached-chat.js';
 import type { CachedTimeline } from '../cache/cached-chat.js';
 import type { ListedConversation } from '../conversations/conversation-list.js';
@@ -15,6 +16,8 @@ import type { ChatEvent, Message, Page, Thread } from '../types.js';
  */
 export class ThreadTimeline extends Timeline {
   private root: Message | undefined;
+  /** The root before a rewind. Its number can mean another message now. */
+  private formerRoot: Message | undefined;
 
   constructor(
     parts: TimelineDependencies,
@@ -30,11 +33,18 @@ export class ThreadTimeline extends Timeline {
   }
 
   override async send(text: string, extras: OutboxExtras = {}): Promise<OutboxEntry> {
+    if (this.formerRoot) throw ClientError.messageRewound();
     return super.send(text, { ...extras, threadSeq: this.thread.threadSeq });
   }
 
   override markRead(seq = this.getSnapshot().endSeq): void {
     if (seq !== undefined) this.parts.threads.markRead(this.thread, seq);
+  }
+
+  override rewind(): void {
+    this.formerRoot ??= this.root;
+    this.root = undefined;
+    super.rewind();
   }
 
   override apply(event: ChatEvent): void {
@@ -47,11 +57,13 @@ export class ThreadTimeline extends Timeline {
   }
 
   protected override change(message: Message): void {
+    if (this.formerRoot) return;
     if (message.seq === this.threadSeq) this.root = message;
     super.change(message);
   }
 
   protected override belongs({ seq, threadSeq, deleted }: Message): boolean {
+    if (this.formerRoot) return false;
     return seq === this.threadSeq || (threadSeq === this.threadSeq && !deleted);
   }
 
@@ -88,6 +100,8 @@ export class ThreadTimeline extends Timeline {
     const { mark } = threads;
     const page = await client.threads.listAnswers({ ...this.thread, ...request }, { signal });
     const { thread, root, items, nextPageToken } = page;
+    if (this.formerRoot && this.formerRoot.createTime !== root?.createTime) throw ClientError.messageRewound();
+    this.formerRoot = undefined;
     threads.merge([thread], mark);
     // The number is that of an answer, whose `threadSeq` leads to its thread.
     if (thread.seq !== this.threadSeq) {

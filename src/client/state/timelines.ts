@@ -2,7 +2,7 @@ import type { CachedTimeline } from '../cache/cached-chat.js';
 import { threadKey } from '../rules/thread-key.js';
 import { Timeline } from '../timeline.js';
 import type { TimelineDependencies } from '../timeline.js';
-import type { Target } from '../types.js';
+import type { Message, Target } from '../types.js';
 import { ThreadTimeline } from './thread-timeline.js';
 import { TimelineCache } from './timeline-cache.js';
 import { isSame, TimelineReloads } from './timeline-reloads.js';
@@ -70,6 +70,13 @@ export class Timelines {
     this.all.add(timeline);
     void (begin === 'latest' ? timeline.showLatest() : timeline.showUnread());
     return timeline;
+  }
+
+  /** A message that any of them has loaded. */
+  find(conversationId: string, seq: number): Message | undefined {
+    return [...this.all]
+      .flatMap((timeline) => (timeline.conversationId === conversationId ? timeline.getSnapshot().messages : []))
+      .find((message) => message.seq === seq);
   }
 
   /** Continues with what the device has kept. */

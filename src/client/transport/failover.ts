@@ -1,3 +1,4 @@
+import { requestHeaders } from '../../wire/generation.js';
 import { createClient } from '@connectrpc/connect';
 import type { CallOptions, Client, Transport } from '@connectrpc/connect';
 import { AccountService } from '../../api/holdfast/v1/account_pb.js';
@@ -11,6 +12,8 @@ import type { Clock } from '../async/clock.js';
 import type { Random } from '../async/random.js';
 import { withTimeout } from '../async/timeout.js';
 import { ClientError } from '../client-error.js';
+import { refuseNumberedWrites } from './refuse-numbered-writes.js';
+import { RewindTracker } from './rewind-tracker.js';
 import { ServerDiscovery } from './server-discovery.js';
 import type { AddressKind } from './server-discovery.js';
 import type { ServerList } from './server-list.js';
@@ -22,6 +25,7 @@ export type FailoverDependencies = {
   readonly addresses: AddressKind;
   /** See `ChatClientOptions`. */
   readonly preferNear?: boolean | readonly string[] | undefined;
+  readonly rewinds?: RewindTracker;
   readonly clock: Clock;
   readonly random: Random;
 };
@@ -74,6 +78,7 @@ const silent = new Set(['UNREACHABLE', 'CONNECTION_LOST']);
 export class Failover {
   /** Keeps the list of servers up to date. */
   readonly discovery = new ServerDiscovery(this);
+  readonly rewinds: RewindTracker;
   private readonly services = new Map<string, Services>();
   /** Number of attempts in flight. */
   private running = 0;
@@ -89,11 +94,21 @@ export class Failover {
       readonly onProofNeeded?: (() => Promise<boolean>) | undefined;
       /** Default: 15,000. */
       readonly patience?: number | undefined;
+      /** Of the message numbers in all requests. Default: the one in which each request begins. */
+      readonly generation?: number | undefined;
     } = {},
-  ) {}
+  ) {
+    this.rewinds = parts.rewinds ?? new RewindTracker(undefined, false);
+  }
+
+  /** See `ChatClient.pinGeneration`. */
+  pinGeneration(): Failover {
+    return new Failover(this.parts, { ...this.options, generation: this.rewinds.knownGeneration });
+  }
 
   /** Makes an idempotent call. */
-  async repeat<T>(call: ServerRequest<T>, rules: RequestRules = {}): Promise<T> {
+  async repeat<T>(request: ServerRequest<T>, rules: RequestRules = {}): Promise<T> {
+    const call = this.guarded(request);
     const { deadline = quickDeadline, signal } = rules;
     const { servers } = this.parts;
     return this.proven(async () =>
@@ -110,7 +125,8 @@ export class Failover {
   }
 
   /** Makes any other call. It is repeated only if nothing was done. */
-  async once<T>(call: ServerRequest<T>, rules: RequestRules = {}): Promise<T> {
+  async once<T>(request: ServerRequest<T>, rules: RequestRules = {}): Promise<T> {
+    const call = this.guarded(request);
     const { deadline = slowDeadline, signal } = rules;
     let begun = false;
     return this.proven(async () =>
@@ -131,17 +147,7 @@ export class Failover {
   on(server: string): Services {
     const known = this.services.get(server);
     if (known) return known;
-    const transport = this.parts.createTransport(server);
-    const services = {
-      address: server,
-      accounts: createClient(AccountService, transport),
-      sessions: createClient(SessionService, transport),
-      conversations: createClient(ConversationService, transport),
-      messages: createClient(MessageService, transport),
-      people: createClient(PeopleService, transport),
-      cluster: createClient(ClusterService, transport),
-      transport,
-    };
+    const services = servicesOf(server, this.parts.createTransport(server));
     this.services.set(server, services);
     return services;
   }
@@ -154,18 +160,37 @@ export class Failover {
 
   /** Headers for a call. */
   get headers(): Record<string, string> {
-    const { token } = this.options;
-    return token === undefined ? {} : { authorization: `Bearer ${token}` };
+    return requestHeaders(this.rewinds.generation, this.options.token);
   }
 
   /** Interprets an error, and records what it says about the server and the token. */
   judged(server: string, cause: unknown, signal: AbortSignal | undefined): ClientError {
     if (signal?.aborted) throw signal.reason;
-    const error = ClientError.from(cause);
+    let error = ClientError.from(cause);
+    // Only a server that knows no generations says this to the scheme of a later one.
+    if (error.reason === 'TOKEN_MALFORMED' && this.rewinds.generation > 0)
+      error = ClientError.ofConnection('SERVER_SUPERSEDED', cause);
+    this.rewinds.learn(error.rewind);
     if (error.serverFailed) this.parts.servers.failed(server);
     else this.parts.servers.answered(server);
     if (error.sessionOver && this.options.token !== undefined) this.options.onSessionOver?.(error);
     return error;
+  }
+
+  /** Keeps a request from carrying message numbers across a rewind, and discards responses from before one. */
+  private guarded<T>(request: ServerRequest<T>): ServerRequest<T> {
+    const { rewinds } = this;
+    const origin = this.options.generation ?? rewinds.knownGeneration;
+    return async (services, options) => {
+      const { generation } = rewinds;
+      const { address, transport } = services;
+      const usable = (origin ?? generation) === generation ? services : servicesOf(address, refuseNumberedWrites(transport));
+      const response = await request(usable, options).finally(() => {
+        if (rewinds.generation !== generation) throw ClientError.ofConnection('HISTORY_REWOUND');
+      });
+      rewinds.isKnown = true;
+      return response;
+    };
   }
 
   /** Makes a call, again if it needed a new proof and the user has given one. Nothing was done before. */
@@ -191,6 +216,7 @@ export class Failover {
     for (let round = 0, left = servers.all.length; ;) {
       const server = servers.pick();
       const began = clock.now();
+      const { generation } = this.rewinds;
       try {
         const result = await this.counted(attempt(server, round));
         servers.answered(server);
@@ -205,6 +231,7 @@ export class Failover {
           servers.hasAnswered(server, clock.now() - began - 1);
         const error = isSlow ? cause : this.judged(server, cause, signal);
         if (!mayRepeat(error)) throw error;
+        if (this.rewinds.generation !== generation) continue;
         if (isSlow) {
           if (clock.now() > end) throw error;
           round += 1;
@@ -268,4 +295,17 @@ export class Failover {
 /** The time was up. If a connection breaks, the error has a cause. */
 function isLate(error: unknown): error is ClientError {
   return error instanceof ClientError && !error.cause;
+}
+
+function servicesOf(server: string, transport: Transport): Services {
+ return {
+      address: server,
+      accounts: createClient(AccountService, transport),
+      sessions: createClient(SessionService, transport),
+      conversations: createClient(ConversationService, transport),
+      messages: createClient(MessageService, transport),
+      people: createClient(PeopleService, transport),
+      cluster: createClient(ClusterService, transport),
+      transport,
+    };
 }

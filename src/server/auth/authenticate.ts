@@ -18,8 +18,10 @@ export async function authenticate(
 ): Promise<Caller> {
   const { authorization, chat, limits } = call;
   if (authorization === undefined || authorization === '') throw new ChatError('TOKEN_MISSING');
-  const [, token] = /^bearer +(\S+) *$/i.exec(authorization) ?? [];
+  const [, token] = /^(?:bearer|holdfast) +(\S+) *$/i.exec(authorization) ?? [];
   if (token === undefined) throw new ChatError('TOKEN_MALFORMED');
+  // To a client that has seen a rewind, TOKEN_MALFORMED means that the server does not know its scheme.
+  if (call.generation && !parseToken(token)) throw new ChatError('SESSION_ENDED');
   const caller = await chat.sessions.authenticate(token, { patient, current, address: () => call.address });
   call.needsCurrentLogin = false;
   limits.call(caller.sessionId);

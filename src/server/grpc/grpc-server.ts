@@ -1,3 +1,4 @@
+import { generationIn } from '../../wire/generation.js';
 import { constants } from 'node:http2';
 import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
@@ -288,6 +289,7 @@ export class GrpcServer {
       undefined,
       userAgent,
     );
+    made.generation = generationIn(call.metadata.get('accept').join());
     let headers: Metadata | undefined;
     const set = (name: string, value: string) => (headers ??= new Metadata()).set(name, value);
     correctDate(this.base, set);

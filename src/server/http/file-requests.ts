@@ -1,3 +1,4 @@
+import { generationIn } from '../../wire/generation.js';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { create, toJson } from '@bufbuild/protobuf';
 import { codeToHttpStatus, errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
@@ -42,6 +43,7 @@ export class FileRequests {
       response.writeHead(204).end();
       return;
     }
+    call.generation = generationIn(request.headers.accept);
     call.method = method === 'PUT' ? 'Upload' : 'Download';
     const running = this.log.begin(method === 'PUT' ? 'PutFile' : 'ReadFile');
     try {

@@ -1,3 +1,4 @@
+import { generationIn } from '../../wire/generation.js';
 import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { constants } from 'node:http2';
@@ -264,7 +265,9 @@ export class WebServer {
     const authorization = requestHeader.get('authorization') ?? undefined;
     const userAgent = requestHeader.get('user-agent') ?? '';
     const address = () => values.get(callerAddress);
-    return new RequestContext(this.base, authorization, signal, address, undefined, userAgent);
+    const call = new RequestContext(this.base, authorization, signal, address, undefined, userAgent);
+    call.generation = generationIn(requestHeader.get('accept'));
+    return call;
   }
 
   /** Answers requests that are no calls: page, health, metrics. */

@@ -48,7 +48,7 @@ export class Refusal {
   }
 
   get info(): ErrorInfo {
-    return create(ErrorInfoSchema, { reason: this.error.reason, domain });
+    return create(ErrorInfoSchema, { reason: this.error.reason, domain, metadata: this.error.metadata ?? {} });
   }
 
   get retry(): RetryInfo | undefined {

@@ -1,3 +1,5 @@
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { encodeRewind } from '../../wire/generation.js';
 import { create, toBinary } from '@bufbuild/protobuf';
 import type {
   DescMessage,
@@ -58,6 +60,8 @@ export class RequestContext implements ServerContext {
   needsCurrentLogin = false;
   /** Another node has sent the call, and has named a recipient that is not this node. */
   misdirected = false;
+  /** The newest generation that the caller has seen. Undefined: it accepts any. */
+  generation: number | undefined;
   /** The node id that the caller claims. */
   sender: string | undefined;
   /** On the peer port of a managed node: the fingerprint of the caller's key, if the cluster's authority has signed it. */
@@ -106,8 +110,15 @@ export class RequestContext implements ServerContext {
     return this.base.limits;
   }
 
+  /** Also throws HISTORY_REWOUND or SERVER_SUPERSEDED, so that no request reaches another history than it was made for. */
   get chat(): Chat {
-    return this.base.chat;
+    const { chat } = this.base;
+    if (this.generation === undefined) return chat;
+    const rewind = chat.rewind();
+    if (this.generation > (rewind?.generation ?? 0)) throw new ChatError('SERVER_SUPERSEDED');
+    if (rewind && this.generation < rewind.generation)
+      throw new ChatError('HISTORY_REWOUND', { metadata: encodeRewind(rewind) });
+    return chat;
   }
 
   get cluster(): Cluster {

@@ -1,0 +1,39 @@
+import type { Rewind } from '../../model/rewind.js';
+import type { ChangeBatch, Store } from '../../storage/kv/store.js';
+import { ChatError } from '../errors/chat-error.js';
+import { records } from '../records/records.js';
+import { keys } from '../store-keys/keys.js';
+import { readRewind } from './rewind.js';
+
+const key = keys.rewind();
+
+/** Keeps the rewind record in memory. It is written at most once, possibly by a restore into a running cluster. */
+export class RewindWatcher {
+  private rewind: Rewind | undefined;
+  /** The feed may have missed the record, and reading it has failed. */
+  private isUnknown = false;
+
+  constructor(private readonly store: Pick<Store, 'read'>) {}
+
+  /** Throws STORE_UNAVAILABLE while it is unknown. */
+  current(): Rewind | undefined {
+    if (!this.isUnknown) return this.rewind;
+    this.take(undefined);
+    throw new ChatError('STORE_UNAVAILABLE');
+  }
+
+  /** To be called after the feed has started. */
+  async load(): Promise<void> {
+    this.rewind = (await readRewind(this.store)) ?? this.rewind;
+    this.isUnknown = false;
+  }
+
+  /** Undefined: the feed has missed commits. */
+  take(batch: ChangeBatch | undefined): void {
+    if (!batch) this.load().catch(() => (this.isUnknown = true));
+    for (const change of batch?.changes ?? []) {
+      if (change.type === 'put' && change.key.length === key.length && Buffer.compare(change.key, key) === 0)
+        this.rewind = records.rewind.decode(change.value);
+    }
+  }
+}

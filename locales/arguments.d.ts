@@ -240,6 +240,8 @@ export type MessageArguments = {
   'log.sentences.join-token.revoke': { subject: string };
   'log.setting': { setting: string };
   'log.value': { value: string };
+  'lost.count': { count: number };
+  'lost.files': { names: string };
   'menus.notSentYet': { count: number };
   'menus.hello': { name: string };
   'menus.waitInBrowser': { count: number };

@@ -36,6 +36,8 @@ const recordSchema = z.object({
   text: z.string(),
   addTime: z.number(),
   knownSeq: z.number().optional(),
+  generation: z.number().optional(),
+  referents: z.array(z.object({ ...messageFields, createTime: z.number() })).optional(),
   tried: z.boolean(),
   replyTo: z.number().optional(),
   quietly: z.boolean().optional(),

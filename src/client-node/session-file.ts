@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { SavedSession } from '../client/types.js';
+import type { Rewind, SavedSession } from '../client/types.js';
 import { plainText } from './connection-security.js';
 import type { ConnectionSecurity } from './connection-security.js';
 import {
@@ -19,6 +19,7 @@ const sessionSchema = z.object({
   username: z.string(),
   accountId: z.string(),
   token: z.string(),
+  rewind: z.object({ generation: z.number(), keptUntil: z.number(), reopenedAt: z.number() }).optional(),
 });
 
 /**
@@ -44,9 +45,9 @@ export class SessionFile {
     const text = path === undefined ? undefined : await readPrivateFile(path);
     if (path === undefined || text === undefined) return undefined;
     try {
-      const { accountId, token, ...saved } = sessionSchema.parse(JSON.parse(text));
+      const { accountId, token, rewind, ...saved } = sessionSchema.parse(JSON.parse(text));
       const known = await this.servers.load(saved.username);
-      return { username: saved.username, accountId, token, servers: known?.servers ?? [defaultServer] };
+      return { username: saved.username, accountId, token, servers: known?.servers ?? [defaultServer], ...(rewind && { rewind }) };
     } catch (cause) {
       if (cause instanceof StateError) throw cause;
       throw new StateError(`${path} is damaged: remove it and log in again`, { cause });
@@ -81,14 +82,13 @@ export class SessionFile {
 
   /** Saves the session and makes its user the current one. `security`: how to connect to its servers. */
   async save(
-    { username, accountId, token, servers }: SavedSession,
+    { username, accountId, token, servers, rewind }: SavedSession,
     security: ConnectionSecurity = plainText,
   ): Promise<void> {
     const path = this.pathOf(username.toLowerCase());
     if (path === undefined) throw new StateError(`${username} is no username`);
     await this.servers.save(username, { servers, ...security });
-    const text = JSON.stringify({ version: 1, username, accountId, token }, null, 2);
-    await writePrivateFile(path, `${text}\n`);
+    await writeSession(path, { username, accountId, token, rewind });
     await writePrivateFile(this.currentPath, `${username.toLowerCase()}\n`);
   }
 
@@ -98,6 +98,13 @@ export class SessionFile {
     if (session?.token !== token) return;
     const known = await this.servers.load(username);
     await this.servers.save(username, { ...(known ?? plainText), servers });
+  }
+
+  /** Saves a rewind with a session, unless another session or a later rewind has replaced it. */
+  async saveRewind({ username, token }: SavedSession, rewind: Rewind): Promise<void> {
+    const [session, path] = [await this.find(username), this.pathOf(username)];
+    if (path !== undefined && session?.token === token && (session.rewind?.generation ?? 0) < rewind.generation)
+      await writeSession(path, { ...session, rewind });
   }
 
   async remove(username: string): Promise<void> {
@@ -115,4 +122,8 @@ export class SessionFile {
     const file = fileNameOf(name);
     return file === undefined ? undefined : join(this.folder, file);
   }
+}
+
+async function writeSession(path: string, { username, accountId, token, rewind }: Omit<SavedSession, 'servers'>): Promise<void> {
+  await writePrivateFile(path, `${JSON.stringify({ version: 1, username, accountId, token, rewind }, null, 2)}\n`);
 }

@@ -4,4 +4,6 @@ export const pageHeaders = {
   url: 'holdfast-url',
   /** The web addresses of a cluster, separated by spaces. */
   servers: 'holdfast-servers',
+  /** The generation of a service that was restored. */
+  generation: 'holdfast-generation',
 } as const;

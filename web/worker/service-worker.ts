@@ -2,6 +2,7 @@
 // continues through the other nodes. The worker only handles the page's own files, notifications, and what other apps
 // share.
 import type { PushPayload } from '../../src/model/push-payload.js';
+import { pageHeaders } from '../../src/wire/page-headers.js';
 import { noteShown, showPush } from './push-notes.js';
 import type { ShownByPage } from './push-notes.js';
 import { sharePath, takeShared } from './shared-content.js';
@@ -87,6 +88,9 @@ async function newest(request: Request): Promise<Response> {
     const response = await fetch(request, { signal: AbortSignal.timeout(patience) });
     // A proxy answers like this for a node that is down.
     if (response.status >= 500) return (await found('/')) ?? response;
+    // The page of a node from before a recovery lists the old nodes, and its policy forbids the new ones.
+    const cached = await found('/');
+    if (cached && generationOf(cached) > generationOf(response)) return cached;
     // Receive all of it, because the connection can also fail in the middle.
     await response.clone().arrayBuffer();
     if (response.ok) await keepIfPossible('/', response.clone());
@@ -96,6 +100,10 @@ async function newest(request: Request): Promise<Response> {
     if (before) return before;
     throw error;
   }
+}
+
+function generationOf({ headers }: Response): number {
+  return Number(headers.get(pageHeaders.generation));
 }
 
 /** If the browser has no space, the page is shown all the same. */

@@ -3,7 +3,7 @@ import { programName } from '../../platform/text/program-name.js';
 import type { GlobalOptions } from '../arguments/global-options.js';
 import { argumentsOf } from '../arguments/typed-people.js';
 import { explain } from './error-hints.js';
-import { mindOutbox } from './outbox-sending.js';
+import { mindLost, mindOutbox } from './outbox-sending.js';
 import { CliSession } from './session.js';
 
 /** The work of a command. Receives its session, arguments and own options. */
@@ -25,9 +25,11 @@ export function act<Options extends object>(
     const command = received.at(-1) as Command;
     const session = new CliSession(command.optsWithGlobals<GlobalOptions>(), process.env);
     const args = argumentsOf(command);
+    session.hasNumbers = command.registeredArguments.some((one, at) => /^numbers?$/.test(one.name()) && at < args.length);
     try {
       await action(session, args, command.opts<Options>());
       await mindOutbox(session, command.name() === 'login');
+      if (!command.getOptionValue('lost')) await mindLost(session);
       await session.learnServers();
     } catch (error) {
       throw await explain(error, session, (reason) => nameIn(args, command.opts<Options>(), reason));

@@ -31,6 +31,10 @@ export async function explain(
     const command = session.output.commandLine(next.replace('GROUP', () => shellWord(argument)));
     return extended(known, `Try: ${command}`, {});
   }
+  if (known.reason === 'SERVER_SUPERSEDED') {
+    const hint = `If the service has gone back to it on purpose: ${session.output.commandLine('logout')}, and log in again.`;
+    return extended(known, hint, {});
+  }
   if (known.reason === 'CONNECTION_LOST') {
     for (const server of session.triedServers) {
       if (!(await isWebPort(server))) continue;

@@ -4,6 +4,7 @@ import type { Outbox } from '../../client/outbox.js';
 import { changeText } from '../../client/outbox/change-text.js';
 import type { OutboxEvent } from '../../client/outbox/outbox-delivery.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
+import { lostSummary } from '../../client/rewind/lost-text.js';
 import type { Message } from '../../client/types.js';
 import { formatTarget } from '../arguments/target.js';
 import { asCliError } from '../errors/report-error.js';
@@ -87,6 +88,16 @@ export async function mindOutbox(session: CliSession, sends: boolean): Promise<v
       session.output.note(
         `Messages are waiting. To send them: ${session.output.commandLine('outbox --send')}`,
       );
+  } catch (error) {
+    if (!asCliError(error)) throw error;
+  }
+}
+
+/** Tells of messages that a restore has lost, after a command that has succeeded. */
+export async function mindLost(session: CliSession): Promise<void> {
+  try {
+    const { length = 0 } = (await session.lostMessages()?.check()) ?? {};
+    if (length > 0) session.output.note(`${lostSummary(length)} To see them: ${session.output.commandLine('outbox --lost')}`);
   } catch (error) {
     if (!asCliError(error)) throw error;
   }

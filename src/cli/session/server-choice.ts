@@ -5,6 +5,7 @@ import type { ConnectionSecurity, NamedServer } from '../../client-node/connecti
 import { GrpcTransports } from '../../client-node/grpc-transports.js';
 import type { KnownServers } from '../../client-node/servers-file.js';
 import { ChatClient } from '../../client/chat-client.js';
+import type { ChatClientOptions } from '../../client/chat-client.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
 import { variable } from '../arguments/global-options.js';
 import type { Environment, GlobalOptions } from '../arguments/global-options.js';
@@ -61,7 +62,7 @@ export class ServerChoice {
   }
 
   /** A client that is not logged in. */
-  connect(servers: readonly string[], onServers?: (servers: readonly string[]) => void): ChatClient {
+  connect(servers: readonly string[], stored: Pick<ChatClientOptions, 'onServers' | 'rewind' | 'onRewind'> = {}): ChatClient {
     const { transports, security, trusted } = this;
     const create = security.tls ? transports.secure({ ca: trusted }) : transports.create;
     const createTransport: typeof create = (...args) => {
@@ -73,7 +74,7 @@ export class ServerChoice {
       servers,
       createTransport,
       addresses: 'grpc',
-      onServers,
+      ...stored,
       patience: requestTimeout,
       preferNear,
     });

@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 import { DraftFolder } from '../../client-node/draft-folder.js';
 import { FileCopies } from '../../client-node/file-copies.js';
 import { OutboxFolder } from '../../client-node/outbox-folder.js';
+import { SentFolder } from '../../client-node/sent-folder.js';
 import { defaultServer } from '../../client-node/servers-file.js';
 import { SessionFile } from '../../client-node/session-file.js';
 import { StateError } from '../../client-node/state-error.js';
@@ -22,6 +23,9 @@ import type { ShownCode } from '../../client/login/sso-login.js';
 import { Outbox } from '../../client/outbox.js';
 import { ClientSender } from '../../client/outbox/client-sender.js';
 import { PersistedFiles } from '../../client/outbox/outbox-files.js';
+import { OutboxHistory } from '../../client/outbox/outbox-history.js';
+import { LostMessages } from '../../client/rewind/lost-messages.js';
+import { SentLog } from '../../client/rewind/sent-log.js';
 import { SecurityClient } from '../../client/rpc/security-client.js';
 import type { Account, SavedSession, SessionIdentity } from '../../client/types.js';
 import { nearest } from '../../platform/text/nearest.js';
@@ -48,6 +52,10 @@ export class CliSession {
   readonly file: SessionFile;
   /** The client that the command uses. */
   client: ChatClient | undefined;
+  /** What the user has sent lately; undefined before a login is loaded. */
+  sent: SentLog | undefined;
+  /** The arguments have message numbers, which are void if the command learns of a rewind. */
+  hasNumbers = false;
   private readonly servers: ServerChoice;
   private saved: SavedSession | undefined;
   private outboxes: Outbox[] = [];
@@ -93,9 +101,16 @@ export class CliSession {
     this.saved = saved;
     await this.servers.secure(await this.file.servers.load(saved.username));
     const { named } = this.servers;
-    const client = named ? this.servers.connect(named) : this.connectSaved(saved, saved.servers);
+    const client = this.connectSaved(saved, named ?? saved.servers, !named);
     this.client = client.as(saved.token, undefined, async () => this.prove());
-    return { client: this.client, saved };
+    this.sent = new SentLog(new SentFolder(this.stateFolder, saved.accountId), client.rewinds);
+    return { client: this.hasNumbers ? this.client.pinGeneration() : this.client, saved };
+  }
+
+  /** Undefined unless the command has called a server as a user. */
+  lostMessages(): LostMessages | undefined {
+    const { client, sent, saved } = this;
+    return client && sent && saved && this.servers.isUsed ? new LostMessages(client, sent) : undefined;
   }
 
   /** Names of the other users who are logged in on this machine. */
@@ -134,7 +149,7 @@ export class CliSession {
       deviceName: device().deviceName,
       program: programName(),
       find: () => this.file.find(this.as),
-      anonymous: (known) => this.servers.connect([...named, ...(known ?? fallback)]),
+      anonymous: (known, rewind) => this.servers.connect([...named, ...(known ?? fallback)], { rewind }),
       // The saved servers are added to the named ones, so that the client keeps working if those fail.
       clientOf: async (saved) => {
         await this.servers.secure(await this.file.servers.load(saved.username));
@@ -148,9 +163,12 @@ export class CliSession {
   }
 
   /** Removes a session that has ended. The user's servers stay known. */
-  async logOut({ username }: SessionIdentity): Promise<void> {
+  async logOut({ username, accountId }: SessionIdentity): Promise<void> {
     this.saved = undefined;
-    await following(`${username} is logged out`, () => this.file.remove(username));
+    await following(`${username} is logged out`, async () => {
+ await this.file.remove(username);
+ await new SentFolder(this.stateFolder, accountId).clear();
+});
   }
 
   /** Removes everything of a deleted account from this machine. */
@@ -161,6 +179,7 @@ export class CliSession {
       await this.file.remove(username);
       await this.file.servers.remove(username);
       await new OutboxFolder(this.stateFolder, accountId).clear();
+      await new SentFolder(this.stateFolder, accountId).clear();
       await new StreamFile(this.stateFolder, accountId).clear();
       await new DraftFolder(this.stateFolder, accountId).clear();
     });
@@ -191,9 +210,13 @@ export class CliSession {
   async outbox(client: ChatClient, { accountId }: SavedSession): Promise<Outbox> {
     const storage = new OutboxFolder(this.stateFolder, accountId);
     const copies = new FileCopies(this.stateFolder, accountId);
+    // The outbox checks its numbers itself, so its client is not pinned to a generation.
+    const unpinned = this.client ?? client;
+    this.sent ??= new SentLog(new SentFolder(this.stateFolder, accountId), client.rewinds);
     const outbox = await Outbox.open({
       storage,
-      sender: new ClientSender(client, requestTimeout),
+      history: new OutboxHistory(unpinned, this.sent),
+      sender: new ClientSender(unpinned, requestTimeout),
       files: new PersistedFiles(this.files(client), copies, requestTimeout),
       clock: systemClock,
       random: systemRandom,
@@ -299,6 +322,7 @@ export class CliSession {
     this.passwords.close();
     await Promise.all(this.outboxes.map((outbox) => outbox.close()));
     this.servers.close();
+    await this.sent?.settled();
     await this.written;
   }
 
@@ -333,7 +357,9 @@ export class CliSession {
     const { named } = this.servers;
     const known = await this.file.serversFor(username);
     await this.servers.secure(this.servers.relevant(known));
-    this.client = this.servers.connect(named ?? known?.servers ?? [defaultServer]);
+    // A login also replaces a damaged session file.
+    const earlier = this.servers.relevant(known) && (await this.file.find(username).catch(() => undefined));
+    this.client = this.servers.connect(named ?? known?.servers ?? [defaultServer], { rewind: earlier?.rewind });
     return this.client;
   }
 
@@ -353,10 +379,14 @@ export class CliSession {
     return refuse(message, near, `Did you mean ${near.join(' or ')}?`);
   }
 
-  /** A client that saves which servers there are, and which one works, for the next command. */
-  private connectSaved(saved: SavedSession, known: readonly string[]): ChatClient {
-    return this.servers.connect(known, (servers) => {
-      this.write(() => this.file.saveServers(saved, servers));
+  /** A client that saves rewinds, and by default which servers there are and which one works, for the next command. */
+  private connectSaved(saved: SavedSession, known: readonly string[], savesServers = true): ChatClient {
+    return this.servers.connect(known, {
+      rewind: saved.rewind,
+      onRewind: (rewind) => this.write(() => this.file.saveRewind(saved, rewind)),
+      onServers: (servers) => {
+        if (savesServers) this.write(() => this.file.saveServers(saved, servers));
+      },
     });
   }
 

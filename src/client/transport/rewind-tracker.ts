@@ -1,6 +1,8 @@
 import type { Rewind } from '../../model/rewind.js';
 import { Listeners } from '../async/listeners.js';
 
+export { decodeRewind } from '../../wire/generation.js';
+
 /** The newest rewind that a client has seen. Its generation never decreases. */
 export class RewindTracker {
   private readonly listeners = new Listeners<Rewind>();

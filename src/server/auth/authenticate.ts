@@ -1,3 +1,4 @@
+import { parseSessionToken } from '../../chat/auth/sessions/session-token.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { RequestContext } from '../rpc/route.js';
@@ -21,7 +22,7 @@ export async function authenticate(
   const [, token] = /^(?:bearer|holdfast) +(\S+) *$/i.exec(authorization) ?? [];
   if (token === undefined) throw new ChatError('TOKEN_MALFORMED');
   // To a client that has seen a rewind, TOKEN_MALFORMED means that the server does not know its scheme.
-  if (call.generation && !parseToken(token)) throw new ChatError('SESSION_ENDED');
+  if (call.generation && !parseSessionToken(token)) throw new ChatError('SESSION_ENDED');
   const caller = await chat.sessions.authenticate(token, { patient, current, address: () => call.address });
   call.needsCurrentLogin = false;
   limits.call(caller.sessionId);

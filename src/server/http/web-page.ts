@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { pageHeaders } from '../../wire/page-headers.js';
-import type { Addresses } from '../rpc/route.js';
+import type { Addresses, ServerContext } from '../rpc/route.js';
 import { contentSecurityPolicy } from './content-security-policy.js';
 import type { WebFile, WebFiles } from './web-files.js';
 
@@ -24,7 +24,7 @@ const forEver = 'public, max-age=31536000, immutable';
 export class WebPage {
   constructor(
     private readonly files: WebFiles,
-    private readonly base: { readonly addresses: Addresses },
+    private readonly base: Pick<ServerContext, 'addresses' | 'chat'>,
   ) {}
 
   /**
@@ -37,12 +37,14 @@ export class WebPage {
     // The tag includes the policy, which changes with the cluster's nodes. After an answer "not modified", a browser
     // would keep the old policy.
     const policy = contentSecurityPolicy(this.base.addresses.webServers);
-    const tag = `W/"${file.hash}-${createHash('sha256').update(policy).digest('base64url').slice(0, 8)}"`;
+    const generation = path === '/' ? this.generation : undefined;
+    const tag = `W/"${file.hash}-${createHash('sha256').update(`${policy}${generation ?? ''}`).digest('base64url').slice(0, 8)}"`;
     const headers = {
       ...securityHeaders,
       'content-security-policy': policy,
       'cache-control': file.fingerprinted ? forEver : 'no-cache',
       etag: tag,
+      ...(generation !== undefined && { [pageHeaders.generation]: generation }),
       ...(path === '/' && addressHeaders(this.base.addresses)),
       ...(file.compressed.size > 0 ? { vary: 'accept-encoding' } : {}),
     };
@@ -59,6 +61,15 @@ export class WebPage {
     });
     response.end(request.method === 'HEAD' ? undefined : bytes);
     return true;
+  }
+
+  private get generation(): number | undefined {
+    try {
+      return this.base.chat.rewind()?.generation;
+    } catch {
+      // The page is also served before the store is open.
+      return undefined;
+    }
   }
 }
 

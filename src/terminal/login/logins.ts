@@ -1,5 +1,5 @@
 import type { ChatClient } from '../../client/chat-client.js';
-import type { SavedSession, SessionIdentity } from '../../client/types.js';
+import type { Rewind, SavedSession, SessionIdentity } from '../../client/types.js';
 
 /** The logins on this machine, which the command line manages. Methods throw StateError. */
 export interface Logins {
@@ -14,7 +14,7 @@ export interface Logins {
   /** The session of the wanted user, or else the last one used. */
   find(): Promise<SavedSession | undefined>;
   /** A client that is not logged in, for these servers unless others were named. */
-  anonymous(known?: readonly string[]): ChatClient;
+  anonymous(known?: readonly string[], rewind?: Rewind): ChatClient;
   /** A client for the session's servers, which saves the servers that it learns of. */
   clientOf(saved: SavedSession): Promise<ChatClient>;
   /** To be called before a login, which would be useless if it could not be saved. */

@@ -1,5 +1,6 @@
 import type { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
+import { LostMessages } from '../../client/rewind/lost-messages.js';
 import { ConversationTitles } from '../conversation/conversation-titles.js';
 import type { TerminalDrafts } from '../conversation/terminal-drafts.js';
 import type { Key } from '../input/key-parser.js';
@@ -12,6 +13,7 @@ import { SessionsPanel } from './account/sessions-panel.js';
 import { ClusterPanel } from './cluster-panel.js';
 import { GroupPanels } from './groups/group-panels.js';
 import { HelpPanel } from './help-panel.js';
+import { LostPanel } from './messages/lost-panel.js';
 import { MessageSearchPanel } from './messages/message-search-panel.js';
 import { PersonalPanels } from './messages/personal-panels.js';
 import { ScheduledPanels } from './messages/scheduled-panels.js';
@@ -37,6 +39,7 @@ export class Panels {
   private readonly account: AccountPanels;
   private readonly groups: GroupPanels;
   private readonly personal: PersonalPanels;
+  readonly lost: LostMessages;
   readonly threads: ThreadPanels;
   readonly scheduled: ScheduledPanels;
 
@@ -45,6 +48,7 @@ export class Panels {
     private readonly parts: PanelsDependencies,
   ) {
     this.account = new AccountPanels(navigation.panelOpener, { ...parts, people: navigation.people });
+    this.lost = new LostMessages(parts.session.client, parts.session.sent);
     this.threads = new ThreadPanels(navigation, parts);
     this.groups = new GroupPanels(navigation, {
       ...parts,
@@ -61,6 +65,7 @@ export class Panels {
   showMenu(): void {
     this.navigation.showPanel(
       new ChoicePanel(this.navigation.panelOpener, 'Menu', '', [
+        ...(this.lost.getSnapshot().length > 0 ? [{ key: 'r', label: 'lost messages', run: () => this.showLost() }] : []),
         { key: 'f', label: 'search messages', run: () => this.showSearch() },
         { key: 'g', label: 'groups', run: () => this.showGroups() },
         { key: 't', label: 'threads that you follow', run: () => this.threads.showFollowed() },
@@ -74,6 +79,10 @@ export class Panels {
         { key: 'q', label: 'quit', run: () => this.parts.quit() },
       ]),
     );
+  }
+
+  private showLost(): void {
+    this.navigation.showPanel(new LostPanel(this.navigation.panelOpener, this.lost));
   }
 
   showPeople(): void {

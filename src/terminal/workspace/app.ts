@@ -1,11 +1,12 @@
 import { FileCopies } from '../../client-node/file-copies.js';
 import { OutboxFolder } from '../../client-node/outbox-folder.js';
+import { SentFolder } from '../../client-node/sent-folder.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { ChatSession } from '../../client/chat-session.js';
 import type { ClientError } from '../../client/client-error.js';
 import { grpcFiles } from '../../client/files/grpc-file-transfer.js';
 import { PersistedFiles } from '../../client/outbox/outbox-files.js';
-import type { SavedSession } from '../../client/types.js';
+import type { Rewind, SavedSession } from '../../client/types.js';
 import type { Key } from '../input/key-parser.js';
 import { LoginPage } from '../login/login-page.js';
 import type { Logins } from '../login/logins.js';
@@ -104,11 +105,11 @@ export class App {
     };
   }
 
-  private showLogin(username: string, why: string | undefined, servers: readonly string[] | undefined): void {
+  private showLogin(username: string, why: string | undefined, servers: readonly string[] | undefined, rewind?: Rewind): void {
     const { logins } = this.parts;
     this.login = new LoginPage(
       {
-        client: logins.anonymous(servers),
+        client: logins.anonymous(servers, rewind),
         deviceName: logins.deviceName,
         program: logins.program,
         redraw: this.redraw,
@@ -130,7 +131,8 @@ export class App {
     const copies = new FileCopies(logins.stateFolder, saved.accountId);
     const client = await logins.clientOf(saved);
     const files = (own: ChatClient) => new PersistedFiles(grpcFiles(own), copies, patience);
-    const session = await ChatSession.open({ client, saved, storage, files });
+    const sent = new SentFolder(logins.stateFolder, saved.accountId);
+    const session = await ChatSession.open({ client, saved, storage, sent, files });
     await copies.tidy(session.outbox.entries);
     if (this.closed) return;
     const workspace = new Workspace({
@@ -141,7 +143,7 @@ export class App {
       quit,
       ring,
       run: runnerFor?.(saved),
-      onOver: (error) => void this.leaveWorkspace(workspace, saved, error),
+      onOver: (error) => void this.leaveWorkspace(workspace, { ...saved, rewind: client.rewinds.latest }, error),
     });
     this.login = undefined;
     this.workspace = workspace;
@@ -156,7 +158,7 @@ export class App {
   ): Promise<void> {
     if (this.workspace !== workspace) return;
     this.workspace = undefined;
-    this.showLogin(error ? saved.username : '', error && sentence(error), workspace.servers);
+    this.showLogin(error ? saved.username : '', error && sentence(error), workspace.servers, error && saved.rewind);
     await workspace.close();
   }
 }

@@ -28,6 +28,7 @@ import { sentence } from '../widgets/form.js';
 import { Attention } from './attention.js';
 import { MessageAlerts } from './message-alerts.js';
 import type { MessageRunner } from './message-alerts.js';
+import { watchRewinds } from './watch-rewinds.js';
 import { WorkspaceData } from './workspace-data.js';
 
 /** Milliseconds that what was just submitted may take to reach a server when the person quits. */
@@ -63,6 +64,7 @@ export class Workspace {
   private readonly sending: MessageSending;
   private readonly newDevices: NewDeviceNotice;
   private readonly unsentScheduled: UnsentScheduledNotice;
+  private readonly stop = new AbortController();
   private readonly listKeys: ListKeys;
   private readonly conversationKeys: ConversationKeys;
 
@@ -139,6 +141,9 @@ export class Workspace {
     this.unsentScheduled.start();
     this.data.start();
     this.newDevices.start();
+    const { navigation, data, panels, parts } = this;
+    const warn = (text: string) => this.say(text, 'bad');
+    watchRewinds({ client: parts.session.client, model: data.model, lost: panels.lost, navigation, warn }, this.stop.signal);
   }
 
   /** Number of messages that were not sent yet. The next client of this account on this machine sends them. */
@@ -160,6 +165,7 @@ export class Workspace {
     this.unsentScheduled.close();
     this.alarm.close();
     this.newDevices.close();
+    this.stop.abort();
     await this.settleSending();
     this.completion.stop();
     await this.navigation.close();

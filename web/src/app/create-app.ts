@@ -8,6 +8,8 @@ import type { HoldfastDatabase } from '../session/storage/database.js';
 import { deviceName } from '../session/device-name.js';
 import { OfflineCache, noOfflineStorage } from '../session/storage/offline-cache.js';
 import { saveLastPosition } from '../session/storage/last-position.js';
+import { DatabaseSent } from '../session/storage/database-sent.js';
+import { loadRewind, rewindKey, saveRewind } from '../session/storage/stored-rewind.js';
 import { PageOutbox } from '../session/storage/page-outbox.js';
 import { localStore } from '../browser/page-storage.js';
 import { DatabaseLoginStorage } from '../session/storage/login-storage.js';
@@ -48,6 +50,8 @@ export function createApp(): App {
         servers,
         createTransport,
         addresses: 'web',
+        rewind: loadRewind(),
+        onRewind: saveRewind,
         onServers: (all) => {
           onServers(all);
           void nodes.check(all);
@@ -69,6 +73,7 @@ export function createApp(): App {
       return outbox;
     },
     kept: cache ?? noOfflineStorage,
+    sent: (accountId) => new DatabaseSent(accountId),
     outboxFiles,
     forgetChosen: async (accountId) =>
       (await import('../files/upload/chosen-files-store.js')).forgetChosen(accountId),
@@ -84,7 +89,9 @@ export function createApp(): App {
   });
   addEventListener('storage', ({ key }) => {
     const state = app.getSnapshot();
-    if (state.kind === 'open') state.open.drafts.changedElsewhere(key ?? undefined);
+    if (state.kind !== 'open') return;
+    state.open.drafts.changedElsewhere(key ?? undefined);
+    if (key === rewindKey) state.open.session.client.rewinds.learn(loadRewind());
   });
   addEventListener('pagehide', () => {
     const state = app.getSnapshot();

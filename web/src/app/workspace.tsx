@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { ConversationPane } from '../conversation/conversation-pane.js';
 import { Sidebar } from '../sidebar/sidebar.js';
 import { neighbour, targetOf } from '../model/conversations/routes.js';
@@ -46,6 +46,7 @@ export function Workspace() {
   const chat = useChat();
   const { deletions } = useSession();
   const [shortcuts, setShortcuts] = useState(false);
+  const generation = useGeneration(asked);
   usePageTitle();
   useLeaveWarning();
 
@@ -69,7 +70,7 @@ export function Workspace() {
       <Sidebar onShortcuts={() => setShortcuts(true)} />
       <section className={styles.pane} aria-label={labelOf(route.page)}>
         <LazyBoundary
-          key={route.page}
+          key={`${route.page} ${generation}`}
           waiting={<PaneLoading />}
           failed={(retry) => <NotLoaded retry={retry} />}
         >
@@ -109,6 +110,21 @@ export function Workspace() {
       )}
     </main>
   );
+}
+
+/** After a rewind, the pane starts again and leaves its thread, because both hold message numbers. */
+function useGeneration(route: Route): number {
+  const { rewinds } = useSession().session.client;
+  useEffect(
+    () =>
+      rewinds.subscribe(() => {
+        if (route.page === 'threads') go({ page: 'threads' });
+        if ((route.page === 'with' || route.page === 'conversation') && (route.thread ?? route.at) !== undefined)
+          go({ ...route, thread: undefined, at: undefined });
+      }),
+    [rewinds, route],
+  );
+  return useSyncExternalStore(rewinds.subscribe, () => rewinds.generation);
 }
 
 function labelOf(page: Route['page']): string {

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { SubmitEvent } from 'react';
 import { ClientError } from '../../../src/client/client-error.js';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
+import { forgetRewind } from '../session/storage/stored-rewind.js';
 import { useApp } from '../session/session-context.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
 import { Button } from '../ui/controls/button.js';
@@ -21,6 +22,8 @@ const ProviderButtons = lazy(async () => (await import('./provider-buttons.js'))
 const RegistrationNote = lazy(async () => (await import('./registration-note.js')).RegistrationNote);
 
 type Problems = {
+  /** The server has an older history than this browser has seen. */
+  readonly isSuperseded?: boolean;
   readonly username?: string | undefined;
   readonly password?: string | undefined;
   readonly form?: string;
@@ -165,6 +168,7 @@ export function WelcomePage({
             hint={isNew ? t('common.passwordHint') : undefined}
           />
           {problems.form !== undefined && <Notice look="bad">{problems.form}</Notice>}
+{problems.isSuperseded && <Button onClick={() => void forgetRewind()}>{t('lost.useAnyway')}</Button>}
           <Button type="submit" look="main" busy={busy}>
             {isNew ? t('welcome.signUp') : t('common.logIn')}
           </Button>
@@ -226,5 +230,5 @@ function explain(error: unknown): Problems {
   if (!(error instanceof ClientError)) return { form: t('common.pageFailed') };
   if (error.reason.startsWith('USERNAME_')) return { username: error.message };
   if (error.reason.startsWith('PASSWORD_') && !error.busy) return { password: error.message };
-  return { form: error.message };
+  return { form: error.message, isSuperseded: error.reason === 'SERVER_SUPERSEDED' };
 }

@@ -15,9 +15,11 @@ import { Observable } from '../../../src/client/async/observable.js';
 import type { SavedSession, SessionIdentity } from '../../../src/client/types.js';
 import { nextTask } from '../browser/next-task.js';
 import type { OutboxFiles } from '../../../src/client/outbox/outbox-files.js';
+import type { SentStorage } from '../../../src/client/rewind/sent-storage.js';
 import { Deletions } from './deletions.js';
 import { deviceId } from './device-id.js';
 import { Drafts } from './drafts/drafts.js';
+import { rewindDrafts } from './drafts/rewind-drafts.js';
 import type { OfflineStorage } from './storage/offline-cache.js';
 import { withLastPosition } from './storage/last-position.js';
 import type { PageOutbox } from './storage/page-outbox.js';
@@ -84,6 +86,8 @@ export type AppDependencies = {
   readonly loginStorage: Promise<LoginStorage>;
   readonly outbox: (accountId: string, onChange: () => void) => Promise<PageOutbox>;
   readonly kept: OfflineStorage;
+  /** Default: memory. */
+  readonly sent?: (accountId: string) => SentStorage;
   /** Uploads the files of the outbox. */
   readonly outboxFiles: (client: ChatClient) => OutboxFiles;
   /** Removes the files and recordings that an account has chosen and not sent. */
@@ -268,7 +272,8 @@ export class App {
     }
   }
 
-  private clearDrafts({ drafts, saved: { accountId } }: OpenSession): void {
+  private clearDrafts({ drafts, session, saved: { accountId } }: OpenSession): void {
+    session.sent.clear();
     drafts.clear();
     this.forgetChosen(accountId);
     this.#parts.tabs.postMessage({ type: 'cleared', accountId } satisfies TabNote);
@@ -336,6 +341,7 @@ export class App {
           client,
           saved,
           storage,
+          sent: storage.getSnapshot().lasts ? this.#parts.sent?.(accountId) : undefined,
           files: this.#parts.outboxFiles,
           onProofNeeded: askToReauthenticate,
         }),
@@ -358,6 +364,8 @@ export class App {
         deletions,
         drafts: new Drafts(accountId, localStore),
       };
+      rewindDrafts(open.drafts, client.rewinds.generation);
+      client.rewinds.subscribe(({ generation }) => rewindDrafts(open.drafts, generation));
       this.#logins.set(open, saved);
       await this.become({ kind: 'open', open });
       session.onEnded((error) => void this.ended(open, error));

@@ -1,3 +1,4 @@
+import { RewindTracker } from '../../../src/client/transport/rewind-tracker.js';
 import { describe, expect, it } from 'vitest';
 import { Listeners } from '../../../src/client/async/listeners.js';
 import type { MessageChange } from '../../../src/client/outbox/outbox-change.js';
@@ -37,6 +38,7 @@ async function settle(): Promise<void> {
 class Server {
   readonly clock = new HandClock();
   readonly done: string[] = [];
+  readonly rewinds = new RewindTracker(undefined, true);
   readonly random: Random = { fraction: () => 0, id: () => `id${(this.ids += 1)}` };
   broken = false;
   readonly direct: unknown[] = [];

@@ -9,6 +9,8 @@ export type Deletion = {
   readonly conversationId: string;
   readonly seqs: readonly number[];
   readonly forEveryone: boolean;
+  /** Of the history that the numbers come from. Undefined: 0. */
+  readonly generation?: number | undefined;
 };
 
 export type DeletionsSnapshot = {
@@ -24,7 +26,7 @@ export const undoTime = 7_000;
 const margin = 3_000;
 const thinking = 60_000;
 
-type Asked = Pick<Deletion, 'conversationId' | 'seqs' | 'forEveryone'>;
+type Asked = Pick<Deletion, 'conversationId' | 'seqs' | 'forEveryone' | 'generation'>;
 /** A deletion as stored in the browser, for all tabs. `due`: when to carry it out, in milliseconds since 1970. */
 type Kept = Asked & { readonly due: number };
 
@@ -49,7 +51,7 @@ export class Deletions {
 
   /** `storage`: shared by all tabs. `name`: prefix for the keys of this account. */
   constructor(
-    private readonly client: Pick<ChatClient, 'deleteMessages' | 'clock' | 'random'>,
+    private readonly client: Pick<ChatClient, 'deleteMessages' | 'clock' | 'random' | 'rewinds'>,
     private readonly outbox: Pick<Outbox, 'change' | 'changes' | 'on'>,
     private readonly storage: PageStorage,
     private readonly name: string,
@@ -61,6 +63,11 @@ export class Deletions {
    */
   start(): void {
     this.outbox.on((event) => this.onOutbox(event));
+    this.client.rewinds.subscribe(() => {
+      this.done.clear();
+      this.view.changed();
+      void this.flush();
+    });
     const keys = Array.from({ length: this.storage.length }, (_, i) => this.storage.key(i));
     for (const place of keys) {
       if (!place?.startsWith(`${this.name}/`)) continue;
@@ -78,7 +85,8 @@ export class Deletions {
 
   add(conversationId: string, seqs: readonly number[], forEveryone: boolean): void {
     if (seqs.length === 0) return;
-    const key = this.put({ conversationId, seqs, forEveryone }, `${this.name}/${this.client.random.id()}`);
+    const generation = this.client.rewinds.latest?.generation;
+    const key = this.put({ conversationId, seqs, forEveryone, generation }, `${this.name}/${this.client.random.id()}`);
     this.own.add(key);
     this.keep(key, undoTime);
     if (forEveryone) void this.carryOut(key);
@@ -118,14 +126,18 @@ export class Deletions {
   /** The page closes, probably before the outbox can send anything. So this also asks a server directly. */
   leave(): void {
     for (const deletion of this.all.values())
-      if (this.own.has(deletion.key)) this.client.deleteMessages(deletion).catch(() => undefined);
+      if (this.own.has(deletion.key) && this.isCurrent(deletion)) this.client.deleteMessages(deletion).catch(() => undefined);
     void this.flush();
   }
 
-  private put({ conversationId, seqs, forEveryone }: Asked, place: string): number {
+  private isCurrent({ generation = 0 }: Deletion): boolean {
+    return generation === this.client.rewinds.generation;
+  }
+
+  private put({ conversationId, seqs, forEveryone, generation }: Asked, place: string): number {
     this.lastKey += 1;
     const key = this.lastKey;
-    this.all.set(key, { key, conversationId, seqs, forEveryone });
+    this.all.set(key, { key, conversationId, seqs, forEveryone, generation });
     this.places.set(key, place);
     this.view.changed();
     return key;
@@ -152,8 +164,8 @@ export class Deletions {
   private keep(key: number, time: number): void {
     const [deletion, place] = [this.all.get(key), this.places.get(key)];
     if (!deletion || place === undefined) return;
-    const { conversationId, seqs, forEveryone } = deletion;
-    const kept: Kept = { conversationId, seqs, forEveryone, due: this.client.clock.time() + time };
+    const { conversationId, seqs, forEveryone, generation } = deletion;
+    const kept: Kept = { conversationId, seqs, forEveryone, generation, due: this.client.clock.time() + time };
     this.storage.setItem(place, JSON.stringify(kept));
     if (!this.read(place)) this.places.delete(key);
   }
@@ -164,9 +176,9 @@ export class Deletions {
     this.timers.get(key)?.abort();
     this.all.delete(key);
     this.view.changed();
-    const { conversationId, seqs, forEveryone } = deletion;
+    const { conversationId, seqs, forEveryone, generation = 0 } = deletion;
     try {
-      await this.outbox.change({ kind: 'delete', conversationId, seqs, forEveryone });
+      await this.outbox.change({ kind: 'delete', conversationId, seqs, forEveryone }, { generation });
       this.forget(key);
     } catch {
       // The outbox can't be written now.
@@ -188,8 +200,8 @@ export class Deletions {
 
   /** Deletions that wait in the outbox. */
   private get queued(): readonly Asked[] {
-    return this.outbox.changes.flatMap(({ change, state }) =>
-      change.kind === 'delete' && state !== 'refused' ? change : [],
+    return this.outbox.changes.flatMap(({ change, state, isStale }) =>
+      change.kind === 'delete' && state !== 'refused' && !isStale ? change : [],
     );
   }
 
@@ -204,7 +216,7 @@ export class Deletions {
   private build(): DeletionsSnapshot {
     const { queued } = this;
     this.hadQueued = queued.length > 0;
-    const open = [...this.all.values()].filter((one) => !one.forEveryone);
+    const open = [...this.all.values()].filter((one) => !one.forEveryone && this.isCurrent(one));
     const asked = new Map(this.done);
     for (const { conversationId, seqs, forEveryone } of [...open, ...queued]) {
       if (forEveryone) continue;

@@ -30,6 +30,7 @@ import { t } from '../i18n/translate.js';
 import styles from './sidebar.module.css';
 
 const NamePrompt = lazy(async () => (await import('./banners/name-prompt.js')).NamePrompt);
+const RewindNotes = lazy(async () => (await import('./banners/rewind-notes.js')).RewindNotes);
 const NewDeviceNote = lazy(async () => (await import('./banners/new-device-note.js')).NewDeviceNote);
 
 const nothing: TypedSearch = { filters: [], text: '' };
@@ -136,6 +137,9 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
       {/* The most urgent first. */}
       <div className={styles.notes}>
         <LazyBoundary>
+          <RewindNotes />
+</LazyBoundary>
+<LazyBoundary>
           <NewDeviceNote />
         </LazyBoundary>
         <LazyBoundary>

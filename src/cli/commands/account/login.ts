@@ -1,3 +1,4 @@
+import { logOut } from '../../../client/login/log-out.js';
 import type { Command } from 'commander';
 import { openBrowser } from '../../../client-node/open-browser.js';
 import { ClientError } from '../../../client/client-error.js';
@@ -87,7 +88,7 @@ export function addSessionCommands(program: Command): void {
     .action(
       act(async (session) => {
         const { client, saved } = await session.loggedIn();
-        await client.logOut();
+        if (!(await logOut(client))) session.output.note('No server could end the session: it is only removed from this device.');
         await session.logOut(saved);
         session.output.print(`${printable(saved.username)} is logged out.`, { username: saved.username });
       }),

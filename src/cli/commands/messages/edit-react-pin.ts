@@ -37,6 +37,7 @@ export function addChangeCommands(program: Command): void {
         }
         const text = await textToSend(session, words);
         const edited = await client.changes.edit({ ...message, text });
+        session.sent?.update(edited);
         session.output.print('Edited.', messageJson(edited));
       }),
     );
@@ -139,6 +140,7 @@ export function addChangeCommands(program: Command): void {
         const clientMessageId = id ?? client.random.id();
         const target = await findTarget(client, to);
         const message = await client.sendMessage({ target, text: '', clientMessageId, forward });
+        session.sent?.add(message, { target, forward });
         session.output.print(`Sent, number ${message.seq}.`, messageJson(message));
       }),
     );

@@ -9,8 +9,9 @@ import { entryJson } from '../../json/chat-json.js';
 import { localTime, table } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
 import { preview, sendAll, shownKey } from '../../session/outbox-sending.js';
+import { handleLost } from './outbox-lost.js';
 
-type OutboxOptions = { readonly send?: boolean; readonly again?: string; readonly drop?: string };
+type OutboxOptions = { readonly send?: boolean; readonly again?: string; readonly drop?: string; readonly lost?: boolean };
 
 export function addOutboxCommand(program: Command): void {
   program
@@ -18,10 +19,15 @@ export function addOutboxCommand(program: Command): void {
     .option('--send', 'try to send now')
     .option('--again <key>', 'send a refused message again, as a new one')
     .option('--drop <key>', "delete a message; 'all' deletes every one")
+    .option('--lost', 'act on sent messages that a restore has lost')
     .description('list messages that are waiting to be sent, and refused ones')
     .addHelpText('after', examples('holdfast outbox', 'holdfast outbox --send', 'holdfast outbox --drop all'))
     .action(
-      act<OutboxOptions>(async (session, _args, { send, again, drop }) => {
+      act<OutboxOptions>(async (session, _args, { send, again, drop, lost }) => {
+        if (lost) {
+ await handleLost(session, { send, again, drop });
+ return;
+}
         const { client, saved } = await session.loggedIn();
         const outbox = await session.outbox(client, saved);
         if (drop !== undefined) {

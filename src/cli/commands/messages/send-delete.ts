@@ -101,6 +101,7 @@ The same --id with another text is refused. --known limits the search for the id
         const conversationId = await conversationOf(client, who);
         const seqs = numbers.map(Number);
         await client.deleteMessages({ conversationId, seqs, forEveryone });
+        session.sent?.remove(conversationId, seqs);
         const json = { conversation_id: conversationId, seqs, for_everyone: forEveryone };
         session.output.print(forEveryone ? 'Deleted for everyone.' : 'Deleted for you.', json);
       }),

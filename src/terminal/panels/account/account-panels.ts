@@ -1,3 +1,4 @@
+import { logOut } from '../../../client/login/log-out.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { printable } from '../../../client/display-text/printable.js';
 import type { People } from '../../../client/people.js';
@@ -42,7 +43,7 @@ export class AccountPanels {
   async logOut(): Promise<void> {
     const { session, logins } = this.parts;
     await this.parts.leave(async () => {
-      await session.client.logOut();
+      await logOut(session.client);
       await logins.forget(session.saved);
     });
   }

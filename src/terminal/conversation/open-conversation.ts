@@ -129,6 +129,17 @@ export class OpenConversation {
     return this.target.username === undefined && !this.isLeft;
   }
 
+  /** Forgets all message numbers. What is being written stays, as a new message. */
+  rewind(): void {
+    if (this.draft.purpose?.kind !== 'unsent') this.draft.purpose = undefined;
+    this.draft.left = undefined;
+    this.scroll.selected = undefined;
+    this.unfolded.clear();
+    this.fresh = undefined;
+    this.wanted = undefined;
+    this.marked = 0;
+  }
+
   /** Goes to a message, however far back, and selects it. */
   async goTo(seq: number): Promise<void> {
     this.isPlaced = true;

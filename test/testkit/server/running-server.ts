@@ -23,5 +23,5 @@ export async function startServer(config: object = {}) {
   });
   ends(() => server.close());
   await server.start();
-  return { address: server.listening.server, webAddress: server.listening.web };
+  return { address: server.listening.server, webAddress: server.listening.web, close: () => server.close() };
 }

@@ -11,7 +11,11 @@ const identitySchema = nameSchema.extend({ createTime: z.number() });
 const recordSchema = identitySchema.extend({
   generation: z.number(),
   clientMessageId: z.string(),
-  target: z.object({ conversationId: z.string(), username: z.string().optional(), group: z.string().optional() }),
+  target: z.object({
+    conversationId: z.string(),
+    username: z.string().optional(),
+    group: z.string().optional(),
+  }),
   text: z.string(),
   fileNames: z.array(z.string()),
   replyTo: z.number().optional(),
@@ -37,7 +41,12 @@ export class SentFolder implements SentStorage {
       const [, generation, seq, createTime, id] = /^(\d+)\.(\d+)\.(\d+)\.(.+)\.json$/.exec(name) ?? [];
       if (id === undefined) return [];
       const conversationId = decodeURIComponent(id);
-      return { generation: Number(generation), seq: Number(seq), createTime: Number(createTime), conversationId };
+      return {
+        generation: Number(generation),
+        seq: Number(seq),
+        createTime: Number(createTime),
+        conversationId,
+      };
     });
   }
 

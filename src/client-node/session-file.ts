@@ -47,7 +47,13 @@ export class SessionFile {
     try {
       const { accountId, token, rewind, ...saved } = sessionSchema.parse(JSON.parse(text));
       const known = await this.servers.load(saved.username);
-      return { username: saved.username, accountId, token, servers: known?.servers ?? [defaultServer], ...(rewind && { rewind }) };
+      return {
+        username: saved.username,
+        accountId,
+        token,
+        servers: known?.servers ?? [defaultServer],
+        ...(rewind && { rewind }),
+      };
     } catch (cause) {
       if (cause instanceof StateError) throw cause;
       throw new StateError(`${path} is damaged: remove it and log in again`, { cause });
@@ -103,7 +109,11 @@ export class SessionFile {
   /** Saves a rewind with a session, unless another session or a later rewind has replaced it. */
   async saveRewind({ username, token }: SavedSession, rewind: Rewind): Promise<void> {
     const [session, path] = [await this.find(username), this.pathOf(username)];
-    if (path !== undefined && session?.token === token && (session.rewind?.generation ?? 0) < rewind.generation)
+    if (
+      path !== undefined &&
+      session?.token === token &&
+      (session.rewind?.generation ?? 0) < rewind.generation
+    )
       await writeSession(path, { ...session, rewind });
   }
 
@@ -124,6 +134,12 @@ export class SessionFile {
   }
 }
 
-async function writeSession(path: string, { username, accountId, token, rewind }: Omit<SavedSession, 'servers'>): Promise<void> {
-  await writePrivateFile(path, `${JSON.stringify({ version: 1, username, accountId, token, rewind }, null, 2)}\n`);
+async function writeSession(
+  path: string,
+  { username, accountId, token, rewind }: Omit<SavedSession, 'servers'>,
+): Promise<void> {
+  await writePrivateFile(
+    path,
+    `${JSON.stringify({ version: 1, username, accountId, token, rewind }, null, 2)}\n`,
+  );
 }

@@ -64,7 +64,14 @@ export class ChatSession {
     const sender = new ClientSender(own, tryFor);
     own.rewinds.learn(saved.rewind);
     const history = new OutboxHistory(own, new SentLog(options.sent ?? new MemorySentStorage(), own.rewinds));
-    const outbox = await Outbox.open({ storage, sender, history, files: options.files?.(own), clock, random });
+    const outbox = await Outbox.open({
+      storage,
+      sender,
+      history,
+      files: options.files?.(own),
+      clock,
+      random,
+    });
     return new ChatSession(identity, own, outbox, history, refusals);
   }
 
@@ -91,9 +98,9 @@ export class ChatSession {
       ...options,
       onState: (state) => {
         if (state.state === 'connected') {
- this.outbox.wake();
- this.sent.prune(this.client.clock.time());
-}
+          this.outbox.wake();
+          this.sent.prune(this.client.clock.time());
+        }
         options.onState?.(state);
       },
     });

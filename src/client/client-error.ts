@@ -98,7 +98,11 @@ export class ClientError extends Error {
       const [retry] = error.findDetails(RetryInfoSchema);
       const delay = retry?.retryDelay;
       const retryDelay = delay && Number(delay.seconds) * 1_000 + delay.nanos / 1_000_000;
-      return new ClientError(error.code, info.reason, error.rawMessage, { retryDelay, rewind: decodeRewind(info.metadata), cause });
+      return new ClientError(error.code, info.reason, error.rawMessage, {
+        retryDelay,
+        rewind: decodeRewind(info.metadata),
+        cause,
+      });
     }
     // There is no answer, or it is not from a Holdfast server but from a proxy, for example.
     if (wasNotSent(error)) return ClientError.ofConnection('UNREACHABLE', cause);
@@ -112,7 +116,8 @@ export class ClientError extends Error {
   }
 
   static messageRewound(): ClientError {
-    const message = 'The service was restored, and the message that this refers to may be lost: check the conversation.';
+    const message =
+      'The service was restored, and the message that this refers to may be lost: check the conversation.';
     return new ClientError(Code.FailedPrecondition, 'MESSAGE_REWOUND', message);
   }
 

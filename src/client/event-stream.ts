@@ -94,7 +94,11 @@ export class EventStream {
   /** The position after the last delivered event. */
   get position(): StreamPosition {
     const { resumeToken, generation } = this;
-    return { resumeToken, delivered: Object.fromEntries(this.sinceToken), ...(generation ? { generation } : {}) };
+    return {
+      resumeToken,
+      delivered: Object.fromEntries(this.sinceToken),
+      ...(generation ? { generation } : {}),
+    };
   }
 
   /**

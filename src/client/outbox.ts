@@ -59,7 +59,12 @@ export class Outbox {
   /** The edits, deletions and reactions, like `entries`. */
   get changes(): readonly ChangeEntry[] {
     this.changeSnapshot ??= [...this.items.values()].flatMap((item) =>
-      item.record.change ? { ...changeView(item, item.record.change), ...(this.parts.history?.isStale(item.record) && { isStale: true as const }) } : [],
+      item.record.change
+        ? {
+            ...changeView(item, item.record.change),
+            ...(this.parts.history?.isStale(item.record) && { isStale: true as const }),
+          }
+        : [],
     );
     return this.changeSnapshot;
   }
@@ -138,7 +143,10 @@ export class Outbox {
    * Adds an edit, a deletion or a reaction, like `add`, and returns its key. `changes` has it at once. An empty text is left
    * to the server, which accepts it for a message with files. `origin`: for numbers that may come from before a rewind.
    */
-  async change(change: MessageChange, origin: Pick<OutboxRecord, 'generation' | 'referents'> = {}): Promise<string> {
+  async change(
+    change: MessageChange,
+    origin: Pick<OutboxRecord, 'generation' | 'referents'> = {},
+  ): Promise<string> {
     if (change.kind === 'edit' && change.text !== '') checkText(change.text);
     const { clock, random } = this.parts;
     const key = random.id();
@@ -149,7 +157,8 @@ export class Outbox {
   /** The version of a message that the user sees: its last waiting edit, or the stored one. Read it when editing begins. */
   baseOf(message: Message): EditBase {
     const waiting = this.changes.findLast(
-      ({ change, state, isStale }) => !isStale && state !== 'refused' && change.kind === 'edit' && affects(change, message),
+      ({ change, state, isStale }) =>
+        !isStale && state !== 'refused' && change.kind === 'edit' && affects(change, message),
     );
     return waiting ? { clientEditId: waiting.key } : { editTime: message.editTime };
   }

@@ -502,7 +502,9 @@ export class Timeline {
   }
 
   private get changes(): readonly ChangeEntry[] {
-    return this.parts.outbox.changes.filter(({ change, isStale }) => !isStale && change.conversationId === this.id);
+    return this.parts.outbox.changes.filter(
+      ({ change, isStale }) => !isStale && change.conversationId === this.id,
+    );
   }
 
   private get unconfirmed(): readonly Unconfirmed[] {
@@ -688,8 +690,12 @@ export class Timeline {
     try {
       return await people.with(this.request({ pageSize, ...bound }), peopleInMessage);
     } catch (error) {
-      if (error instanceof ClientError && error.reason === 'CONVERSATION_NOT_FOUND') this.hide();
-      throw error;
+      if (!(error instanceof ClientError) || error.reason !== 'CONVERSATION_NOT_FOUND') throw error;
+      this.hide();
+      if (this.id === undefined || this.name === undefined || !this.parts.client.rewinds.latest) throw error;
+      // A rewind has lost this direct conversation. The next message to the person begins it again.
+      this.id = undefined;
+      return this.read(bound);
     }
   }
 

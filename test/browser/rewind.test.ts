@@ -21,7 +21,8 @@ async function start() {
   const ann = await browser.person({ keepsPage: true });
   ann.nodesFail = true;
   const { page } = ann;
-  const logged = (count: number) => eventually(`${count} are logged`, async () => (await page.evaluate(countSent)) === count);
+  const logged = (count: number) =>
+    eventually(`${count} are logged`, async () => (await page.evaluate(countSent)) === count);
   await ann.signUp(service.webAddress, 'ann');
   await ann.talkTo('ben');
   await ann.say('ben', 'kept');

@@ -20,15 +20,30 @@ async function start() {
   const service = await rewoundService();
   const servers = [service.address];
   const [saved, { token }] = [await signUp(servers, 'ann'), await signUp(servers, 'ben')];
-  const session = await ChatSession.open({ client: clientOf(servers), saved, storage: new MemoryOutboxStorage() });
+  const session = await ChatSession.open({
+    client: clientOf(servers),
+    saved,
+    storage: new MemoryOutboxStorage(),
+  });
   const model = new ChatModel(session, { groups: true, threads: true });
   model.start();
   onTestFinished(() => model.close());
   const { outbox } = session;
   const drained = () =>
-    eventually('nothing waits', () => [...outbox.entries, ...outbox.changes].every(({ state }) => state === 'refused'));
+    eventually('nothing waits', () =>
+      [...outbox.entries, ...outbox.changes].every(({ state }) => state === 'refused'),
+    );
   const ben = (address = service.address) => clientOf([address]).as(token);
-  return { service, saved, session, model, outbox, drained, ben, lost: new LostMessages(session.client, session.sent) };
+  return {
+    service,
+    saved,
+    session,
+    model,
+    outbox,
+    drained,
+    ben,
+    lost: new LostMessages(session.client, session.sent),
+  };
 }
 
 it('nothing that waits hits a message that has taken over a number, and lost messages are sent again once', async () => {
@@ -49,7 +64,8 @@ it('nothing that waits hits a message that has taken over a number, and lost mes
   await service.restore();
   await outbox.change({ kind: 'edit', conversationId, seq: 5, text: 'five!' });
   await outbox.change({ kind: 'delete', conversationId, seqs: [6], forEveryone: false });
-  for (const seq of [1, 3]) await outbox.change({ kind: 'react', conversationId, seq, emoji: '👍', remove: false });
+  for (const seq of [1, 3])
+    await outbox.change({ kind: 'react', conversationId, seq, emoji: '👍', remove: false });
   await timeline.send('reply', { replyTo: 3 });
   await timeline.send('waiting');
   timeline.markRead(6);
@@ -61,8 +77,13 @@ it('nothing that waits hits a message that has taken over a number, and lost mes
   await drained();
 
   const expected = ['first', 'kept', 'a', 'b', 'c', 'd', 'waiting'];
-  await eventually('the new history is shown', () => texts(timeline.getSnapshot().messages).join() === expected.join());
-  await expect(pinned.changes.pin({ conversationId, seq: 3 })).rejects.toMatchObject({ reason: 'MESSAGE_REWOUND' });
+  await eventually(
+    'the new history is shown',
+    () => texts(timeline.getSnapshot().messages).join() === expected.join(),
+  );
+  await expect(pinned.changes.pin({ conversationId, seq: 3 })).rejects.toMatchObject({
+    reason: 'MESSAGE_REWOUND',
+  });
   expect(texts((await read(ben())).filter(({ reactions }) => reactions))).toEqual(['first']);
   expect((await session.client.getConversation({ conversationId })).unreadCount).toBeGreaterThanOrEqual(4);
   expect(outbox.changes).toEqual([]);
@@ -71,12 +92,16 @@ it('nothing that waits hits a message that has taken over a number, and lost mes
   expect(texts(await read(ben()))).toEqual(expected);
 
   await Promise.all([lost.resend(), new LostMessages(session.client, session.sent).resend()]);
-  expect((await read(ben())).slice(7)).toMatchObject([{ text: 'three!' }, { text: 'five!' }, { text: 'seven', replyTo: 8 }]);
+  expect((await read(ben())).slice(7)).toMatchObject([
+    { text: 'three!' },
+    { text: 'five!' },
+    { text: 'seven', replyTo: 8 },
+  ]);
   expect(await lost.check()).toEqual([]);
 });
 
 it('says what is lost with a message, and never goes back to the old server', async () => {
-  const { service, saved, session, outbox, drained, ben, lost } = await start();
+  const { service, saved, session, model, outbox, drained, ben, lost } = await start();
   const { client } = session;
   const kept = { conversationId: (await client.groups.create({ title: 'Kept', usernames: ['ben'] })).id };
   await service.backUp();
@@ -84,14 +109,17 @@ it('says what is lost with a message, and never goes back to the old server', as
   const root = await ben().sendMessage({ target: kept, text: 'root', clientMessageId: 'root' });
   await outbox.add({ target: kept, text: 'thread', threadSeq: root.seq });
   await outbox.add({ target: gone, text: 'group' });
-  await outbox.add({ target: { username: 'ben' }, text: 'direct' });
+  const direct = model.open({ username: 'ben' });
+  await direct.send('direct');
   await drained();
   await service.restore();
   await service.serve('restored');
   await client.listSessions();
+  await eventually('the conversation can begin again', () => direct.conversationId === undefined);
   const lacking = (await lost.check()).map(({ text, lacks }) => [text, lacks] as const);
   expect(Object.fromEntries(lacking)).toEqual({ thread: ['thread'], group: ['conversation'], direct: [] });
   expect(await lost.resend()).toBe(2);
+  await eventually('it is shown', () => direct.getSnapshot().messages.length === 1);
   expect(texts(lost.getSnapshot())).toEqual(['group']);
   await lost.discard();
   expect(await lost.check()).toEqual([]);
@@ -128,7 +156,11 @@ it('the command line and the terminal client offer lost messages, and a logout l
   await service.restore();
   await service.serve('restored');
 
-  await screen.answer(['has lost 1 of your messages', '\u000f'], ['lost messages', 'r'], ['from the terminal', 's']);
+  await screen.answer(
+    ['has lost 1 of your messages', '\u000f'],
+    ['lost messages', 'r'],
+    ['from the terminal', 's'],
+  );
   await screen.shows('Done.');
   expect((await shell.run(['delete', 'ben', '2'])).err).toContain('MESSAGE_REWOUND');
   expect((await shell.run(['read', 'ben'])).err).toContain('has lost 1 of your messages');

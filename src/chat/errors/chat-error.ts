@@ -179,7 +179,10 @@ export const reasons = {
   ],
   IMPORT_UNFINISHED: ['UNAVAILABLE', 'Data is being imported into this server: try again after the import.'],
   HISTORY_REWOUND: ['UNAVAILABLE', 'The service was restored to an earlier state: load your data again.'],
-  SERVER_SUPERSEDED: ['UNAVAILABLE', 'This server has an older history than this device has seen: ask its operator.'],
+  SERVER_SUPERSEDED: [
+    'UNAVAILABLE',
+    'This server has an older history than this device has seen: ask its operator.',
+  ],
   UPGRADE_UNFINISHED: [
     'FAILED_PRECONDITION',
     'A server of this service still runs an older version that does not support this: upgrade all servers first.',

@@ -25,7 +25,9 @@ export function act<Options extends object>(
     const command = received.at(-1) as Command;
     const session = new CliSession(command.optsWithGlobals<GlobalOptions>(), process.env);
     const args = argumentsOf(command);
-    session.hasNumbers = command.registeredArguments.some((one, at) => /^numbers?$/.test(one.name()) && at < args.length);
+    session.hasNumbers = command.registeredArguments.some(
+      (one, at) => /^numbers?$/.test(one.name()) && at < args.length,
+    );
     try {
       await action(session, args, command.opts<Options>());
       await mindOutbox(session, command.name() === 'login');

@@ -97,7 +97,10 @@ export async function mindOutbox(session: CliSession, sends: boolean): Promise<v
 export async function mindLost(session: CliSession): Promise<void> {
   try {
     const { length = 0 } = (await session.lostMessages()?.check()) ?? {};
-    if (length > 0) session.output.note(`${lostSummary(length)} To see them: ${session.output.commandLine('outbox --lost')}`);
+    if (length > 0)
+      session.output.note(
+        `${lostSummary(length)} To see them: ${session.output.commandLine('outbox --lost')}`,
+      );
   } catch (error) {
     if (!asCliError(error)) throw error;
   }

@@ -62,7 +62,10 @@ export class ServerChoice {
   }
 
   /** A client that is not logged in. */
-  connect(servers: readonly string[], stored: Pick<ChatClientOptions, 'onServers' | 'rewind' | 'onRewind'> = {}): ChatClient {
+  connect(
+    servers: readonly string[],
+    stored: Pick<ChatClientOptions, 'onServers' | 'rewind' | 'onRewind'> = {},
+  ): ChatClient {
     const { transports, security, trusted } = this;
     const create = security.tls ? transports.secure({ ca: trusted }) : transports.create;
     const createTransport: typeof create = (...args) => {

@@ -166,9 +166,9 @@ export class CliSession {
   async logOut({ username, accountId }: SessionIdentity): Promise<void> {
     this.saved = undefined;
     await following(`${username} is logged out`, async () => {
- await this.file.remove(username);
- await new SentFolder(this.stateFolder, accountId).clear();
-});
+      await this.file.remove(username);
+      await new SentFolder(this.stateFolder, accountId).clear();
+    });
   }
 
   /** Removes everything of a deleted account from this machine. */
@@ -359,7 +359,9 @@ export class CliSession {
     await this.servers.secure(this.servers.relevant(known));
     // A login also replaces a damaged session file.
     const earlier = this.servers.relevant(known) && (await this.file.find(username).catch(() => undefined));
-    this.client = this.servers.connect(named ?? known?.servers ?? [defaultServer], { rewind: earlier?.rewind });
+    this.client = this.servers.connect(named ?? known?.servers ?? [defaultServer], {
+      rewind: earlier?.rewind,
+    });
     return this.client;
   }
 

@@ -142,7 +142,8 @@ export class OutboxDelivery {
     const kept = await storage.get(before.key);
     stop.signal.throwIfAborted();
     // Another process may have rebased, delivered or edited it meanwhile.
-    const isSame = kept?.text === before.text && kept.generation === before.generation && kept.tried === before.tried;
+    const isSame =
+      kept?.text === before.text && kept.generation === before.generation && kept.tried === before.tried;
     if (isSame) await (rebased ? storage.put(rebased) : storage.remove(before.key));
     this.adopt(item, isSame ? rebased : kept);
     return isSame && rebased?.refusal && !before.refusal ? { type: 'refused', entry: view(item) } : undefined;
@@ -179,12 +180,15 @@ export class OutboxDelivery {
     if (isEditedElsewhere(message, sent)) {
       // A server refuses this edit, and the user chooses between the texts.
       const { conversationId, seq } = message;
-      const edit = { generation: sent.generation, ...changeRecord(
-        { kind: 'edit', conversationId, seq, text: sent.text, base: {} },
-        `${key}-edit`,
-        sent.order,
-        sent.addTime,
-      ) };
+      const edit = {
+        generation: sent.generation,
+        ...changeRecord(
+          { kind: 'edit', conversationId, seq, text: sent.text, base: {} },
+          `${key}-edit`,
+          sent.order,
+          sent.addTime,
+        ),
+      };
       await storage.put(edit);
       if (!this.items.has(edit.key)) this.items.set(edit.key, newItem(edit));
     }

@@ -32,7 +32,8 @@ export async function findLost(search: Search): Promise<readonly LostMessage[]> 
   const conversations = new Map<string, SentRecord[]>();
   for (const key of keys.sort((a, b) => a.generation - b.generation || a.seq - b.seq)) {
     const record = await storage.get(key);
-    if (record) conversations.set(key.conversationId, [...(conversations.get(key.conversationId) ?? []), record]);
+    if (record)
+      conversations.set(key.conversationId, [...(conversations.get(key.conversationId) ?? []), record]);
   }
   const lost: LostMessage[] = [];
   for (const [id, records] of conversations) lost.push(...(await findIn(id, records, search)));
@@ -46,7 +47,9 @@ async function findIn(
 ): Promise<readonly LostMessage[]> {
   const history = new KeptHistory(client, rewind, options);
   const conversation = await unlessRefused(client.getConversation({ conversationId }, options));
-  const seqs = new Set(records.flatMap(({ seq, replyTo = seq, threadSeq = seq }) => [seq, replyTo, threadSeq]));
+  const seqs = new Set(
+    records.flatMap(({ seq, replyTo = seq, threadSeq = seq }) => [seq, replyTo, threadSeq]),
+  );
   const present = await history.messages(conversationId, [...seqs]);
   const retention = (conversation?.group?.retentionDays ?? 0) * day || Infinity;
   const lost: LostMessage[] = [];

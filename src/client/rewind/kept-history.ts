@@ -38,9 +38,12 @@ export class KeptHistory {
    * How to send a message that came after `seq` before the rewind. Every copy of it, old or new, comes after the returned
    * `knownSeq`. Undefined if the conversation is gone.
    */
-  async resume(target: Target, seq: number): Promise<{ readonly target: Target; readonly knownSeq: number } | undefined> {
+  async resume(
+    target: Target,
+    seq: number,
+  ): Promise<{ readonly target: Target; readonly knownSeq: number } | undefined> {
     const { client, options } = this;
-    for (let beforeSeq = seq + 1; ; ) {
+    for (let beforeSeq = seq + 1; ;) {
       const page = await unlessRefused(client.listMessages({ target, beforeSeq, pageSize }, options));
       if (!page) break;
       const kept = page.items.find(({ createTime }) => createTime <= this.rewind.keptUntil);

@@ -33,7 +33,8 @@ export class LostMessages {
   /** Checks now and after each rewind, until the signal aborts. */
   watch(signal: AbortSignal): void {
     const check = (): void => {
-      if (!signal.aborted) this.check(signal).catch(() => this.client.clock.wait(retryDelay, signal).then(check));
+      if (!signal.aborted)
+        this.check(signal).catch(() => this.client.clock.wait(retryDelay, signal).then(check));
     };
     const stops = [this.client.rewinds.subscribe(check), this.sent.onStaleChange.add(check)];
     signal.addEventListener('abort', () => stops.forEach((stop) => stop()));
@@ -60,7 +61,10 @@ export class LostMessages {
         // A reply follows a message that was lost too, and has a new number now.
         const renumber = (seq: number | undefined) => {
           const earlier = lost.find(
-            (other) => other.seq === seq && other.conversationId === one.conversationId && other.generation === one.generation,
+            (other) =>
+              other.seq === seq &&
+              other.conversationId === one.conversationId &&
+              other.generation === one.generation,
           );
           return earlier ? stored.get(earlier)?.seq : seq;
         };

@@ -14,6 +14,8 @@ export function lostSummary(count: number): string {
 
 /** What keeps a message from being sent again as it was, in English. Empty if nothing does. */
 export function lostDetails({ lacks, fileNames, refusal }: LostMessage): string {
-  const texts = lacks.map((lack) => (lack === 'files' ? `${lackTexts.files} ${fileNames.join(', ')}` : lackTexts[lack]));
+  const texts = lacks.map((lack) =>
+    lack === 'files' ? `${lackTexts.files} ${fileNames.join(', ')}` : lackTexts[lack],
+  );
   return [...(refusal === undefined ? [] : [refusal]), ...texts].join(' ');
 }

@@ -25,7 +25,8 @@ export class SentLog {
 
   add(message: Message, { target, forward, quietly, referents }: Origin): void {
     if (message.deleted) return;
-    const { conversationId, seq, createTime, clientMessageId, replyTo, threadSeq, alsoToGroup, title } = message;
+    const { conversationId, seq, createTime, clientMessageId, replyTo, threadSeq, alsoToGroup, title } =
+      message;
     const record = {
       ...{ generation: this.rewinds.generation, conversationId, seq, createTime, clientMessageId },
       ...{ threadSeq, alsoToGroup, title, forward, quietly, referents },
@@ -43,7 +44,7 @@ export class SentLog {
     const { generation } = this.rewinds;
     this.removeKeys((keys) =>
       keys
-        .filter((key) => key.generation === generation)
+        .filter((key) => key.generation >= generation)
         .sort((a, b) => b.createTime - a.createTime)
         .filter(({ createTime }, at) => at >= maxRecords || now - createTime > maxAge),
     );
@@ -59,14 +60,19 @@ export class SentLog {
     const key = { ...message, generation: this.rewinds.generation };
     this.write(async () => {
       const record = await this.storage.get(key);
-      if (record) await (message.deleted ? this.storage.remove(key) : this.storage.put({ ...record, text: ownText(message) }));
+      if (record)
+        await (message.deleted
+          ? this.storage.remove(key)
+          : this.storage.put({ ...record, text: ownText(message) }));
     });
   }
 
   /** Without `seqs`: all of the conversation. */
   remove(conversationId: string, seqs?: readonly number[], generation = this.rewinds.generation): void {
     const isMeant = (key: SentKey) =>
-      key.generation === generation && key.conversationId === conversationId && (seqs?.includes(key.seq) ?? true);
+      key.generation === generation &&
+      key.conversationId === conversationId &&
+      (seqs?.includes(key.seq) ?? true);
     this.removeKeys((keys) => keys.filter(isMeant));
     if (generation !== this.rewinds.generation) this.onStaleChange.call();
   }
@@ -75,7 +81,10 @@ export class SentLog {
   async keepEdit(edit: SentRecord): Promise<void> {
     await this.turn;
     const key = (await this.storage.keys()).find(
-      (one) => one.generation === edit.generation && one.conversationId === edit.conversationId && one.seq === edit.seq,
+      (one) =>
+        one.generation === edit.generation &&
+        one.conversationId === edit.conversationId &&
+        one.seq === edit.seq,
     );
     const record = key && (await this.storage.get(key));
     await this.storage.put({ ...(record ?? edit), text: edit.text });
@@ -85,7 +94,9 @@ export class SentLog {
   /** The session has ended. `keepLost`: what the servers may have lost stays for the next login, like unsent messages. */
   clear({ keepLost = false } = {}): void {
     const { generation = 0, keptUntil = 0 } = this.rewinds.latest ?? {};
-    this.removeKeys((keys) => keys.filter((key) => !keepLost || key.generation === generation || key.createTime < keptUntil));
+    this.removeKeys((keys) =>
+      keys.filter((key) => !keepLost || key.generation === generation || key.createTime < keptUntil),
+    );
   }
 
   /** Resolves once everything is written. */

@@ -100,7 +100,8 @@ export class ThreadTimeline extends Timeline {
     const { mark } = threads;
     const page = await client.threads.listAnswers({ ...this.thread, ...request }, { signal });
     const { thread, root, items, nextPageToken } = page;
-    if (this.formerRoot && this.formerRoot.createTime !== root?.createTime) throw ClientError.messageRewound();
+    if (this.formerRoot && this.formerRoot.createTime !== root?.createTime)
+      throw ClientError.messageRewound();
     this.formerRoot = undefined;
     threads.merge([thread], mark);
     // The number is that of an answer, whose `threadSeq` leads to its thread.

@@ -75,7 +75,9 @@ export class Timelines {
   /** A message that any of them has loaded. */
   find(conversationId: string, seq: number): Message | undefined {
     return [...this.all]
-      .flatMap((timeline) => (timeline.conversationId === conversationId ? timeline.getSnapshot().messages : []))
+      .flatMap((timeline) =>
+        timeline.conversationId === conversationId ? timeline.getSnapshot().messages : [],
+      )
       .find((message) => message.seq === seq);
   }
 

@@ -184,7 +184,10 @@ export class Failover {
     return async (services, options) => {
       const { generation } = rewinds;
       const { address, transport } = services;
-      const usable = (origin ?? generation) === generation ? services : servicesOf(address, refuseNumberedWrites(transport));
+      const usable =
+        (origin ?? generation) === generation
+          ? services
+          : servicesOf(address, refuseNumberedWrites(transport));
       const response = await request(usable, options).finally(() => {
         if (rewinds.generation !== generation) throw ClientError.ofConnection('HISTORY_REWOUND');
       });
@@ -298,14 +301,14 @@ function isLate(error: unknown): error is ClientError {
 }
 
 function servicesOf(server: string, transport: Transport): Services {
- return {
-      address: server,
-      accounts: createClient(AccountService, transport),
-      sessions: createClient(SessionService, transport),
-      conversations: createClient(ConversationService, transport),
-      messages: createClient(MessageService, transport),
-      people: createClient(PeopleService, transport),
-      cluster: createClient(ClusterService, transport),
-      transport,
-    };
+  return {
+    address: server,
+    accounts: createClient(AccountService, transport),
+    sessions: createClient(SessionService, transport),
+    conversations: createClient(ConversationService, transport),
+    messages: createClient(MessageService, transport),
+    people: createClient(PeopleService, transport),
+    cluster: createClient(ClusterService, transport),
+    transport,
+  };
 }

@@ -15,5 +15,7 @@ export function refuseNumberedWrites(transport: Transport): Transport {
 /** In the API, the names of all fields with message numbers end in `seq` or `seqs`. */
 function hasSeq(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return false;
-  return Object.entries(value).some(([name, field]) => (/seqs?$/i.test(name) ? Boolean(field) : hasSeq(field)));
+  return Object.entries(value).some(([name, field]) =>
+    /seqs?$/i.test(name) ? Boolean(field) : hasSeq(field),
+  );
 }

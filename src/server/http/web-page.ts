@@ -38,7 +38,10 @@ export class WebPage {
     // would keep the old policy.
     const policy = contentSecurityPolicy(this.base.addresses.webServers);
     const generation = path === '/' ? this.generation : undefined;
-    const tag = `W/"${file.hash}-${createHash('sha256').update(`${policy}${generation ?? ''}`).digest('base64url').slice(0, 8)}"`;
+    const tag = `W/"${file.hash}-${createHash('sha256')
+      .update(`${policy}${generation ?? ''}`)
+      .digest('base64url')
+      .slice(0, 8)}"`;
     const headers = {
       ...securityHeaders,
       'content-security-policy': policy,

@@ -48,7 +48,11 @@ export class Refusal {
   }
 
   get info(): ErrorInfo {
-    return create(ErrorInfoSchema, { reason: this.error.reason, domain, metadata: this.error.metadata ?? {} });
+    return create(ErrorInfoSchema, {
+      reason: this.error.reason,
+      domain,
+      metadata: this.error.metadata ?? {},
+    });
   }
 
   get retry(): RetryInfo | undefined {

@@ -65,7 +65,9 @@ export class Panels {
   showMenu(): void {
     this.navigation.showPanel(
       new ChoicePanel(this.navigation.panelOpener, 'Menu', '', [
-        ...(this.lost.getSnapshot().length > 0 ? [{ key: 'r', label: 'lost messages', run: () => this.showLost() }] : []),
+        ...(this.lost.getSnapshot().length > 0
+          ? [{ key: 'r', label: 'lost messages', run: () => this.showLost() }]
+          : []),
         { key: 'f', label: 'search messages', run: () => this.showSearch() },
         { key: 'g', label: 'groups', run: () => this.showGroups() },
         { key: 't', label: 'threads that you follow', run: () => this.threads.showFollowed() },

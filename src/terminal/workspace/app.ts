@@ -105,7 +105,12 @@ export class App {
     };
   }
 
-  private showLogin(username: string, why: string | undefined, servers: readonly string[] | undefined, rewind?: Rewind): void {
+  private showLogin(
+    username: string,
+    why: string | undefined,
+    servers: readonly string[] | undefined,
+    rewind?: Rewind,
+  ): void {
     const { logins } = this.parts;
     this.login = new LoginPage(
       {
@@ -143,7 +148,8 @@ export class App {
       quit,
       ring,
       run: runnerFor?.(saved),
-      onOver: (error) => void this.leaveWorkspace(workspace, { ...saved, rewind: client.rewinds.latest }, error),
+      onOver: (error) =>
+        void this.leaveWorkspace(workspace, { ...saved, rewind: client.rewinds.latest }, error),
     });
     this.login = undefined;
     this.workspace = workspace;
@@ -158,7 +164,12 @@ export class App {
   ): Promise<void> {
     if (this.workspace !== workspace) return;
     this.workspace = undefined;
-    this.showLogin(error ? saved.username : '', error && sentence(error), workspace.servers, error && saved.rewind);
+    this.showLogin(
+      error ? saved.username : '',
+      error && sentence(error),
+      workspace.servers,
+      error && saved.rewind,
+    );
     await workspace.close();
   }
 }

@@ -13,7 +13,10 @@ type RewindDependencies = {
 };
 
 /** Ends whatever holds a message number when the service is restored, and tells the person what is lost. */
-export function watchRewinds({ client, model, lost, navigation, warn }: RewindDependencies, signal: AbortSignal): void {
+export function watchRewinds(
+  { client, model, lost, navigation, warn }: RewindDependencies,
+  signal: AbortSignal,
+): void {
   const unsubscribe = client.rewinds.subscribe(() => {
     navigation.closePanel();
     navigation.open?.rewind();

@@ -143,7 +143,10 @@ export class Workspace {
     this.newDevices.start();
     const { navigation, data, panels, parts } = this;
     const warn = (text: string) => this.say(text, 'bad');
-    watchRewinds({ client: parts.session.client, model: data.model, lost: panels.lost, navigation, warn }, this.stop.signal);
+    watchRewinds(
+      { client: parts.session.client, model: data.model, lost: panels.lost, navigation, warn },
+      this.stop.signal,
+    );
   }
 
   /** Number of messages that were not sent yet. The next client of this account on this machine sends them. */

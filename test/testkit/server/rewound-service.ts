@@ -12,11 +12,21 @@ type History = 'old' | 'restored';
 export async function rewoundService() {
   const folder = await temporaryFolder();
   const [port, webPort] = await freePorts(2);
-  const configOf = (history: History) => ({ host: '127.0.0.1', port, web_port: webPort, server_data: join(folder, history) });
+  const configOf = (history: History) => ({
+    host: '127.0.0.1',
+    port,
+    web_port: webPort,
+    server_data: join(folder, history),
+  });
   const run = async (command: string, history: History, ...flags: string[]) => {
     const path = join(folder, `${history}.json`);
     await writeFile(path, JSON.stringify(configOf(history)));
-    const outcome = await new CommandLine(folder, server.address).start([command, join(folder, 'backup'), path, ...flags]);
+    const outcome = await new CommandLine(folder, server.address).start([
+      command,
+      join(folder, 'backup'),
+      path,
+      ...flags,
+    ]);
     expect(outcome).toMatchObject({ status: 0 });
   };
   let server = await startServer(configOf('old'));

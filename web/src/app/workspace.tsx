@@ -119,7 +119,10 @@ function useGeneration(route: Route): number {
     () =>
       rewinds.subscribe(() => {
         if (route.page === 'threads') go({ page: 'threads' });
-        if ((route.page === 'with' || route.page === 'conversation') && (route.thread ?? route.at) !== undefined)
+        if (
+          (route.page === 'with' || route.page === 'conversation') &&
+          (route.thread ?? route.at) !== undefined
+        )
           go({ ...route, thread: undefined, at: undefined });
       }),
     [rewinds, route],

@@ -168,7 +168,9 @@ export function WelcomePage({
             hint={isNew ? t('common.passwordHint') : undefined}
           />
           {problems.form !== undefined && <Notice look="bad">{problems.form}</Notice>}
-{problems.isSuperseded && <Button onClick={() => void forgetRewind()}>{t('lost.useAnyway')}</Button>}
+          {problems.isSuperseded && (
+            <Button onClick={() => void forgetRewind()}>{t('lost.useAnyway')}</Button>
+          )}
           <Button type="submit" look="main" busy={busy}>
             {isNew ? t('welcome.signUp') : t('common.logIn')}
           </Button>

@@ -86,7 +86,10 @@ export class Deletions {
   add(conversationId: string, seqs: readonly number[], forEveryone: boolean): void {
     if (seqs.length === 0) return;
     const generation = this.client.rewinds.latest?.generation;
-    const key = this.put({ conversationId, seqs, forEveryone, generation }, `${this.name}/${this.client.random.id()}`);
+    const key = this.put(
+      { conversationId, seqs, forEveryone, generation },
+      `${this.name}/${this.client.random.id()}`,
+    );
     this.own.add(key);
     this.keep(key, undoTime);
     if (forEveryone) void this.carryOut(key);
@@ -126,7 +129,8 @@ export class Deletions {
   /** The page closes, probably before the outbox can send anything. So this also asks a server directly. */
   leave(): void {
     for (const deletion of this.all.values())
-      if (this.own.has(deletion.key) && this.isCurrent(deletion)) this.client.deleteMessages(deletion).catch(() => undefined);
+      if (this.own.has(deletion.key) && this.isCurrent(deletion))
+        this.client.deleteMessages(deletion).catch(() => undefined);
     void this.flush();
   }
 
@@ -165,7 +169,13 @@ export class Deletions {
     const [deletion, place] = [this.all.get(key), this.places.get(key)];
     if (!deletion || place === undefined) return;
     const { conversationId, seqs, forEveryone, generation } = deletion;
-    const kept: Kept = { conversationId, seqs, forEveryone, generation, due: this.client.clock.time() + time };
+    const kept: Kept = {
+      conversationId,
+      seqs,
+      forEveryone,
+      generation,
+      due: this.client.clock.time() + time,
+    };
     this.storage.setItem(place, JSON.stringify(kept));
     if (!this.read(place)) this.places.delete(key);
   }

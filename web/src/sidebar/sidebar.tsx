@@ -138,8 +138,8 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
       <div className={styles.notes}>
         <LazyBoundary>
           <RewindNotes />
-</LazyBoundary>
-<LazyBoundary>
+        </LazyBoundary>
+        <LazyBoundary>
           <NewDeviceNote />
         </LazyBoundary>
         <LazyBoundary>

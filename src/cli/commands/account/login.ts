@@ -88,7 +88,8 @@ export function addSessionCommands(program: Command): void {
     .action(
       act(async (session) => {
         const { client, saved } = await session.loggedIn();
-        if (!(await logOut(client))) session.output.note('No server could end the session: it is only removed from this device.');
+        if (!(await logOut(client)))
+          session.output.note('No server could end the session: it is only removed from this device.');
         await session.logOut(saved);
         session.output.print(`${printable(saved.username)} is logged out.`, { username: saved.username });
       }),

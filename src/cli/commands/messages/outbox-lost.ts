@@ -5,7 +5,11 @@ import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { localTime } from '../../output/lines.js';
 import type { CliSession } from '../../session/session.js';
 
-type LostOptions = { readonly send: boolean | undefined; readonly again: string | undefined; readonly drop: string | undefined };
+type LostOptions = {
+  readonly send: boolean | undefined;
+  readonly again: string | undefined;
+  readonly drop: string | undefined;
+};
 
 /** Lists, resends or discards the messages that a restore has lost. */
 export async function handleLost(session: CliSession, { send, again, drop }: LostOptions): Promise<void> {
@@ -23,7 +27,9 @@ export async function handleLost(session: CliSession, { send, again, drop }: Los
   }
   if (drop !== undefined) {
     await lost.discard();
-    output.print(`Dropped ${found.length}.`, { dropped: found.map(({ clientMessageId }) => clientMessageId) });
+    output.print(`Dropped ${found.length}.`, {
+      dropped: found.map(({ clientMessageId }) => clientMessageId),
+    });
     return;
   }
   if (send) output.note(`Sent ${await lost.resend()} again.`);
@@ -40,5 +46,6 @@ export async function handleLost(session: CliSession, { send, again, drop }: Los
   }
   const hint = `To discard them: ${output.commandLine('outbox --lost --drop all')}`;
   if (!send) output.note(`To send them again: ${output.commandLine('outbox --lost --send')}\n${hint}`);
-  else if (lost.getSnapshot().length > 0) throw new CliError(exitStatus.refused, 'these messages cannot be sent again', { hint });
+  else if (lost.getSnapshot().length > 0)
+    throw new CliError(exitStatus.refused, 'these messages cannot be sent again', { hint });
 }

@@ -11,7 +11,12 @@ import { act, examples } from '../../session/command.js';
 import { preview, sendAll, shownKey } from '../../session/outbox-sending.js';
 import { handleLost } from './outbox-lost.js';
 
-type OutboxOptions = { readonly send?: boolean; readonly again?: string; readonly drop?: string; readonly lost?: boolean };
+type OutboxOptions = {
+  readonly send?: boolean;
+  readonly again?: string;
+  readonly drop?: string;
+  readonly lost?: boolean;
+};
 
 export function addOutboxCommand(program: Command): void {
   program
@@ -25,9 +30,9 @@ export function addOutboxCommand(program: Command): void {
     .action(
       act<OutboxOptions>(async (session, _args, { send, again, drop, lost }) => {
         if (lost) {
- await handleLost(session, { send, again, drop });
- return;
-}
+          await handleLost(session, { send, again, drop });
+          return;
+        }
         const { client, saved } = await session.loggedIn();
         const outbox = await session.outbox(client, saved);
         if (drop !== undefined) {

@@ -13,7 +13,12 @@ import type { Panel, PanelHost, View } from '../../widgets/panel.js';
 /** The messages that a restore has lost, with their whole texts for copying. */
 export class LostPanel implements Panel {
   readonly title = 'Lost messages';
-  readonly hints: readonly Hint[] = [['s', 'send again'], ['x', 'discard'], ['↑↓', 'scroll'], ['Esc', 'back']];
+  readonly hints: readonly Hint[] = [
+    ['s', 'send again'],
+    ['x', 'discard'],
+    ['↑↓', 'scroll'],
+    ['Esc', 'back'],
+  ];
   private top = 0;
   private isBusy = false;
   private status = '';
@@ -35,13 +40,20 @@ export class LostPanel implements Panel {
 
   view(columns: number, height: number): View {
     const rowsOf = (text: string, look: Look = {}) =>
-      text === '' ? [] : printable(text, true).split('\n').flatMap((line) => wrap(line, columns - 2)).map((line) => row(` ${line}`, look));
-    const messages = this.lost.getSnapshot().flatMap((one) => [
-      ...rowsOf(`To ${one.target.group ?? one.target.username ?? 'a conversation'}`, { bold: true }),
-      ...rowsOf(one.text),
-      ...rowsOf(lostDetails(one), { tone: 'bad' }),
-      row(''),
-    ]);
+      text === ''
+        ? []
+        : printable(text, true)
+            .split('\n')
+            .flatMap((line) => wrap(line, columns - 2))
+            .map((line) => row(` ${line}`, look));
+    const messages = this.lost
+      .getSnapshot()
+      .flatMap((one) => [
+        ...rowsOf(`To ${one.target.group ?? one.target.username ?? 'a conversation'}`, { bold: true }),
+        ...rowsOf(one.text),
+        ...rowsOf(lostDetails(one), { tone: 'bad' }),
+        row(''),
+      ]);
     const rows = [...rowsOf(this.status), ...messages];
     this.top = Math.max(0, Math.min(this.top, rows.length - height));
     return { rows: rows.slice(this.top, this.top + height) };

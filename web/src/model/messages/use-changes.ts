@@ -8,7 +8,9 @@ type Changes = Readonly<Record<'sending' | 'delayed' | 'refused', readonly Chang
 export function useChanges(): Changes {
   const { session, model } = useSession();
   const { outbox } = session;
-  const changes = useSyncExternalStore(model.subscribe, () => outbox.changes).filter(({ isStale }) => !isStale);
+  const changes = useSyncExternalStore(model.subscribe, () => outbox.changes).filter(
+    ({ isStale }) => !isStale,
+  );
   const isDelayed = useSyncExternalStore(
     model.subscribe,
     () =>

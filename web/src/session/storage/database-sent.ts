@@ -5,7 +5,13 @@ import { inTime } from './database.js';
 import { seal, unseal } from './sealed-text.js';
 import type { SealedText } from './sealed-text.js';
 
-type StoredKey = [accountId: string, generation: number, conversationId: string, seq: number, createTime: number];
+type StoredKey = [
+  accountId: string,
+  generation: number,
+  conversationId: string,
+  seq: number,
+  createTime: number,
+];
 
 interface SentSchema extends DBSchema {
   sent: { key: StoredKey; value: SealedText };
@@ -18,7 +24,12 @@ export class DatabaseSent implements SentStorage {
   async keys(): Promise<readonly SentKey[]> {
     const range = IDBKeyRange.bound([this.accountId], [this.accountId, []]);
     const keys = await withDatabase((database) => database.getAllKeys('sent', range));
-    return keys.map(([, generation, conversationId, seq, createTime]) => ({ generation, conversationId, seq, createTime }));
+    return keys.map(([, generation, conversationId, seq, createTime]) => ({
+      generation,
+      conversationId,
+      seq,
+      createTime,
+    }));
   }
 
   async get(key: SentKey): Promise<SentRecord | undefined> {
@@ -46,7 +57,9 @@ export class DatabaseSent implements SentStorage {
 
 /** Each action has its own connection, because browsers close idle ones. */
 async function withDatabase<T>(action: (database: IDBPDatabase<SentSchema>) => Promise<T>): Promise<T> {
-  const opening = openDB<SentSchema>('holdfast-sent', 1, { upgrade: (created) => void created.createObjectStore('sent') });
+  const opening = openDB<SentSchema>('holdfast-sent', 1, {
+    upgrade: (created) => void created.createObjectStore('sent'),
+  });
   const database = await inTime(opening, (late) => late.close());
   try {
     return await action(database);

@@ -23,6 +23,10 @@ export function saveRewind(rewind: Rewind): void {
 /** Accepts servers with any history again, and loads their page. */
 export async function forgetRewind(): Promise<void> {
   localStore.removeItem(rewindKey);
-  if ('caches' in window) await caches.open('page').then((cache) => cache.delete('/')).catch(() => undefined);
+  if ('caches' in window)
+    await caches
+      .open('page')
+      .then((cache) => cache.delete('/'))
+      .catch(() => undefined);
   location.reload();
 }

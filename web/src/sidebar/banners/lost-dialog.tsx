@@ -21,7 +21,11 @@ export function LostDialog({ lost, messages, onClose }: LostDialogProps) {
   const { busy, problem, run } = useAction();
   const canSend = messages.some(({ destination }) => destination);
   return (
-    <Dialog title={t('lost.title')} description={canSend ? t('lost.explanation') : t('lost.copyOnly')} onClose={onClose}>
+    <Dialog
+      title={t('lost.title')}
+      description={canSend ? t('lost.explanation') : t('lost.copyOnly')}
+      onClose={onClose}
+    >
       <ul className={styles.list}>
         {messages.map((message) => (
           <LostItem key={sentName(message)} message={message} />
@@ -56,10 +60,17 @@ function LostItem({ message }: { readonly message: LostMessage }) {
   return (
     <li className={styles.item}>
       <div className={styles.head}>
-        <span>{heading.filter((part) => part !== undefined).map(isolated).join(' · ')}</span>
+        <span>
+          {heading
+            .filter((part) => part !== undefined)
+            .map(isolated)
+            .join(' · ')}
+        </span>
         {text !== '' && <Button onClick={() => void copyText(text)}>{t('lost.copy')}</Button>}
       </div>
-      <p className={styles.text} dir="auto">{text}</p>
+      <p className={styles.text} dir="auto">
+        {text}
+      </p>
       {details !== '' && <p className={styles.details}>{details}</p>}
     </li>
   );

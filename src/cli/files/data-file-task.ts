@@ -1,5 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { addAbortSignal } from 'node:stream';
 import { TransferError } from '../../data/store-io/transfer-error.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
@@ -38,7 +39,8 @@ export async function runOnFile<T, Server extends KnowsStatuses>(
     if (status === undefined || !(error instanceof Error)) throw error;
     const isForeign = error instanceof TransferError && error.code === 'FOREIGN';
     const message = (isForeign ? await wrongFileHint(path) : undefined) ?? error.message;
-    throw new CliError(status, `${isOfFile(error) ? `${path} ` : ''}${message}`, { cause: error });
+    const name = path === '-' ? 'the backup' : path;
+    throw new CliError(status, `${isOfFile(error) ? `${name} ` : ''}${message}`, { cause: error });
   } finally {
     progress.clear();
     process.off('SIGINT', onSignal).off('SIGTERM', onSignal);
@@ -50,7 +52,7 @@ function isOfFile(error: Error): boolean {
   return error instanceof TransferError && ['FOREIGN', 'NEWER', 'TRUNCATED', 'DAMAGED'].includes(error.code);
 }
 
-/** Reads a file. Calls `onRead` with the number of bytes read so far. Throws CliError, or the signal's reason. */
+/** Reads a file, or - for standard input. `onRead` gets the bytes read so far. Throws CliError, or the signal's reason. */
 export async function* readFile(
   path: string,
   signal: AbortSignal,
@@ -58,7 +60,8 @@ export async function* readFile(
 ): AsyncGenerator<Uint8Array> {
   let read = 0;
   try {
-    for await (const chunk of createReadStream(path, { signal })) {
+    const stream = path === '-' ? addAbortSignal(signal, process.stdin) : createReadStream(path, { signal });
+    for await (const chunk of stream) {
       const bytes = chunk as Uint8Array;
       read += bytes.length;
       onRead(read);
@@ -90,7 +93,7 @@ export async function sizeOf(path: string): Promise<number> {
   return found.size;
 }
 
-function unreadable(path: string, cause: unknown): CliError {
+export function unreadable(path: string, cause: unknown): CliError {
   return new CliError(exitStatus.refused, `${path} cannot be read: ${whyUnreadable(cause)}`, { cause });
 }
 

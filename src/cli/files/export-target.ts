@@ -1,21 +1,41 @@
+import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { open, rename, rm } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
+import { FolderLock } from '../../platform/folder/folder-lock.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 
 /** The destination of an export. */
 export interface ExportTarget {
-  write(text: string): Promise<void>;
+  write(data: string | Uint8Array): Promise<void>;
   /** The export is complete. `check` reads the file before it gets its final name. */
   finish(check?: (path: string) => Promise<void>): Promise<void>;
   /** The export has failed. */
   discard(): Promise<void>;
 }
 
-/** Throws CliError if the file exists or cannot be created. */
-export async function openTarget(path: string): Promise<ExportTarget> {
-  return path === '-' ? new StandardOutput() : ExportFile.create(path);
+/**
+ * `replacesPart`: removes the partial file of a killed run instead of refusing it. Throws CliError if the file exists or
+ * cannot be created.
+ */
+export async function openTarget(path: string, { replacesPart = false } = {}): Promise<ExportTarget> {
+  if (path === '-') return new StandardOutput();
+  refuseExisting(path);
+  const lock = replacesPart ? await lockName(path) : undefined;
+  try {
+    if (lock) await rm(partOf(path), { force: true }).catch(() => undefined);
+    return await ExportFile.create(path, lock);
+  } catch (error) {
+    await lock?.release();
+    throw error;
+  }
+}
+
+/** Undefined if another run has the name, or the folder cannot be locked. Creating the file then reports why. */
+async function lockName(path: string): Promise<FolderLock | undefined> {
+  const purpose = createHash('sha256').update(basename(path)).digest('hex').slice(0, 16);
+  return FolderLock.acquire(dirname(path), purpose).catch(() => undefined);
 }
 
 /** A file that gets its final name only when it is complete and on the disk. Only its owner can read it. */
@@ -23,10 +43,10 @@ class ExportFile implements ExportTarget {
   private constructor(
     private readonly path: string,
     private readonly file: FileHandle,
+    private readonly lock: FolderLock | undefined,
   ) {}
 
-  static async create(path: string): Promise<ExportFile> {
-    refuseExisting(path);
+  static async create(path: string, lock: FolderLock | undefined): Promise<ExportFile> {
     const file = await open(partOf(path), 'wx', 0o600).catch((cause: unknown) => {
       const taken = (cause as NodeJS.ErrnoException).code === 'EEXIST';
       throw taken
@@ -36,11 +56,11 @@ class ExportFile implements ExportTarget {
           )
         : unwritable(path, cause);
     });
-    return new ExportFile(path, file);
+    return new ExportFile(path, file, lock);
   }
 
-  async write(text: string): Promise<void> {
-    await this.file.writeFile(text).catch((cause: unknown) => {
+  async write(data: string | Uint8Array): Promise<void> {
+    await this.file.writeFile(data).catch((cause: unknown) => {
       throw unwritable(this.path, cause);
     });
   }
@@ -59,6 +79,7 @@ class ExportFile implements ExportTarget {
       const folder = await open(dirname(this.path));
       await folder.sync();
       await folder.close();
+      await this.lock?.release();
     } catch (cause) {
       throw cause instanceof CliError ? cause : unwritable(this.path, cause);
     }
@@ -67,6 +88,7 @@ class ExportFile implements ExportTarget {
   async discard(): Promise<void> {
     await this.file.close().catch(() => undefined);
     await rm(partOf(this.path), { force: true });
+    await this.lock?.release();
   }
 }
 
@@ -76,9 +98,9 @@ class StandardOutput implements ExportTarget {
     process.stdout.removeAllListeners('error').on('error', () => undefined);
   }
 
-  async write(text: string): Promise<void> {
+  async write(data: string | Uint8Array): Promise<void> {
     await new Promise<void>((resolve, reject) => {
-      process.stdout.write(text, (cause) => {
+      process.stdout.write(data, (cause) => {
         if (cause) reject(unwritable('standard output', cause));
         else resolve();
       });
@@ -107,6 +129,7 @@ function refuseExisting(path: string): void {
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such folder',
   EACCES: 'this user may not write there',
+  EPIPE: 'its reader has closed the pipe',
   ENOSPC: 'the disk is full',
 };
 

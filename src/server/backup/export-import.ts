@@ -6,17 +6,17 @@ import type { ImportOutcome } from '../../data/export/read/import-store.js';
 import { checkExport } from '../../data/export/read/read-export.js';
 import { estimateLines, estimatePacked, exportStore } from '../../data/export/write/export-store.js';
 import { writeExport } from '../../data/export/write/write-export.js';
+import { RepositoryError } from '../../data/repository/repository-error.js';
 import { TransferError } from '../../data/store-io/transfer-error.js';
-import { FolderError } from '../../platform/folder/folder-error.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import { withBlobs } from '../blobs/with-blobs.js';
-import { ConfigError, readConfig } from '../config/config.js';
+import { readConfig } from '../config/config.js';
 import { readLocalConfig } from '../config/local-config.js';
 import { withDataSource } from '../operator/data-source.js';
 import type { Behind } from '../operator/data-source.js';
 import { openStore } from '../operator/open-store.js';
-import { StartError } from '../process/start-error.js';
+import { serveExitStatus } from '../process/exit-status.js';
 import { awaitSchema } from './await-schema.js';
 
 export type TransferOptions = {
@@ -91,11 +91,8 @@ export async function importData(
 
 /** The exit status for an expected error of these functions; undefined for a bug. */
 export function exitStatusOf(error: unknown): 1 | 2 | undefined {
-  if (error instanceof ConfigError) return 2;
-  const refused = [StartError, TransferError, StoreError, BlobError, FolderError].some(
-    (kind) => error instanceof kind,
-  );
-  return refused ? 1 : undefined;
+  const refused = [TransferError, RepositoryError, StoreError, BlobError].some((kind) => error instanceof kind);
+  return refused ? 1 : serveExitStatus(error);
 }
 
 async function* counted(

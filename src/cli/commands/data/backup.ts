@@ -1,201 +1,116 @@
+import { Option } from 'commander';
 import type { Command } from 'commander';
-import { ClientError } from '../../../client/client-error.js';
-import { AdminClient } from '../../../client/rpc/admin-client.js';
-import { serverClock } from '../../../client/transport/server-clock.js';
-import type { BackupCounts } from '../../../data/backup/backup-line.js';
-import type { TransferOptions } from '../../../server/backup/export-import.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
-import { amount, incomplete, readFile, runOnFile, sizeOf } from '../../files/data-file-task.js';
-import { openTarget } from '../../files/export-target.js';
-import { openSocket, operatorName } from '../../session/admin-session.js';
+import type { SourceOptions } from '../../files/backup-source.js';
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
-type NodeOption = { readonly nodeId?: string };
-type BackupOption = NodeOption & { readonly verify?: boolean };
-type RestoreOption = NodeOption & { readonly sessions: boolean };
+type BackupOptions = SourceOptions & {
+  readonly recipient?: readonly string[];
+  readonly now?: boolean;
+  readonly list?: boolean;
+  readonly verify?: boolean;
+  readonly deep?: boolean;
+};
 
-/** The server whose data it is. */
-type Server = Pick<TransferOptions, 'configPath' | 'nodeId'>;
+const collect = (value: string, earlier: readonly string[] = []): string[] => [...earlier, value];
 
-// Loaded on demand, because other commands need no store.
-const load = () => import('../../../server/backup/backup.js');
-
-const sessionsEnded = 'its sessions have ended now, and those that began since then go on';
-
+/** The commands load their code on demand, because others need no store. */
 export function addBackupCommands(program: Command): void {
-  program
+  const backup = program
     .command('backup')
-    .argument('<file>', 'the file to create; with --verify: the file to check')
+    .argument('[file]', 'the file to create, or - for standard output; with --list or --verify: the source')
     .argument('[config]', 'the configuration of the server, if there are several here')
     .option('--node-id <id>', 'in a cluster: the node on this machine')
-    .option('--verify', 'only check that the file is complete')
-    .description('copy all data of a server to a file, also while it runs')
+    .addOption(
+      new Option('--recipient <key>', 'encrypt to this public age key; can be repeated').argParser(collect).conflicts(['now', 'list', 'verify']),
+    )
+    .addOption(new Option('--now', 'add a snapshot to the scheduled backups; takes no file').conflicts(['list', 'verify']))
+    .addOption(new Option('--list', 'list the snapshots in a folder or bucket').conflicts('verify'))
+    .option('--verify', 'only check that a backup is complete')
+    .option('--deep', 'with --verify: restore into a scratch folder, and compare')
+    .description('copy all data of a server to a file, also while it runs');
+  withSourceOptions(backup)
     .addHelpText(
       'after',
-      '\nThe file is checked before it gets its final name. It contains every message in readable form, so only its' +
-        `\nowner can read it.\n${examples('holdfast backup monday.backup config.json --node-id node1', 'holdfast backup --verify monday.backup')}`,
+      '\nThe file is checked before it gets its final name, and only its owner can read it. Without --recipient, it' +
+        '\ncontains every message in readable form.' +
+        `\n${examples(
+          'holdfast backup monday.backup config.json --node-id node1',
+          'holdfast backup - | gzip > monday.backup.gz',
+          'holdfast backup --verify monday.backup',
+          'holdfast backup --now config.json',
+          'holdfast backup --list /backups',
+          'holdfast backup --verify /backups --deep --identity key.txt',
+        )}`,
     )
-    .action(
-      act<BackupOption>(async (session, [file = '', configPath], { nodeId, verify }) => {
-        if (!verify) return backUp(session, file, { configPath, nodeId });
-        if (configPath !== undefined || nodeId !== undefined) {
-          throw new CliError(exitStatus.usage, '--verify checks only the file: give no configuration');
-        }
-        return verifyFile(session, file);
-      }),
-    );
+    .action(act<BackupOptions>(async (session, [file, configPath], options) => runBackup(session, file, { ...options, configPath })));
 
-  program
+  const restore = program
     .command('restore')
-    .argument('<file>', 'a file written by backup')
+    .argument('<file>', 'the source')
     .argument('[config]', 'the configuration of the new server; without it, the defaults apply')
     .option('--node-id <id>', 'in a cluster: the node on this machine')
     .option('--no-sessions', 'do not restore sessions: everyone has to log in again')
-    .description('create a new server or cluster from a backup')
+    .description('create a new server or cluster from a backup');
+  withSourceOptions(restore)
     .addHelpText(
       'after',
-      '\nA single server has to be stopped, and its data folder has to be empty. A cluster has to be new, and its node' +
-        '\non this machine has to run. If a restore is interrupted, run the same command again to continue it.' +
+      '\nA single server has to be stopped, and its data folder has to be empty. A cluster has to be new: restore before' +
+        '\nits first start, or after "holdfast init --await-restore". The whole backup is checked before anything changes.' +
+        '\nIf a restore is interrupted, run the same command again to continue it.' +
         '\nEveryone who was logged in when the backup was made is logged in again, even after a logout since then.' +
         '\n--no-sessions prevents this, and ends these sessions if a second run uses it.' +
-        `\n${examples('holdfast restore monday.backup config.json', 'holdfast restore monday.backup config.json --node-id node1')}`,
+        `\n${examples(
+          'holdfast restore monday.backup config.json --node-id node1',
+          'holdfast restore /backups config.json --identity key.txt',
+          'holdfast restore s3://backups/chat config.json --identity key.txt --s3-endpoint https://s3.example.org',
+        )}`,
     )
     .action(
-      act<RestoreOption>(async (session, [file = '', configPath], { nodeId, sessions }) =>
-        restore(session, file, { configPath, nodeId }, !sessions),
-      ),
+      act<SourceOptions & { readonly sessions: boolean }>(async (session, [source = '', configPath], options) => {
+        const { restoreBackup } = await import('./restore-backup.js');
+        await restoreBackup(session, source, { ...options, configPath }, !options.sessions);
+      }),
     );
 }
 
-async function backUp(session: CliSession, path: string, server: Server): Promise<void> {
-  if (path === '-') {
-    throw new CliError(exitStatus.usage, 'a backup is checked after it is written: give a file');
-  }
-  const target = await openTarget(path);
-  let unreadable = 0;
-  try {
-    let time = 0;
-    const trailer = await runOnFile(session, path, load, async (backup, signal, progress) => {
-      const written = await backup.backUpData({
-        ...server,
-        env: process.env,
-        signal,
-        write: (text) => target.write(text),
-        onWarning: (warning) => session.output.note(`Warning: ${warning}.`),
-        onProgress: (part) => progress.update('copying', part),
-      });
-      await target.finish(async (file) => {
-        const size = await sizeOf(file);
-        const open = () => readFile(file, signal, (read) => progress.update('checking', read / size));
-        const { header, trailer: read } = await backup.verifyBackup(open);
-        time = Date.parse(header.backup_time);
-        if (read.sha256 !== written.sha256) {
-          throw new CliError(
-            exitStatus.refused,
-            `${path} differs from what was written: the disk may be failing`,
-          );
-        }
-      });
-      return written;
-    });
-    const { counts, sha256 } = trailer;
-    session.output.print(`Backed up ${describe(counts)} to ${path}.`, { backed_up: path, ...counts, sha256 });
-    unreadable = counts.unreadable ?? 0;
-    await tellServer(session, server, time);
-  } catch (error) {
-    await target.discard();
-    throw error;
-  }
-  if (unreadable > 0) throw incomplete(pieces(unreadable));
-}
-
-/** Administrators see when the last backup was made: a server that is stopped learns it at its next start. */
-async function tellServer(session: CliSession, server: Server, time: number): Promise<void> {
-  const opened = await openSocket({ config: server.configPath, nodeId: server.nodeId }).catch(
-    (error: unknown) => {
-      if (error instanceof CliError) return undefined;
-      throw error;
-    },
-  );
-  if (!opened) {
-    const { leaveBackupNote } = await import('../../../server/backup/backup-note.js');
-    const { configPath, nodeId } = server;
-    await leaveBackupNote({ configPath, nodeId, env: process.env }, { time, by: operatorName() }).catch(
-      (error: unknown) => {
-        if (!(error instanceof Error && 'code' in error)) throw error;
-        session.output.note(`This backup could not be recorded for administrators: ${error.message}`);
-      },
+function withSourceOptions(command: Command): Command {
+  return command
+    .option('--identity <file>', 'the private age key of an encrypted source; - is standard input', collect)
+    .option('--snapshot <name>', 'another snapshot than the newest')
+    .option('--s3-endpoint <url>', 'the server of the bucket')
+    .option('--s3-region <region>', 'the region of the bucket')
+    .option('--s3-virtual-host', "put the bucket's name into the host name instead of the path")
+    .addHelpText(
+      'after',
+      '\nA source is a backup file, - for standard input, or scheduled backups in a folder or at s3://BUCKET/PREFIX.' +
+        '\nA bucket that is not in the configuration needs --s3-endpoint, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.',
     );
-    return;
+}
+
+async function runBackup(session: CliSession, file: string | undefined, options: BackupOptions): Promise<void> {
+  const { now, list, verify, deep, configPath, nodeId, recipient = [] } = options;
+  if (!verify && (deep ?? options.identity ?? options.snapshot))
+    throw usage('--deep, --identity and --snapshot need --verify');
+  if (!verify && !list && (options.s3Endpoint ?? options.s3Region ?? options.s3VirtualHost))
+    throw usage('the --s3 options need --list or --verify');
+  if (now) {
+    if (configPath !== undefined) throw usage('--now writes to the configured folder or bucket: give no file');
+    return (await import('./create-backup.js')).createSnapshot(session, { configPath: file, nodeId });
   }
-  try {
-    const admin = AdminClient.of(opened.client);
-    // `time` is by this machine's clock. Any response tells how wrong that is.
-    await admin.lastBackup();
-    await admin.noteBackup(time - serverClock.getError());
-  } catch (error) {
-    if (!(error instanceof ClientError)) throw error;
-    session.output.note(`This backup could not be recorded for administrators: ${error.message}`);
-  } finally {
-    await opened.close();
+  if (!list && !verify) {
+    if (!file) throw usage('give the file to create, - for standard output, or --now');
+    return (await import('./create-backup.js')).createBackup(session, file, { configPath, nodeId }, recipient);
   }
+  const flag = list ? '--list' : '--verify';
+  if (!file) throw usage(`${flag} needs ${list ? '' : 'a file, '}a folder or s3://BUCKET/PREFIX`);
+  if ((configPath ?? nodeId) !== undefined && !file.startsWith('s3://'))
+    throw usage(`${flag} reads only the backup: give no configuration`);
+  const { listBackups, verifyBackup } = await import('./inspect-backup.js');
+  return list ? listBackups(session, file, options) : verifyBackup(session, file, options, deep === true);
 }
 
-async function verifyFile(session: CliSession, path: string): Promise<void> {
-  const size = await sizeOf(path);
-  const { header, trailer } = await runOnFile(session, path, load, async (backup, signal, progress) =>
-    backup.verifyBackup(() => readFile(path, signal, (read) => progress.update('checking', read / size))),
-  );
-  const { counts, sha256 } = trailer;
-  const { backup_time, program } = header;
-  const state = counts.unreadable ? 'undamaged' : 'complete';
-  session.output.print(`${path} is ${state}: ${describe(counts)}, as of ${backup_time}.${lacks(counts)}`, {
-    verified: path,
-    backup_time,
-    program,
-    ...counts,
-    sha256,
-  });
-}
-
-async function restore(
-  session: CliSession,
-  path: string,
-  server: Server,
-  withoutSessions: boolean,
-): Promise<void> {
-  const size = await sizeOf(path);
-  const outcome = await runOnFile(session, path, load, async ({ restoreData }, signal, progress) => {
-    let label = 'checking';
-    const open = () => readFile(path, signal, (read) => progress.update(label, read / size));
-    const onChecked = () => (label = 'restoring');
-    return restoreData({ ...server, env: process.env, signal, open, withoutSessions, onChecked });
-  });
-  const { already, resumed, checked } = outcome;
-  const { header, trailer } = checked;
-  const { sha256 } = trailer;
-  const counts = withoutSessions ? { ...trailer.counts, sessions: 0 } : trailer.counts;
-  const sentence = already
-    ? `${path} has been restored before: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`
-    : `Restored ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? ' Everyone has to log in again.' : ''}`;
-  session.output.print(sentence, { restored: path, already, resumed, ...counts, sha256 });
-}
-
-function pieces(count: number): string {
-  return `${amount(count, 'piece')} of uploaded files`;
-}
-
-function lacks({ unreadable }: BackupCounts): string {
-  return unreadable ? ` It lacks ${pieces(unreadable)}, which could not be read when it was made.` : '';
-}
-
-function describe({ accounts, conversations, messages, files, sessions }: BackupCounts): string {
-  const parts = [
-    amount(accounts, 'account'),
-    amount(conversations, 'conversation'),
-    amount(messages, 'message'),
-    ...(files ? [amount(files, 'file')] : []),
-  ];
-  return `${parts.join(', ')} and ${amount(sessions, 'session')}`;
+function usage(message: string): CliError {
+  return new CliError(exitStatus.usage, message);
 }

@@ -1,0 +1,33 @@
+import type { BackupCounts } from '../../../data/backup/backup-line.js';
+import { amount } from '../../files/data-file-task.js';
+import type { CliSession } from '../../session/session.js';
+
+export const loadBackup = async () => import('../../../server/backup/backup.js');
+
+export function warn({ output }: CliSession, warning: string): void {
+  output.incomplete(`Warning: ${warning}.`, { warning });
+}
+
+/** For the start of a sentence. */
+export function sourceName(source: string, snapshot?: string): string {
+  if (snapshot !== undefined) return `Snapshot ${snapshot}`;
+  return source === '-' ? 'The backup' : source;
+}
+
+export function pieces(count: number): string {
+  return `${amount(count, 'piece')} of uploaded files`;
+}
+
+export function lacks({ unreadable }: BackupCounts): string {
+  return unreadable ? ` It lacks ${pieces(unreadable)}, which could not be read when it was made.` : '';
+}
+
+export function describe({ accounts, conversations, messages, files, sessions }: BackupCounts): string {
+  const parts = [
+    amount(accounts, 'account'),
+    amount(conversations, 'conversation'),
+    amount(messages, 'message'),
+    ...(files ? [amount(files, 'file')] : []),
+  ];
+  return `${parts.join(', ')} and ${amount(sessions, 'session')}`;
+}

@@ -1,0 +1,94 @@
+import { ClientError } from '../../../client/client-error.js';
+import { AdminClient } from '../../../client/rpc/admin-client.js';
+import { serverClock } from '../../../client/transport/server-clock.js';
+import { recipientProblem } from '../../../data/repository/age-keys.js';
+import type { TransferOptions } from '../../../server/backup/export-import.js';
+import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { BackupWriter } from '../../files/backup-writer.js';
+import { amount, incomplete, runOnFile } from '../../files/data-file-task.js';
+import { openTarget } from '../../files/export-target.js';
+import { openSocket, operatorName } from '../../session/admin-session.js';
+import type { CliSession } from '../../session/session.js';
+import { describe, loadBackup, pieces } from './backup-report.js';
+
+/** The server whose data it is. */
+type Server = Pick<TransferOptions, 'configPath' | 'nodeId'>;
+
+export async function createBackup(session: CliSession, path: string, server: Server, recipients: readonly string[]): Promise<void> {
+  const problem = recipients.map((one) => recipientProblem(one)).find(Boolean);
+  if (problem !== undefined) throw new CliError(exitStatus.usage, `the recipient ${problem}`);
+  if (path === '-' && process.stdout.isTTY)
+    throw new CliError(exitStatus.usage, 'standard output is a terminal: redirect it, or give a file');
+  if (path.startsWith('s3://'))
+    throw new CliError(exitStatus.usage, 'to back up to a bucket, set "backup" in the configuration and use --now');
+  const { output } = session;
+  const target = await openTarget(path, { replacesPart: true });
+  const { header, trailer } = await runOnFile(session, path, loadBackup, async ({ backUpData }, signal, progress) => {
+    const writer = new BackupWriter(target, recipients);
+    await backUpData({
+      ...server,
+      env: process.env,
+      signal,
+      write: (text) => writer.write(text),
+      onWarning: (warning) => output.note(`Warning: ${warning}.`),
+      onProgress: (part) => progress.update('copying', part),
+    });
+    return writer.finish(signal, (part) => progress.update('checking', part));
+  }).catch(async (error: unknown) => {
+    await target.discard();
+    throw error;
+  });
+  const { counts, sha256 } = trailer;
+  const json = { backed_up: path, ...counts, sha256 };
+  if (path === '-') output.incomplete(`Backed up ${describe(counts)}.`, json);
+  else output.print(`Backed up ${describe(counts)} to ${path}.`, json);
+  await tellServer(session, server, Date.parse(header.backup_time));
+  if (counts.unreadable) throw incomplete(pieces(counts.unreadable));
+}
+
+export async function createSnapshot(session: CliSession, server: Server): Promise<void> {
+  const { backUpNow } = await import('../../../server/scheduled-backups/back-up-now.js');
+  const { snapshot, time, target, writtenBytes, unreadable } = await runOnFile(session, 'the snapshot', loadBackup, async (_, signal) =>
+    backUpNow({ ...server, env: process.env, signal }),
+  );
+  session.output.print(`Backed up to ${target} as snapshot ${snapshot}, with ${amount(writtenBytes, 'new byte')}.`, {
+    backed_up: target,
+    snapshot,
+    backup_time: new Date(time).toISOString(),
+    written_bytes: writtenBytes,
+    ...(unreadable > 0 && { unreadable }),
+  });
+  if (unreadable > 0) throw incomplete(pieces(unreadable));
+}
+
+/** Administrators see when the last backup was made: a server that is stopped learns it at its next start. */
+async function tellServer(session: CliSession, server: Server, time: number): Promise<void> {
+  const opened = await openSocket({ config: server.configPath, nodeId: server.nodeId }).catch(
+    (error: unknown) => {
+      if (error instanceof CliError) return undefined;
+      throw error;
+    },
+  );
+  if (!opened) {
+    const { leaveBackupNote } = await import('../../../server/backup/backup-note.js');
+    const { configPath, nodeId } = server;
+    await leaveBackupNote({ configPath, nodeId, env: process.env }, { time, by: operatorName() }).catch(
+      (error: unknown) => {
+        if (!(error instanceof Error && 'code' in error)) throw error;
+        session.output.note(`This backup could not be recorded for administrators: ${error.message}`);
+      },
+    );
+    return;
+  }
+  try {
+    const admin = AdminClient.of(opened.client);
+    // `time` is by this machine's clock. Any response tells how wrong that is.
+    await admin.lastBackup();
+    await admin.noteBackup(time - serverClock.getError());
+  } catch (error) {
+    if (!(error instanceof ClientError)) throw error;
+    session.output.note(`This backup could not be recorded for administrators: ${error.message}`);
+  } finally {
+    await opened.close();
+  }
+}

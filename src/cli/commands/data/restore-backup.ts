@@ -1,0 +1,52 @@
+import type { RestoreOutcome, RestoreRequest } from '../../../server/backup/restore-data.js';
+import { withBackupSource } from '../../files/backup-source.js';
+import type { SourceOptions } from '../../files/backup-source.js';
+import { runOnFile } from '../../files/data-file-task.js';
+import type { CliSession } from '../../session/session.js';
+import { describe, lacks, loadBackup, sourceName, warn } from './backup-report.js';
+
+const sessionsEnded = 'its sessions have ended now, and those that began since then go on';
+
+const runNode: NonNullable<RestoreRequest['runNode']> = async (config, work) => {
+  const { withNodeStore } = await import('../../../server/run-briefly.js');
+  return withNodeStore(config, process.env, work);
+};
+
+export async function restoreBackup(session: CliSession, source: string, options: SourceOptions, withoutSessions: boolean): Promise<void> {
+  const { configPath, nodeId } = options;
+  const outcome = await runOnFile(session, source, loadBackup, async ({ restoreData }, signal, progress) => {
+    let label = 'checking';
+    const onProgress = (part: number): void => progress.update(label, part);
+    const onWarning = (warning: string): void => warn(session, warning);
+    const reading = { ...options, signal, onProgress, onWarning, readsOnce: false };
+    return withBackupSource(source, reading, async ({ open, repository, listEarlier }) => {
+      const restored = await restoreData({
+        ...{ configPath, nodeId, env: process.env, signal, open, listEarlier, withoutSessions, runNode },
+        onChecked: () => (label = 'restoring'),
+      });
+      return { ...restored, snapshot: restored.earlier ?? repository?.snapshot.name };
+    });
+  });
+  const { already, resumed, checked, snapshot, earlier } = outcome;
+  const { header, trailer } = checked;
+  const counts = withoutSessions ? { ...trailer.counts, sessions: 0 } : trailer.counts;
+  const pending = outcome.server === 'new-peer';
+  if (earlier !== undefined && !already)
+    warn(session, `the interrupted restore of ${earlier} was continued, although ${source} has a newer snapshot`);
+  const sentence = already
+    ? `${sourceName(source, snapshot)} has been restored before: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`
+    : `${pending ? 'Ready to restore' : 'Restored'} ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? ' Everyone has to log in again.' : ''}`;
+  session.output.print([sentence, ...nextSteps(outcome)].join('\n'), {
+    ...{ restored: source, snapshot, already, resumed, ...counts, sha256: trailer.sha256 },
+    ...(pending && { pending }),
+  });
+}
+
+function nextSteps({ server, config }: RestoreOutcome): string[] {
+  const nodeId = config.cluster?.nodeId ?? '';
+  if (server === 'stopped-alone') return [`Now start ${nodeId}.`];
+  if (server !== 'new-peer') return [];
+  const start = `Start ${nodeId} first, then the other nodes. They serve once ${nodeId} has restored the data.`;
+  if (config.awaitRestore) return [start];
+  return [start, `Nodes that may start before ${nodeId} need "await_restore": true, or they serve an empty cluster.`];
+}

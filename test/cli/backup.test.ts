@@ -72,12 +72,8 @@ it('backup and restore copy a server while people write, into a cluster, and tha
     await backup.kill();
     return !(await left()).includes('killed.backup');
   });
-  expect(await refusal(['backup', unfinished, from])).toMatchObject({
-    status: 1,
-    message: expect.stringContaining('killed.backup.part exists') as string,
-  });
-  expect(await readdir(folder)).not.toContain('killed.backup');
-  await rm(`${unfinished}.part`);
+  expect((await shell.run(['backup', unfinished, from])).status).toBe(0);
+  expect(await left()).toEqual(['killed.backup']);
 
   const alone = join(folder, 'alone.backup');
   const first = await backUpUnderLoad(shell, ann, alone, from);
@@ -108,7 +104,7 @@ it('backup and restore copy a server while people write, into a cluster, and tha
   const before = await readdir(folder);
   const cases: [string[], number, string][] = [
     [['backup', alone, from], 1, `${alone} already exists: choose another name`],
-    [['backup', '-', from], 2, 'give a file'],
+    [['backup'], 2, 'give the file to create'],
     [['backup', missing, fresh], 1, `there is no data in ${join(folder, 'fresh')}`],
     [['backup', missing, from, '--node-id', 'a'], 2, '--node-id'],
     [['backup', '--verify', alone, from], 2, 'give no configuration'],

@@ -26,7 +26,10 @@ export type BackupFile = {
 
 /** Opens a plain or encrypted backup in a file or a pipe; - is standard input. Throws CliError. */
 export async function openBackupFile(path: string, options: BackupFileOptions): Promise<BackupFile> {
-  const { identities, signal, onProgress, readsOnce } = options;
+  const { identities, onProgress, readsOnce } = options;
+  // Ends a read that waits for a pipe.
+  const closed = new AbortController();
+  const signal = AbortSignal.any([options.signal, closed.signal]);
   if (path === '-' && process.stdin.isTTY)
     throw new CliError(exitStatus.usage, 'standard input is a terminal: pipe a backup in, or give a file');
   const found = path === '-' ? undefined : await stat(path);
@@ -36,7 +39,10 @@ export async function openBackupFile(path: string, options: BackupFileOptions): 
       if (size) onProgress(Math.min(bytes / size, 1));
     });
   const spool = size === undefined && !readsOnce ? new Spool(read()) : undefined;
-  return { open: () => decode(spool?.read(onProgress) ?? read(), identities), close: async () => spool?.close() };
+  return { open: () => decode(spool?.read(onProgress) ?? read(), identities), close: async () => {
+closed.abort();
+await spool?.close();
+} };
 }
 
 /** Reads private keys into memory; - is standard input. Throws CliError or RepositoryError. */

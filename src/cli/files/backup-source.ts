@@ -60,7 +60,7 @@ async function withSnapshot<T>(
     for await (const chunk of readSnapshot(target, name, identities)) {
       signal.throwIfAborted();
       done += chunk.length;
-      // An estimate: the stream is in base64.
+      // An estimate: the stream is in base64, and stored rows are compressed.
       onProgress(Math.min((done * 0.75) / bytes, 0.99));
       yield chunk;
     }

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { checkBackup } from '../../data/backup/read-backup.js';
 import type { CheckedBackup } from '../../data/backup/read-backup.js';
@@ -9,7 +10,7 @@ import type { ExportTarget } from './export-target.js';
 
 /** Checks a backup on its way to the target, because neither a pipe nor an encrypted file can be checked afterwards. */
 export class BackupWriter {
-  private readonly check = new Sink(checkBackup);
+  private readonly check: Sink<CheckedBackup>;
   private readonly output: Sink<void>;
   /** Both of what the target has received. */
   private readonly hash = createHash('sha256');
@@ -19,8 +20,10 @@ export class BackupWriter {
   constructor(
     private readonly target: ExportTarget,
     recipients: readonly string[],
+    private readonly signal: AbortSignal,
   ) {
-    this.output = new Sink(async (plain) => {
+    this.check = new Sink(signal, checkBackup);
+    this.output = new Sink(signal, async (plain) => {
       for await (const chunk of recipients.length > 0 ? encryptStream(plain, recipients) : plain) {
         this.hash.update(chunk);
         this.size += chunk.length;
@@ -36,12 +39,12 @@ export class BackupWriter {
   }
 
   /** Reads a file back before it gets its name. Throws TransferError or CliError. */
-  async finish(signal: AbortSignal, onProgress: (part: number) => void): Promise<CheckedBackup> {
+  async finish(onProgress: (part: number) => void): Promise<CheckedBackup> {
     const checked = await this.check.end();
     await this.output.end();
     await this.target.finish(async (path) => {
       const found = createHash('sha256');
-      for await (const chunk of readFile(path, signal, (read) => onProgress(read / this.size))) found.update(chunk);
+      for await (const chunk of readFile(path, this.signal, (read) => onProgress(read / this.size))) found.update(chunk);
       if (!found.digest().equals(this.hash.digest()))
         throw new CliError(exitStatus.refused, `${path} differs from what was written: the disk may be failing`);
     });
@@ -56,8 +59,10 @@ class Sink<Result> {
   private rejectWrite: ((error: unknown) => void) | undefined;
   private hasFailed = false;
 
-  constructor(consume: (chunks: AsyncIterable<Uint8Array>) => Promise<Result>) {
-    this.result = consume(this.stream.iterator({ destroyOnReturn: false }));
+  constructor(signal: AbortSignal, consume: (chunks: AsyncIterable<Uint8Array>) => Promise<Result>) {
+    // The function may be waiting for a pipe that nobody reads.
+    const aborted = once(signal, 'abort').then(() => Promise.reject(signal.reason as Error));
+    this.result = Promise.race([consume(this.stream.iterator({ destroyOnReturn: false })), aborted]);
     this.result.catch((error: unknown) => {
       this.hasFailed = true;
       this.rejectWrite?.(error);

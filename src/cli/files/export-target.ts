@@ -6,6 +6,9 @@ import { basename, dirname } from 'node:path';
 import { FolderLock } from '../../platform/folder/folder-lock.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 
+/** Milliseconds in which a failed command reports its error. */
+const exitDelay = 500;
+
 /** The destination of an export. */
 export interface ExportTarget {
   write(data: string | Uint8Array): Promise<void>;
@@ -112,7 +115,9 @@ class StandardOutput implements ExportTarget {
   }
 
   async discard(): Promise<void> {
-    // A missing last line shows that the export is incomplete.
+    // A missing last line shows that the export is incomplete. A write that nobody reads would keep the process alive.
+    if (process.stdout.writableLength > 0) setTimeout(() => process.exit(), exitDelay).unref();
+    return Promise.resolve();
   }
 }
 

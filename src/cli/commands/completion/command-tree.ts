@@ -68,6 +68,7 @@ const optionKinds: Readonly<Record<string, Kind>> = {
   '--data': 'files',
   '--dir': 'files',
   '--file': 'files',
+  '--identity': 'files',
   '--to': 'files',
   '--revoke': 'sessions',
   '--again': 'outbox',

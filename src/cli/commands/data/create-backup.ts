@@ -24,7 +24,7 @@ export async function createBackup(session: CliSession, path: string, server: Se
   const { output } = session;
   const target = await openTarget(path, { replacesPart: true });
   const { header, trailer } = await runOnFile(session, path, loadBackup, async ({ backUpData }, signal, progress) => {
-    const writer = new BackupWriter(target, recipients);
+    const writer = new BackupWriter(target, recipients, signal);
     await backUpData({
       ...server,
       env: process.env,
@@ -33,7 +33,7 @@ export async function createBackup(session: CliSession, path: string, server: Se
       onWarning: (warning) => output.note(`Warning: ${warning}.`),
       onProgress: (part) => progress.update('copying', part),
     });
-    return writer.finish(signal, (part) => progress.update('checking', part));
+    return writer.finish((part) => progress.update('checking', part));
   }).catch(async (error: unknown) => {
     await target.discard();
     throw error;

@@ -44,7 +44,9 @@ export const users = {
       'test/engine/',
       'test/long/',
     ],
-    ...['start-stop', 'operation', 'change-of-mode', 'safe-restore'].map((name) => `test/integration/${name}.test`),
+    ...['start-stop', 'operation', 'change-of-mode', 'safe-restore'].map(
+      (name) => `test/integration/${name}.test`,
+    ),
     ...['backup', 'json', 'transfer', 'cluster', 'package', 'minimal-system'].map(
       (name) => `test/cli/${name}.test`,
     ),

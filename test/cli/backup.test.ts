@@ -157,10 +157,8 @@ it('backup and restore copy a server while people write, into a cluster, and tha
   const second = await backUpUnderLoad(shell, there, copy, ...own);
   await there.stop();
   await node.stop();
-  expect(await refusal(['backup', join(folder, 'late'), ...own])).toMatchObject({
-    status: 1,
-    message: expect.stringContaining('node1 does not') as string,
-  });
+  const late = await shell.run(['--json', 'backup', join(folder, 'late'), ...own]);
+  expect(JSON.parse(late.out)).toMatchObject({ may_be_behind: true });
   const back = await shell.run(['restore', copy, await configOf('back')]);
   expect([back.status, back.err]).toEqual([0, '']);
   const last = await ServerProcess.start(folder, { config: { server_data: join(folder, 'back') } });

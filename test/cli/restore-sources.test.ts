@@ -75,7 +75,9 @@ it('a repeated restore keeps to its snapshot, and a damaged snapshot names an ol
   const target = new FolderTarget(at('backups'));
   const first = await snapshot(target, 1);
   const verify = ['--json', 'backup', '--verify', at('backups')];
-  expect(jsonOf(await shell.run(['--json', 'backup', '--list', at('backups')]))).toMatchObject({ snapshot: first });
+  expect(jsonOf(await shell.run(['--json', 'backup', '--list', at('backups')]))).toMatchObject({
+    snapshot: first,
+  });
   expect(jsonOf(await shell.run(verify))).toMatchObject({ snapshot: first, accounts: 2 });
   expect(await shell.run([...verify, '--deep'])).toEqual(refused('--identity'));
   const { sha256 } = jsonOf(await shell.run([...verify, '--deep', '--identity', '-'], identity));

@@ -34,7 +34,11 @@ async function expectNothingRevoked({ ann, readTexts }: Old, port: number, webPo
   expect(await refusalOf(readTexts(address))).toMatch(/^Unavailable/);
   const stream = connect(address).messages.subscribe({}, ann)[Symbol.asyncIterator]();
   expect(await refusalOf(stream.next())).toMatch(/^Unavailable/);
-  const post = { method: 'POST', body: '{}', headers: { ...ann.headers, 'content-type': 'application/json' } };
+  const post = {
+    method: 'POST',
+    body: '{}',
+    headers: { ...ann.headers, 'content-type': 'application/json' },
+  };
   expect([
     await statusOf(webPort, '/holdfast.v1.SessionService/ListSessions', post),
     await statusOf(webPort, `/hooks/${ann.headers.authorization.split(' ')[1]}`, post),
@@ -52,63 +56,99 @@ async function expectUnavailable(old: Old, port: number, webPort: number): Promi
   await eventually('the node is not ready', async () => (await statusOf(webPort, '/readyz')) === 503);
 }
 
-it('an empty cluster revokes nothing, and is unavailable once a restore has begun', async () => {
-  const old = await backedUpServer();
-  const [port = 0, webPort = 0, raft] = await freePorts(3);
-  const config = { host: '127.0.0.1', port, web_port: webPort, distributed_mode: true, peers: { node1: `127.0.0.1:${raft}` } };
-  const node = await ServerProcess.start(await temporaryFolder(), { config, nodeId: 'node1' });
-  await expectNothingRevoked(old, port, webPort);
+it(
+  'an empty cluster revokes nothing, and is unavailable once a restore has begun',
+  async () => {
+    const old = await backedUpServer();
+    const [port = 0, webPort = 0, raft] = await freePorts(3);
+    const config = {
+      host: '127.0.0.1',
+      port,
+      web_port: webPort,
+      distributed_mode: true,
+      peers: { node1: `127.0.0.1:${raft}` },
+    };
+    const node = await ServerProcess.start(await temporaryFolder(), { config, nodeId: 'node1' });
+    await expectNothingRevoked(old, port, webPort);
 
-  const { sha256 } = (await checkBackup(createReadStream(old.file))).trailer;
-  const store = await openStore(readConfig(node.configPath, {}, 'node1'));
-  await claimStore(store, { noun: 'restore', sha256, random: randomBytes, wait: noWait });
-  await store.close();
-  await expectUnavailable(old, port, webPort);
+    const { sha256 } = (await checkBackup(createReadStream(old.file))).trailer;
+    const store = await openStore(readConfig(node.configPath, {}, 'node1'));
+    await claimStore(store, { noun: 'restore', sha256, random: randomBytes, wait: noWait });
+    await store.close();
+    await expectUnavailable(old, port, webPort);
 
-  expect(await old.shell.run(['restore', old.file, node.configPath, '--node-id', 'node1'])).toMatchObject({ status: 0 });
-  expect(await old.readTexts(node.address)).toEqual(['hello']);
-  await eventually('the node is ready', async () => (await statusOf(webPort, '/readyz')) === 200);
-  await connect(node.address).sessions.logout({}, old.ann);
-  expect(await refusalOf(old.readTexts(node.address))).toBe('Unauthenticated SESSION_ENDED');
-}, timeout);
+    expect(await old.shell.run(['restore', old.file, node.configPath, '--node-id', 'node1'])).toMatchObject({
+      status: 0,
+    });
+    expect(await old.readTexts(node.address)).toEqual(['hello']);
+    await eventually('the node is ready', async () => (await statusOf(webPort, '/readyz')) === 200);
+    await connect(node.address).sessions.logout({}, old.ann);
+    expect(await refusalOf(old.readTexts(node.address))).toBe('Unauthenticated SESSION_ENDED');
+  },
+  timeout,
+);
 
-it('peers wait for a restore from before their first start, which survives a kill at each step', async () => {
-  const old = await backedUpServer();
-  const { at } = old;
-  const [port = 0, webPort = 0, raft1, raft2] = await freePorts(4);
-  const cluster = { host: '127.0.0.1', distributed_mode: true, peers: { node1: `127.0.0.1:${raft1}`, node2: `127.0.0.1:${raft2}` } };
-  const restore = ['restore', old.file, await old.newConfig('new', cluster), '--node-id', 'node1'];
-  await writeFile(at('steps'), '');
-  const shell = new CommandLine(at('home'), '', { STEPS_FILE: at('steps'), STEPS_PATTERN: 'pending-restore' });
-  let kills = 0;
-  while ((await shell.spawn(process.execPath, ['--import', killer, program, ...restore]).ended()).status < 0) kills += 1;
-  expect(kills).toBeGreaterThan(1);
+it(
+  'peers wait for a restore from before their first start, which survives a kill at each step',
+  async () => {
+    const old = await backedUpServer();
+    const { at } = old;
+    const [port = 0, webPort = 0, raft1, raft2] = await freePorts(4);
+    const cluster = {
+      host: '127.0.0.1',
+      distributed_mode: true,
+      peers: { node1: `127.0.0.1:${raft1}`, node2: `127.0.0.1:${raft2}` },
+    };
+    const restore = ['restore', old.file, await old.newConfig('new', cluster), '--node-id', 'node1'];
+    await writeFile(at('steps'), '');
+    const shell = new CommandLine(at('home'), '', {
+      STEPS_FILE: at('steps'),
+      STEPS_PATTERN: 'pending-restore',
+    });
+    let kills = 0;
+    while (
+      (await shell.spawn(process.execPath, ['--import', killer, program, ...restore]).ended()).status < 0
+    )
+      kills += 1;
+    expect(kills).toBeGreaterThan(1);
 
-  // As after a kill during the copy. This keeps the restore unfinished.
-  const copy = at('new/pending-restore.backup');
-  await rename(copy, `${copy}.part`);
-  const launch = async (nodeId: string, own: object): Promise<ServerProcess> =>
-    ServerProcess.launch(await temporaryFolder(), { nodeId, config: { ...cluster, ...own } });
-  const first = await launch('node1', { server_data: at('new') });
-  const second = await launch('node2', { port, web_port: webPort });
-  await eventually('both wait', () => [first, second].every(({ log }) => log.includes('restore or import has finished')), 60_000);
-  await expectUnavailable(old, port, webPort);
+    // As after a kill during the copy. This keeps the restore unfinished.
+    const copy = at('new/pending-restore.backup');
+    await rename(copy, `${copy}.part`);
+    const launch = async (nodeId: string, own: object): Promise<ServerProcess> =>
+      ServerProcess.launch(await temporaryFolder(), { nodeId, config: { ...cluster, ...own } });
+    const first = await launch('node1', { server_data: at('new') });
+    const second = await launch('node2', { port, web_port: webPort });
+    await eventually(
+      'both wait',
+      () => [first, second].every(({ log }) => log.includes('restore or import has finished')),
+      60_000,
+    );
+    await expectUnavailable(old, port, webPort);
 
-  await first.kill();
-  await rename(`${copy}.part`, copy);
-  await first.start();
-  await second.serving();
-  expect(await old.readTexts(second.address)).toEqual(['hello']);
-  expect(await readdir(at('new'))).toEqual(['node1']);
-}, timeout);
+    await first.kill();
+    await rename(`${copy}.part`, copy);
+    await first.start();
+    await second.serving();
+    expect(await old.readTexts(second.address)).toEqual(['hello']);
+    expect(await readdir(at('new'))).toEqual(['node1']);
+  },
+  timeout,
+);
 
-it('a managed node is restored before its first start', async () => {
-  const old = await backedUpServer();
-  const node = await ManagedNode.create('alpha');
-  succeeded(await node.init('--await-restore'));
-  expect(succeeded(await node.command('restore', old.file, node.configPath))).toContain('Restored 2 accounts');
-  await node.start();
-  expect(await old.readTexts(node.address)).toEqual(['hello']);
-  await node.kill();
-  expect(succeeded(await node.command('restore', old.file, node.configPath))).toContain('restored before');
-}, timeout);
+it(
+  'a managed node is restored before its first start',
+  async () => {
+    const old = await backedUpServer();
+    const node = await ManagedNode.create('alpha');
+    succeeded(await node.init('--await-restore'));
+    expect(succeeded(await node.command('restore', old.file, node.configPath))).toContain(
+      'Restored 2 accounts',
+    );
+    await node.start();
+    expect(await old.readTexts(node.address)).toEqual(['hello']);
+    await node.kill();
+    expect(succeeded(await node.command('restore', old.file, node.configPath))).toContain('restored before');
+  },
+  timeout,
+);

@@ -39,10 +39,13 @@ export async function openBackupFile(path: string, options: BackupFileOptions): 
       if (size) onProgress(Math.min(bytes / size, 1));
     });
   const spool = size === undefined && !readsOnce ? new Spool(read()) : undefined;
-  return { open: () => decode(spool?.read(onProgress) ?? read(), identities), close: async () => {
-closed.abort();
-await spool?.close();
-} };
+  return {
+    open: () => decode(spool?.read(onProgress) ?? read(), identities),
+    close: async () => {
+      closed.abort();
+      await spool?.close();
+    },
+  };
 }
 
 /** Reads private keys into memory; - is standard input. Throws CliError or RepositoryError. */
@@ -50,11 +53,15 @@ export async function readIdentities(paths: readonly string[], signal: AbortSign
   const identities: string[] = [];
   for (const path of paths) {
     if (/AGE-SECRET-KEY-(PQ-)?1/i.test(path))
-      throw new CliError(exitStatus.usage, '--identity takes a file, or - for standard input, not the key itself');
+      throw new CliError(
+        exitStatus.usage,
+        '--identity takes a file, or - for standard input, not the key itself',
+      );
     const chunks: Uint8Array[] = [];
     let size = 0;
     for await (const chunk of readFile(path, signal, (read) => (size = read))) {
-      if (size > maxKeyFileBytes) throw new CliError(exitStatus.refused, `--identity ${path} is too large for a key file`);
+      if (size > maxKeyFileBytes)
+        throw new CliError(exitStatus.refused, `--identity ${path} is too large for a key file`);
       chunks.push(chunk);
     }
     identities.push(...parseIdentities(Buffer.concat(chunks)));
@@ -64,7 +71,10 @@ export async function readIdentities(paths: readonly string[], signal: AbortSign
 
 export function requireKey(identities: readonly string[]): void {
   if (identities.length === 0)
-    throw new CliError(exitStatus.refused, 'the backup is encrypted: give its private key with --identity FILE');
+    throw new CliError(
+      exitStatus.refused,
+      'the backup is encrypted: give its private key with --identity FILE',
+    );
 }
 
 function decode(raw: AsyncIterable<Uint8Array>, identities: readonly string[]): AsyncIterable<Uint8Array> {
@@ -77,7 +87,11 @@ function decode(raw: AsyncIterable<Uint8Array>, identities: readonly string[]): 
   });
 }
 
-function requireBackup(start: Buffer, chunks: AsyncIterable<Uint8Array>, suffix: string): AsyncIterable<Uint8Array> {
+function requireBackup(
+  start: Buffer,
+  chunks: AsyncIterable<Uint8Array>,
+  suffix: string,
+): AsyncIterable<Uint8Array> {
   if (start.length === 0) throw new TransferError('TRUNCATED', 'is empty');
   const hint = hintFor(start, 'backup');
   if (hint !== undefined) throw new TransferError('FOREIGN', `${hint}${suffix}`);

@@ -19,7 +19,11 @@ export type LocationOptions = {
 };
 
 /** The repository that a command's argument names; undefined for a file or a pipe. Throws CliError. */
-export async function findRepository(source: string, options: LocationOptions, signal: AbortSignal): Promise<Target | undefined> {
+export async function findRepository(
+  source: string,
+  options: LocationOptions,
+  signal: AbortSignal,
+): Promise<Target | undefined> {
   if (/^\w+:\/\//.test(source)) return new S3Target(bucketSettings(source, options), { signal });
   if (options.s3Endpoint ?? options.s3Region ?? options.s3VirtualHost)
     throw new CliError(exitStatus.usage, 'the --s3 options need a source such as s3://BUCKET/PREFIX');
@@ -33,7 +37,10 @@ export async function findRepository(source: string, options: LocationOptions, s
 function bucketSettings(url: string, options: LocationOptions): S3Settings {
   const [, bucket, path = ''] = /^s3:\/\/([\w.-]{3,63})(?:\/([\w./-]*))?$/.exec(url) ?? [];
   if (bucket === undefined)
-    throw new CliError(exitStatus.usage, 'write a bucket as s3://BUCKET/PREFIX, and give its server with --s3-endpoint');
+    throw new CliError(
+      exitStatus.usage,
+      'write a bucket as s3://BUCKET/PREFIX, and give its server with --s3-endpoint',
+    );
   const prefix = path.replace(/[^/]$/, '$&/');
   // Configured credentials go only to the configured endpoint.
   const known = configuredBucket(options);
@@ -44,14 +51,21 @@ function bucketSettings(url: string, options: LocationOptions): S3Settings {
   const { env } = process;
   const endpoint = [options.s3Endpoint, env.AWS_ENDPOINT_URL_S3, env.AWS_ENDPOINT_URL].find(Boolean) ?? '';
   if (!isEndpoint(endpoint))
-    throw new CliError(exitStatus.usage, `${url} needs the URL of its server, such as --s3-endpoint https://s3.example.org`);
+    throw new CliError(
+      exitStatus.usage,
+      `${url} needs the URL of its server, such as --s3-endpoint https://s3.example.org`,
+    );
   const region = [options.s3Region, env.AWS_REGION, env.AWS_DEFAULT_REGION].find(Boolean) ?? 'us-east-1';
   const location = { endpoint, bucket, region, prefix, pathStyle: !options.s3VirtualHost };
   try {
     return { ...location, ...readCredentials(ConfigFile.read(undefined), location, env, 'backup') };
   } catch (cause) {
     if (!(cause instanceof ConfigError) || env.AWS_WEB_IDENTITY_TOKEN_FILE) throw cause;
-    throw new CliError(exitStatus.usage, `${url} needs credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY`, { cause });
+    throw new CliError(
+      exitStatus.usage,
+      `${url} needs credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY`,
+      { cause },
+    );
   }
 }
 

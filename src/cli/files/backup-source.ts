@@ -11,7 +11,10 @@ import type { BackupFileOptions } from './backup-file.js';
 import { findRepository } from './backup-location.js';
 import type { LocationOptions } from './backup-location.js';
 
-export type SourceOptions = LocationOptions & { readonly identity?: readonly string[]; readonly snapshot?: string };
+export type SourceOptions = LocationOptions & {
+  readonly identity?: readonly string[];
+  readonly snapshot?: string;
+};
 
 type Reading = Omit<BackupFileOptions, 'identities'> & { readonly onWarning: (warning: string) => void };
 

@@ -44,9 +44,13 @@ export class BackupWriter {
     await this.output.end();
     await this.target.finish(async (path) => {
       const found = createHash('sha256');
-      for await (const chunk of readFile(path, this.signal, (read) => onProgress(read / this.size))) found.update(chunk);
+      for await (const chunk of readFile(path, this.signal, (read) => onProgress(read / this.size)))
+        found.update(chunk);
       if (!found.digest().equals(this.hash.digest()))
-        throw new CliError(exitStatus.refused, `${path} differs from what was written: the disk may be failing`);
+        throw new CliError(
+          exitStatus.refused,
+          `${path} differs from what was written: the disk may be failing`,
+        );
     });
     return checked;
   }

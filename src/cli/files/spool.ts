@@ -46,7 +46,7 @@ export class Spool {
   private async *replay(file: FileHandle, onProgress: (part: number) => void): AsyncGenerator<Uint8Array> {
     const decipher = createDecipheriv(algorithm, this.key, this.iv);
     const buffer = Buffer.alloc(chunkBytes);
-    for (let position = 0; ; ) {
+    for (let position = 0; ;) {
       const { bytesRead } = await file.read(buffer, 0, chunkBytes, position).catch(refuse);
       if (bytesRead === 0) return;
       position += bytesRead;

@@ -19,8 +19,8 @@ const content = z.object({
 export type BackupNote = z.infer<typeof content>;
 
 /**
- * Leaves a note for a single server. Does nothing for a cluster, whose nodes are only backed up while they
- * run. Throws errors of the file system.
+ * Leaves a note for a single server. Does nothing for a cluster, where the backup of a stopped node may be
+ * behind. Throws errors of the file system.
  */
 export async function leaveBackupNote(request: LocalConfigRequest, { time, by }: BackupNote): Promise<void> {
   const { serverData, cluster } = readLocalConfig(request);

@@ -91,7 +91,9 @@ export async function importData(
 
 /** The exit status for an expected error of these functions; undefined for a bug. */
 export function exitStatusOf(error: unknown): 1 | 2 | undefined {
-  const refused = [TransferError, RepositoryError, StoreError, BlobError].some((kind) => error instanceof kind);
+  const refused = [TransferError, RepositoryError, StoreError, BlobError].some(
+    (kind) => error instanceof kind,
+  );
   return refused ? 1 : serveExitStatus(error);
 }
 

@@ -41,7 +41,11 @@ export async function inspectServer(config: Config): Promise<ServerState> {
 }
 
 /** Throws StartError. */
-export async function openWhenStarted(config: Config, server: ServerState, signal: AbortSignal): Promise<Store> {
+export async function openWhenStarted(
+  config: Config,
+  server: ServerState,
+  signal: AbortSignal,
+): Promise<Store> {
   const deadline = performance.now() + startTimeout;
   for (;;) {
     try {
@@ -55,7 +59,11 @@ export async function openWhenStarted(config: Config, server: ServerState, signa
 }
 
 /** Leaves a backup for the first start of a node, which cannot start meanwhile. Throws FolderError or StartError. */
-export async function stageBackup({ serverData }: Config, pending: PendingRestore, chunks: AsyncIterable<Uint8Array>): Promise<void> {
+export async function stageBackup(
+  { serverData }: Config,
+  pending: PendingRestore,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<void> {
   const lock = await NodeFolder.lock(join(serverData, pending.nodeId));
   try {
     await writePendingRestore(serverData, pending, chunks);

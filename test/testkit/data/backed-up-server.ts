@@ -34,7 +34,10 @@ export async function backedUpServer() {
     ...{ at, scratch, shell, ann, file, key, identity, recipient, config: server.configPath },
     /** Of a server with its data in `at(name)`. */
     newConfig: async (name: string, settings: object = {}): Promise<string> => {
-      await writeFile(at(`${name}.json`), JSON.stringify({ port: 0, web_port: 0, server_data: at(name), ...settings }));
+      await writeFile(
+        at(`${name}.json`),
+        JSON.stringify({ port: 0, web_port: 0, server_data: at(name), ...settings }),
+      );
       return at(`${name}.json`);
     },
     /** With ann's session from before the backup. */

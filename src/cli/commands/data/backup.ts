@@ -23,9 +23,16 @@ export function addBackupCommands(program: Command): void {
     .argument('[config]', 'the configuration of the server, if there are several here')
     .option('--node-id <id>', 'in a cluster: the node on this machine')
     .addOption(
-      new Option('--recipient <key>', 'encrypt to this public age key; can be repeated').argParser(collect).conflicts(['now', 'list', 'verify']),
+      new Option('--recipient <key>', 'encrypt to this public age key; can be repeated')
+        .argParser(collect)
+        .conflicts(['now', 'list', 'verify']),
     )
-    .addOption(new Option('--now', 'add a snapshot to the scheduled backups; takes no file').conflicts(['list', 'verify']))
+    .addOption(
+      new Option('--now', 'add a snapshot to the scheduled backups; takes no file').conflicts([
+        'list',
+        'verify',
+      ]),
+    )
     .addOption(new Option('--list', 'list the snapshots in a folder or bucket').conflicts('verify'))
     .option('--verify', 'only check that a backup is complete')
     .option('--deep', 'with --verify: restore into a scratch folder, and compare')
@@ -44,7 +51,11 @@ export function addBackupCommands(program: Command): void {
           'holdfast backup --verify /backups --deep --identity key.txt',
         )}`,
     )
-    .action(act<BackupOptions>(async (session, [file, configPath], options) => runBackup(session, file, { ...options, configPath })));
+    .action(
+      act<BackupOptions>(async (session, [file, configPath], options) =>
+        runBackup(session, file, { ...options, configPath }),
+      ),
+    );
 
   const restore = program
     .command('restore')
@@ -68,10 +79,12 @@ export function addBackupCommands(program: Command): void {
         )}`,
     )
     .action(
-      act<SourceOptions & { readonly sessions: boolean }>(async (session, [source = '', configPath], options) => {
-        const { restoreBackup } = await import('./restore-backup.js');
-        await restoreBackup(session, source, { ...options, configPath }, !options.sessions);
-      }),
+      act<SourceOptions & { readonly sessions: boolean }>(
+        async (session, [source = '', configPath], options) => {
+          const { restoreBackup } = await import('./restore-backup.js');
+          await restoreBackup(session, source, { ...options, configPath }, !options.sessions);
+        },
+      ),
     );
 }
 
@@ -89,19 +102,29 @@ function withSourceOptions(command: Command): Command {
     );
 }
 
-async function runBackup(session: CliSession, file: string | undefined, options: BackupOptions): Promise<void> {
+async function runBackup(
+  session: CliSession,
+  file: string | undefined,
+  options: BackupOptions,
+): Promise<void> {
   const { now, list, verify, deep, configPath, nodeId, recipient = [] } = options;
   if (!verify && (deep ?? options.identity ?? options.snapshot))
     throw usage('--deep, --identity and --snapshot need --verify');
   if (!verify && !list && (options.s3Endpoint ?? options.s3Region ?? options.s3VirtualHost))
     throw usage('the --s3 options need --list or --verify');
   if (now) {
-    if (configPath !== undefined) throw usage('--now writes to the configured folder or bucket: give no file');
+    if (configPath !== undefined)
+      throw usage('--now writes to the configured folder or bucket: give no file');
     return (await import('./create-backup.js')).createSnapshot(session, { configPath: file, nodeId });
   }
   if (!list && !verify) {
     if (!file) throw usage('give the file to create, - for standard output, or --now');
-    return (await import('./create-backup.js')).createBackup(session, file, { configPath, nodeId }, recipient);
+    return (await import('./create-backup.js')).createBackup(
+      session,
+      file,
+      { configPath, nodeId },
+      recipient,
+    );
   }
   const flag = list ? '--list' : '--verify';
   if (!file) throw usage(`${flag} needs ${list ? '' : 'a file, '}a folder or s3://BUCKET/PREFIX`);

@@ -3,6 +3,7 @@ import { AdminClient } from '../../../client/rpc/admin-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import { recipientProblem } from '../../../data/repository/age-keys.js';
 import type { TransferOptions } from '../../../server/backup/export-import.js';
+import type { Behind } from '../../../server/operator/data-source.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { BackupWriter } from '../../files/backup-writer.js';
 import { amount, incomplete, runOnFile } from '../../files/data-file-task.js';
@@ -10,54 +11,79 @@ import { openTarget } from '../../files/export-target.js';
 import { openSocket, operatorName } from '../../session/admin-session.js';
 import type { CliSession } from '../../session/session.js';
 import { describe, loadBackup, pieces } from './backup-report.js';
+import { behindJson, behindWarning } from './behind.js';
 
 /** The server whose data it is. */
 type Server = Pick<TransferOptions, 'configPath' | 'nodeId'>;
 
-export async function createBackup(session: CliSession, path: string, server: Server, recipients: readonly string[]): Promise<void> {
+export async function createBackup(
+  session: CliSession,
+  path: string,
+  server: Server,
+  recipients: readonly string[],
+): Promise<void> {
   const problem = recipients.map((one) => recipientProblem(one)).find(Boolean);
   if (problem !== undefined) throw new CliError(exitStatus.usage, `the recipient ${problem}`);
   if (path === '-' && process.stdout.isTTY)
     throw new CliError(exitStatus.usage, 'standard output is a terminal: redirect it, or give a file');
   if (path.startsWith('s3://'))
-    throw new CliError(exitStatus.usage, 'to back up to a bucket, set "backup" in the configuration and use --now');
+    throw new CliError(
+      exitStatus.usage,
+      'to back up to a bucket, set "backup" in the configuration and use --now',
+    );
   const { output } = session;
   const target = await openTarget(path, { replacesPart: true });
-  const { header, trailer } = await runOnFile(session, path, loadBackup, async ({ backUpData }, signal, progress) => {
-    const writer = new BackupWriter(target, recipients, signal);
-    await backUpData({
-      ...server,
-      env: process.env,
-      signal,
-      write: (text) => writer.write(text),
-      onWarning: (warning) => output.note(`Warning: ${warning}.`),
-      onProgress: (part) => progress.update('copying', part),
-    });
-    return writer.finish((part) => progress.update('checking', part));
-  }).catch(async (error: unknown) => {
+  let behind: Behind | undefined;
+  const { header, trailer } = await runOnFile(
+    session,
+    path,
+    loadBackup,
+    async ({ backUpData }, signal, progress) => {
+      const writer = new BackupWriter(target, recipients, signal);
+      await backUpData({
+        ...server,
+        env: process.env,
+        signal,
+        write: (text) => writer.write(text),
+        onWarning: (warning) => output.note(`Warning: ${warning}.`),
+        onBehind: (found) => {
+          behind = found;
+          output.note(behindWarning(found));
+        },
+        onProgress: (part) => progress.update('copying', part),
+      });
+      return writer.finish((part) => progress.update('checking', part));
+    },
+  ).catch(async (error: unknown) => {
     await target.discard();
     throw error;
   });
   const { counts, sha256 } = trailer;
-  const json = { backed_up: path, ...counts, sha256 };
+  const json = { backed_up: path, ...counts, ...behindJson(behind), sha256 };
   if (path === '-') output.incomplete(`Backed up ${describe(counts)}.`, json);
   else output.print(`Backed up ${describe(counts)} to ${path}.`, json);
-  await tellServer(session, server, Date.parse(header.backup_time));
+  if (!behind) await tellServer(session, server, Date.parse(header.backup_time));
   if (counts.unreadable) throw incomplete(pieces(counts.unreadable));
 }
 
 export async function createSnapshot(session: CliSession, server: Server): Promise<void> {
   const { backUpNow } = await import('../../../server/scheduled-backups/back-up-now.js');
-  const { snapshot, time, target, writtenBytes, unreadable } = await runOnFile(session, 'the snapshot', loadBackup, async (_, signal) =>
-    backUpNow({ ...server, env: process.env, signal }),
+  const { snapshot, time, target, writtenBytes, unreadable } = await runOnFile(
+    session,
+    'the snapshot',
+    loadBackup,
+    async (_, signal) => backUpNow({ ...server, env: process.env, signal }),
   );
-  session.output.print(`Backed up to ${target} as snapshot ${snapshot}, with ${amount(writtenBytes, 'new byte')}.`, {
-    backed_up: target,
-    snapshot,
-    backup_time: new Date(time).toISOString(),
-    written_bytes: writtenBytes,
-    ...(unreadable > 0 && { unreadable }),
-  });
+  session.output.print(
+    `Backed up to ${target} as snapshot ${snapshot}, with ${amount(writtenBytes, 'new byte')}.`,
+    {
+      backed_up: target,
+      snapshot,
+      backup_time: new Date(time).toISOString(),
+      written_bytes: writtenBytes,
+      ...(unreadable > 0 && { unreadable }),
+    },
+  );
   if (unreadable > 0) throw incomplete(pieces(unreadable));
 }
 

@@ -21,10 +21,15 @@ type Verified = {
   readonly sha256?: string;
 };
 
-export async function listBackups(session: CliSession, source: string, options: SourceOptions): Promise<void> {
+export async function listBackups(
+  session: CliSession,
+  source: string,
+  options: SourceOptions,
+): Promise<void> {
   const { snapshots, unreadable } = await runOnFile(session, source, loadBackup, async (_, signal) => {
     const target = await findRepository(source, options, signal);
-    if (!target) throw new CliError(exitStatus.usage, '--list needs a folder or a bucket: check a file with --verify');
+    if (!target)
+      throw new CliError(exitStatus.usage, '--list needs a folder or a bucket: check a file with --verify');
     return listSnapshots(target);
   });
   for (const { name, time, program, counts, bytes } of snapshots) {
@@ -35,14 +40,24 @@ export async function listBackups(session: CliSession, source: string, options: 
   if (snapshots.length + unreadable.length === 0) session.output.note(`${source} has no snapshots.`);
 }
 
-export async function verifyBackup(session: CliSession, source: string, options: SourceOptions, deep: boolean): Promise<void> {
+export async function verifyBackup(
+  session: CliSession,
+  source: string,
+  options: SourceOptions,
+  deep: boolean,
+): Promise<void> {
   const { counts, ...found } = await runOnFile(session, source, loadBackup, async (_, signal, progress) => {
     const onProgress = (part: number): void => progress.update('checking', part);
     const onWarning = (warning: string): void => warn(session, warning);
     const reading = { ...options, signal, onProgress, onWarning, readsOnce: !deep };
     return withBackupSource(source, reading, async ({ open, repository }): Promise<Verified> => {
       if (repository && !deep && !options.identity) {
-        const { name, time, program, counts: listed } = await verifySnapshot(repository.target, repository.snapshot.name, { signal, onProgress });
+        const {
+          name,
+          time,
+          program,
+          counts: listed,
+        } = await verifySnapshot(repository.target, repository.snapshot.name, { signal, onProgress });
         return { snapshot: name, backup_time: new Date(time).toISOString(), program, counts: listed };
       }
       const checked = await checkBackup(open());
@@ -53,8 +68,11 @@ export async function verifyBackup(session: CliSession, source: string, options:
     });
   });
   const state = counts.unreadable ? 'undamaged' : 'complete';
-  const lines = [`${sourceName(source, found.snapshot)} is ${state}: ${describe(counts)}, as of ${found.backup_time}.${lacks(counts)}`];
+  const lines = [
+    `${sourceName(source, found.snapshot)} is ${state}: ${describe(counts)}, as of ${found.backup_time}.${lacks(counts)}`,
+  ];
   if (deep) lines.push('A trial restore gave the same data.');
-  if (found.sha256 === undefined) lines.push('Only checksums were compared. To test your key too, add --deep --identity FILE.');
+  if (found.sha256 === undefined)
+    lines.push('Only checksums were compared. To test your key too, add --deep --identity FILE.');
   session.output.print(lines.join('\n'), { verified: source, ...found, ...counts, ...(deep && { deep }) });
 }

@@ -12,7 +12,12 @@ const runNode: NonNullable<RestoreRequest['runNode']> = async (config, work) => 
   return withNodeStore(config, process.env, work);
 };
 
-export async function restoreBackup(session: CliSession, source: string, options: SourceOptions, withoutSessions: boolean): Promise<void> {
+export async function restoreBackup(
+  session: CliSession,
+  source: string,
+  options: SourceOptions,
+  withoutSessions: boolean,
+): Promise<void> {
   const { configPath, nodeId } = options;
   const outcome = await runOnFile(session, source, loadBackup, async ({ restoreData }, signal, progress) => {
     let label = 'checking';
@@ -32,7 +37,10 @@ export async function restoreBackup(session: CliSession, source: string, options
   const counts = withoutSessions ? { ...trailer.counts, sessions: 0 } : trailer.counts;
   const pending = outcome.server === 'new-peer';
   if (earlier !== undefined && !already)
-    warn(session, `the interrupted restore of ${earlier} was continued, although ${source} has a newer snapshot`);
+    warn(
+      session,
+      `the interrupted restore of ${earlier} was continued, although ${source} has a newer snapshot`,
+    );
   const sentence = already
     ? `${sourceName(source, snapshot)} has been restored before: ${withoutSessions ? sessionsEnded : 'nothing was changed'}.`
     : `${pending ? 'Ready to restore' : 'Restored'} ${describe(counts)}, as of ${header.backup_time}.${lacks(counts)}${withoutSessions ? ' Everyone has to log in again.' : ''}`;
@@ -48,5 +56,8 @@ function nextSteps({ server, config }: RestoreOutcome): string[] {
   if (server !== 'new-peer') return [];
   const start = `Start ${nodeId} first, then the other nodes. They serve once ${nodeId} has restored the data.`;
   if (config.awaitRestore) return [start];
-  return [start, `Nodes that may start before ${nodeId} need "await_restore": true, or they serve an empty cluster.`];
+  return [
+    start,
+    `Nodes that may start before ${nodeId} need "await_restore": true, or they serve an empty cluster.`,
+  ];
 }

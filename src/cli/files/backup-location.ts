@@ -5,9 +5,10 @@ import type { Target } from '../../data/repository/target.js';
 import { ConfigError, ConfigFile } from '../../server/config/config-file.js';
 import { readLocalConfig } from '../../server/config/local-config.js';
 import { isEndpoint, readCredentials } from '../../server/config/s3-credentials-config.js';
-import type { S3Settings } from '../../storage/blobs/s3/s3-settings.js';
 import { CliError, exitStatus } from '../errors/cli-error.js';
 import { unreadable } from './data-file-task.js';
+
+type S3Settings = ConstructorParameters<typeof S3Target>[0];
 
 export type LocationOptions = {
   readonly s3Endpoint?: string;

@@ -2,7 +2,6 @@ import { keys } from '../../chat/store-keys/keys.js';
 import type { BackupTrailer } from '../../data/backup/backup-line.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
 import { estimateLines } from '../../data/export/write/export-store.js';
-import { withBlobs } from '../blobs/with-blobs.js';
 import { readLocalConfig } from '../config/local-config.js';
 import { withDataSource } from '../operator/data-source.js';
 import { version } from '../process/version.js';

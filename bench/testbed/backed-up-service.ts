@@ -22,8 +22,8 @@ import { turn } from './turn.js';
 /** `bytes`: of the new files in the target. `memory`: the peak of the backup's process, without mapped files. */
 export type MeasuredBackup = { readonly bytes: number; readonly memory: number; readonly seconds: number };
 
-const conversations = 100;
-const files = 100;
+const messagesPerConversation = 10_000;
+const fileBytes = 10_000_000;
 /** 1 GB for a million messages. */
 const fileBytesPerMessage = 1_000;
 const timeout = 1_800_000;
@@ -72,7 +72,7 @@ export class BackedUpService {
 
   async addOnePercent(): Promise<void> {
     await this.sendMany(this.messages / 100);
-    await this.upload(files / 100);
+    await this.upload(this.messages / 100);
   }
 
   async backUp(): Promise<MeasuredBackup> {
@@ -102,7 +102,7 @@ export class BackedUpService {
     const config = { limits: noLimits, search: false, packing: { enabled: false }, backup };
     await (nodes === 1 ? this.startSingle(config) : this.startCluster(nodes, config));
     this.clients = this.servers.map(({ address }) => new Client(address, credentials.createInsecure()));
-    await this.upload(files);
+    await this.upload(this.messages);
     for (const { dataFolder } of this.cluster?.nodes ?? []) {
       const copied = (): number => [...filesIn(dataFolder, 'files').values()].reduce((a, b) => a + b, 0);
       await eventually(
@@ -138,6 +138,7 @@ export class BackedUpService {
   }
 
   private async fill(history: OldHistory): Promise<void> {
+    const conversations = Math.ceil(this.messages / messagesPerConversation);
     this.caller = history.ann.metadata;
     try {
       while (this.ids.length < conversations) this.ids.push(await history.begin('direct'));
@@ -147,13 +148,16 @@ export class BackedUpService {
     }
   }
 
-  private async upload(count: number): Promise<void> {
+  /** The files that go with this number of messages. */
+  private async upload(messages: number): Promise<void> {
     const person = {
       server: turn(this.servers, 0).webAddress,
       authorization: String(this.caller.get('authorization')[0]),
     };
-    const size = (this.messages * fileBytesPerMessage) / files;
-    for (let i = 0; i < count; i += 1) await uploadFile(person, size, randomBytes(size));
+    for (let left = messages * fileBytesPerMessage; left > 0; left -= fileBytes) {
+      const size = Math.min(left, fileBytes);
+      await uploadFile(person, size, randomBytes(size));
+    }
   }
 
   private async close(): Promise<void> {

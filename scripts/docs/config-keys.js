@@ -1,14 +1,3 @@
-/** @type {Record<string, [meaning: string, fallback: string]>} */
-const webIdentity = {
-  token_file: ['file with the token', '`AWS_WEB_IDENTITY_TOKEN_FILE`'],
-  role_arn: ['the role. MinIO needs none if the token names a policy', '`AWS_ROLE_ARN`'],
-  session_name: ["name in the store's audit log", '`AWS_ROLE_SESSION_NAME`, or `holdfast`'],
-  sts_endpoint: [
-    'URL of STS; for MinIO, the same as `endpoint`. `http://` only to this machine or the host of an `http://` endpoint',
-    '`AWS_ENDPOINT_URL_STS`, `AWS_ENDPOINT_URL`, or at AWS the STS of `AWS_REGION` or `region`',
-  ],
-};
-
 /**
  * The manual's description of each configuration key, by section and in the order of the tables. A second string says
  * what applies if the schema has no default. `KEY_file` shares the row of `KEY`. Links are relative to docs/admin.
@@ -125,7 +114,15 @@ export const configKeys = {
     path_style: 'use `https://s3.example/chat/…` rather than `https://chat.s3.example/…`',
     retire: 'move the files from the bucket back to the nodes',
   },
-  'files.s3.web_identity': webIdentity,
+  'files.s3.web_identity': {
+    token_file: ['file with the token', '`AWS_WEB_IDENTITY_TOKEN_FILE`'],
+    role_arn: ['the role. MinIO needs none if the token names a policy', '`AWS_ROLE_ARN`'],
+    session_name: ["name in the store's audit log", '`AWS_ROLE_SESSION_NAME`, or `holdfast`'],
+    sts_endpoint: [
+      'URL of STS; for MinIO, the same as `endpoint`. `http://` only to this machine or the host of an `http://` endpoint',
+      '`AWS_ENDPOINT_URL_STS`, `AWS_ENDPOINT_URL`, or at AWS the STS of `AWS_REGION` or `region`',
+    ],
+  },
   backup: {
     folder: 'where backups go, outside `server_data`. Created if missing',
     s3: ['a [bucket](scheduled-backups.md#a-bucket) instead of `folder`', 'none'],
@@ -151,7 +148,6 @@ export const configKeys = {
     prefix: 'folder in the bucket, such as `backups/`',
     path_style: 'use `https://s3.example/chat/…` rather than `https://chat.s3.example/…`',
   },
-  'backup.s3.web_identity': webIdentity,
   push: {
     enabled: 'send push notifications',
     contact: [

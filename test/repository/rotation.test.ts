@@ -160,3 +160,13 @@ it('a service that is rebuilt from an old backup keeps that backup', async () =>
   for (const days of [400, 1, 1, 1]) await run(rebuilt, target, days);
   await verifySnapshot(target, name);
 });
+
+it('a converted service takes over at once, also after some deletions', async () => {
+  const [single, cluster] = [await newSource({ messages: 20 }), await newSource({ messages: 19 })];
+  const target = new MemoryTarget();
+  await run(single, target);
+  const name = await run(cluster, target, 1);
+  expect(await chooseSnapshot(target)).toMatchObject({ snapshot: { name }, warning: undefined });
+  await run(cluster, target, 20);
+  await expectOnly(target, await run(cluster, target, 20));
+});

@@ -11,7 +11,12 @@ export class TaskPool {
   /** Ends only when all tasks have ended, also after an error. Throws the first error. */
   static async run<T>(fill: (pool: TaskPool) => Promise<T>): Promise<T> {
     const pool = new TaskPool();
-    const result = await fill(pool).finally(() => Promise.all(pool.running));
+    let result: T;
+    try {
+      result = await fill(pool);
+    } finally {
+      await Promise.all(pool.running);
+    }
     if (pool.failure) throw pool.failure.error;
     return result;
   }

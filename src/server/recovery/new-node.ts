@@ -17,14 +17,16 @@ const sharedOffset = 100;
 export type NodeConfig = Config & { readonly cluster: ClusterConfig };
 
 /** The first node of the new cluster. `listen`: where its Raft port binds. */
-export type NewNode = NodeName & { readonly peerPort: number; readonly listen: Address };
+export type NewNode = NodeName & { readonly peerPort: number; readonly raftHost: string | undefined; readonly listen: Address };
 
 export type NewNodeFlags = { readonly address?: string | undefined; readonly peerPort?: number | undefined };
 
 /** `oldPeers`: the members of the lost cluster. Throws ConfigError or StartError. */
 export async function planNode(config: NodeConfig, flags: NewNodeFlags, oldPeers: Peers): Promise<NewNode> {
-  const { nodeId, peers, raftHost: listenHost } = config.cluster;
+  const { nodeId, peers, raftHost } = config.cluster;
   const node = nameNode({ nodeId, address: flags.address ?? peers[nodeId] ?? '' });
+  // A Raft port that was tied to the old address moves along.
+  const listenHost = raftHost && raftHost === parseAddress(oldPeers[nodeId] ?? '')?.host ? node.host : raftHost;
   const own = { nodeId, peers: { [nodeId]: node.address }, listenHost, peerTls: {} };
   const listen = await raftListenAddress(own).catch((cause: unknown) => {
     throw new StartError(
@@ -39,15 +41,15 @@ export async function planNode(config: NodeConfig, flags: NewNodeFlags, oldPeers
   if (flags.peerPort !== undefined && taken.includes(flags.peerPort))
     throw new ConfigError("--peer-port: must be a fixed port that differs from the node's other ports");
   const chosen = flags.peerPort ?? config.peerPort ?? 0;
-  if (!taken.includes(chosen)) return { ...node, listen, peerPort: chosen };
+  if (!taken.includes(chosen)) return { ...node, listen, raftHost: listenHost, peerPort: chosen };
   const sharesMachine = new Set(Object.values(oldPeers).map((at) => parseAddress(at)?.host)).size === 1;
   let peerPort = sharesMachine ? Math.min(listen.port, 65_000) + sharedOffset : defaultPeerPort;
   while (taken.includes(peerPort) || neighbours.some((address) => address?.port === peerPort)) peerPort += 1;
-  return { ...node, listen, peerPort };
+  return { ...node, listen, raftHost: listenHost, peerPort };
 }
 
-export function settingsOf({ id, address, peerPort }: NewNode): RecoveredNode {
-  return { node: { id, address }, peer_port: peerPort };
+export function settingsOf({ id, address, peerPort, raftHost }: NewNode, file: ConfigDraft): RecoveredNode {
+  return { node: { id, address }, peer_port: peerPort, ...(raftHost !== file.settings.raft_host && { raft_host: raftHost }) };
 }
 
 /** The changed file of a managed node; undefined if the file stays as it is. Throws StartError. */
@@ -57,15 +59,15 @@ export async function planConfig(
   node: NewNode,
 ): Promise<ConfigDraft | undefined> {
   if (file.settings.node === undefined) return undefined;
-  if (cluster.peers[node.id] === node.address && peerPort === node.peerPort) return undefined;
+  if (cluster.peers[node.id] === node.address && peerPort === node.peerPort && cluster.raftHost === node.raftHost) return undefined;
   const path = await realpath(file.path);
   await Promise.all([path, dirname(path)].map(async (one) => access(one, constants.W_OK))).catch(
     (cause: unknown) => {
       throw new StartError(
-        `${file.path} cannot be written: put ${JSON.stringify(settingsOf(node)).slice(1, -1)} there, then run this again`,
+        `${file.path} cannot be written: put ${JSON.stringify(settingsOf(node, file)).slice(1, -1)} there, then run this again`,
         { cause },
       );
     },
   );
-  return file.with(settingsOf(node));
+  return file.with(settingsOf(node, file));
 }

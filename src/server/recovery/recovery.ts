@@ -204,7 +204,7 @@ export class Recovery {
       await options.confirm(report, survivors);
     }
     if (options.file.settings.node === undefined)
-      await replaceFile(join(staged.folder, recoveredNodeName), `${JSON.stringify(settingsOf(node))}\n`);
+      await replaceFile(join(staged.folder, recoveredNodeName), `${JSON.stringify(settingsOf(node, options.file))}\n`);
     await writeReport(staged.folder, report);
     await giveToOwner(staged.serverData);
     return report;

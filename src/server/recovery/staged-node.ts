@@ -147,9 +147,9 @@ export class StagedNode {
     return new S3Blobs(ownFolder(s3, incarnation), spool);
   }
 
-  private configOf({ id, address, peerPort }: NewNode): Config {
+  private configOf({ id, address, peerPort, raftHost }: NewNode): Config {
     const { config, serverData } = this;
-    const cluster = { ...config.cluster, managed: true, peers: { [id]: address } };
+    const cluster = { ...config.cluster, managed: true, raftHost, peers: { [id]: address } };
     return { ...config, serverData, cluster, peerPort, raftTls: pkiFiles(this.folder) };
   }
 }

@@ -28,7 +28,7 @@ export async function leaveCluster({ flags, service, note }: SetupOptions, token
   const { id, address } = nameNode({ ...flags, nodeId: flags.nodeId ?? oldId });
   await requireMovable(folder);
   await service?.stop();
-  if (existing.settings.peers !== undefined) await service?.ofNode(oldId).disable();
+  if (existing.settings.peers !== undefined) await service?.ofNode(oldId)?.disable();
   const lock = await lockStopped(folder);
   try {
     const kept = keptPath(folder, Date.now());

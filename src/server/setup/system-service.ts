@@ -55,8 +55,9 @@ export class SystemService {
     return new SystemService(machine, uid, gid, machine.exists('/run/systemd/system'));
   }
 
-  /** The service of a node with hand-written peers. */
-  ofNode(nodeId: string): SystemService {
+  /** The service of a node with hand-written peers; undefined if that unit is not installed. */
+  ofNode(nodeId: string): SystemService | undefined {
+    if (!unitFolders.some((folder) => this.machine.exists(`${folder}/holdfast@.service`))) return undefined;
     return new SystemService(this.machine, this.uid, this.gid, this.hasSystemd, `holdfast@${nodeId}`);
   }
 

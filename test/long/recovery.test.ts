@@ -11,7 +11,7 @@ import { contentAt, sendFile, textsAt } from '../testkit/cluster/recovery.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 it('recover moves to a new address although it is killed after every step, and can be undone', async () => {
-  const cluster = await ManagedCluster.start(2);
+  const cluster = await ManagedCluster.start(2, { raft_host: '127.0.0.1' });
   const [node, lost] = cluster.nodes as [ManagedNode, ManagedNode];
   succeeded(await node.run('admin', 'registration', 'open'));
   const ann = await join(connect(node.address), 'ann');
@@ -19,7 +19,7 @@ it('recover moves to a new address although it is killed after every step, and c
   await lost.kill();
   const home = await temporaryFolder();
   const config = await readFile(node.configPath);
-  const address = `127.0.0.1:${String(await freePorts(1))}`;
+  const address = `127.0.0.2:${String(await freePorts(1))}`;
   const words = ['recover', node.configPath, '--address', address];
   expect((await node.command(...words, '--yes')).stderr).toContain('node1 still runs');
   await node.kill();
@@ -51,6 +51,7 @@ it('recover moves to a new address although it is killed after every step, and c
   expect(taken).toContain('before-recovery');
   expect(await readdir(dirname(node.folder))).toEqual(['before-recovery', 'node1']);
   expect(await readFile(node.configPath, 'utf8')).toContain(address);
+  expect(await readFile(node.configPath, 'utf8')).toMatch(/"raft_host": ?"127.0.0.2"/);
   await node.start();
   expect(await textsAt(node, ann)).toEqual(['first', 'meanwhile']);
   expect(await contentAt(node, ann, place)).toBe('first');

@@ -6,7 +6,11 @@ import { z } from 'zod';
 
 export const recoveredNodeName = 'recovered-node.json';
 
-const schema = z.object({ node: z.object({ id: z.string(), address: z.string() }), peer_port: z.int(), raft_host: z.string().optional() });
+const schema = z.object({
+  node: z.object({ id: z.string(), address: z.string() }),
+  peer_port: z.int(),
+  raft_host: z.string().optional(),
+});
 
 /** The keys that take the place of `peers`. */
 export type RecoveredNode = z.infer<typeof schema>;

@@ -17,7 +17,11 @@ const sharedOffset = 100;
 export type NodeConfig = Config & { readonly cluster: ClusterConfig };
 
 /** The first node of the new cluster. `listen`: where its Raft port binds. */
-export type NewNode = NodeName & { readonly peerPort: number; readonly raftHost: string | undefined; readonly listen: Address };
+export type NewNode = NodeName & {
+  readonly peerPort: number;
+  readonly raftHost: string | undefined;
+  readonly listen: Address;
+};
 
 export type NewNodeFlags = { readonly address?: string | undefined; readonly peerPort?: number | undefined };
 
@@ -26,7 +30,8 @@ export async function planNode(config: NodeConfig, flags: NewNodeFlags, oldPeers
   const { nodeId, peers, raftHost } = config.cluster;
   const node = nameNode({ nodeId, address: flags.address ?? peers[nodeId] ?? '' });
   // A Raft port that was tied to the old address moves along.
-  const listenHost = raftHost && raftHost === parseAddress(oldPeers[nodeId] ?? '')?.host ? node.host : raftHost;
+  const listenHost =
+    raftHost && raftHost === parseAddress(oldPeers[nodeId] ?? '')?.host ? node.host : raftHost;
   const own = { nodeId, peers: { [nodeId]: node.address }, listenHost, peerTls: {} };
   const listen = await raftListenAddress(own).catch((cause: unknown) => {
     throw new StartError(
@@ -49,7 +54,11 @@ export async function planNode(config: NodeConfig, flags: NewNodeFlags, oldPeers
 }
 
 export function settingsOf({ id, address, peerPort, raftHost }: NewNode, file: ConfigDraft): RecoveredNode {
-  return { node: { id, address }, peer_port: peerPort, ...(raftHost !== file.settings.raft_host && { raft_host: raftHost }) };
+  return {
+    node: { id, address },
+    peer_port: peerPort,
+    ...(raftHost !== file.settings.raft_host && { raft_host: raftHost }),
+  };
 }
 
 /** The changed file of a managed node; undefined if the file stays as it is. Throws StartError. */
@@ -59,7 +68,12 @@ export async function planConfig(
   node: NewNode,
 ): Promise<ConfigDraft | undefined> {
   if (file.settings.node === undefined) return undefined;
-  if (cluster.peers[node.id] === node.address && peerPort === node.peerPort && cluster.raftHost === node.raftHost) return undefined;
+  if (
+    cluster.peers[node.id] === node.address &&
+    peerPort === node.peerPort &&
+    cluster.raftHost === node.raftHost
+  )
+    return undefined;
   const path = await realpath(file.path);
   await Promise.all([path, dirname(path)].map(async (one) => access(one, constants.W_OK))).catch(
     (cause: unknown) => {

@@ -7,6 +7,7 @@
 import { existsSync } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { readRewind } from '../../chat/store-access/rewind.js';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
 import { FolderError } from '../../platform/folder/folder-error.js';
 import { FolderLock } from '../../platform/folder/folder-lock.js';
@@ -14,6 +15,7 @@ import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import { syncFolder } from '../../platform/folder/sync-folder.js';
 import type { Environment } from '../../platform/tools/tool-folders.js';
+import { BlobError } from '../../storage/blobs/blob-store.js';
 import { recoveredNodeName } from '../config/recovered-node.js';
 import { operatorSocketIn } from '../operator/operator-client.js';
 import { StartError } from '../process/start-error.js';
@@ -92,6 +94,14 @@ export class Recovery {
       const outcome = report ? { report, already: false } : await this.recoverIfNeeded();
       await rm(this.staged.serverData, { recursive: true, force: true });
       return outcome;
+    } catch (cause) {
+      if (!(cause instanceof BlobError) || cause.code !== 'UNAVAILABLE') throw cause;
+      const advice = this.options.config.files.s3
+        ? ', without "files.s3" if the bucket is lost for good'
+        : '';
+      throw new StartError(`files cannot be collected (${cause.message}): run this again${advice}`, {
+        cause,
+      });
     } finally {
       await lock.release();
     }
@@ -192,10 +202,12 @@ export class Recovery {
     await survivors.requireUnchanged();
     await this.requirePorts(node);
     const data = await replaceLostPacks(survivors.data, inventory.lostMessages);
-    const { lastWriteTime } = survivors.source.position;
+    // An only member loses nothing, but clients may not have heard yet what the recovery before has lost.
+    const earlier = survivors.own.members.length === 1 ? await readRewind(data.moment) : undefined;
+    const keptUntil = earlier?.keptUntil ?? survivors.source.position.lastWriteTime;
     const report = {
       ...planned,
-      missing_files: await staged.build(node, data, { ...options, lastWriteTime }),
+      missing_files: await staged.build(node, data, { ...options, keptUntil }),
     };
     // A chunk is damaged before its end, or a survivor has gone.
     const agreed = new Set(planned.missing_files.map(({ id }) => id));
@@ -204,7 +216,10 @@ export class Recovery {
       await options.confirm(report, survivors);
     }
     if (options.file.settings.node === undefined)
-      await replaceFile(join(staged.folder, recoveredNodeName), `${JSON.stringify(settingsOf(node, options.file))}\n`);
+      await replaceFile(
+        join(staged.folder, recoveredNodeName),
+        `${JSON.stringify(settingsOf(node, options.file))}\n`,
+      );
     await writeReport(staged.folder, report);
     await giveToOwner(staged.serverData);
     return report;

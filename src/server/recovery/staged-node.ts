@@ -40,7 +40,7 @@ const copies = 3;
 export type StagingOptions = {
   readonly env: Environment;
   readonly withoutSessions: boolean;
-  readonly lastWriteTime: number;
+  readonly keptUntil: number;
   readonly note: (line: string) => void;
 };
 
@@ -73,7 +73,7 @@ export class StagedNode {
 
   /** Returns the uploads that are missing in it. */
   async build(node: NewNode, data: Data, options: StagingOptions): Promise<MissingFile[]> {
-    const { env, withoutSessions, lastWriteTime: keptUntil, note } = options;
+    const { env, withoutSessions, keptUntil, note } = options;
     await this.create(node);
     const incarnation = await this.chooseIncarnation(data);
     note('Collecting files and packs …');

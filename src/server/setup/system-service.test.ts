@@ -20,6 +20,14 @@ it('says what to do without root, the user or systemd', async () => {
   await expect(service?.start()).rejects.toThrow('systemd does not run here');
 });
 
+it('manages the unit of a node with hand-written peers, if that is installed', async () => {
+  const commands: string[] = [];
+  const service = await find({ run: (...words) => Promise.resolve(String(commands.push(words.join(' ')))) });
+  await service?.ofNode('node2')?.disable();
+  expect(commands.at(-1)).toBe('systemctl disable --now holdfast@node2.service');
+  expect((await find({ exists: (path) => !path.includes('@') }))?.ofNode('node2')).toBeUndefined();
+});
+
 it('has the paths of the units, which differ only in the node id', () => {
   const [plain, template] = ['holdfast', 'holdfast@'].map(
     (name) =>

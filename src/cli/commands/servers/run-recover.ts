@@ -7,7 +7,6 @@ import type { NewNodeFlags } from '../../../server/recovery/new-node.js';
 import { Recovery } from '../../../server/recovery/recovery.js';
 import { ConfigDraft } from '../../../server/setup/config-draft.js';
 import { SystemService, servicePaths } from '../../../server/setup/system-service.js';
-import { BlobError } from '../../../storage/blobs/blob-store.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
@@ -35,12 +34,6 @@ export async function runRecover(
     session.output.print(describeOutcome(recovery, outcome, running).join('\n'), json);
   } catch (cause) {
     if (!(cause instanceof Error)) throw cause;
-    if (cause instanceof BlobError && cause.code === 'UNAVAILABLE')
-      throw new CliError(
-        exitStatus.refused,
-        `files cannot be collected (${cause.message}): run this again, without "files.s3" if the bucket is lost for good`,
-        { cause },
-      );
     const status =
       cause instanceof ProvideError || 'syscall' in cause
         ? exitStatus.refused

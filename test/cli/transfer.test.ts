@@ -280,7 +280,7 @@ it('a cluster takes the data of a server alone while its nodes run, and gives it
   expect([refused.status, refused.err]).toEqual([1, expect.stringContaining('has data already')]);
   await node.stop();
   const stopped = await shell.run(['export', join(folder, 'late'), ...own]);
-  expect([stopped.status, stopped.err]).toEqual([1, expect.stringContaining('node1 does not')]);
+  expect([stopped.status, stopped.err]).toEqual([0, expect.stringContaining('may be behind')]);
   const back = await shell.run(['import', copy, await config('back')]);
   expect(back.out).toContain('3 messages');
   const server = await ServerProcess.start(folder, { config: { server_data: join(folder, 'back') } });

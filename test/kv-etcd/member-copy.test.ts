@@ -1,0 +1,108 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import { freePorts } from '../../harness/free-port.js';
+import { AlarmRequest_AlarmAction, AlarmType } from '../../src/cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
+import type { KeyValue } from '../../src/cluster/etcd-client/api/mvccpb/kv_pb.js';
+import type { EtcdClient } from '../../src/cluster/etcd-client/etcd-client.js';
+import { prefixRange } from '../../src/cluster/etcd-client/prefix-range.js';
+import { put } from '../../src/cluster/etcd-client/txn-operations.js';
+import { BoltFile } from '../../src/storage/etcd-files/bolt-file.js';
+import { MemberCopy } from '../../src/storage/etcd-files/member-copy.js';
+import { Keyspace } from '../../src/storage/etcd/keyspace.js';
+import { encodeBatch } from '../../src/storage/etcd/txn-codec.js';
+import type { Commit, Write } from '../../src/storage/kv/store.js';
+import { EngineCluster } from '../testkit/etcd/engine-cluster.js';
+
+const call = { deadline: 30_000 };
+const keyspace = new Keyspace('d/');
+const key = (number: number) => Buffer.from(String(number).padStart(3, '0'));
+const plain = (entries: readonly KeyValue[]) =>
+  entries.map((entry) => ({ ...entry, key: String(Buffer.from(entry.key)), value: String(Buffer.from(entry.value)) }));
+
+/** Puts of all sizes, deletions, and checks that hold and fail, also of a key that the same batch writes. */
+async function write(client: EtcdClient, from: number, to: number): Promise<void> {
+  for (let i = from; i < to; i += 1) {
+    const at = (i * 7) % 40;
+    const value = Buffer.alloc([0, 10, 900, 20_000][i % 4] ?? 0, String(i));
+    const change: Write =
+      i % 9 === 0 ? { type: 'deleteRange', start: key(at), end: key(at + 3) } : { type: 'put', key: key(at), value };
+    const [known] = (await client.range({ key: keyspace.toEtcd(key(at)) }, call)).kvs;
+    const revision = known && i % 3 > 0 ? Number(known.modRevision) : null;
+    const commits: Commit[] = [
+      { checks: i % 5 === 0 ? [{ key: key(at), revision }] : [], writes: [change] },
+      { checks: [{ key: key(at), revision }], writes: [{ type: 'put', key: key(100 + i), value }] },
+    ];
+    await client.txnBytes(encodeBatch(commits, keyspace, i), call);
+  }
+}
+
+async function open(folder: string): Promise<MemberCopy> {
+  const copy = await MemberCopy.open(folder);
+  onTestFinished(() => copy.close());
+  return copy;
+}
+
+it("a copy has exactly etcd's keys and revisions, however far the database lags behind the log", async () => {
+  const cluster = await EngineCluster.start(1, { maintenance: { poll: 600_000 }, tuning: { snapshotCount: 50 } });
+  const folder = join(cluster.nodeFolder('node1'), 'etcd');
+  const database = join(folder, 'member', 'snap', 'db');
+  await write(cluster.get('node1').client, 1, 60);
+  await cluster.closeNode('node1');
+  const early = await readFile(database);
+  const file = await BoltFile.open(database);
+  onTestFinished(() => file.close());
+  expect(await file.hasChanged()).toBe(false);
+
+  const engine = await cluster.startNode('node1');
+  await engine.whenServing();
+  await engine.maintenance.close();
+  const { client } = engine;
+  await write(client, 60, 120);
+  await client.compact({ revision: 80n, physical: true }, call);
+  await client.memberAdd({ peerURLs: [`http://127.0.0.1:${(await freePorts(1)).join()}`], isLearner: true }, call);
+  const { ACTIVATE, DEACTIVATE } = AlarmRequest_AlarmAction;
+  for (const alarm of [AlarmType.NOSPACE, AlarmType.CORRUPT]) {
+    await client.alarm({ action: ACTIVATE, memberID: 1n, alarm }, call);
+    await expect(client.txn({ success: [put('d/refused', '')] }, call)).rejects.toThrow();
+    const deletion: Commit = { checks: [], writes: [{ type: 'delete', key: key(100 + alarm) }] };
+    await client.txnBytes(encodeBatch([deletion], keyspace, 120), call).catch(() => undefined);
+    await client.alarm({ action: DEACTIVATE, memberID: 1n, alarm }, call);
+  }
+  await write(client, 120, 130);
+  const { kvs, header } = await client.range(keyspace.all, call);
+  await cluster.closeNode('node1');
+  expect(await file.hasChanged()).toBe(true);
+
+  const late = await readFile(database);
+  for (const content of [late, early]) {
+    await writeFile(database, content);
+    const copy = await open(folder);
+    expect(plain(copy.table.range(keyspace.all))).toEqual(plain(kvs));
+    expect(await copy.count({ start: key(0), end: key(999) })).toBe(kvs.length);
+    expect(copy.revision).toBe(Number(header?.revision));
+    expect(copy.log).toMatchObject({ clusterId: header?.clusterId.toString(16), lastWriteTime: 129 });
+    expect(copy.members.size).toBe(content === late ? 2 : 1);
+  }
+  await writeFile(database, Buffer.from(late).fill(1, 65_536));
+  await expect(open(folder)).rejects.toThrow("etcd's database is damaged");
+});
+
+it('a copy has the writes that its member does not know to be committed', async () => {
+  const cluster = await EngineCluster.start(2, { tuning: { election: 2_000 } });
+  const leader = await cluster.leader();
+  const folder = join(cluster.nodeFolder(leader), 'etcd');
+  const { client } = cluster.get(leader);
+  await write(client, 1, 2);
+  process.kill(cluster.pid(leader === 'node1' ? 'node2' : 'node1'), 'SIGSTOP');
+  const last: Commit = { checks: [], writes: [{ type: 'put', key: key(999), value: key(1) }] };
+  client.txnBytes(encodeBatch([last], keyspace, 42), call).catch(() => undefined);
+  let copy: MemberCopy | undefined;
+  await eventually('the write is in the log', async () => {
+    copy = await open(folder).catch(() => undefined);
+    return copy?.log.lastWriteTime === 42;
+  });
+  expect((await client.range({ ...prefixRange('d/999'), serializable: true }, call)).kvs).toEqual([]);
+  expect((await copy?.read([{ key: key(999) }]))?.results).toMatchObject([[{ value: key(1) }]]);
+});

@@ -34,9 +34,16 @@ it('a survivor is backed up running, restarted and killed, with the packs of ano
   const shell = new CommandLine(folder, 'localhost:1');
   const ann = await signUp(first.client, 'ann');
   const send = async (text: string) =>
-    repeated('ann sends', () => first.client.messages.sendMessage({ target, text, clientMessageId: text }, ann), (error) => refusalText(error).startsWith('Unavailable'));
+    repeated(
+      'ann sends',
+      () => first.client.messages.sendMessage({ target, text, clientMessageId: text }, ann),
+      (error) => refusalText(error).startsWith('Unavailable'),
+    );
   for (let i = 0; i < 24; i += 1) await send(`text${i}`);
-  await eventually('messages are packed', async () => Number((await first.client.cluster.getStatus({}, ann)).packs?.messages) > 0);
+  await eventually(
+    'messages are packed',
+    async () => Number((await first.client.cluster.getStatus({}, ann)).packs?.messages) > 0,
+  );
   await send('last');
   await second.kill();
 
@@ -50,7 +57,10 @@ it('a survivor is backed up running, restarted and killed, with the packs of ano
     expect(await readFile(file, 'utf8')).toContain(`"${command}_time":"${result.last_write_time}"`);
     return result.last_write_time;
   };
-  await eventually('the node has lost its majority', async () => !(await fetch(`${first.webAddress}/readyz`)).ok);
+  await eventually(
+    'the node has lost its majority',
+    async () => !(await fetch(`${first.webAddress}/readyz`)).ok,
+  );
   const time = await copy('export', first);
 
   await first.kill();
@@ -59,7 +69,9 @@ it('a survivor is backed up running, restarted and killed, with the packs of ano
   await eventually('the restarted node knows its revision', async () =>
     /node1 .*no majority.* \d+ +[\d.]+ MiB[^]* recover"/.test((await shell.run(['status', ...here])).out),
   );
-  expect(await refusalOf(connect(first.address).messages.listMessages({ target }, ann))).toContain('STORE_UNAVAILABLE');
+  expect(await refusalOf(connect(first.address).messages.listMessages({ target }, ann))).toContain(
+    'STORE_UNAVAILABLE',
+  );
   const removal = shell.start(['node', 'remove', second.id, ...here]);
   expect(await copy('backup', first)).toBe(time);
   expect((await removal).err).toContain(' recover"');
@@ -87,7 +99,10 @@ it('managed nodes survey each other with their certificates, also after a restar
   await Promise.all([first.kill(), second.kill()]);
   const survivor = await openSurvivor(second);
   await first.launch();
-  await eventually('the other node tells its position', async () => (await survivor.survey())[0]?.position?.log !== undefined);
+  await eventually(
+    'the other node tells its position',
+    async () => (await survivor.survey())[0]?.position?.log !== undefined,
+  );
   expect(await survivor.survey()).toMatchObject([{ state: 'same-cluster', hasLeader: false }]);
   await second.start();
   await eventually('it has a leader', async () => (await survivor.survey())[0]?.hasLeader === true);

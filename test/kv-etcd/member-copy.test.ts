@@ -3,13 +3,17 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
-import { AlarmRequest_AlarmAction, AlarmType } from '../../src/cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
+import {
+  AlarmRequest_AlarmAction,
+  AlarmType,
+} from '../../src/cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { KeyValue } from '../../src/cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { EtcdClient } from '../../src/cluster/etcd-client/etcd-client.js';
 import { prefixRange } from '../../src/cluster/etcd-client/prefix-range.js';
 import { put } from '../../src/cluster/etcd-client/txn-operations.js';
 import { BoltFile } from '../../src/storage/etcd-files/bolt-file.js';
 import { MemberCopy } from '../../src/storage/etcd-files/member-copy.js';
+import { readMemberLog } from '../../src/storage/etcd-files/member-files.js';
 import { Keyspace } from '../../src/storage/etcd/keyspace.js';
 import { encodeBatch } from '../../src/storage/etcd/txn-codec.js';
 import type { Commit, Write } from '../../src/storage/kv/store.js';
@@ -19,7 +23,11 @@ const call = { deadline: 30_000 };
 const keyspace = new Keyspace('d/');
 const key = (number: number) => Buffer.from(String(number).padStart(3, '0'));
 const plain = (entries: readonly KeyValue[]) =>
-  entries.map((entry) => ({ ...entry, key: String(Buffer.from(entry.key)), value: String(Buffer.from(entry.value)) }));
+  entries.map((entry) => ({
+    ...entry,
+    key: String(Buffer.from(entry.key)),
+    value: String(Buffer.from(entry.value)),
+  }));
 
 /** Puts of all sizes, deletions, and checks that hold and fail, also of a key that the same batch writes. */
 async function write(client: EtcdClient, from: number, to: number): Promise<void> {
@@ -27,7 +35,9 @@ async function write(client: EtcdClient, from: number, to: number): Promise<void
     const at = (i * 7) % 40;
     const value = Buffer.alloc([0, 10, 900, 20_000][i % 4] ?? 0, String(i));
     const change: Write =
-      i % 9 === 0 ? { type: 'deleteRange', start: key(at), end: key(at + 3) } : { type: 'put', key: key(at), value };
+      i % 9 === 0
+        ? { type: 'deleteRange', start: key(at), end: key(at + 3) }
+        : { type: 'put', key: key(at), value };
     const [known] = (await client.range({ key: keyspace.toEtcd(key(at)) }, call)).kvs;
     const revision = known && i % 3 > 0 ? Number(known.modRevision) : null;
     const commits: Commit[] = [
@@ -45,7 +55,10 @@ async function open(folder: string): Promise<MemberCopy> {
 }
 
 it("a copy has exactly etcd's keys and revisions, however far the database lags behind the log", async () => {
-  const cluster = await EngineCluster.start(1, { maintenance: { poll: 600_000 }, tuning: { snapshotCount: 50 } });
+  const cluster = await EngineCluster.start(1, {
+    maintenance: { poll: 600_000 },
+    tuning: { snapshotCount: 50 },
+  });
   const folder = join(cluster.nodeFolder('node1'), 'etcd');
   const database = join(folder, 'member', 'snap', 'db');
   await write(cluster.get('node1').client, 1, 60);
@@ -61,7 +74,10 @@ it("a copy has exactly etcd's keys and revisions, however far the database lags 
   const { client } = engine;
   await write(client, 60, 120);
   await client.compact({ revision: 80n, physical: true }, call);
-  await client.memberAdd({ peerURLs: [`http://127.0.0.1:${(await freePorts(1)).join()}`], isLearner: true }, call);
+  await client.memberAdd(
+    { peerURLs: [`http://127.0.0.1:${(await freePorts(1)).join()}`], isLearner: true },
+    call,
+  );
   const { ACTIVATE, DEACTIVATE } = AlarmRequest_AlarmAction;
   for (const alarm of [AlarmType.NOSPACE, AlarmType.CORRUPT]) {
     await client.alarm({ action: ACTIVATE, memberID: 1n, alarm }, call);
@@ -85,6 +101,11 @@ it("a copy has exactly etcd's keys and revisions, however far the database lags 
     expect(copy.log).toMatchObject({ clusterId: header?.clusterId.toString(16), lastWriteTime: 129 });
     expect(copy.members.size).toBe(content === late ? 2 : 1);
   }
+  // A snapshot that was received, but not renamed yet.
+  const { index } = (await readMemberLog(folder)).snapshot;
+  await writeFile(join(database, '..', `${index.toString(16).padStart(16, '0')}.snap.db`), late);
+  expect((await open(folder)).members.size).toBe(2);
+
   await writeFile(database, Buffer.from(late).fill(1, 65_536));
   await expect(open(folder)).rejects.toThrow("etcd's database is damaged");
 });

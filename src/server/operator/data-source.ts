@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { memberStatus } from '../../cluster/etcd-supervisor/member-status.js';
+import { TransferError } from '../../data/store-io/transfer-error.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { StoreError } from '../../storage/kv/store-error.js';
@@ -46,10 +47,20 @@ export async function withDataSource<T>(
       );
     const { lastWriteTime } = opened.position;
     onBehind?.({ nodeId: opened.nodeId, lastWriteTime });
-    return await use({ moment: opened.moment, contents: opened.blobs, now: () => lastWriteTime });
+    return await use({ moment: opened.moment, contents: opened.blobs, now: () => lastWriteTime }).catch(
+      explainMissingPack,
+    );
   } finally {
     await opened.close();
   }
+}
+
+/** The usual advice, to wait until the node has copied it, needs a majority. */
+function explainMissingPack(cause: unknown): never {
+  if (!(cause instanceof TransferError) || cause.code !== 'PACK_MISSING') throw cause;
+  const message =
+    'a file with old messages cannot be read here or from a node that answers: start the other nodes that are left, and check the bucket if there is one; if the file is lost, "holdfast recover" saves the rest';
+  throw new TransferError('PACK_MISSING', message, { cause });
 }
 
 /** Undefined without a majority. */

@@ -31,10 +31,10 @@ export async function openStore(config: Config): Promise<Store> {
  * Opens the data as it is at one moment. A single server may run or not; a cluster's node has to run. Throws
  * StartError.
  */
-export async function openMoment(config: Config, onWarning?: (warning: string) => void): Promise<Moment> {
+export async function openMoment(config: Config): Promise<Moment> {
   const { cluster, serverData } = config;
   try {
-    await checkLayout(config, onWarning);
+    await checkDataLayout(config);
     return await requireKnown(
       cluster ? await openNodeMoment(serverData, cluster.nodeId) : await LmdbMoment.open(serverData),
     );

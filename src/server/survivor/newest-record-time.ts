@@ -9,6 +9,7 @@ const fields = ['createTime', 'editTime', 'lastTime', 'saveTime'] as const;
 /** A lower bound for the time of the last write: deletions, for example, leave no time. Undefined for an empty store. */
 export async function newestRecordTime(moment: Moment, signal?: AbortSignal): Promise<number | undefined> {
   const reader = new MomentReader(moment, async () => Promise.resolve(), limits.readEntries);
+  const now = Date.now();
   let newest = 0;
   for (const { range } of backupParts) {
     for await (const { entries } of reader.pages(range)) {
@@ -16,7 +17,8 @@ export async function newestRecordTime(moment: Moment, signal?: AbortSignal): Pr
       for (const { key, value } of entries) {
         const record: Partial<Record<(typeof fields)[number], number>> =
           kindOf(key)?.record.decode(value) ?? {};
-        for (const field of fields) newest = Math.max(newest, record[field] ?? 0);
+        // An import or a wrong clock can leave dates in the future.
+        newest = Math.max(newest, ...fields.map((field) => record[field] ?? 0).filter((time) => time <= now));
       }
     }
   }

@@ -23,7 +23,8 @@ async function read(...copies: readonly (Buffer | status)[]): Promise<string> {
     async () => Promise.resolve(copies.map((_, i) => ({ nodeId: String(i) }) as NodeAddress)),
   );
   let text = '';
-  for await (const bytes of blobs.read(chunk, blockBytes - 2, blockBytes + 3)) text += Buffer.from(bytes).toString();
+  for await (const bytes of blobs.read(chunk, blockBytes - 2, blockBytes + 3))
+    text += Buffer.from(bytes).toString();
   return text;
 }
 
@@ -33,5 +34,7 @@ it('continues at the next node after a damaged block or a failure', async () => 
 
 it('calls a chunk lost only if no node that may have it has failed', async () => {
   await expect(read(status.NOT_FOUND, damaged)).rejects.toMatchObject({ code: 'MISSING' });
-  await expect(read(status.DEADLINE_EXCEEDED, status.NOT_FOUND)).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+  await expect(read(status.DEADLINE_EXCEEDED, status.NOT_FOUND)).rejects.toMatchObject({
+    code: 'UNAVAILABLE',
+  });
 });

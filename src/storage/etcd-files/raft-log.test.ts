@@ -70,7 +70,9 @@ it("keeps the entries after its own snapshot, but not those that the leader's sn
 });
 
 it('refuses a gap between the database and the log', async () => {
-  await expect(keysAfter(3, { 0: segment(...three, snapshot(2n, 8n), entry(2n, 9n)) })).rejects.toThrow('does not continue');
+  await expect(keysAfter(3, { 0: segment(...three, snapshot(2n, 8n), entry(2n, 9n)) })).rejects.toThrow(
+    'does not continue',
+  );
 });
 
 it('ends before a torn record, and refuses a damaged one', async () => {

@@ -6,6 +6,6 @@ export function withStatusHint(error: unknown, program: string): unknown {
   const known = asCliError(error);
   if (known?.reason !== 'STORE_UNAVAILABLE') return error;
   const { status, message, cause, reason, details } = known;
-  const hint = `The nodes may have no majority. On the machine of a running node, this shows which are down: ${program} status --config CONFIG.json --node-id ID`;
+  const hint = `The nodes may have no majority; if it is lost for good, see "${program} recover --help". On the machine of a running node, this shows which are down: ${program} status --config CONFIG.json --node-id ID`;
   return new CliError(status, message, { cause, reason, details, hint });
 }

@@ -168,6 +168,19 @@ it.each([true, false])(
   },
 );
 
+it('after a rewind, holds what came due until the first start, but not until later ones', async () => {
+  const { store, chat, clock, ann, ben, request } = await start();
+  await chat.scheduled.schedule(ann, request('a'));
+  await chat.scheduled.schedule(ann, request('b', undefined, 3 * hour));
+  await markRewound(store, clock.now);
+  for (let starts = 0; starts < 2; starts += 1) {
+    clock.now += 2 * hour;
+    await (await startChat({ store, clock, retention })).chat.scheduler.round();
+  }
+  expect(await texts(chat, ben)).toEqual(['text b']);
+  expect(await chat.scheduled.list(ann)).toMatchObject([{ id: 'a', refusal: { reason: 'SCHEDULED_HELD' } }]);
+});
+
 it('sends nothing while an import is unfinished', async () => {
   const { store, chat, clock, ann, ben, request } = await start();
   await chat.scheduled.schedule(ann, request('a'));

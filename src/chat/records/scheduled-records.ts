@@ -39,6 +39,8 @@ export const scheduledRecords = {
   scheduling: defineRecord<SchedulingRecord>('count of scheduled messages', 1, { count: number }),
   /** Partition service: its key says when to look at which scheduled message. */
   reminder: defineRecord<object>('reminder of a scheduled message', 1, {}),
+  /** Exists from a rewind until the messages are held that came due before the service started again. */
+  reopening: defineRecord<object>('reopening after a rewind', 1, {}),
 };
 
 type Due = Pick<ScheduledRecord, 'sendTime' | 'ticket'>;

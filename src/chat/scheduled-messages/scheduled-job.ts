@@ -19,6 +19,7 @@ import { isSuspended } from '../service/suspension.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { optimistically } from '../store-access/optimistic.js';
 import { readPages } from '../store-access/read-pages.js';
+import { keys } from '../store-keys/keys.js';
 import { clientMessageIdOf } from './scheduled-id.js';
 import { ScheduledRows } from './scheduled-rows.js';
 
@@ -49,6 +50,8 @@ export class ScheduledJob {
   private readonly sending = new Set<Promise<unknown>>();
   /** The time of the next reminder. */
   private next: Time = Infinity;
+  private startTime: Time = 0;
+  private hasReopened = false;
   private readonly job: Job;
 
   constructor(private readonly parts: ScheduledJobDependencies) {
@@ -63,6 +66,7 @@ export class ScheduledJob {
   }
 
   start(): void {
+    this.startTime = this.parts.context.now();
     this.job.start();
   }
 
@@ -82,9 +86,12 @@ export class ScheduledJob {
   /** Sends what is due, in the order of the times. Returns the time of the next reminder. */
   async round(): Promise<Time> {
     const { store, now, logger } = this.parts.context;
+    let hasFailed = false;
     for await (const { entries } of readPages(store, scheduledKeys.reminders(), pageSize)) {
       for (const entry of entries) {
         const time = Number(decodeKey(entry.key)[3]);
+        // Everything that came due before the start has been looked at.
+        if (time > this.startTime && !hasFailed) await this.endReopening();
         if (time > now() || this.job.closed) return time;
         // The message's conversation may be missing still.
         if (await importUnfinished(store)) return Infinity;
@@ -93,6 +100,7 @@ export class ScheduledJob {
         } catch (error) {
           // A problem with one message must not hold up the others.
           if (error instanceof StoreError && error.retryable) throw error;
+          hasFailed = true;
           logger.warn({ err: error }, 'a scheduled message cannot be sent for the moment');
         }
       }
@@ -104,6 +112,16 @@ export class ScheduledJob {
     this.next = Infinity;
     if (!this.parts.isMyTurn()) return 'skipped';
     this.next = await this.round();
+  }
+
+  /** Keeps later starts from holding restored messages. Without a later reminder, there are none to hold. */
+  private async endReopening(): Promise<void> {
+    const { store } = this.parts.context;
+    if (this.hasReopened || (await importUnfinished(store))) return;
+    const key = keys.reopening();
+    const { results } = await store.read([{ key }]);
+    if (results[0]?.[0]) await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
+    this.hasReopened = true;
   }
 
   private async follow({ key, revision }: Entry): Promise<void> {
@@ -121,7 +139,7 @@ export class ScheduledJob {
   private async finish(accountId: string, id: string, ticket: string): Promise<boolean | 'postponed'> {
     const { store, now } = this.parts.context;
     return optimistically(async () => {
-      const rows = await ScheduledRows.read(store, accountId, id);
+      const rows = await ScheduledRows.read(store, accountId, id, this.startTime);
       const { record, profile } = rows;
       if (record?.ticket !== ticket) return false;
       // The deletion of the account removes the message.

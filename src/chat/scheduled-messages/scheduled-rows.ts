@@ -22,14 +22,17 @@ export class ScheduledRows {
     private readonly checks: readonly Check[],
   ) {}
 
-  static async read(store: Store, accountId: string, id: string): Promise<ScheduledRows> {
+  /** `startTime`: when this node began to serve, which can be long after a restore has ended. */
+  static async read(store: Store, accountId: string, id: string, startTime = 0): Promise<ScheduledRows> {
     const wanted = [
       keys.profile(accountId),
       scheduledKeys.message(accountId, id),
       scheduledKeys.count(accountId),
     ];
-    const { results } = await store.read([...wanted, keys.rewind()].map((key) => ({ key })));
-    const [profile, message, count, rewound] = results.map((entries) => entries[0]);
+    const { results } = await store.read(
+      [...wanted, keys.rewind(), keys.reopening()].map((key) => ({ key })),
+    );
+    const [profile, message, count, rewound, reopening] = results.map((entries) => entries[0]);
     const stored = storedRecord(message, records.scheduled);
     const rewind = storedRecord(rewound, records.rewind);
     // By revision, so that the author's later decision counts even if the restoring machine's clock was ahead.
@@ -39,7 +42,7 @@ export class ScheduledRows {
       storedRecord(profile, records.profile)?.record,
       stored?.record,
       storedRecord(count, records.scheduling)?.record.count ?? 0,
-      isRestored && stored.record.sendTime <= rewind.record.reopenedAt,
+      isRestored && stored.record.sendTime <= Math.max(rewind.record.reopenedAt, reopening ? startTime : 0),
       wanted.map((key, i) => ({ key, revision: results[i]?.[0]?.revision ?? null })),
     );
   }

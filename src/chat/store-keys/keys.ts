@@ -111,6 +111,7 @@ export const keys = {
 
   incarnation: (): Key => encodeKey(['z', 'incarnation']),
   rewind: (): Key => encodeKey(['z', 'rewind']),
+  reopening: (): Key => encodeKey(['z', 'reopening']),
   schema: (): Key => encodeKey(['z', 'schema']),
   /** The last request to yield. Only its change in the feed counts (forwarding/writer-coordinator.ts). */
   yieldRequest: (): Key => encodeKey(['z', 'yield']),

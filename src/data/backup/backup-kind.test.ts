@@ -13,6 +13,7 @@ import { backupParts, kindOf } from './backup-kind.js';
 const ofTheStore = [
   'incarnation',
   'rewind',
+  'reopening',
   'schema',
   'yieldRequest',
   'retained',

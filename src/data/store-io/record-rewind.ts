@@ -26,6 +26,9 @@ export async function recordRewind(
   { keptUntil, now, previous, wait }: RewindOptions,
 ): Promise<void> {
   const generation = Math.ceil(Math.max(now, keptUntil + 1, (previous?.generation ?? 0) + 1));
+  await new IdempotentWriter(store, wait).create([
+    { key: keys.reopening(), value: records.reopening.encode({}) },
+  ]);
   await copyRewind(store, { keptUntil, reopenedAt: Math.max(now, keptUntil), generation }, wait);
 }
 

@@ -24,9 +24,13 @@ it('backs up into a bucket by itself, and through a node that lacks a file while
     backup: { s3, recipients: [await identityToRecipient(identity)] },
   });
   const home = await temporaryFolder();
-  await new CommandLine(home, cluster.node(0).address).run(
-    ['account', 'create', 'ann'],
-    'correct horse battery\n',
+  const ann = new CommandLine(home, cluster.node(0).address);
+  const succeeds = async (...words: string[]) =>
+    (await ann.run(words, 'correct horse battery\n')).status === 0;
+  await eventually(
+    'ann is logged in',
+    async () => (await succeeds('account', 'create', 'ann')) || succeeds('login', 'ann'),
+    timeout,
   );
   for (const { webAddress } of cluster.nodes) {
     await expect
@@ -37,7 +41,6 @@ it('backs up into a bucket by itself, and through a node that lacks a file while
   const [first, lacking, dead] = cluster.nodes;
   assert(first && lacking && dead);
   await dead.kill();
-  const ann = new CommandLine(home, first.address);
   await eventually(
     'a file is sent',
     async () => (await ann.run(['send', 'ann', '--file', first.configPath])).status === 0,

@@ -13,7 +13,9 @@ it('shows the last good backup and the last failure in Administration', async ()
   const home = await temporaryFolder();
   const folder = join(home, 'backups');
   const backup = { folder, recipients: [await identityToRecipient(await generateIdentity())] };
-  const { address, webAddress, configPath } = await ServerProcess.start(home, { config: { backup } });
+  const { address, webAddress, configPath } = await ServerProcess.start(home, {
+    config: { host: '127.0.0.1', backup },
+  });
   const ann = await browser.person({ viewport: phone });
   await ann.signUp(webAddress, 'ann');
   const shell = new CommandLine(home, address);

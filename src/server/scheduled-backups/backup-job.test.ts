@@ -124,3 +124,14 @@ it('writes nothing for an empty service, beside older nodes, or during a restore
   expect((await job.takeNow()).error).toContain('restore');
   expect((await store.read([{ key: scheduleKey }])).results).toEqual([[]]);
 });
+
+it('retries a backup that an operator asked for', async () => {
+  const { start, pass } = await setUp();
+  const a = start('a');
+  await pass(2_000);
+  a.target = 'fails';
+  expect(await a.job.takeNow()).toEqual({ error: 'no space' });
+  a.target = 'works';
+  await pass(60_000, 6_000);
+  expect(a.job.schedule?.failures).toBe(0);
+});

@@ -42,6 +42,8 @@ const maxRetry = 3_600_000;
 const releaseTimeout = 500;
 
 const pollsPerRenewal = 5;
+/** An operator's request outlasts this many in a row, and so an election. */
+const maxStoreErrors = 4;
 const maxErrorLength = 500;
 const upgrading = 'backups begin once the upgrade of all servers is finished';
 const stopping = 'the server is stopping';
@@ -61,6 +63,7 @@ export class BackupJob {
   /** Kept until the store has it. */
   private unrecorded: BackupOutcome | undefined;
   private awaitsUpgrade = false;
+  private storeErrors = 0;
 
   constructor(private readonly options: BackupJobOptions) {
     const { config, store, observer, logger, pollInterval = 1_000 } = options;
@@ -108,13 +111,13 @@ export class BackupJob {
     const { signal } = this.job;
     try {
       await this.record(signal);
-      if (!(await this.claim(signal))) return 'skipped';
+      const claimed = await this.claim(signal);
+      this.storeErrors = 0;
+      if (!claimed) return 'skipped';
     } catch (error) {
-      this.refuseRequests(
-        signal.aborted
-          ? stopping
-          : 'the store does not respond or is full; "holdfast backup FILE" may still work',
-      );
+      this.storeErrors += 1;
+      if (this.storeErrors > maxStoreErrors)
+        this.refuseRequests('the store does not respond or is full; "holdfast backup FILE" may still work');
       throw error;
     }
     const requests = this.requests.splice(0);
@@ -151,14 +154,21 @@ export class BackupJob {
       this.refuseRequests(obstacle);
       return false;
     }
+    // A claim of unknown outcome may have been stored.
+    const isRetry = record.holder === nodeId && this.storeErrors > 0;
     const abandoned =
-      record.holder !== '' && this.failure(record, record.holder, 'the server stopped responding');
+      !isRetry &&
+      record.holder !== '' &&
+      this.failure(record, record.holder, 'the server stopped responding');
     return this.shared.replace(state, { ...abandoned, holder: nodeId }, signal);
   }
 
   private isDue(record: ScheduleRecord): boolean {
     const { config, elapsed } = this.options;
     if (elapsed() < this.backoff.until) return false;
+    // A backup that an operator asked for is retried too.
+    if (this.backoff.failures > 0 && record.failures > 0 && record.errorNode === this.options.nodeId)
+      return true;
     // Only once after a start, or nodes with different settings would take turns without end.
     if (record.destination !== this.destination && record.snapshot === this.snapshotAtStart) return true;
     const now = this.options.now();
@@ -225,7 +235,8 @@ export class BackupJob {
       ? { failures: 0, until: -Infinity }
       : { failures: failures + 1, until: elapsed() + delay };
     if (taken) logger.info(taken, 'a backup was taken');
-    if (error !== undefined) logger.warn({ target: targetName(config) }, `the backup failed: ${error}`);
+    if (error !== undefined)
+      logger.warn({ target: targetName(config) }, taken ? error : `the backup failed: ${error}`);
   }
 
   /** Stores the last outcome, if there is one, and releases the claim. */

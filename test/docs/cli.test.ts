@@ -45,7 +45,7 @@ describe('the manual of the command line', () => {
   it('names every command with every option of its own, and no other', () => {
     const documented = rowsBelow('Commands').map(([command = '', options = '']) => [
       pathOf(command),
-      [...options.matchAll(/`(--[a-z-]+)/g)].map(([, option]) => option).sort(),
+      [...options.matchAll(/`(--[a-z0-9-]+)/g)].map(([, option]) => option).sort(),
     ]);
     const leaves = allNodes(root).filter(({ path, children, name }) => {
       return path !== '' && children.length === 0 && name !== 'help';

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { format } from 'node:util';
 import type { Logger } from 'pino';
 import { ChatError } from '../chat/errors/chat-error.js';
-import { checkDataLayout } from '../cluster/etcd-supervisor/data-layout.js';
+import { checkDataLayout, refuseInterruptedRecovery } from '../cluster/etcd-supervisor/data-layout.js';
 import type { DataLayout } from '../cluster/etcd-supervisor/data-layout.js';
 import { programName } from '../platform/text/program-name.js';
 import { serverWords } from '../platform/text/server-words.js';
@@ -51,6 +51,7 @@ export async function serve(options: ServeOptions): Promise<void> {
   const logger = createLogger(env);
   // lmdb writes errors here that it also throws. Standard error may only have log lines.
   console.error = (...words: unknown[]) => logger.info(format(...words));
+  await refuseInterruptedRecovery(config);
   requireSetUp(config);
   const warning = await checkDataLayout(config);
   if (warning !== undefined) logger.warn(warning);

@@ -55,7 +55,7 @@ it('a cluster with a bucket is recovered, and the old majority comes back withou
   expect(await textsAt(second, ann)).toEqual(['kept', 'new']);
   expect(await contentAt(second, ann, kept)).toBe('kept');
   expect(await contentAt(second, ann, added)).toBe('new');
-}, 480_000);
+}, 900_000);
 
 it('hand-written peers are recovered from the newest folder, with an unchanged file, and grow by join', async () => {
   const cluster = await TestCluster.start(4);

@@ -28,6 +28,17 @@ export function recoveryFolder(serverData: string, nodeId: string): string {
   return join(serverData, `${nodeId}.recovering`);
 }
 
+/** Throws FolderError FOREIGN if the node's old folder is gone, and its new one is not in place yet. */
+export async function refuseInterruptedRecovery({ serverData, cluster }: DataLayout): Promise<void> {
+  if (!cluster || (await NodeFolder.look(join(serverData, cluster.nodeId)))) return;
+  const folder = recoveryFolder(serverData, cluster.nodeId);
+  if ((await nodesIn(folder)).length > 0)
+    throw new FolderError(
+      'FOREIGN',
+      `the recovery in ${folder} was interrupted: run "holdfast recover" again to finish, or delete that folder`,
+    );
+}
+
 /**
  * Throws FolderError FOREIGN if the configuration has no data, but data lies where it has probably been overlooked.
  * Returns a warning if the configuration has data, and data of the other mode lies beside it. Changes nothing.
@@ -46,11 +57,7 @@ export async function checkDataLayout(
   const hasSingle = await hasSingleData(serverData);
   const hasOwn = cluster ? nodes.some(({ record }) => record.nodeId === cluster.nodeId) : hasSingle;
   if (!hasOwn) {
-    if (cluster && (await nodesIn(recoveryFolder(serverData, cluster.nodeId))).length > 0)
-      throw new FolderError(
-        'FOREIGN',
-        `the recovery in ${recoveryFolder(serverData, cluster.nodeId)} was interrupted: run "holdfast recover" again to finish, or delete that folder`,
-      );
+    await refuseInterruptedRecovery(layout);
     const problem = cluster
       ? await findNodeProblem(layout, cluster.peers, nodes, settings)
       : await findSingleProblem(serverData, nodes, settings);

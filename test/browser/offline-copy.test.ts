@@ -1,94 +1,22 @@
-import { randomUUID } from 'node:crypto';
-import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { desktop, phone, TestBrowser } from '../testkit/browser/browser.js';
 import { inOutbox, offlineCopy } from '../testkit/browser/on-device.js';
-import { createLogin, storeLogin } from '../testkit/browser/stored-login.js';
-import { connect, withToken } from '../testkit/client/api-client.js';
-import { untilAvailable } from '../testkit/client/until-available.js';
+import { copied, openOperations, prepare, readsCopy } from '../testkit/browser/runbook.js';
+import { connect } from '../testkit/client/api-client.js';
 import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const browser = TestBrowser.use();
 
-const runbook = [
-  '**When the database is down**',
-  ...[1, 2, 3, 4, 5, 6].map((step) => `${step}. Check replica ${step}, and note its revision.`),
-  '```\nsystemctl restart database\n```',
-  'Then call the owner.',
-].join('\n');
-
-/** Ben has written in the group Operations, which has a pinned runbook. Ann has not opened the page yet. */
-async function prepare(
-  server: { readonly address: string; readonly webAddress: string },
-  later: number,
-  keepsPage = false,
-) {
-  const client = connect(server.address);
-  const login = await createLogin(server.webAddress, 'ann');
-  const ben = withToken((await createLogin(server.webAddress, 'ben')).token.text);
-  const group = async (title: string) => {
-    const { conversation } = await untilAvailable(() =>
-      client.conversations.createGroup({ title, usernames: ['ann'] }, ben),
-    );
-    const conversationId = conversation?.id ?? '';
-    const target = { case: 'conversationId' as const, value: conversationId };
-    const say = async (text: string) => {
-      const request = { target, text, clientMessageId: randomUUID() };
-      const { message } = await untilAvailable(() => client.messages.sendMessage(request, ben));
-      return { conversationId, seq: message?.seq ?? 0n };
-    };
-    return { conversationId, target, say };
-  };
-  const operations = await group('Operations');
-  const pinned = await operations.say(runbook);
-  const old = await operations.say('an old checklist');
-  await untilAvailable(() => client.messages.pinMessage(pinned, ben));
-  for (let i = 1; i <= later; i += 1) await operations.say(`update ${i}.`);
-  const ann = await browser.person({ keepsPage, keepsCopy: true });
-  ann.nodesFail = true;
-  await ann.page.addInitScript(storeLogin(login));
-  const open = async () => {
-    await ann.page.goto(server.webAddress);
-    await ann.loggedInAs('ann');
-  };
-  return { client, ann, asAnn: withToken(login.token.text), ben, group, operations, pinned, old, open };
-}
-
-async function copied(page: Page, has: readonly string[], lacks: readonly string[] = []): Promise<void> {
-  await eventually(`the copy has ${has.join()} and lacks ${lacks.join()}`, async () => {
-    const copy = await offlineCopy(page);
-    return has.every((text) => copy.includes(text)) && !lacks.some((text) => copy.includes(text));
-  });
-}
-
-async function openOperations(page: Page): Promise<void> {
-  await page
-    .getByRole('navigation', { name: 'Conversations' })
-    .getByRole('link', { name: /Operations/ })
-    .click();
-}
-
-async function readsCopy(page: Page, text: string): Promise<void> {
-  await page.getByRole('list', { name: 'Messages in Operations' }).getByText(text).waitFor();
-  await page
-    .getByRole('note')
-    .getByText(/^Saved copy from .*\d\d:\d\d/)
-    .waitFor();
-  await page.getByRole('button', { name: /^Pinned message/ }).click();
-  await page.getByRole('dialog').locator('pre').getByText('systemctl restart database').waitFor();
-  await page.getByRole('dialog').getByText('Then call the owner.').waitFor();
-}
-
 it('shows the pins and newest messages of a group that was never opened while all servers are gone', async () => {
   const [port = 0] = await freePorts(1);
   const config = { host: '127.0.0.1', web_port: port };
   const folder = await temporaryFolder();
   const server = await ServerProcess.start(folder, { config });
-  const { ann, asAnn, operations, open } = await prepare(server, 60, true);
+  const { ann, asAnn, operations, open } = await prepare(browser, server, 60, true);
   const { page } = ann;
   await open();
   await copied(page, ['call the owner', 'update 59.'], ['an old checklist']);
@@ -128,7 +56,7 @@ it('shows the pins and newest messages of a group that was never opened while al
 it('shows the copy while the survivor answers that it is unavailable', async () => {
   const cluster = await TestCluster.start(3);
   await cluster.pagesKnowAll();
-  const { ann, open } = await prepare(cluster.node(0), 2);
+  const { ann, open } = await prepare(browser, cluster.node(0), 2);
   const { page } = ann;
   await open();
   await copied(page, ['call the owner', 'update 1.']);
@@ -143,7 +71,11 @@ it('follows what changed while the page was closed, in one tab, and ends with a 
   const server = await ServerProcess.start(await temporaryFolder(), {
     config: { host: '127.0.0.1', web_port: 0 },
   });
-  const { client, ann, asAnn, ben, group, operations, pinned, old, open } = await prepare(server, 55);
+  const { client, ann, asAnn, ben, group, operations, pinned, old, open } = await prepare(
+    browser,
+    server,
+    55,
+  );
   const [left, deleted] = [await group('Left'), await group('Deleted')];
   for (const one of [left, deleted]) await one.say('confidential');
   const [typo, mistake] = [await operations.say('a typo'), await operations.say('a mistake')];
@@ -185,7 +117,7 @@ it('can be switched off, and gives its space to the outbox', async () => {
   const server = await ServerProcess.start(await temporaryFolder(), {
     config: { host: '127.0.0.1', web_port: 0 },
   });
-  const { ann, open } = await prepare(server, 1);
+  const { ann, open } = await prepare(browser, server, 1);
   const { page } = ann;
   await open();
   await copied(page, ['call the owner']);

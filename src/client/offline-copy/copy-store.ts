@@ -37,6 +37,11 @@ export async function readCheckpoint(store: CopyStore): Promise<Checkpoint | und
   return (await readJson(store, copyNames.checkpoint)) as Checkpoint | undefined;
 }
 
+/** After a rewind, the message numbers of an older copy can name other messages. */
+export function isOfGeneration(checkpoint: Checkpoint | undefined, generation: number): boolean {
+  return (checkpoint?.position.generation ?? 0) === generation;
+}
+
 export async function readIndex(store: CopyStore): Promise<CopyIndex | undefined> {
   return (await readJson(store, copyNames.index)) as CopyIndex | undefined;
 }

@@ -56,7 +56,7 @@ function setUp(count: number, freeBytes = Infinity) {
     },
   };
   const requests: string[] = [];
-  const server = { count, missed: [] as ChatEvent[], onRequest: (_: string): unknown => undefined };
+  const server = { count, missed: [] as ChatEvent[], onRequest: (request: string): unknown => request };
   const respond = async <T>(request: string, response: T): Promise<T> => {
     requests.push(request);
     await server.onRequest(request);

@@ -33,6 +33,7 @@ const burst = 20;
 const idleFactor = 5;
 /** With more missed events, fetching everything is less work. */
 const maxMissed = 20_000;
+const resync: ChatEvent = { type: 'resync', conversationId: undefined };
 const erasing = new Set(['messageDeleted', 'messageChanged', 'conversationLeft', 'accountDeleted', 'resync']);
 
 export type CopySyncDependencies = {
@@ -68,6 +69,7 @@ export class CopySync {
     signal.addEventListener('abort', wake);
     const unlisten = model.on((event) => {
       if (event.type === 'resync' || conversationIdOf(event) !== undefined) this.events.push(event);
+      if (this.events.length > maxMissed) this.events.splice(0, Infinity, resync);
       if (erasing.has(event.type)) wake();
     });
     try {
@@ -85,17 +87,18 @@ export class CopySync {
     }
   }
 
-  private async catchUp(from: StreamPosition): Promise<void> {
+  private async catchUp(position: StreamPosition): Promise<void> {
     const { client, signal } = this.dependencies;
     const done = new AbortController();
     const finish = (): void => done.abort();
     signal.throwIfAborted();
     signal.addEventListener('abort', finish, { signal: done.signal });
+    const from = { generation: 0, ...position };
     const stream = client.subscribe({ from, kinds, changes: true, personal: true, onCaughtUp: finish });
     let count = 0;
     for await (const event of stream.events(done.signal)) {
       count += 1;
-      await this.writer.apply(count > maxMissed ? { type: 'resync', conversationId: undefined } : event);
+      await this.writer.apply(count > maxMissed ? resync : event);
       if (count > maxMissed) break;
     }
     finish();

@@ -190,7 +190,7 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
           </LazyBoundary>
         )}
         {offline.isOffline && messages.length + (offline.pins?.length ?? 0) > 0 && (
-          <OfflineNote time={offline.time} />
+          <OfflineNote time={offline.time} showNewest={offline.showNewest} />
         )}
         {conversation && (
           <LazyBoundary>

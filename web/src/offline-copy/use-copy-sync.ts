@@ -2,7 +2,12 @@ import { useEffect, useSyncExternalStore } from 'react';
 import { backOff } from '../../../src/client/async/back-off.js';
 import type { ListedConversation } from '../../../src/client/conversations/conversation-list.js';
 import { withoutExpired } from '../../../src/client/offline-copy/conversation-copy.js';
-import { readCheckpoint, readCopy, readIndex } from '../../../src/client/offline-copy/copy-store.js';
+import {
+  isOfGeneration,
+  readCheckpoint,
+  readCopy,
+  readIndex,
+} from '../../../src/client/offline-copy/copy-store.js';
 import { CopySync } from '../../../src/client/offline-copy/copy-sync.js';
 import { useTrouble } from '../connection/connection-line.js';
 import type { OpenSession } from '../session/app.js';
@@ -33,32 +38,33 @@ function start(task: (signal: AbortSignal) => Promise<void>): () => void {
 }
 
 async function takeTurns(open: OpenSession, signal: AbortSignal): Promise<void> {
-  for (let steal = false; !signal.aborted;) {
-    const turn = new AbortController();
-    const end = (): void => turn.abort();
-    signal.addEventListener('abort', end);
-    let timer = steal ? undefined : setInterval(() => void check(), checkInterval);
-    const check = async (): Promise<void> => {
-      if (!(await isWriterSuspended(open)) || timer === undefined) return;
-      steal = true;
-      end();
-    };
-    try {
-      await navigator.locks.request(lockName, steal ? { steal } : { signal: turn.signal }, async () => {
-        clearInterval(timer);
-        timer = undefined;
-        steal = false;
-        await sync(open, turn.signal);
-      });
-    } catch (error) {
-      // This tab has stopped waiting, or another one has taken the lock.
-      if ((error as Error).name !== 'AbortError') throw error;
-    } finally {
+  let steal = false;
+  while (!signal.aborted) steal = await takeTurn(open, steal, signal);
+}
+
+/** Waits for the lock, and writes until it is lost. Returns true if it has given up waiting for a suspended tab. */
+async function takeTurn(open: OpenSession, steal: boolean, signal: AbortSignal): Promise<boolean> {
+  const turn = new AbortController();
+  signal.addEventListener('abort', () => turn.abort(), { signal: turn.signal });
+  let isWaiting = true;
+  const check = async (): Promise<void> => {
+    if ((await isWriterSuspended(open)) && isWaiting) turn.abort();
+  };
+  const timer = setInterval(() => void check(), checkInterval);
+  try {
+    await navigator.locks.request(lockName, steal ? { steal } : { signal: turn.signal }, async () => {
       clearInterval(timer);
-      signal.removeEventListener('abort', end);
-      end();
-    }
+      isWaiting = false;
+      await sync(open, turn.signal);
+    });
+  } catch (error) {
+    // This tab has stopped waiting, or another one has taken the lock.
+    if ((error as Error).name !== 'AbortError') throw error;
+  } finally {
+    clearInterval(timer);
+    turn.abort();
   }
+  return isWaiting;
 }
 
 /** Phones suspend hidden tabs, which keep their locks. */
@@ -80,8 +86,9 @@ async function sync(
   }
 }
 
-async function completeList({ model, saved }: OpenSession, signal: AbortSignal): Promise<void> {
+async function completeList({ session, model, saved }: OpenSession, signal: AbortSignal): Promise<void> {
   const store = copyStoreOf(saved.accountId);
+  if (!isOfGeneration(await readCheckpoint(store), session.client.rewinds.generation)) return;
   const listed = new Set(model.getSnapshot().conversations.map(({ id }) => id));
   const found: ListedConversation[] = [];
   for (const { id } of (await readIndex(store))?.entries ?? []) {

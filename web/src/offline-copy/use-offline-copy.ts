@@ -1,11 +1,10 @@
 import { useEffect, useMemo, useState } from 'react';
 import { withoutExpired } from '../../../src/client/offline-copy/conversation-copy.js';
 import type { ConversationCopy } from '../../../src/client/offline-copy/conversation-copy.js';
-import { readCheckpoint, readCopy } from '../../../src/client/offline-copy/copy-store.js';
+import { isOfGeneration, readCheckpoint, readCopy } from '../../../src/client/offline-copy/copy-store.js';
 import { withChanges } from '../../../src/client/outbox/outbox-change.js';
 import type { TimelineSnapshot } from '../../../src/client/timeline.js';
 import type { Message, Time } from '../../../src/client/types.js';
-import { isInConversation } from '../../../src/model/threads.js';
 import { useTrouble } from '../connection/connection-line.js';
 import { useSession } from '../session/session-context.js';
 import { copyStoreOf, isCopyOn, onCopyChange } from './page-copy.js';
@@ -21,6 +20,8 @@ export type OfflineView = {
   readonly pins: readonly Message[] | undefined;
   /** When it was last known to be current. */
   readonly time: Time | undefined;
+  /** Changes to the copy, if the timeline shows an earlier part of the conversation. */
+  readonly showNewest: (() => void) | undefined;
 };
 
 /** Stands in for the servers with the offline copy of a conversation. The timeline never gets these messages. */
@@ -33,9 +34,15 @@ export function useOfflineCopy(live: TimelineSnapshot, id: string | undefined): 
   const isOffline = !live.left && (isCutOff || (live.messages.length === 0 && isWaiting));
   useCopyReader(isOffline ? id : undefined, setStored);
   const copy = isOffline ? stored : undefined;
+  const [wantsNewest, setWantsNewest] = useState(false);
+  if (wantsNewest && !copy) setWantsNewest(false);
   // After a reload, the model's own cache can be the older one.
   const isUnsynced = model.syncTime === undefined;
-  const snapshot = useMemo(() => (copy ? withCopy(live, copy, isUnsynced) : live), [live, copy, isUnsynced]);
+  const snapshot = useMemo(() => {
+    if (!copy) return live;
+    const isBetter = live.messages.length === 0 || wantsNewest || (isUnsynced && isAhead(copy, live));
+    return isBetter ? withCopy(live, copy) : live;
+  }, [live, copy, isUnsynced, wantsNewest]);
   const isCopy = snapshot !== live;
   return {
     snapshot,
@@ -43,11 +50,14 @@ export function useOfflineCopy(live: TimelineSnapshot, id: string | undefined): 
     isOffline,
     pins: copy?.pins,
     time: isCopy || isUnsynced ? copy?.time : model.syncTime,
+    showNewest: snapshot.hasNewer && copy?.messages?.length ? () => setWantsNewest(true) : undefined,
   };
 }
 
 function useCopyReader(id: string | undefined, onRead: (copy: DatedCopy | undefined) => void): void {
-  const { accountId } = useSession().saved;
+  const { saved, session } = useSession();
+  const { accountId } = saved;
+  const { generation } = session.client.rewinds;
   useEffect(() => {
     if (id === undefined || !isCopyOn()) return;
     const store = copyStoreOf(accountId);
@@ -57,7 +67,8 @@ function useCopyReader(id: string | undefined, onRead: (copy: DatedCopy | undefi
       const [checkpoint, copy] = await Promise.all([readCheckpoint(store), readCopy(store, id)]).catch(
         () => [],
       );
-      if (turn === reads) onRead(copy && { ...withoutExpired(copy, Date.now()), time: checkpoint?.time });
+      const valid = isOfGeneration(checkpoint, generation) ? copy : undefined;
+      if (turn === reads) onRead(valid && { ...withoutExpired(valid, Date.now()), time: checkpoint?.time });
     };
     void read();
     const unlisten = onCopyChange(() => void read());
@@ -66,18 +77,29 @@ function useCopyReader(id: string | undefined, onRead: (copy: DatedCopy | undefi
       unlisten();
       onRead(undefined);
     };
-  }, [id, accountId, onRead]);
+  }, [id, accountId, generation, onRead]);
 }
 
-function withCopy(live: TimelineSnapshot, copy: ConversationCopy, isUnsynced: boolean): TimelineSnapshot {
+/** Whether the copy has a message, an edit or a deletion that the timeline has missed. */
+function isAhead({ messages = [] }: ConversationCopy, live: TimelineSnapshot): boolean {
+  const shown = new Map(live.messages.map((one) => [one.seq, one]));
+  const end = live.hasNewer ? Infinity : (live.endSeq ?? 0);
+  return messages.some((one) => {
+    const known = shown.get(one.seq);
+    if (!known) return one.seq > end && !one.deleted && one.threadSeq === undefined;
+    return !known.deleted && (one.deleted || (one.editTime ?? 0) > (known.editTime ?? 0));
+  });
+}
+
+function withCopy(live: TimelineSnapshot, copy: ConversationCopy): TimelineSnapshot {
   const { messages: all = [], pins = [] } = copy;
-  const newest = live.messages.at(-1)?.seq;
-  const isNewer = all.some((one) => !one.deleted && isInConversation(one) && one.seq > (newest ?? 0));
-  if (newest !== undefined && !(isUnsynced && isNewer && !live.hasNewer)) return live;
   const conversation = live.conversation ?? copy.conversation;
   if (all.length === 0) return { ...live, conversation };
   // Threads can't be loaded, so their replies stand in the conversation.
-  const flat = all.flatMap(({ threadSeq, alsoToGroup: _, ...one }) => (threadSeq && one.deleted ? [] : one));
+  const flat = all.flatMap((message) => {
+    const { threadSeq, alsoToGroup: _, ...one } = message;
+    return threadSeq && one.deleted ? [] : one;
+  });
   const changes = live.changes?.flatMap(({ state, change }) => (state === 'refused' ? [] : change));
   const messages = withChanges(flat, changes ?? []);
   const sent = new Set(messages.map(({ clientMessageId }) => clientMessageId));

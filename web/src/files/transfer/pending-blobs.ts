@@ -2,6 +2,7 @@ import { openDB } from 'idb';
 import type { DBSchema, IDBPDatabase } from 'idb';
 import type { PersistedBlobs } from '../../../../src/client/outbox/outbox-files.js';
 import { inTime, isClosed, openDatabase } from '../../session/storage/database.js';
+import { OfflineCache } from '../../session/storage/offline-cache.js';
 import { onlyHere } from '../../session/storage/page-outbox.js';
 
 interface Schema extends DBSchema {
@@ -46,6 +47,7 @@ export class PendingBlobs implements PersistedBlobs<Blob> {
       await inTime(this.open(), () => undefined, this.patience);
       await this.put(id, content).catch(async (error: unknown) => {
         if (content.size > mostBytes) throw error;
+        if ((error as Error).name === 'QuotaExceededError') await new OfflineCache().eraseCopy();
         await this.put(id, { bytes: await content.arrayBuffer(), type: content.type });
       });
       return id;

@@ -43,6 +43,12 @@ async function reportProgress(): Promise<void> {
   lastProgress = performance.now();
 }
 
+async function asProgress<T>(step: Promise<T>): Promise<T> {
+  const result = await step;
+  await reportProgress();
+  return result;
+}
+
 async function pace(): Promise<void> {
   await reportProgress();
   await rest();
@@ -59,9 +65,9 @@ function openTarget({ target: settings }: BackupConfig): Target {
   const target: Target = 'folder' in settings ? new FolderTarget(settings.folder) : new S3Target(settings.s3);
   return {
     location: target.location,
-    put: async (...args) => target.put(...args).finally(reportProgress),
-    get: async (...args) => target.get(...args).finally(reportProgress),
-    remove: async (...args) => target.remove(...args).finally(reportProgress),
+    put: async (...args) => asProgress(target.put(...args)),
+    get: async (...args) => asProgress(target.get(...args)),
+    remove: async (...args) => asProgress(target.remove(...args)),
     async *list(...args) {
       for await (const entry of target.list(...args)) {
         await reportProgress();

@@ -8,6 +8,8 @@ import type { Testbed } from '../testbed/testbed.js';
 
 /** Milliseconds between the starts of two sends. */
 const sendInterval = 20;
+/** Keeps an overloaded machine from piling up retries without end. */
+const maxInFlight = 25;
 const megabyte = 1_000_000;
 
 export const backups: Figure = {
@@ -65,11 +67,13 @@ async function backUpBesideSends(
 /** Sends at a fixed rate, so that a stall counts for every send that it delays. */
 async function timeSends(service: BackedUpService, until: Promise<unknown>): Promise<number[]> {
   const sends: Promise<number>[] = [];
+  let finished = 0;
   const timer = setInterval(() => {
+    if (sends.length - finished >= maxInFlight) return;
     const began = performance.now();
     const send = service.send().then(() => performance.now() - began);
     // Thrown below.
-    send.catch(() => undefined);
+    send.then(() => (finished += 1)).catch(() => undefined);
     sends.push(send);
   }, sendInterval);
   await until.finally(() => clearInterval(timer));

@@ -1,8 +1,10 @@
+import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { expect, it } from 'vitest';
+import { keys } from '../../src/chat/store-keys/keys.js';
 import { manifestPath } from '../../src/data/repository/layout.js';
-import { chooseSnapshot, manifestNames } from '../../src/data/repository/list-snapshots.js';
+import { chooseSnapshot, listSnapshots, manifestNames } from '../../src/data/repository/list-snapshots.js';
 import { retained } from '../../src/data/repository/retention.js';
-import { day } from '../../src/data/repository/series.js';
+import { day, snapshotBefore } from '../../src/data/repository/series.js';
 import { verifySnapshot } from '../../src/data/repository/verify-snapshot.js';
 import { MemoryTarget, newSource, objectPaths, pausable } from '../testkit/data/repository.js';
 
@@ -17,6 +19,11 @@ async function expectAllWhole(target: MemoryTarget): Promise<void> {
   const names = await manifestNames(target);
   expect(names).not.toEqual([]);
   for (const name of names) await verifySnapshot(target, name);
+}
+
+async function expectChoice(target: MemoryTarget, names: string[]): Promise<void> {
+  for (const name of names) await expect(chooseSnapshot(target)).rejects.toThrow(`--snapshot ${name} (`);
+  await expectAllWhole(target);
 }
 
 async function run(source: Source, target: MemoryTarget, daysLater = 0): Promise<string> {
@@ -124,8 +131,8 @@ it('leftovers that fill the target are freed after one failed run', async () => 
   await expectOnly(target, await run(source, target));
 });
 
-it.each([0, 1])('a new service with %i messages never shadows or removes the backups', async (messages) => {
-  const [real, other, target] = [await newSource(), await newSource({ messages }), new MemoryTarget()];
+it('an empty service never shadows or removes the backups', async () => {
+  const [real, other, target] = [await newSource(), await newSource({ messages: 0 }), new MemoryTarget()];
   const good = await run(real, target);
   let last = '';
   for (let i = 0; i < 4; i += 1) last = await run(other, target, 100);
@@ -135,23 +142,79 @@ it.each([0, 1])('a new service with %i messages never shadows or removes the bac
   await expectAllWhole(target);
 });
 
-it('an old majority does not shadow the rebuilt service, and its backups go long after it has stopped', async () => {
-  const [old, rebuilt, target] = [
-    await newSource({ messages: 9 }),
-    await newSource({ generation: 5 }),
-    new MemoryTarget(),
-  ];
-  old.clock.time += day;
+it('a new service that outgrows the old one does not replace it', async () => {
+  const [real, other, target] = [await newSource(), await newSource({ messages: 1 }), new MemoryTarget()];
+  const good = await run(real, target);
   for (let i = 0; i < 4; i += 1) {
-    const names = [await run(rebuilt, target, 20), await run(old, target, 20)];
-    expect(await manifestNames(target)).toEqual(names);
-    expect((await chooseSnapshot(target)).snapshot.name).toBe(names[0]);
-    await expectAllWhole(target);
+    await expectChoice(target, [good, await run(other, target, 100)]);
+    await other.addMessages(`talk${i}`, 1, 5);
   }
+});
+
+it.each(['original', 'restored'] as const)(
+  'of two services side by side, the %s one never wins by lasting',
+  async (lasting) => {
+    const services = { original: await newSource(), restored: await newSource({ generation: 5 }) };
+    const target = new MemoryTarget();
+    await run(services.original, target);
+    const names = {
+      restored: await run(services.restored, target, 1),
+      original: await run(services.original, target, 2),
+    };
+    for (let i = 0; i < 4; i += 1) {
+      await expectChoice(target, Object.values(names));
+      names[lasting] = await run(services[lasting], target, 20);
+    }
+    expect((await services[lasting].rotate(target)).abandonedSeries).toHaveLength(1);
+    const { snapshot } = await chooseSnapshot(target, names[lasting]);
+    expect(snapshotBefore((await listSnapshots(target)).snapshots, snapshot)).toBeUndefined();
+  },
+);
+
+it('a restore of the last snapshot takes over at once, and frees the old backups after the retention', async () => {
+  const [old, target] = [await newSource({ messages: 9 }), new MemoryTarget()];
+  await run(old, target);
+  const rebuilt = await newSource({ generation: 5, keptUntil: old.clock.time });
+  for (let i = 0; i < 3; i += 1)
+    expect(await run(rebuilt, target, 1)).toBe((await chooseSnapshot(target)).snapshot.name);
   rebuilt.clock.time += 40 * day;
   await rebuilt.write(target);
   expect((await rebuilt.rotate(target, { last: 2, monthly: 2 })).removedSnapshots).toEqual([]);
   await expectOnly(target, await run(rebuilt, target));
+});
+
+it('a restore of older data does not shadow the newer', async () => {
+  const [real, copy, target] = [
+    await newSource({ messages: 4 }),
+    await newSource({ generation: 5 }),
+    new MemoryTarget(),
+  ];
+  await expectChoice(target, [await run(real, target), await run(copy, target, 1)]);
+});
+
+it('an older copy of the data folder neither shadows nor removes the last state', async () => {
+  const [real, copy, target] = [await newSource(), await newSource(), new MemoryTarget()];
+  const { results } = await real.store.read([{ key: keys.incarnation() }]);
+  await copy.put(results.flat().map(({ key, value }) => ({ key, value })));
+  for (const id of ['a', 'b', 'c']) await real.addMessages(id, 1, 1);
+  const names = [await run(real, target), (await copy.write(target)).name];
+  await real.rotate(target);
+  await expectChoice(target, names);
+});
+
+it('the last copy of a lost file outlasts a change of the recipients', async () => {
+  const [source, target] = [await newSource(), new MemoryTarget()];
+  const file = await source.addFile();
+  const whole = await run(source, target);
+  await source.contents.remove([file.chunk.name]);
+  const recipients = [await identityToRecipient(await generateX25519Identity())];
+  await source.write(target, { recipients });
+  await source.rotate(target);
+  await verifySnapshot(target, whole);
+  await file.delete();
+  const { name } = await source.write(target, { recipients });
+  await source.rotate(target);
+  await expectOnly(target, name);
 });
 
 it('a service that is rebuilt from an old backup keeps that backup', async () => {

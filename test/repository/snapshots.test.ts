@@ -116,16 +116,17 @@ it.each<[string, (target: MemoryTarget, one: string, two: string) => unknown]>([
   expect(await snapshotText(target, next.name)).toBe(await source.backup());
 });
 
-it('each run verifies another part of what it reuses, and notices a missing object at once', async () => {
+it('each run verifies another part of what it reuses, all of it after damage, and notices a missing object at once', async () => {
   const { source, target, name } = await start();
   const paths = (await objectPaths(target, name)).slice(0, -1);
-  for (const path of paths) target.rot(path);
-  let last = name;
-  for (let left = paths.length; left > 0; left -= 1) {
-    const run = await source.write(target, { reverifyBytes: 1 });
-    expect(run.repairedObjects).toBe(1);
-    last = run.name;
+  const get = vi.spyOn(target, 'get');
+  for (const path of paths.toSorted()) {
+    get.mockClear();
+    await source.write(target, { reverifyBytes: 1 });
+    expect(get.mock.calls.map(([read]) => read).filter((read) => paths.includes(read))).toEqual([path]);
   }
+  for (const path of paths) target.rot(path);
+  const { name: last } = await source.write(target, { reverifyBytes: 1 });
   await verifySnapshot(target, last);
   for (const path of await objectPaths(target, last)) target.files.delete(path);
   expect((await source.write(target, { reverifyBytes: 1 })).repairedObjects).toBe(paths.length);

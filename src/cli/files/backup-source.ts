@@ -2,6 +2,7 @@ import { chooseSnapshot, listSnapshots } from '../../data/repository/list-snapsh
 import type { SnapshotInfo } from '../../data/repository/manifest.js';
 import { readSnapshot } from '../../data/repository/read-snapshot.js';
 import { RepositoryError } from '../../data/repository/repository-error.js';
+import { snapshotBefore } from '../../data/repository/series.js';
 import type { Target } from '../../data/repository/target.js';
 import { TransferError } from '../../data/store-io/transfer-error.js';
 import type { EarlierBackup } from '../../server/backup/restore-data.js';
@@ -78,7 +79,8 @@ async function withSnapshot<T>(
     return await use({ open: () => read(snapshot), repository: { target, snapshot }, listEarlier });
   } catch (cause) {
     if (!isDamage(cause)) throw cause;
-    const older = (await listOthers().catch(() => [])).find(({ time }) => time <= snapshot.time);
+    const { snapshots } = await listSnapshots(target).catch(() => ({ snapshots: [] }));
+    const older = snapshotBefore(snapshots, snapshot);
     const subject = cause instanceof TransferError ? `snapshot ${snapshot.name} ` : '';
     const advice = older ? `; try an older one with --snapshot ${older.name}` : '';
     throw new CliError(exitStatus.refused, `${subject}${cause.message}${advice}`, { cause });

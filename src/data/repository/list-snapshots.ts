@@ -2,7 +2,7 @@ import { parseManifestPath, timeOfName } from './layout.js';
 import { readSummary } from './manifest.js';
 import type { SnapshotInfo } from './manifest.js';
 import { RepositoryError, isUnreadable } from './repository-error.js';
-import { currentSnapshot } from './series.js';
+import { currentSnapshots } from './series.js';
 import type { Target } from './target.js';
 import { TaskPool } from './task-pool.js';
 
@@ -48,11 +48,19 @@ export async function listSnapshots(target: Target): Promise<SnapshotList> {
   return { snapshots, unreadable };
 }
 
-/** The named snapshot, or the newest of the current series. Never falls back from one that cannot be read. */
+/** The named snapshot, or the newest of the only current service. Never falls back from one that cannot be read. */
 export async function chooseSnapshot(target: Target, name?: string): Promise<ChosenSnapshot> {
   if (name !== undefined) return { snapshot: await readSummary(target, name), warning: undefined };
   const { snapshots, unreadable } = await listSnapshots(target);
-  const snapshot = currentSnapshot(snapshots);
+  const current = currentSnapshots(snapshots);
+  if (current.length > 1) {
+    const choices = current.map(describeChoice).join(' or ');
+    throw new RepositoryError(
+      'AMBIGUOUS',
+      `more than one service has written to ${target.location}: choose ${choices}`,
+    );
+  }
+  const [snapshot] = current;
   const broken = unreadable.at(-1);
   if (!snapshot)
     throw broken?.error ?? new RepositoryError('NO_SNAPSHOT', `${target.location} has no snapshots`);
@@ -63,7 +71,13 @@ export async function chooseSnapshot(target: Target, name?: string): Promise<Cho
   const later = snapshots.findLast(({ series, time }) => series !== snapshot.series && time > snapshot.time);
   const warning =
     later &&
-    `snapshot ${later.name} is later than ${snapshot.name}, but comes from a replaced or a smaller service; ` +
+    `snapshot ${later.name} is later than ${snapshot.name}, but comes from a service without messages; ` +
       `--snapshot ${later.name} chooses it`;
   return { snapshot, warning };
+}
+
+function describeChoice({ name, counts, since, generation }: SnapshotInfo): string {
+  const service = generation > 0 ? 'a restored or recovered service' : 'a service';
+  const start = new Date(since).toISOString().slice(0, 16).replace('T', ' ');
+  return `--snapshot ${name} (of ${service} that began here ${start} UTC; messages: ${counts.messages.toLocaleString('en')})`;
 }

@@ -24,6 +24,8 @@ const summary = z.object({
   series: z.string(),
   /** When the first snapshot of the series was taken. */
   since: time,
+  /** The totals of that first snapshot, and the time up to which the last rewind kept history, or 0. */
+  origin: z.object({ accounts: count, messages: count, keptUntil: z.number() }),
   /** Orders the snapshots of a series, whatever the clocks of its nodes say. */
   sequence: count,
   /** That of the store's last rewind, or 0. */

@@ -11,6 +11,8 @@ export type RepositoryErrorCode =
   /** A newer program wrote the snapshot. */
   | 'NEWER'
   | 'NO_SNAPSHOT'
+  /** Several services have written to the target, so the operator has to name a snapshot. */
+  | 'AMBIGUOUS'
   /** The folder or the bucket fails. This says nothing about the data in it. */
   | 'TARGET'
   /** Another run has taken the place of this one. */

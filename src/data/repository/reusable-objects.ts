@@ -57,30 +57,34 @@ async function check(target: Target, manifest: Manifest, options: ReuseOptions):
     .filter(({ kind, fingerprint }) => kind !== 'root' && !broken.has(fingerprint))
     .sort((a, b) => (a.fingerprint < b.fingerprint ? -1 : 1));
   const intact = new Map(sorted.map((object) => [object.fingerprint, object]));
-  let { verified } = manifest.snapshot.next;
+  const { verified } = manifest.snapshot.next;
   const first = Math.max(
     sorted.findIndex(({ fingerprint }) => fingerprint > verified),
     0,
   );
   let budget = Math.max(reverifyBytes, sorted.reduce((sum, object) => sum + costOf(object), 0) / cycle);
-  await TaskPool.run(async (pool) => {
-    for (const object of [...sorted.slice(first), ...sorted.slice(0, first)]) {
-      if (budget <= 0) return;
-      budget -= costOf(object);
-      verified = object.fingerprint;
-      for (let at = 0; at < object.size; at += blockBytes) await pace();
-      await pool.add(object.size, async () => {
-        try {
-          await readObject(target, manifest, object);
-        } catch (error) {
-          if (!isUnreadable(error) && !isBadSector(error)) throw error;
-          intact.delete(object.fingerprint);
-          broken.add(object.fingerprint);
-        }
-      });
-    }
-  });
-  return { intact, broken, verified };
+  const queue = [...sorted.slice(first), ...sorted.slice(0, first)];
+  const end = queue.findIndex((object) => (budget -= costOf(object)) <= 0);
+  const sample = queue.splice(0, end < 0 ? queue.length : end + 1);
+  const verify = (objects: readonly StoredObject[]): Promise<void> =>
+    TaskPool.run(async (pool) => {
+      for (const object of objects) {
+        for (let at = 0; at < object.size; at += blockBytes) await pace();
+        await pool.add(object.size, async () => {
+          try {
+            await readObject(target, manifest, object);
+          } catch (error) {
+            if (!isUnreadable(error) && !isBadSector(error)) throw error;
+            intact.delete(object.fingerprint);
+            broken.add(object.fingerprint);
+          }
+        });
+      }
+    });
+  await verify(sample);
+  // Damage seldom hits one object alone, and a single bad one prevents a restore.
+  if (broken.size > 0) await verify(queue);
+  return { intact, broken, verified: sample.at(-1)?.fingerprint ?? verified };
 }
 
 function costOf({ size }: StoredObject): number {

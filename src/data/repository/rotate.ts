@@ -9,7 +9,7 @@ import { retained, spanOf } from './retention.js';
 import type { Retention } from './retention.js';
 import { listMarkers, liveRuns, putMarker } from './run-marker.js';
 import type { RunMarker } from './run-marker.js';
-import { day, inSeries, newestOfEachSeries, succeeds } from './series.js';
+import { day, furthest, inSeries, newestOfEachSeries, outlasts, replaces } from './series.js';
 import type { Target } from './target.js';
 import { TaskPool } from './task-pool.js';
 
@@ -25,6 +25,8 @@ export type Rotation = {
   readonly removedSnapshots: readonly string[];
   readonly removedObjects: number;
   readonly freedBytes: number;
+  /** Series that have long been silent, but that only the operator may remove. */
+  readonly abandonedSeries: readonly string[];
 };
 
 /** After this time, a run counts as killed even if no later one has succeeded. */
@@ -54,11 +56,11 @@ export async function rotate(target: Target, options: RotateOptions): Promise<Ro
     if (isFinal && objects.every(({ path, size }) => sizes.get(path) === size)) good.push(snapshot);
   }
   const own = inSeries(good, series);
-  const dropped = chooseDropped(snapshots, own, retention);
+  const { dropped, abandonedSeries } = chooseDropped(snapshots, own, retention);
   for (const { name } of dropped) await target.remove(manifestPath(name));
   await revokeRuns(target, markers, good, now());
   const freed = await sweep(target, sizes, signal);
-  return { removedSnapshots: dropped.map(({ name }) => name), ...freed };
+  return { removedSnapshots: dropped.map(({ name }) => name), abandonedSeries, ...freed };
 }
 
 /** `good`: the complete snapshots of the rotating series, newest first. */
@@ -66,21 +68,37 @@ function chooseDropped(
   all: readonly SnapshotInfo[],
   good: readonly SnapshotInfo[],
   retention: Retention,
-): SnapshotInfo[] {
+): Pick<Rotation, 'abandonedSeries'> & { readonly dropped: readonly SnapshotInfo[] } {
   const [newest] = good;
-  if (!newest) return [];
+  if (!newest) return { dropped: [], abandonedSeries: [] };
   const own = inSeries(all, newest.series);
-  // An incomplete snapshot displaces no complete one, but stays for its time: the missing object may be put back.
-  const kept = new Set([...retained(good, retention), ...retained(own, retention)].map(({ name }) => name));
+  const kept = new Set([
+    ...retained(good, retention),
+    // An incomplete snapshot displaces no complete one, but stays for its time: the missing object may be put back.
+    ...retained(own, retention),
+    ...furthest(good),
+    // Objects of another series, or for other recipients, cannot be reused, and may be the last copy of a lost file.
+    ...(newest.counts.unreadable ? newestOfEachScope(all) : []),
+  ]);
   // The number of runs keeps a jump of the clock from ending another series.
   const isEstablished = newest.sequence >= Math.max(retention.last ?? 0, minRuns);
-  const ended = newestOfEachSeries(all).filter(
-    (other) => isEstablished && succeeds(newest, other, spanOf(retention)),
+  const silent = newestOfEachSeries(all).filter(
+    (other) => isEstablished && other.series !== newest.series && outlasts(newest, other, spanOf(retention)),
   );
-  return [
-    ...own.filter(({ name, sequence }) => !kept.has(name) && sequence <= newest.sequence),
-    ...ended.flatMap(({ series }) => (series === newest.series ? [] : inSeries(all, series))),
-  ].reverse();
+  const removable = [
+    ...own.filter(({ sequence }) => sequence <= newest.sequence),
+    ...silent.filter((other) => replaces(newest, other)).flatMap(({ series }) => inSeries(all, series)),
+  ];
+  return {
+    dropped: removable.filter((one) => !kept.has(one)).reverse(),
+    abandonedSeries: silent.filter((other) => !replaces(newest, other)).map(({ series }) => series),
+  };
+}
+
+function newestOfEachScope(all: readonly SnapshotInfo[]): Iterable<SnapshotInfo> {
+  return new Map(
+    all.toSorted((a, b) => a.sequence - b.sequence).map((one) => [one.next.scope, one]),
+  ).values();
 }
 
 async function revokeRuns(
@@ -106,7 +124,7 @@ async function sweep(
   target: Target,
   unused: Map<string, number>,
   signal: AbortSignal | undefined,
-): Promise<Omit<Rotation, 'removedSnapshots'>> {
+): Promise<Pick<Rotation, 'removedObjects' | 'freedBytes'>> {
   const partial: string[] = [];
   for await (const { name } of target.list('snapshots'))
     if (parseManifestPath(name)?.isPartial) partial.push(name);

@@ -1,19 +1,11 @@
-// Several incarnations can write to one target: a rebuilt service, the old majority that has come back, or an empty one
-// with the same configuration. Each is represented here by the newest snapshot of its series.
+// Several incarnations can write to one target: a rebuilt service, the old majority that has come back, or a copy for
+// practice. Each is represented here by the newest snapshot of its series. A copy beside the real service looks exactly
+// like a rebuilt service beside its old majority, so neither of two that have written side by side replaces the other.
 import type { SnapshotInfo } from './manifest.js';
 
 export const day = 86_400_000;
 /** Time for an operator to notice that the wrong service is writing. */
 const minSuccession = 30 * day;
-
-/** Whether `a` is more likely the real service than `b`. Earlier rules decide first. */
-const precedence: readonly ((a: SnapshotInfo, b: SnapshotInfo) => boolean)[] = [
-  (a, b) => a.counts.messages > 0 && b.counts.messages === 0,
-  (a, b) => a.generation > b.generation,
-  (a, b) => isLarger(a, b, 'messages'),
-  (a, b) => isLarger(a, b, 'accounts'),
-  (a, b) => a.time > b.time,
-];
 
 /** Newest first. */
 export function inSeries(snapshots: readonly SnapshotInfo[], series: string): SnapshotInfo[] {
@@ -27,28 +19,47 @@ export function newestOfEachSeries(snapshots: readonly SnapshotInfo[]): Snapshot
   return all.flatMap((series) => inSeries(snapshots, series).slice(0, 1));
 }
 
-/** Whether `next` has written for `span` milliseconds without `old`, and is a later restore or as large as `old`. */
-export function succeeds(next: SnapshotInfo, old: SnapshotInfo, span = 0): boolean {
-  const alone = next.time - Math.max(old.time, next.since);
-  const isRebuilt = next.generation > old.generation && next.counts.messages > 0;
-  const isAsLarge = !isLarger(
-    old,
-    next,
-    next.counts.messages + old.counts.messages > 0 ? 'messages' : 'accounts',
-  );
-  return alone > Math.max(span, minSuccession) && (isRebuilt || isAsLarge);
+/** Whether `next` has written without `old` for `span` milliseconds, and for at least 30 days. */
+export function outlasts(next: SnapshotInfo, old: SnapshotInfo, span = 0): boolean {
+  return next.time - Math.max(old.time, next.since) > Math.max(span, minSuccession);
 }
 
-/** The newest snapshot of the series that most likely is the real service. */
-export function currentSnapshot(snapshots: readonly SnapshotInfo[]): SnapshotInfo | undefined {
+/** Whether `next` began after the last snapshot of `old`, and seems to continue its data. */
+export function replaces(next: SnapshotInfo, old: SnapshotInfo): boolean {
+  if (Math.max(old.time, old.since) >= next.since) return false;
+  const total = old.counts.messages > 0 ? 'messages' : 'accounts';
+  // A conversion or an import. Allows for deletions since the last snapshot.
+  if (next.generation <= old.generation) return next.origin[total] >= 0.9 * old.counts[total];
+  if (next.counts[total] === 0) return false;
+  return next.origin.keptUntil >= old.time || next.counts[total] >= old.counts[total] || outlasts(next, old);
+}
+
+/**
+ * The newest snapshot with the highest revision. It is not the newest of all if a copy of a data folder writes to the
+ * series. `series`: newest first.
+ */
+export function furthest(series: readonly SnapshotInfo[]): SnapshotInfo[] {
+  return series.toSorted((a, b) => b.revision - a.revision).slice(0, 1);
+}
+
+/** The snapshots that may be the last state of the real service. */
+export function currentSnapshots(snapshots: readonly SnapshotInfo[]): SnapshotInfo[] {
   const newest = newestOfEachSeries(snapshots);
-  let candidates = newest.filter((one) => !newest.some((other) => succeeds(other, one)));
-  for (const outranks of precedence)
-    candidates = candidates.filter((one, _, all) => !all.some((other) => outranks(other, one)));
-  return candidates[0];
+  const current = newest
+    .filter((one) => !newest.some((other) => replaces(other, one)))
+    .flatMap((one) => [...new Set([one, ...furthest(inSeries(snapshots, one.series))])]);
+  const used = current.filter(({ counts }) => counts.messages > 0);
+  return used.length > 0 ? used : current;
 }
 
-/** Allows for deletions since a conversion, which begins a new series in the same generation. */
-function isLarger(a: SnapshotInfo, b: SnapshotInfo, total: 'accounts' | 'messages'): boolean {
-  return 0.9 * a.counts[total] > b.counts[total];
+/** What to try instead of a damaged snapshot. Never one of a service that has written beside it. */
+export function snapshotBefore(
+  snapshots: readonly SnapshotInfo[],
+  damaged: SnapshotInfo,
+): SnapshotInfo | undefined {
+  const own = inSeries(snapshots, damaged.series).find(({ sequence }) => sequence < damaged.sequence);
+  return (
+    own ??
+    snapshots.find(({ series, time }) => series !== damaged.series && time === damaged.origin.keptUntil)
+  );
 }

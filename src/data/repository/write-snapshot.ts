@@ -132,7 +132,7 @@ async function writeObjects(
     backup_time: isoTime(time),
     revision,
   };
-  const generation = (await readRewind(reader))?.generation ?? 0;
+  const { generation = 0, keptUntil = 0 } = (await readRewind(reader)) ?? {};
   const fingerprint = await readFingerprinter(reader, recipients);
   const scope = fingerprint('scope', new Uint8Array());
   const candidates = earlier.filter(({ next }) => next.scope === scope);
@@ -155,6 +155,7 @@ async function writeObjects(
     ...run,
     time,
     since: earlier[0]?.since ?? time,
+    origin: earlier[0]?.origin ?? { accounts: counts.accounts, messages: counts.messages, keptUntil },
     generation,
     revision,
     program,

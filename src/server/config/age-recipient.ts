@@ -6,8 +6,6 @@ const checksumLength = 6;
 const keyBytes: ReadonlyMap<string, number> = new Map([
   ['age', 32],
   ['age1pq', 1_216],
-  ['age1tag', 33],
-  ['age1tagpq', 1_249],
 ]);
 
 /**

@@ -36,6 +36,10 @@ it.each<[string, object]>([
   ['HOLDFAST_BACKUP_S3_ACCESS_KEY', { s3: { ...bucket, prefix: 'b' } }],
   ['1 to 20 public keys', { folder, recipients: [] }],
   ['whole public key', { folder, recipients: [recipient.replace(/.$/, (end) => (end === 'q' ? 'p' : 'q'))] }],
+  [
+    'as age-keygen prints it',
+    { folder, recipients: ['age1tag1qgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqydpmt7j'] },
+  ],
   ['time of day', { folder, time_utc: '24:00' }],
   ['keep.last', { folder, keep: { last: 0 } }],
 ])('refuses with: %s', (message, backup) => {

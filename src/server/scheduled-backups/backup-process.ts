@@ -140,9 +140,16 @@ async function main(): Promise<void> {
   // Also after a failure, whose leftovers may have filled the target.
   const { now, confirmed } = await serviceClock();
   if (confirmed) {
-    await rotate(target, { incarnation, retention: config.backup.keep, now }).catch(async (error: unknown) =>
-      ask('failed', `the rotation failed: ${messageOf(error)}`),
-    );
+    try {
+      const { abandonedSeries } = await rotate(target, { incarnation, retention: config.backup.keep, now });
+      if (abandonedSeries.length > 0)
+        await ask(
+          'failed',
+          `old backups of another service (series ${abandonedSeries.join(', ')}) are not removed: see docs/admin/scheduled-backups.md`,
+        );
+    } catch (error) {
+      await ask('failed', `the rotation failed: ${messageOf(error)}`);
+    }
   }
   await ask('done');
 }

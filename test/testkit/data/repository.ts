@@ -93,12 +93,12 @@ export function pausable(target: Target, stops: (step: number, operation: string
 }
 
 /** A store with rows and files, but without a chat. */
-export async function newSource({ generation = 0, messages = 3 } = {}) {
+export async function newSource({ generation = 0, keptUntil = 0, messages = 3 } = {}) {
   const { store } = await storeInFolder();
   const contents = await DiskBlobs.open(await temporaryFolder());
   const incarnation = await readIncarnation({ store, random: randomBytes });
   await provideBackupSecret(store);
-  if (generation > 0) await copyRewind(store, { generation, keptUntil: 0, reopenedAt: 0 }, noWait);
+  if (generation > 0) await copyRewind(store, { generation, keptUntil, reopenedAt: 0 }, noWait);
   const moment = {
     read: store.read.bind(store),
     count: store.count.bind(store),

@@ -32,9 +32,13 @@ export async function listBackups(
       throw new CliError(exitStatus.usage, '--list needs a folder or a bucket: check a file with --verify');
     return listSnapshots(target);
   });
-  for (const { name, time, program, counts, bytes } of snapshots) {
+  const isShared = new Set(snapshots.map(({ series }) => series)).size > 1;
+  for (const { name, series, time, program, counts, bytes } of snapshots) {
     const json = { snapshot: name, backup_time: new Date(time).toISOString(), program, ...counts, bytes };
-    session.output.print(`${name}  ${describe(counts)}.${lacks(counts)}`, json);
+    session.output.print(
+      `${name}  ${isShared ? `series ${series}  ` : ''}${describe(counts)}.${lacks(counts)}`,
+      json,
+    );
   }
   for (const { error } of unreadable) warn(session, error.message);
   if (snapshots.length + unreadable.length === 0) session.output.note(`${source} has no snapshots.`);

@@ -1,56 +1,12 @@
-import { X509Certificate, createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { expect, it, onTestFailed } from 'vitest';
-import type { Host } from '../../harness/bed/host.js';
-import { eventually } from '../../harness/deadline.js';
+import { expect, it } from 'vitest';
 import { addAuthenticator } from '../testkit/browser/authenticator.js';
-import { TestBrowser } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
 import { password } from '../testkit/client/api-client.js';
 import { IdentityProvider } from '../testkit/external/identity-provider.js';
 import { startPebble } from '../testkit/external/pebble.js';
 import { GuideSite } from '../testkit/hosts/guide-site.js';
 import { describeOnBed } from '../testkit/hosts/test-bed.js';
-
-const name = 'chat.example.org';
-const url = `https://${name}`;
-const configPath = '/etc/holdfast/config.json';
-const timeout = 180_000;
-const [init = '', makeToken = '', join = ''] =
-  readFileSync('README.md', 'utf8').match(/^holdfast .*/gm) ?? [];
-
-/** The hosts have no systemd, so `init` and `join` print the command that starts the node. */
-async function startAsPrinted(site: GuideSite, host: Host, output: string) {
-  const [, words = ''] = /holdfast (serve .*)/.exec(output) ?? [];
-  const node = await host.launch(['/etc/bin/holdfast', ...words.split(' ')], site.env);
-  onTestFailed(() => console.error(host.name, node.log.slice(-1_500)));
-  await eventually(`${host.name} serves`, () => node.output.includes('Ctrl-C'), timeout);
-}
-
-/** The certificates that a host shows for the public name; none unless they are trusted. */
-async function chainAt(site: GuideSite, { address }: Host) {
-  const curl = `curl -sf -o /dev/null -w '%{certs}' --cacert ${site.ca} --resolve ${name}:443:${address} ${url}/readyz`;
-  const output = await site.shell(site.bed.client, curl).catch(() => '');
-  return (output.match(/-+BEGIN CERT.*?END CERTIFICATE-+/gs) ?? []).map((pem) => new X509Certificate(pem));
-}
-
-async function awaitCertificate(site: GuideSite, hosts: readonly Host[], replaced?: string) {
-  for (const host of hosts) {
-    const isNew = async () => ((await chainAt(site, host))[0]?.serialNumber ?? replaced) !== replaced;
-    await eventually(`${host.name} shows a new public certificate`, isNew, timeout, 500);
-  }
-}
-
-async function signUp(person: Person, output: string, username: string) {
-  const { page } = person;
-  const [link = ''] = /\S+#\/signup\/\S+/.exec(output) ?? [];
-  expect(new URL(link).origin).toBe(url);
-  await page.goto(link);
-  await page.getByRole('textbox', { name: 'Username' }).fill(username);
-  await page.getByRole('textbox', { name: 'Password', exact: true }).fill(password);
-  await page.getByRole('button', { name: 'Sign up' }).click();
-  await person.loggedInAs(username);
-}
+import { addSettings, awaitCertificate, chainAt, init, join, makeToken, name, signUp, startAsPrinted, trustingBrowser, url } from './public-site.js';
 
 async function addPasskeyAndLogOut({ page }: Person) {
   await addAuthenticator(page);
@@ -81,8 +37,7 @@ describeOnBed("five empty machines and the README's commands", () => {
 
     const founded = await site.shell(alpha, init);
     // Only the identity provider is configured by hand, on the first machine.
-    const signIn = `{"sign_in": ${JSON.stringify({ providers: [identity.settings] })},`;
-    await alpha.writeFile(configPath, readFileSync(alpha.path(configPath), 'utf8').replace('{', signIn));
+    await addSettings(alpha, { sign_in: { providers: [identity.settings] } });
     await startAsPrinted(site, alpha, founded);
     const token = (await site.shell(alpha, makeToken)).trim();
     await Promise.all(
@@ -93,10 +48,8 @@ describeOnBed("five empty machines and the README's commands", () => {
     );
     await awaitCertificate(site, hosts);
 
-    const [first, issuer] = await chainAt(site, alpha);
-    const issuerKey = issuer?.publicKey.export({ type: 'spki', format: 'der' }) ?? '';
-    const pin = createHash('sha256').update(issuerKey).digest('base64');
-    const browser = await TestBrowser.onHost(bed.client, [`--ignore-certificate-errors-spki-list=${pin}`]);
+    const [first] = await chainAt(site, alpha);
+    const browser = await trustingBrowser(site, alpha);
     const visitor = async () => {
       const person = await browser.person({ hosts: [name] });
       person.nodesFail = true;

@@ -28,17 +28,18 @@ export class GuideSite {
 
   static async start(size: number, options: HostOptions = {}): Promise<GuideSite> {
     const bed = await startBed();
+    await install(bed.client);
     const hosts: Host[] = [];
-    for (const name of machineNames.slice(0, size))
-      hosts.push(await bed.addHost(name, { folders: ['/var/lib'], ...options }));
-    const command = [process.execPath, ...cheapPasswords, program].map((word) => `'${word}'`).join(' ');
-    for (const host of [bed.client, ...hosts]) {
-      await host.writeFile('/etc/bin/holdfast', `#!/bin/sh\nexec ${command} "$@"\n`);
-      await chmod(host.path('/etc/bin/holdfast'), 0o755);
-      // A host has one user id only.
-      await appendFile(host.path('/etc/passwd'), 'holdfast:x:0:0::/:/bin/sh\n');
-    }
-    return new GuideSite(bed, hosts);
+    const site = new GuideSite(bed, hosts);
+    for (const name of machineNames.slice(0, size)) hosts.push(await site.addMachine(name, options));
+    return site;
+  }
+
+  /** An empty machine with `holdfast` installed. `hosts` keeps the first ones. */
+  async addMachine(name: string, options: HostOptions = {}): Promise<Host> {
+    const host = await this.bed.addHost(name, { folders: ['/var/lib'], ...options });
+    await install(host);
+    return host;
   }
 
   host(index: number): Host {
@@ -123,4 +124,12 @@ export class GuideSite {
   dataFolder(index: number): string {
     return this.host(index).path(join('/var/lib/holdfast', `node${index + 1}`));
   }
+}
+
+async function install(host: Host): Promise<void> {
+  const command = [process.execPath, ...cheapPasswords, program].map((word) => `'${word}'`).join(' ');
+  await host.writeFile('/etc/bin/holdfast', `#!/bin/sh\nexec ${command} "$@"\n`);
+  await chmod(host.path('/etc/bin/holdfast'), 0o755);
+  // A host has one user id only.
+  await appendFile(host.path('/etc/passwd'), 'holdfast:x:0:0::/:/bin/sh\n');
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { expect, it } from 'vitest';
 import type { Host } from '../../harness/bed/host.js';
+import { copied } from '../testkit/browser/runbook.js';
 import { password } from '../testkit/client/api-client.js';
 import { startPebble } from '../testkit/external/pebble.js';
 import { GuideSite } from '../testkit/hosts/guide-site.js';
@@ -53,7 +54,7 @@ async function workingTeam(settings: object = {}) {
     await expect.poll(async () => site.get(`https://${domainName}/readyz`), patiently).toContain(' 200');
 
   const browser = await trustingBrowser(site, alpha);
-  const ann = await browser.person({ hosts: [name, ...Object.keys(ownNames)] });
+  const ann = await browser.person({ hosts: [name, ...Object.keys(ownNames)], keepsPage: true });
   ann.nodesFail = true;
   await signUp(ann, founded, 'ann');
   const desk = async (commands: string) => site.shell(bed.client, commands);
@@ -70,6 +71,7 @@ async function workingTeam(settings: object = {}) {
   for (let i = 0; i < 18; i += 1) expect(await alert(`alert ${i}`)).toBe('200');
   await expect.poll(async () => site.shell(alpha, 'holdfast status'), patiently).toContain("are packed into");
   await ann.page.getByRole('link', { name: /talk/ }).click();
+  await copied(ann.page, [runbook]);
   const history = await desk("holdfast --json read '#ops' --limit 100");
   return { site, ann, desk, alert, fileSeq, history, nodes: [first, ...others] };
 }

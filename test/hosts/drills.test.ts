@@ -174,7 +174,7 @@ describeOnBed("the guide's drills", () => {
 
     const restore = fromGuide('backup', 'restore /backups').replace('/backups', folder);
     await alpha.writeFile('key.txt', await generateIdentity());
-    await expect(site.shell(alpha, restore)).rejects.toThrow('WRONG_KEY');
+    await expect(site.shell(alpha, restore)).rejects.toThrow('wrong key');
     expect(await team.alert('too early')).toBe('503');
     await alpha.writeFile('key.txt', key);
     await site.shell(alpha, fromGuide('backup', '--deep').replace('/backups', folder));

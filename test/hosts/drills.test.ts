@@ -9,7 +9,20 @@ import { startPebble } from '../testkit/external/pebble.js';
 import { GuideSite } from '../testkit/hosts/guide-site.js';
 import { describeOnBed } from '../testkit/hosts/test-bed.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
-import { addSettings, awaitCertificate, configPath, init, join, makeToken, name, signUp, startAsPrinted, timeout, trustingBrowser, url } from './public-site.js';
+import {
+  addSettings,
+  awaitCertificate,
+  configPath,
+  init,
+  join,
+  makeToken,
+  name,
+  signUp,
+  startAsPrinted,
+  timeout,
+  trustingBrowser,
+  url,
+} from './public-site.js';
 import { eagerPacking } from './survival.js';
 
 type Team = Awaited<ReturnType<typeof workingTeam>>;
@@ -39,7 +52,10 @@ async function workingTeam(settings: object = {}) {
   const { bed, hosts } = site;
   const alpha = site.host(0);
   await bed.addName(name, hosts);
-  await bed.delayBetween(hosts.map((host) => [host]), 10);
+  await bed.delayBetween(
+    hosts.map((host) => [host]),
+    10,
+  );
   const ownNames = Object.fromEntries(hosts.map(({ domainName, address }) => [domainName, [address]]));
   const pebble = await startPebble({ host: bed.client, names: { [name]: [alpha.address], ...ownNames } });
   site.env = pebble.env;
@@ -50,8 +66,10 @@ async function workingTeam(settings: object = {}) {
   const token = await site.shell(alpha, makeToken);
   const others = await Promise.all(hosts.slice(1).map(async (host) => joinWith(site, host, join, token)));
   await awaitCertificate(site, hosts);
+  // A page may call only the nodes that its policy names.
+  const namesAll = (page: string) => hosts.every(({ domainName }) => page.includes(`https://${domainName}`));
   for (const { domainName } of hosts)
-    await expect.poll(async () => site.get(`https://${domainName}/readyz`), patiently).toContain(' 200');
+    await expect.poll(async () => site.get(`https://${domainName}/`), patiently).toSatisfy(namesAll);
 
   const browser = await trustingBrowser(site, alpha);
   const ann = await browser.person({ hosts: [name, ...Object.keys(ownNames)], keepsPage: true });
@@ -69,7 +87,7 @@ async function workingTeam(settings: object = {}) {
   const alert = async (text: string) =>
     desk(`curl -sk -m 20 -o /dev/null -w '%{http_code}' -d '{"text":"${text}"}' ${webhook}`);
   for (let i = 0; i < 18; i += 1) expect(await alert(`alert ${i}`)).toBe('200');
-  await expect.poll(async () => site.shell(alpha, 'holdfast status'), patiently).toContain("are packed into");
+  await expect.poll(async () => site.shell(alpha, 'holdfast status'), patiently).toContain('are packed into');
   await ann.page.getByRole('link', { name: /talk/ }).click();
   await copied(ann.page, [runbook]);
   const history = await desk("holdfast --json read '#ops' --limit 100");

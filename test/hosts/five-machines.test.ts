@@ -6,7 +6,19 @@ import { IdentityProvider } from '../testkit/external/identity-provider.js';
 import { startPebble } from '../testkit/external/pebble.js';
 import { GuideSite } from '../testkit/hosts/guide-site.js';
 import { describeOnBed } from '../testkit/hosts/test-bed.js';
-import { addSettings, awaitCertificate, chainAt, init, join, makeToken, name, signUp, startAsPrinted, trustingBrowser, url } from './public-site.js';
+import {
+  addSettings,
+  awaitCertificate,
+  chainAt,
+  init,
+  join,
+  makeToken,
+  name,
+  signUp,
+  startAsPrinted,
+  trustingBrowser,
+  url,
+} from './public-site.js';
 
 async function addPasskeyAndLogOut({ page }: Person) {
   await addAuthenticator(page);

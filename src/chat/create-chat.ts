@@ -224,7 +224,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     quiet: notifications.quiet,
     delivery,
     live,
-    rewind: () => rewindWatcher.current(),
+    rewind: () => given.knownRewind?.() ?? rewindWatcher.current(),
     async start() {
       incarnation = await readIncarnation(context);
       await feed.start();

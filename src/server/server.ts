@@ -405,6 +405,7 @@ export class HoldfastServer implements ServerContext {
       logger,
       alone,
       mayLackData: () => this.gate?.mayLackData === true,
+      knownRewind: () => this.gate?.rewind,
       secretEpoch: () => this.cluster.pki?.authorityRevision,
       jobObserver: this.jobMetrics,
     };

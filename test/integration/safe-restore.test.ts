@@ -7,8 +7,10 @@ import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { checkBackup } from '../../src/data/backup/read-backup.js';
 import { claimStore } from '../../src/data/store-io/fill-store.js';
+import { restoreData } from '../../src/server/backup/restore-data.js';
 import { readConfig } from '../../src/server/config/config.js';
 import { openStore } from '../../src/server/operator/open-store.js';
+import { withNodeStore } from '../../src/server/run-briefly.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, password, refusalOf } from '../testkit/client/api-client.js';
 import { ManagedNode, succeeded } from '../testkit/cluster/managed-cluster.js';
@@ -149,6 +151,18 @@ it(
     expect(await old.readTexts(node.address)).toEqual(['hello']);
     await node.kill();
     expect(succeeded(await node.command('restore', old.file, node.configPath))).toContain('restored before');
+
+    const whileStarting = await restoreData({
+      ...{ configPath: node.configPath, nodeId: undefined, env: {}, withoutSessions: false },
+      signal: new AbortController().signal,
+      open: () => createReadStream(old.file),
+      onChecked: () => undefined,
+      runNode: async (config, work) => {
+        await node.start();
+        return withNodeStore(config, process.env, work);
+      },
+    });
+    expect(whileStarting).toMatchObject({ server: 'running', already: true });
   },
   timeout,
 );

@@ -1,10 +1,17 @@
+import { writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
+import { SessionReads } from '../../src/chat/auth/sessions/session-reads.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
 import { keys } from '../../src/chat/store-keys/keys.js';
 import { ImportMarker } from '../../src/data/store-io/import-marker.js';
+import { finishRestore } from '../../src/server/backup/finish-restore.js';
+import { pendingPaths } from '../../src/server/backup/pending-restore.js';
 import { RestoreGate } from '../../src/server/backup/restore-gate.js';
+import { readConfig } from '../../src/server/config/config.js';
 import { storeInFolder } from '../testkit/data/backup.js';
 import { noWait } from '../testkit/data/transfer.js';
+import { startChat } from '../testkit/domain/test-chat.js';
+import { markRewound } from '../testkit/store/mark-rewound.js';
 
 it('no job reads partial data, even before the feed has reported the restore', async () => {
   const { store } = await storeInFolder();
@@ -15,8 +22,10 @@ it('no job reads partial data, even before the feed has reported the restore', a
   await expect(gate.read([keys.tasks()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
   await expect(gate.count(keys.tasks())).rejects.toMatchObject({ code: 'UNAVAILABLE' });
   expect(await importUnfinished(gate)).toBe(true);
+  await markRewound(store, 5);
   await marker.put({ file: 'f', run: 'r', line: 1, state: 'done' });
   expect([await gate.count(keys.tasks()), gate.mayLackData]).toEqual([0, false]);
+  expect(gate.rewind).toMatchObject({ keptUntil: 5 });
 });
 
 it('an account counts although it was deleted on another node', async () => {
@@ -29,4 +38,26 @@ it('an account counts although it was deleted on another node', async () => {
   await store.commit({ checks: [], writes: [{ type: 'delete', key }] });
   for await (const { changes } of gate.changes(revision)) if (changes[0]?.type === 'delete') break;
   expect(gate.mayLackData).toBe(false);
+});
+
+it('sessions are read without a quorum again once a restore is done', async () => {
+  const { store } = await storeInFolder();
+  const { join } = await startChat({ store });
+  const { accountId, sessionId } = await join('ann');
+  const key = keys.session(accountId, sessionId);
+  const marker = await ImportMarker.read(store, noWait);
+  await marker.put({ file: 'f', run: 'r', line: 0, state: 'unfinished' });
+  expect(await new SessionReads(store).local(key)).toBeUndefined();
+  await marker.put({ file: 'f', run: 'r', line: 1, state: 'done' });
+  expect(await new SessionReads(store).local(key)).toBeDefined();
+});
+
+it('a pending restore that fails after its claim names a way out', async () => {
+  const { store, folder } = await storeInFolder();
+  await writeFile(pendingPaths(folder).backup, 'damaged');
+  const config = { ...readConfig(undefined, {}, undefined), serverData: folder };
+  const pending = { nodeId: 'node1', sha256: 'f', withoutSessions: false };
+  await expect(finishRestore(store, config, pending, { info: () => undefined })).rejects.toThrow(
+    'empty the data folders of all nodes',
+  );
 });

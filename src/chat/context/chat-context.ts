@@ -1,3 +1,4 @@
+import type { Rewind } from '../../model/rewind.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { RandomBytes } from './ids.js';
@@ -29,6 +30,8 @@ export type ChatContext = {
   readonly secretEpoch?: () => bigint | undefined;
   /** Whether a restore may still bring the tokens that the store does not know. Default: it never does. */
   readonly mayLackData?: () => boolean;
+  /** The rewind record, if a read has found it before the feed. */
+  readonly knownRewind?: () => Rewind | undefined;
   /** No other node writes to the store, now or later. Default: false. */
   readonly alone?: boolean;
 };

@@ -1,5 +1,8 @@
+import { records } from '../../chat/records/records.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
+import { storedRecord } from '../../chat/store-access/optimistic.js';
 import { keys } from '../../chat/store-keys/keys.js';
+import type { Rewind } from '../../model/rewind.js';
 import type { ReadOptions, Revision, Store } from '../../storage/kv/store.js';
 
 /** `empty`: no account, and no restore or import. `partial`: one of these has begun. */
@@ -11,16 +14,18 @@ export type DataStatus = {
   readonly revision: Revision;
   /** Of the last step of a restore or import; 0 without one. */
   readonly markerRevision: Revision;
+  readonly rewind: Rewind | undefined;
 };
 
 export async function readDataState(store: Pick<Store, 'read'>, options?: ReadOptions): Promise<DataStatus> {
-  const requests = [{ key: keys.importMarker() }, { ...keys.accounts(), limit: 1 }];
+  const requests = [{ key: keys.importMarker() }, { ...keys.accounts(), limit: 1 }, { key: keys.rewind() }];
   const { results, revision } = await store.read(requests, options);
-  const [marker, account] = results.map(([entry]) => entry);
+  const [marker, account, rewind] = results.map(([entry]) => entry);
   const settled = (marker ?? account) ? 'whole' : 'empty';
   return {
     state: saysUnfinished(marker) ? 'partial' : settled,
     revision,
     markerRevision: marker?.revision ?? 0,
+    rewind: storedRecord(rewind, records.rewind)?.record,
   };
 }

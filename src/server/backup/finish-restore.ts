@@ -22,7 +22,8 @@ export async function claimForRestore(
   config: Config,
   { sha256 }: PendingRestore,
 ): Promise<void> {
-  await runStep(config, async () =>
+  const { mark, backup } = pendingPaths(config.serverData);
+  await runStep(backup, `to start without it, delete it and ${mark}`, async () =>
     claimStore(store, { noun: 'restore', sha256, random: randomBytes, wait }),
   );
 }
@@ -38,12 +39,15 @@ export async function finishRestore(
   if (!existsSync(backup)) return;
   logger.info({ backup }, 'the backup is restored into the cluster');
   const open = (): AsyncIterable<Uint8Array> => createReadStream(backup);
-  await runStep(config, async () =>
+  // From the claim on, the cluster serves with this backup or not at all.
+  const advice =
+    'fix this and start again, or empty the data folders of all nodes and run "holdfast restore" again';
+  await runStep(backup, advice, async () =>
     applyBackup(store, config, { open, checked: await checkBackup(open()), withoutSessions }),
   );
 }
 
-async function runStep({ serverData }: Config, step: () => Promise<unknown>): Promise<void> {
+async function runStep(backup: string, advice: string, step: () => Promise<unknown>): Promise<void> {
   for (;;) {
     try {
       await step();
@@ -51,11 +55,9 @@ async function runStep({ serverData }: Config, step: () => Promise<unknown>): Pr
     } catch (cause) {
       if (cause instanceof TakenOverError) return;
       if (!(cause instanceof StoreError && (cause.retryable || cause.code === 'UNKNOWN_OUTCOME'))) {
-        const { mark, backup } = pendingPaths(serverData);
-        throw new StartError(
-          `${backup} cannot be restored: ${(cause as Error).message}; to start without it, delete it and ${mark}`,
-          { cause },
-        );
+        throw new StartError(`${backup} cannot be restored: ${(cause as Error).message}; ${advice}`, {
+          cause,
+        });
       }
       await wait(retryDelay);
     }

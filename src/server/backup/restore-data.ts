@@ -4,6 +4,7 @@ import type { CheckedBackup } from '../../data/backup/read-backup.js';
 import { RepositoryError } from '../../data/repository/repository-error.js';
 import type { FillOutcome } from '../../data/store-io/fill-store.js';
 import { ImportMarker } from '../../data/store-io/import-marker.js';
+import { FolderError } from '../../platform/folder/folder-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import { readConfig } from '../config/config.js';
 import type { Config } from '../config/config.js';
@@ -45,7 +46,7 @@ export async function restoreData(request: RestoreRequest): Promise<RestoreOutco
   const checked = await checkBackup(open());
   signal.throwIfAborted();
   request.onChecked();
-  const server = await inspectServer(config);
+  let server = await inspectServer(config);
   if (config.cluster && server === 'new-peer') {
     const pending = { nodeId: config.cluster.nodeId, sha256: checked.trailer.sha256, withoutSessions };
     await stageBackup(config, pending, open());
@@ -57,7 +58,15 @@ export async function restoreData(request: RestoreRequest): Promise<RestoreOutco
     const outcome = await applyBackup(store, config, { ...chosen, withoutSessions, signal });
     return { ...outcome, checked: chosen.checked, config, server, earlier: earlier?.name };
   };
-  if (server === 'stopped-alone' && runNode) return runNode(config, fill);
+  if (server === 'stopped-alone' && runNode) {
+    try {
+      return await runNode(config, fill);
+    } catch (error) {
+      if (!(error instanceof FolderError) || error.code !== 'IN_USE') throw error;
+      // `systemctl start` returns before the node has taken its folder.
+      server = 'running';
+    }
+  }
   const store = await openWhenStarted(config, server, signal);
   try {
     return await fill(store);

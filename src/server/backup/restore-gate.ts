@@ -1,5 +1,6 @@
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import { keys } from '../../chat/store-keys/keys.js';
+import type { Rewind } from '../../model/rewind.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type {
   ChangeBatch,
@@ -25,6 +26,8 @@ const accounts = keys.accounts();
  * gate only passes calls on.
  */
 export class RestoreGate implements Store {
+  /** A read can open the gate long before the feed has caught up with the restore. */
+  rewind: Rewind | undefined;
   state: DataState = 'empty';
   /** At which `state` was true. */
   private revision: Revision = 0;
@@ -66,10 +69,11 @@ export class RestoreGate implements Store {
   private async readChecked(requests: readonly ReadRequest[], options?: ReadOptions): Promise<Snapshot> {
     const snapshot = await this.store.read(requests, options);
     if (requests.length === 0) return snapshot;
-    const { state, revision, markerRevision } = await readDataState(this.store, {
+    const { state, revision, markerRevision, rewind } = await readDataState(this.store, {
       ...options,
       atLeast: snapshot.revision,
     });
+    this.rewind ??= rewind;
     this.note(state, revision);
     // A caller that reads the marker has its own response to it.
     if (requests.some((request) => 'key' in request && markerKey.equals(request.key))) return snapshot;

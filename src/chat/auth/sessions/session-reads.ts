@@ -3,7 +3,7 @@ import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import type { Key, Revision, Store } from '../../../storage/kv/store.js';
 import { records } from '../../records/records.js';
 import type { SessionRecord } from '../../records/records.js';
-import { requireFinished } from '../../store-access/import-state.js';
+import { requireFinished, saysUnfinished } from '../../store-access/import-state.js';
 import { storedRecord } from '../../store-access/optimistic.js';
 import type { Stored } from '../../store-access/optimistic.js';
 import { keys } from '../../store-keys/keys.js';
@@ -45,7 +45,7 @@ export class SessionReads {
   async local(key: Key): Promise<Stored<SessionRecord> | undefined> {
     const requests = [{ key }, { key: keys.importMarker() }];
     const [sessions, markers] = (await this.store.read(requests, { atLeast: this.revision })).results;
-    return markers?.[0] ? undefined : storedRecord(sessions?.[0], records.session);
+    return saysUnfinished(markers?.[0]) ? undefined : storedRecord(sessions?.[0], records.session);
   }
 
   /** Reads the collected sessions. */

@@ -10,7 +10,9 @@ async function start() {
   return withWatch(await startPeople('ann', 'bot'));
 }
 
-function withWatch<Started extends Awaited<ReturnType<typeof startPeople>>>(started: Started) {
+function withWatch<Started extends Omit<Awaited<ReturnType<typeof startPeople>>, 'server'>>(
+  started: Started,
+) {
   const watch = (...options: string[]) =>
     started.shell.spawn(process.execPath, [program, '--as', 'bot', 'watch', ...options]);
   const watching = async (...options: string[]) => {

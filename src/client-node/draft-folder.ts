@@ -46,6 +46,14 @@ export class DraftFolder {
     else await writePrivateFile(this.knownPath(conversationId), known, { sync: false });
   }
 
+  /** Removes what `saveKnown` was given in another generation of the service. */
+  async enterGeneration(generation: number): Promise<void> {
+    const path = join(this.folder, 'generation');
+    if (Number((await readPrivateFile(path)) ?? 0) === generation) return;
+    for (const { id } of await this.list()) await this.saveKnown(id, '');
+    await writePrivateFile(path, `${generation}\n`);
+  }
+
   /** Removes all drafts. */
   async clear(): Promise<void> {
     await rm(this.folder, { recursive: true, force: true });

@@ -75,6 +75,16 @@ export class SentFolder implements SentStorage {
     await rm(this.folder, { recursive: true, force: true });
   }
 
+  /** True at most once per `interval` in milliseconds, for commands that share the work of `SentLog.refresh`. */
+  async claimRefresh(now: number, interval: number): Promise<boolean> {
+    const path = join(this.folder, 'refresh-time');
+    const last = Number((await readPrivateFile(path)) ?? 0);
+    if (now - last < interval) return false;
+    if (!(await this.keys()).some(({ createTime }) => now - createTime >= interval)) return false;
+    await writePrivateFile(path, `${now}\n`, { sync: false });
+    return true;
+  }
+
   private path(key: SentKey): string {
     return join(this.folder, `${encodeURIComponent(sentName(key))}.json`);
   }

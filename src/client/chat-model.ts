@@ -103,6 +103,8 @@ export class ChatModel {
   private readonly from: StreamPosition | undefined;
   /** What is shown is from an earlier time, and the events since then are not read. */
   private isOutdated = false;
+  /** The log of sent messages has missed events. */
+  private isSentStale = false;
   private readonly deliveries: Deliveries;
   private readonly marks: ReadMarks;
   private readonly withdrawals: Withdrawals;
@@ -234,6 +236,7 @@ export class ChatModel {
       this.session.outbox.on((event) => this.onOutbox(event)),
       this.session.onEnded((error) => this.setConnection({ state: 'ended', error })),
     ];
+    this.isSentStale = !this.from;
     this.running = this.follow();
     this.session.start();
   }
@@ -385,6 +388,7 @@ export class ChatModel {
     this.connected();
     if (this.isOutdated) this.apply({ type: 'resync', conversationId: undefined });
     this.isOutdated = false;
+    if (this.isSentStale) void this.refreshSent();
     this.people.refresh();
     this.presence.refresh();
     void this.blocked.load();
@@ -394,6 +398,12 @@ export class ChatModel {
     this.threads.retry();
     this.deliveries.recheck();
     this.loader.loadMissing();
+  }
+
+  private async refreshSent(conversationId?: string): Promise<void> {
+    const { sent, client } = this.session;
+    if (conversationId === undefined) this.isSentStale = false;
+    if (!(await sent.refresh(client, this.stop.signal, conversationId))) this.isSentStale = true;
   }
 
   /** Forgets all message numbers at once, so that nothing acts on them. The stream's resync loads everything again. */
@@ -435,6 +445,7 @@ export class ChatModel {
     if (event.type === 'accountDeleted') this.timelines.forget(event.conversationId);
     if (event.type === 'resync') {
       this.deliveries.forget(event.conversationId);
+      void this.refreshSent(event.conversationId);
       if (event.conversationId === undefined) {
         this.loader.reset();
         this.outdate();

@@ -112,7 +112,8 @@ export class EventStream {
       const server = servers.pick();
       const began = clock.now();
       const { generation } = this.failover.rewinds;
-      if ((this.generation ?? generation) !== generation) this.restart();
+      // The position is ahead of a client that stores no rewind, until a server has responded.
+      if ((this.generation ?? generation) < generation) this.restart();
       let error;
       try {
         const end = yield* this.connection(server, signal, firstDeadline * 2 ** Math.min(failures, 2));

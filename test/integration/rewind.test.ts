@@ -1,5 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { SentFolder } from '../../src/client-node/sent-folder.js';
+import { SessionFile } from '../../src/client-node/session-file.js';
 import type { ChatClient } from '../../src/client/chat-client.js';
 import { ChatModel } from '../../src/client/chat-model.js';
 import { ChatSession } from '../../src/client/chat-session.js';
@@ -173,4 +175,63 @@ it('the command line and the terminal client offer lost messages, and a logout l
   await screen.shows('older history');
   expect(await shell.run(['logout'])).toMatchObject({ status: 0 });
   expect(await shell.run(['login', 'ann'], `${password}\n`)).toMatchObject({ status: 0 });
+});
+
+it('a device erases sent texts that were deleted or edited while it got no events', async () => {
+  const { address } = await rewoundService();
+  await signUp([address], 'ben');
+  const home = await temporaryFolder();
+  const shell = new CommandLine(home, address);
+  await shell.run(['account', 'create', 'ann'], `${password}\n`);
+  for (const text of ['one', 'two', 'three', 'four']) await shell.run(['send', 'ben', text]);
+  const saved = await new SessionFile(home, home).find('ann');
+  if (!saved) throw new Error('no login');
+  const sent = new SentFolder(home, saved.accountId);
+  const records = async () =>
+    (await Promise.all((await sent.keys()).map((key) => sent.get(key)))).flatMap((one) => one ?? []);
+  const logged = async () =>
+    texts(await records())
+      .sort()
+      .join();
+  const elsewhere = clientOf([address]).as(saved.token);
+  const { id: conversationId } = await elsewhere.getConversation({ username: 'ben' });
+
+  await elsewhere.deleteMessages({ conversationId, seqs: [1], forEveryone: true });
+  // An old record makes the command line ask.
+  for (const one of await records()) await sent.put({ ...one, createTime: 1 });
+  await shell.run(['read', 'ben']);
+  expect(await logged()).toBe('four,three,two');
+
+  await elsewhere.deleteMessages({ conversationId, seqs: [2], forEveryone: false });
+  await elsewhere.changes.edit({ conversationId, seq: 3, text: 'edited' });
+  const storage = new MemoryOutboxStorage();
+  const model = new ChatModel(await ChatSession.open({ client: clientOf([address]), saved, storage, sent }));
+  onTestFinished(() => model.close());
+  model.start();
+  await eventually('the log has caught up', async () => (await logged()) === 'edited,four');
+  await model.close();
+
+  await elsewhere.logOut();
+  await shell.run(['read', 'ben']);
+  expect(await logged()).toBe('');
+});
+
+it('a program that stores only its stream position resumes on a restored service', async () => {
+  const { service, model, saved, ben } = await start();
+  await say(ben(), 'first');
+  await service.backUp();
+  await service.restore();
+  await service.serve('restored');
+  await eventually('it has a new position', () => model.position?.generation !== undefined);
+  const from = model.position;
+  await say(ben(), 'missed');
+  const stop = new AbortController();
+  const stream = clientOf([service.address])
+    .as(saved.token)
+    .subscribe({ from, kinds: ['direct', 'group'], onCaughtUp: () => stop.abort() });
+  const seen: string[] = [];
+  for await (const event of stream.events(stop.signal))
+    seen.push(event.type === 'message' ? event.message.text : event.type);
+  expect(seen).toContain('missed');
+  expect(seen).not.toContain('resync');
 });

@@ -32,7 +32,7 @@ export function act<Options extends object>(
       await action(session, args, command.opts<Options>());
       await mindOutbox(session, command.name() === 'login');
       if (!command.getOptionValue('lost')) await mindLost(session);
-      await session.learnServers();
+      await Promise.all([session.learnServers(), session.refreshSent()]);
     } catch (error) {
       throw await explain(error, session, (reason) => nameIn(args, command.opts<Options>(), reason));
     } finally {

@@ -102,7 +102,11 @@ export class CliSession {
     await this.servers.secure(await this.file.servers.load(saved.username));
     const { named } = this.servers;
     const client = this.connectSaved(saved, named ?? saved.servers, !named);
-    this.client = client.as(saved.token, undefined, async () => this.prove());
+    this.client = client.as(
+      saved.token,
+      () => this.sent?.clear({ keepLost: true }),
+      async () => this.prove(),
+    );
     this.sent = new SentLog(new SentFolder(this.stateFolder, saved.accountId), client.rewinds);
     return { client: this.hasNumbers ? this.client.pinGeneration() : this.client, saved };
   }
@@ -111,6 +115,16 @@ export class CliSession {
   lostMessages(): LostMessages | undefined {
     const { client, sent, saved } = this;
     return client && sent && saved && this.servers.isUsed ? new LostMessages(client, sent) : undefined;
+  }
+
+  /** Commands get no events, so this asks once an hour which sent messages were deleted or edited. Ignores failures. */
+  async refreshSent(): Promise<void> {
+    const { client, sent, saved } = this;
+    if (!client || !sent || !saved || !this.servers.isUsed) return;
+    const folder = new SentFolder(this.stateFolder, saved.accountId);
+    if (!(await folder.claimRefresh(Date.now(), askEvery).catch(() => false))) return;
+    sent.prune(Date.now());
+    await sent.refresh(client, AbortSignal.timeout(askPatience));
   }
 
   /** Names of the other users who are logged in on this machine. */

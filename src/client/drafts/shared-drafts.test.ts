@@ -215,3 +215,20 @@ it('a device that was away learns that a draft was sent, and keeps what it has c
     1,
   ]);
 });
+
+it('a draft that a restore has lost is saved again, and reaches other devices', async () => {
+  const { account, phone, desk } = await start();
+  desk.connect(false);
+  phone.type('after the backup');
+  await phone.drafts.flush();
+  phone.connect(false);
+  account.drafts.clear();
+  // Drafts in other conversations have used its version again.
+  account.version = 2;
+  for (const device of [phone, desk]) {
+    device.drafts.forgetVersions();
+    device.connect(true);
+  }
+  await quiet();
+  expect([phone.text, desk.text]).toEqual(['after the backup', 'after the backup']);
+});

@@ -108,6 +108,15 @@ export class SharedDrafts {
     await this.flush();
   }
 
+  /** Call this after a rewind, which uses versions again. The texts on this device then count as not saved. */
+  forgetVersions(): void {
+    const { storage } = this.parts;
+    for (const id of storage.ids()) storage.keep(id, '');
+    this.seen.clear();
+    this.others.clear();
+    this.view.changed();
+  }
+
   private look(): void {
     const isConnected = this.parts.model.getSnapshot().connection.state === 'connected';
     if (isConnected && !this.isConnected) void this.load();

@@ -19,12 +19,7 @@ export class KeptHistory {
 
   /** The messages that have these numbers now, as far as the user can see them. */
   async messages(conversationId: string, seqs: readonly number[]): Promise<readonly Message[]> {
-    const found: Message[] = [];
-    for (let from = 0; from < seqs.length; from += pageSize) {
-      const request = { conversationId, seqs: seqs.slice(from, from + pageSize) };
-      found.push(...((await unlessRefused(this.client.changes.get(request, this.options))) ?? []));
-    }
-    return found;
+    return visibleMessages(this.client, conversationId, seqs, this.options);
   }
 
   /** Whether a message had its number already at `time`, before the rewind. `referents`: the messages known then. */
@@ -57,6 +52,21 @@ export class KeptHistory {
     const direct = await unlessRefused(client.getConversation({ username }, { ...options, unopened: true }));
     return direct && direct.id === conversationId ? { target: { username }, knownSeq: 0 } : undefined;
   }
+}
+
+/** Leaves out what the user can't see. Throws ClientError. */
+export async function visibleMessages(
+  client: ChatClient,
+  conversationId: string,
+  seqs: readonly number[],
+  options: RequestOptions,
+): Promise<readonly Message[]> {
+  const found: Message[] = [];
+  for (let from = 0; from < seqs.length; from += pageSize) {
+    const request = { conversationId, seqs: seqs.slice(from, from + pageSize) };
+    found.push(...((await unlessRefused(client.changes.get(request, options))) ?? []));
+  }
+  return found;
 }
 
 /** Undefined if a server refuses for good. */

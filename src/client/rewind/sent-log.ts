@@ -1,6 +1,8 @@
 import { Listeners } from '../async/listeners.js';
+import type { ChatClient } from '../chat-client.js';
 import type { RewindTracker } from '../transport/rewind-tracker.js';
 import type { ChatEvent, Message, OutboxTarget, Time } from '../types.js';
+import { visibleMessages } from './kept-history.js';
 import type { SentKey, SentRecord, SentStorage } from './sent-storage.js';
 
 const maxRecords = 500;
@@ -56,6 +58,30 @@ export class SentLog {
     if (event.type === 'conversationLeft') this.remove(event.conversationId);
   }
 
+  /** Catches up on edits and deletions whose events were missed. `only`: a conversation's id. Returns false if it fails. */
+  async refresh(client: ChatClient, signal: AbortSignal, only?: string): Promise<boolean> {
+    const { generation } = this.rewinds;
+    try {
+      await this.turn;
+      const keys = (await this.storage.keys()).filter((key) => key.generation === generation);
+      keys.sort((a, b) => b.createTime - a.createTime);
+      for (const id of new Set(only === undefined ? keys.map((key) => key.conversationId) : [only])) {
+        const seqs = keys.flatMap((key) => (key.conversationId === id ? key.seq : []));
+        const present = await visibleMessages(client, id, seqs, { signal });
+        // What another history lacks is lost, not deleted.
+        if (this.rewinds.generation !== generation) break;
+        for (const message of present) if (message.deleted || message.editTime) this.update(message);
+        this.remove(
+          id,
+          seqs.filter((seq) => !present.some((one) => one.seq === seq)),
+        );
+      }
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
   update(message: Message): void {
     const key = { ...message, generation: this.rewinds.generation };
     this.write(async () => {
@@ -94,9 +120,12 @@ export class SentLog {
   /** The session has ended. `keepLost`: what the servers may have lost stays for the next login, like unsent messages. */
   clear({ keepLost = false } = {}): void {
     const { generation = 0, keptUntil = 0 } = this.rewinds.latest ?? {};
-    this.removeKeys((keys) =>
-      keys.filter((key) => !keepLost || key.generation === generation || key.createTime < keptUntil),
-    );
+    // In one step if possible, because people close the page right after a logout.
+    if (!keepLost || generation === 0) this.write(() => this.storage.clear());
+    else
+      this.removeKeys((keys) =>
+        keys.filter((key) => key.generation === generation || key.createTime < keptUntil),
+      );
   }
 
   /** Resolves once everything is written. */

@@ -23,6 +23,7 @@ export interface SentStorage {
   get(key: SentKey): Promise<SentRecord | undefined>;
   put(record: SentRecord): Promise<void>;
   remove(key: SentKey): Promise<void>;
+  clear(): Promise<void>;
 }
 
 export function sentName({ generation, conversationId, seq, createTime }: SentKey): string {
@@ -48,6 +49,11 @@ export class MemorySentStorage implements SentStorage {
 
   remove(key: SentKey): Promise<void> {
     this.records.delete(sentName(key));
+    return Promise.resolve();
+  }
+
+  clear(): Promise<void> {
+    this.records.clear();
     return Promise.resolve();
   }
 }

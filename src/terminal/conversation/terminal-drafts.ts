@@ -49,11 +49,20 @@ export class TerminalDrafts {
 
   async start(): Promise<void> {
     const { folder, onProblem } = this.parts;
+    const { rewinds } = this.parts.session.client;
+    const { generation } = rewinds;
+    const rewind = (): void => {
+      this.shared.forgetVersions();
+      this.change(() => folder.enterGeneration(rewinds.generation));
+    };
     try {
+      await folder.enterGeneration(generation);
       for (const { id, text, known } of await folder.list()) {
         if (!this.texts.has(id)) this.texts.set(id, text);
         this.known.set(id, known);
       }
+      if (rewinds.generation !== generation) rewind();
+      rewinds.subscribe(rewind);
       this.shared.start();
     } catch (error) {
       onProblem(error);

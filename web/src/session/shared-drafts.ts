@@ -16,6 +16,7 @@ export function sharedDraftsOf(open: OpenSession): SharedDrafts {
   const storage = storageIn(open.drafts);
   const shared = new SharedDrafts({ calls, model: open.model, storage, clock: client.clock });
   all.set(open, shared);
+  client.rewinds.subscribe(() => shared.forgetVersions());
   shared.start();
   return shared;
 }

@@ -4,7 +4,7 @@ import type { Drafts } from './drafts.js';
 const generationName = 'history generation';
 
 /**
- * Unties drafts from message numbers, once for each generation. The texts of open edits and of replies in threads move to
+ * Unties drafts from message numbers and versions, once for each generation. The texts of open edits and of replies in threads move to
  * the draft of their conversation.
  */
 export function rewindDrafts(drafts: Drafts, generation: number): void {
@@ -17,6 +17,6 @@ export function rewindDrafts(drafts: Drafts, generation: number): void {
       // Another tab may have moved it.
       if (!drafts.get(draft).includes(text)) drafts.set(draft, `${drafts.get(draft)}\n${text}`.trimStart());
     }
-    if (/^(about|base|edit|thread) /.test(name)) drafts.set(name, '');
+    if (/^(about|base|edit|shared|thread) /.test(name)) drafts.set(name, '');
   }
 }

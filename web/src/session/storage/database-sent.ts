@@ -22,8 +22,7 @@ export class DatabaseSent implements SentStorage {
   constructor(private readonly accountId: string) {}
 
   async keys(): Promise<readonly SentKey[]> {
-    const range = IDBKeyRange.bound([this.accountId], [this.accountId, []]);
-    const keys = await withDatabase((database) => database.getAllKeys('sent', range));
+    const keys = await withDatabase((database) => database.getAllKeys('sent', this.range));
     return keys.map(([, generation, conversationId, seq, createTime]) => ({
       generation,
       conversationId,
@@ -48,6 +47,14 @@ export class DatabaseSent implements SentStorage {
 
   async remove(key: SentKey): Promise<void> {
     await withDatabase((database) => database.delete('sent', this.keyOf(key)));
+  }
+
+  async clear(): Promise<void> {
+    await withDatabase((database) => database.delete('sent', this.range));
+  }
+
+  private get range(): IDBKeyRange {
+    return IDBKeyRange.bound([this.accountId], [this.accountId, []]);
   }
 
   private keyOf({ generation, conversationId, seq, createTime }: SentKey): StoredKey {

@@ -1,8 +1,12 @@
-import { readFile, readdir, rm } from 'node:fs/promises';
+import { once } from 'node:events';
+import { cp, lstat, readFile, readdir, rm } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { dirname, join as joinPath } from 'node:path';
 import { expect, it } from 'vitest';
 import { freePorts } from '../../harness/free-port.js';
+import { recoveryFolder } from '../../src/cluster/etcd-supervisor/data-layout.js';
 import { NodeFolder } from '../../src/cluster/etcd-supervisor/node-folder.js';
+import { parseAddress } from '../../src/cluster/etcd-supervisor/peers.js';
 import type { RecoveryReport } from '../../src/server/recovery/recovery-report.js';
 import { connect, join, login, refusalOf } from '../testkit/client/api-client.js';
 import { ManagedCluster, ManagedNode, succeeded } from '../testkit/cluster/managed-cluster.js';
@@ -19,6 +23,7 @@ it('a cluster with a bucket is recovered, and the old majority comes back withou
   succeeded(await first.run('admin', 'registration', 'open'));
   const ann = await join(connect(first.address), 'ann');
   const kept = await sendFile(first, ann, 'kept');
+  const oldToken = await cluster.token();
   await first.stop();
   await sendFile(second, ann, 'lost');
   const recover = async () => first.command('recover', first.configPath, '--yes', '--json');
@@ -28,9 +33,19 @@ it('a cluster with a bucket is recovered, and the old majority comes back withou
   expect(await readdir(dirname(first.folder))).toEqual(['node1']);
 
   await second.kill();
+  const { node2 = '', node3 = '' } = (await NodeFolder.look(first.folder))?.peers ?? {};
+  const strangers = [node2, node3].map((address) =>
+    createServer((socket) => socket.destroy()).listen(parseAddress(address)),
+  );
+  const asked = await first.command('recover', first.configPath);
+  await Promise.all(strangers.map(async (server) => once(server.close(), 'close')));
+  expect(asked.stdout).toContain('a majority of the machines accepts connections');
+
   const report = JSON.parse(succeeded(await recover())) as RecoveryReport;
   expect(report).toMatchObject({ newest: 'node1', missing_files: [], already: false });
   expect(await chunksIn(joinPath(minio.folder, bucket), kept)).toHaveLength(2);
+  expect((await first.join(oldToken, '--after-recovery')).stderr).toContain('no node of the cluster');
+  expect(await NodeFolder.look(first.folder)).toBeDefined();
   await Promise.all(cluster.nodes.map(async (node) => node.start()));
   const [old, current] = [await NodeFolder.look(report.kept_folder), await NodeFolder.look(first.folder)];
   expect(current?.clusterId).toMatch(/./);
@@ -49,6 +64,11 @@ it('a cluster with a bucket is recovered, and the old majority comes back withou
   expect((await second.join(token)).stderr).toContain('--after-recovery');
   expect((await second.join(token, '--after-recovery')).stderr).toContain('node2 still runs');
   await second.stop();
+  const abandoned = joinPath(recoveryFolder(dirname(second.folder), 'node2'), 'node2');
+  await cp(second.folder, abandoned, {
+    recursive: true,
+    filter: async (path) => !(await lstat(path)).isSocket(),
+  });
   succeeded(await second.join(token, '--after-recovery'));
   await second.start();
   succeeded(await second.join(token, '--after-recovery'));

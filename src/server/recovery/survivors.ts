@@ -79,6 +79,12 @@ export class Survivors {
     return this.isMajority(usable.map(({ nodeId }) => nodeId));
   }
 
+  /** A majority that refuses this node's certificate cannot be told from other programs on the same ports. */
+  get mayHaveMajority(): boolean {
+    const open = this.copies.filter(({ state }) => state === 'unidentified' || state === 'same-cluster');
+    return this.isMajority(open.map(({ nodeId }) => nodeId));
+  }
+
   /** Asks the other members. This node counts even if it is stopped. Throws StartError. */
   async requireNoMajority(): Promise<readonly SurveyedMember[]> {
     const end = performance.now() + leaderTimeout;

@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { recoveryFolder } from '../../cluster/etcd-supervisor/data-layout.js';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
 import { makeFolder } from '../../platform/folder/make-folder.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
 import { listFolder } from '../../platform/folder/system-entries.js';
 import type { Settings } from '../config/join-settings.js';
+import { askCluster } from '../enrolment/join-client.js';
 import { parseJoinToken } from '../enrolment/join-token.js';
 import { StartError } from '../process/start-error.js';
 import type { ConfigDraft } from './config-draft.js';
@@ -17,7 +19,7 @@ import type { SetupOptions } from './node-setup.js';
 
 /**
  * Moves this machine's node aside unless it belongs to the token's cluster, so that the machine can join that one. Can be
- * repeated. Throws StartError or ConfigError.
+ * repeated. Throws StartError, JoinError or ConfigError.
  */
 export async function leaveCluster({ flags, service, note }: SetupOptions, tokenText: string): Promise<void> {
   const token = parseJoinToken(tokenText);
@@ -27,10 +29,14 @@ export async function leaveCluster({ flags, service, note }: SetupOptions, token
   const oldId = basename(folder);
   const { id, address } = nameNode({ ...flags, nodeId: flags.nodeId ?? oldId });
   await requireMovable(folder);
+  // With a token from before the recovery, this may be the new cluster's only node.
+  await askCluster(token, async () => Promise.resolve());
   await service?.stop();
   if (existing.settings.peers !== undefined) await service?.ofNode(oldId)?.disable();
   const lock = await lockStopped(folder);
   try {
+    // A recovery that was abandoned here would keep the new node from starting.
+    await rm(recoveryFolder(dirname(folder), oldId), { recursive: true, force: true });
     const kept = keptPath(folder, Date.now());
     await makeFolder(dirname(kept));
     if (existsSync(existing.path)) await replaceFile(`${kept}.config.json`, await readFile(existing.path));

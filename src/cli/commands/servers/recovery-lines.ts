@@ -21,7 +21,10 @@ const states: Readonly<Record<Copy['state'], string>> = {
 };
 
 /** What the operator reads before the question. */
-export function describePlan(plan: RecoveryReport, { copies, couldRestart }: Survivors): string[] {
+export function describePlan(
+  plan: RecoveryReport,
+  { copies, couldRestart, mayHaveMajority }: Survivors,
+): string[] {
   const { source, newest, missing_files: files, lost_messages: messages } = plan;
   const lines = ['The nodes of the old cluster:', ...copies.map(describeCopy)];
   lines.push(
@@ -50,6 +53,10 @@ export function describePlan(plan: RecoveryReport, { copies, couldRestart }: Sur
       ? 'Everybody stays signed in; --no-sessions signs everybody out.'
       : 'Everybody is signed out.',
   );
+  if (mayHaveMajority)
+    lines.push(
+      `Warning: a majority of the machines accepts connections, and may only refuse this node's certificate. Run "${programName()} status" there: if the cluster works, replace this node instead.`,
+    );
   if (couldRestart && copies.length > 1)
     lines.push(
       'Warning: these survivors would be a majority. If you can start them instead, nothing is lost.',

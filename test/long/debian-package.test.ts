@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SystemdMachine } from '../testkit/hosts/systemd-machine.js';
 import { shared } from '../testkit/lifetime.js';
@@ -21,10 +22,38 @@ const machine = shared(async () => {
 const run = (line: string) => machine().run(line);
 const property = (name: string) => run(`systemctl show --value --property=${name} holdfast`);
 const node = '/opt/holdfast/node/bin/node';
+const config = '/etc/holdfast/config.json';
+const firstNode = '--dir /srv/first --address 127.0.0.1:7888 --peer-port 7889 --port 7000 --web-port 7001';
+const joinService = 'holdfast node token --config /srv/first/config.json | holdfast join - --address 127.0.0.1 --web-port 80';
 const init = 'holdfast init --address 127.0.0.1 --url http://localhost';
 
 async function expectReady(port: number): Promise<void> {
   await expect.poll(() => run(`${node} /opt/holdfast/ops/healthy.js ${port}`), polling).toBe('');
+}
+
+async function startFirstNode(): Promise<void> {
+  await run('systemd-run --collect --unit holdfast-first holdfast serve /srv/first/config.json');
+  await expectReady(7_001);
+}
+
+/** The installed service joins a node that runs beside it. */
+async function joinFirstNode(): Promise<void> {
+  await run(`holdfast init ${firstNode} --url http://localhost`);
+  await startFirstNode();
+  await run(joinService);
+  await expectReady(80);
+}
+
+async function writeNote(): Promise<void> {
+  const [link] = /\S+#\/signup\/\S+/.exec(await run('holdfast admin invite')) ?? [];
+  await run(`echo correct horse | holdfast account create ann --invitation '${link}'`);
+  await run('holdfast send ann hello --file /etc/hosts');
+}
+
+async function expectNote(): Promise<void> {
+  await expectReady(80);
+  await run('holdfast download ann 1 --to - | cmp - /etc/hosts');
+  expect(await run('find /var/lib/holdfast ! -user holdfast')).toBe('');
 }
 
 describe('the Debian package under systemd', { timeout }, () => {
@@ -33,7 +62,7 @@ describe('the Debian package under systemd', { timeout }, () => {
   afterEach(async ({ task }) => {
     if (task.result?.state === 'fail') console.log(await run('journalctl -u "holdfast*" -n 30 -o cat'));
     await run('systemctl stop "holdfast*"; systemctl disable holdfast || true');
-    await run('rm -rf /var/lib/holdfast /etc/holdfast /root/.config /root/.local');
+    await run('rm -rf /var/lib/holdfast /etc/holdfast /root/.config /root/.local /srv/first');
   }, timeout);
 
   it('starts nothing by itself, and asks other users for sudo', async () => {
@@ -64,17 +93,44 @@ describe('the Debian package under systemd', { timeout }, () => {
   it('joins with one command, also where an empty single server runs', async () => {
     await run('systemctl enable --now holdfast');
     await expectReady(8_080);
-    await run(
-      'holdfast init --dir /srv/first --address 127.0.0.1:7888 --peer-port 7889 --port 7000 --web-port 7001 --url http://localhost',
-    );
-    await run('systemd-run --unit holdfast-first holdfast serve /srv/first/config.json');
-    await expectReady(7_001);
-    await run(
-      'holdfast node token --config /srv/first/config.json | holdfast join - --address 127.0.0.1 --web-port 80',
-    );
-    await expectReady(80);
+    await joinFirstNode();
     expect(await property('UnitFileState')).toBe('enabled');
     expect(await run('find /var/lib/holdfast ! -user holdfast')).toBe('');
+  });
+
+  it('recovers from a lost majority while the service runs, and can join a recovered cluster', async () => {
+    const destroyFirst = 'systemctl kill -s KILL holdfast-first; rm -r /srv/first';
+    await joinFirstNode();
+    await writeNote();
+    await run(destroyFirst);
+    await expect.poll(() => run('holdfast status || true'), polling).toContain('holdfast recover');
+    await run('holdfast recover --yes');
+    await expectNote();
+
+    // The service becomes the other survivor.
+    const other = '/srv/first/config.json';
+    await run(`holdfast node token | holdfast join - ${firstNode}`);
+    await startFirstNode();
+    await run(`systemctl stop holdfast holdfast-first; holdfast recover ${other} --yes --from /var/lib/holdfast/node-*`);
+    await run('systemctl start holdfast');
+    await startFirstNode();
+    await run(`${joinService} --after-recovery`);
+    await expectNote();
+  });
+
+  it('backs up by itself, and restores into the waiting service', async () => {
+    const key = await generateIdentity();
+    const backup = { folder: '/var/backups/holdfast', recipients: [await identityToRecipient(key)] };
+    await run(`echo '${JSON.stringify({ server_data: '/var/lib/holdfast', backup })}' > ${config}`);
+    await run(init);
+    await writeNote();
+    await expect.poll(() => run(`holdfast backup --verify ${backup.folder}`), polling).toContain('1 account');
+    await run('holdfast backup --now');
+    await run('systemctl stop holdfast; rm -r /var/lib/holdfast /etc/holdfast');
+    await run('/var/lib/dpkg/info/holdfast.postinst configure');
+    await run(`${init} --await-restore`);
+    await run(`echo ${key} | holdfast restore ${backup.folder} ${config} --identity -`);
+    await expectNote();
   });
 
   it('converts a running single server, restarts at an upgrade, and keeps the data at removal', async () => {

@@ -1,45 +1,25 @@
-import { randomBytes } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
-import { WebLinkReader } from '../adapters/link-previews/web-link-reader.js';
-import { OidcProvider } from '../adapters/oidc/oidc-provider.js';
-import { HookPost } from '../adapters/outgoing-hooks/hook-post.js';
-import { FilePictures } from '../adapters/pictures/file-pictures.js';
-import { WebPictures } from '../adapters/pictures/web-pictures.js';
-import { ThreadedPost } from '../adapters/push/threaded-post.js';
-import { WebPush } from '../adapters/push/web-push.js';
-import { ProcessIndex } from '../adapters/search-index/process-index.js';
-import { SmtpMail } from '../adapters/smtp/smtp-mail.js';
-import { SpaceLevel } from '../api/holdfast/v1/cluster_pb.js';
-import type { MissingBlobs } from '../chat/blob-replication/blob-reconciler.js';
-import { noHookClient } from '../chat/bots/outgoing-hooks/hook-client.js';
 import type { Chat } from '../chat/chat.js';
-import { createChat } from '../chat/create-chat.js';
 import { ChatError } from '../chat/errors/chat-error.js';
-import type { Pictures } from '../chat/files/pictures.js';
-import type { PacksOptions } from '../chat/packs/packs.js';
-import type { SearchOptions } from '../chat/search/create-search.js';
 import { requireInvitationsIfNew } from '../chat/service/service-settings.js';
-import type { Directory } from '../chat/single-sign-on/identities/directory.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import { StoreError } from '../storage/kv/store-error.js';
 import type { Store } from '../storage/kv/store.js';
 import type { Acme } from './acme/acme.js';
-import { Argon2Hasher } from './auth/argon2-hasher.js';
-import { openLdap, reportLdap } from './auth/open-ldap.js';
 import type { Backend } from './backends/backend.js';
 import { takeBackupNote } from './backup/backup-note.js';
 import { DataStart } from './backup/data-start.js';
 import type { RestoreGate } from './backup/restore-gate.js';
+import { ChatWiring } from './chat-wiring.js';
 import { ClockMonitor } from './clock/clock-monitor.js';
 import type { Config } from './config/config.js';
 import { GrpcServer } from './grpc/grpc-server.js';
 import { PeerListener, isUnspecified } from './grpc/peer-listener.js';
-import { linkOrigins } from './http/page-link.js';
 import { WebFiles } from './http/web-files.js';
 import { WebServer } from './http/web-server.js';
 import { ClientAddresses } from './limits/client-address.js';
@@ -109,9 +89,7 @@ export class HoldfastServer implements ServerContext {
   /** Kept between attempts to start, which can take long after a crash. */
   private created: Chat | undefined;
   private contents: BlobStore | undefined;
-  private pictures: FilePictures | undefined;
-  private webPictures: WebPictures | undefined;
-  private readonly providers: readonly OidcProvider[];
+  private readonly wiring: ChatWiring;
   /** Of the blocks of files. */
   private readonly turns = new BlockScheduler();
   /** The addresses of this server. */
@@ -126,10 +104,9 @@ export class HoldfastServer implements ServerContext {
     private readonly options: ServerOptions,
     private readonly backend: Backend,
     private readonly metrics: StoreMetrics,
-    private readonly hasher: Argon2Hasher,
     files: WebFiles,
     private readonly certificates: PortCertificates,
-    private readonly jobMetrics: JobMetrics,
+    jobMetrics: JobMetrics,
     readonly acme: Acme | undefined,
   ) {
     const { config, logger } = options;
@@ -147,10 +124,12 @@ export class HoldfastServer implements ServerContext {
     addBackupMetrics(log.registry, this.scheduledBackups, config.backup);
     metrics.addTo(log.registry);
     jobMetrics.addTo(log.registry);
-    this.providers = (config.signIn?.providers ?? []).map(
-      (one) => new OidcProvider(one, logger, backend.cluster.clock.now),
-    );
-    addSignInMetrics(log.registry, this.providers);
+    this.wiring = new ChatWiring({
+      ...{ ...options, backend, metrics, jobMetrics, folder: this.folder, turns: this.turns },
+      addresses: () => this.addresses,
+      gate: () => this.gate,
+    });
+    addSignInMetrics(log.registry, this.wiring.providers);
     const addresses = new ClientAddresses(config.trustedProxies);
     const managed = config.cluster?.managed ?? false;
     const clientRoutes = managed ? routes.filter((route) => !nodeRoutes.includes(route)) : routes;
@@ -216,16 +195,7 @@ export class HoldfastServer implements ServerContext {
     const metrics = new StoreMetrics();
     const acme = await openAcme(options, certificates, jobMetrics);
     const backend = await openBackend(options, metrics, certificates, jobMetrics);
-    return new HoldfastServer(
-      options,
-      backend,
-      metrics,
-      new Argon2Hasher(),
-      files,
-      certificates,
-      jobMetrics,
-      acme,
-    );
+    return new HoldfastServer(options, backend, metrics, files, certificates, jobMetrics, acme);
   }
 
   get chat(): Chat {
@@ -364,13 +334,7 @@ export class HoldfastServer implements ServerContext {
     const store = this.gate ?? opened;
     const contents = await this.backend.openBlobs(this.turns);
     this.contents = contents;
-    const { logger, path } = this.options;
-    this.pictures = await FilePictures.open({ folder: join(this.folder, 'previews'), path, logger });
-    if (this.options.config.linkPreviews)
-      this.webPictures = await WebPictures.open(join(this.folder, 'previews', 'web'), path);
-    const directory = await openLdap(this.options.config.signIn?.ldap);
-    if (directory) void reportLdap(directory, logger);
-    const chat = this.createChat(store, contents, this.pictures, directory);
+    const chat = await this.wiring.open(store, contents);
     this.created = chat;
     this.backend.onPeerBack = () => chat.repairCopies();
     await this.startChat(chat, store);
@@ -380,100 +344,6 @@ export class HoldfastServer implements ServerContext {
     this.backend.executeForwarded = chat.executeForwarded;
     this.showReady();
     this.showing = setInterval(() => this.showReady(), readyInterval);
-  }
-
-  private createChat(
-    store: Store,
-    contents: BlobStore,
-    pictures: Pictures,
-    directory: Directory | undefined,
-  ): Chat {
-    const { logger, config } = this.options;
-    const random = (count: number) => randomBytes(count);
-    const retention = { ...config.retention, isMyTurn: () => this.backend.leads };
-    const elapsed = () => performance.now();
-    const { alone } = this.backend;
-    const { webPictures } = this;
-    const { now, confirmedNow } = this.cluster.clock;
-    const context = {
-      store,
-      hasher: this.hasher,
-      now,
-      confirmedNow,
-      elapsed,
-      random,
-      logger,
-      alone,
-      mayLackData: () => this.gate?.mayLackData === true,
-      knownRewind: () => this.gate?.rewind,
-      secretEpoch: () => this.cluster.pki?.authorityRevision,
-      jobObserver: this.jobMetrics,
-    };
-    const reconciler = {
-      onMissing: (missing: MissingBlobs) => {
-        this.backend.missing = missing;
-      },
-    };
-    const files = { contents, pictures, limits: config.files, reconciler };
-    const push =
-      config.push &&
-      new WebPush({ ...config.push, poster: new ThreadedPost(config.push, now), elapsed, logger });
-    // Without HTTPS no device subscribes.
-    if (config.tls || this.addresses.webServers.some((page) => page.startsWith('https:')))
-      push?.checkContact();
-    return createChat(context, {
-      retention,
-      files,
-      packs: this.packs,
-      search: this.search,
-      mail: config.mail && {
-        service: new SmtpMail(config.mail, now),
-        patience: config.mail.awayTime,
-        pages: () => (config.mail?.page === undefined ? linkOrigins(this.addresses) : [config.mail.page]),
-      },
-      signIn: config.signIn && { ...config.signIn, providers: this.providers, url: config.url },
-      push,
-      hooks: {
-        caller:
-          config.bots?.outgoing === false
-            ? noHookClient
-            : new HookPost(config.bots?.allowed ?? [], undefined, now),
-      },
-      directory: directory && { directory },
-      calls: config.calls,
-      links:
-        config.linkPreviews &&
-        webPictures &&
-        new WebLinkReader({ ...config.linkPreviews, pictures: webPictures }),
-      writers: { remote: this.backend.remoteWriter, ...this.metrics.writers },
-      share: (share) => this.backend.share(share),
-      onWritten: () => this.turns.noteMessage(),
-    });
-  }
-
-  private get packs(): PacksOptions {
-    const { backend } = this;
-    return {
-      ...this.options.config.packing,
-      isMyTurn: () => backend.leads,
-      isShort: async () => {
-        const { space } = await backend.cluster.node();
-        return space === SpaceLevel.LOW || space === SpaceLevel.FULL;
-      },
-      onTotals: (totals) => {
-        backend.cluster.packs = totals;
-      },
-    };
-  }
-
-  private get search(): SearchOptions {
-    return {
-      ...(this.options.config.search && { index: new ProcessIndex({ folder: join(this.folder, 'search') }) }),
-      askOthers: async (query) => this.backend.searchRemoteIndexes(query),
-      onMissing: (messages) => {
-        this.backend.unindexedMessages = messages;
-      },
-    };
   }
 
   /** Repeats the start if the majority is lost meanwhile. */
@@ -529,8 +399,7 @@ export class HoldfastServer implements ServerContext {
     const acme = this.acme?.close();
     const backups = this.scheduledBackups.close();
     await Promise.all([chat, backups, Promise.all(ports).finally(() => this.contents?.close?.())]);
-    this.pictures?.close();
-    this.webPictures?.close();
+    this.wiring.close();
     await this.backend.close();
     // A renewal may wait for the store until that is closed.
     await acme;

@@ -24,7 +24,8 @@ const property = (name: string) => run(`systemctl show --value --property=${name
 const node = '/opt/holdfast/node/bin/node';
 const config = '/etc/holdfast/config.json';
 const firstNode = '--dir /srv/first --address 127.0.0.1:7888 --peer-port 7889 --port 7000 --web-port 7001';
-const joinService = 'holdfast node token --config /srv/first/config.json | holdfast join - --address 127.0.0.1 --web-port 80';
+const joinService =
+  'holdfast node token --config /srv/first/config.json | holdfast join - --address 127.0.0.1 --web-port 80';
 const init = 'holdfast init --address 127.0.0.1 --url http://localhost';
 
 async function expectReady(port: number): Promise<void> {
@@ -111,7 +112,9 @@ describe('the Debian package under systemd', { timeout }, () => {
     const other = '/srv/first/config.json';
     await run(`holdfast node token | holdfast join - ${firstNode}`);
     await startFirstNode();
-    await run(`systemctl stop holdfast holdfast-first; holdfast recover ${other} --yes --from /var/lib/holdfast/node-*`);
+    await run(
+      `systemctl stop holdfast holdfast-first; holdfast recover ${other} --yes --from /var/lib/holdfast/node-*`,
+    );
     await run('systemctl start holdfast');
     await startFirstNode();
     await run(`${joinService} --after-recovery`);

@@ -1,0 +1,175 @@
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import type { Logger } from 'pino';
+import { WebLinkReader } from '../adapters/link-previews/web-link-reader.js';
+import { OidcProvider } from '../adapters/oidc/oidc-provider.js';
+import { HookPost } from '../adapters/outgoing-hooks/hook-post.js';
+import { FilePictures } from '../adapters/pictures/file-pictures.js';
+import { WebPictures } from '../adapters/pictures/web-pictures.js';
+import { ThreadedPost } from '../adapters/push/threaded-post.js';
+import { WebPush } from '../adapters/push/web-push.js';
+import { ProcessIndex } from '../adapters/search-index/process-index.js';
+import { SmtpMail } from '../adapters/smtp/smtp-mail.js';
+import { SpaceLevel } from '../api/holdfast/v1/cluster_pb.js';
+import type { MissingBlobs } from '../chat/blob-replication/blob-reconciler.js';
+import { noHookClient } from '../chat/bots/outgoing-hooks/hook-client.js';
+import type { Chat } from '../chat/chat.js';
+import { createChat } from '../chat/create-chat.js';
+import type { Pictures } from '../chat/files/pictures.js';
+import type { PacksOptions } from '../chat/packs/packs.js';
+import type { SearchOptions } from '../chat/search/create-search.js';
+import type { Directory } from '../chat/single-sign-on/identities/directory.js';
+import type { BlobStore } from '../storage/blobs/blob-store.js';
+import type { BlockScheduler } from '../storage/blobs/block-scheduler.js';
+import type { Store } from '../storage/kv/store.js';
+import { Argon2Hasher } from './auth/argon2-hasher.js';
+import { openLdap, reportLdap } from './auth/open-ldap.js';
+import type { Backend } from './backends/backend.js';
+import type { RestoreGate } from './backup/restore-gate.js';
+import type { Config } from './config/config.js';
+import { linkOrigins } from './http/page-link.js';
+import type { JobMetrics } from './metrics/job-metrics.js';
+import type { StoreMetrics } from './metrics/store-metrics.js';
+import type { Addresses } from './rpc/route.js';
+
+export type ChatParts = {
+  readonly config: Config;
+  readonly logger: Logger;
+  /** The PATH in which programs for pictures are found. */
+  readonly path: string | undefined;
+  /** The data folder of this server alone. */
+  readonly folder: string;
+  readonly backend: Backend;
+  readonly metrics: StoreMetrics;
+  readonly jobMetrics: JobMetrics;
+  readonly turns: BlockScheduler;
+  readonly addresses: () => Addresses;
+  readonly gate: () => RestoreGate | undefined;
+};
+
+/** Creates the chat with the adapters that the configuration asks for. */
+export class ChatWiring {
+  readonly providers: readonly OidcProvider[];
+  private readonly hasher = new Argon2Hasher();
+  private pictures: FilePictures | undefined;
+  private webPictures: WebPictures | undefined;
+
+  constructor(private readonly parts: ChatParts) {
+    const { config, logger, backend } = parts;
+    this.providers = (config.signIn?.providers ?? []).map(
+      (one) => new OidcProvider(one, logger, backend.cluster.clock.now),
+    );
+  }
+
+  async open(store: Store, contents: BlobStore): Promise<Chat> {
+    const { logger, path } = this.parts;
+    this.pictures = await FilePictures.open({ folder: join(this.parts.folder, 'previews'), path, logger });
+    if (this.parts.config.linkPreviews)
+      this.webPictures = await WebPictures.open(join(this.parts.folder, 'previews', 'web'), path);
+    const directory = await openLdap(this.parts.config.signIn?.ldap);
+    if (directory) void reportLdap(directory, logger);
+    return this.createChat(store, contents, this.pictures, directory);
+  }
+
+  close(): void {
+    this.pictures?.close();
+    this.webPictures?.close();
+  }
+
+  private createChat(
+    store: Store,
+    contents: BlobStore,
+    pictures: Pictures,
+    directory: Directory | undefined,
+  ): Chat {
+    const { logger, config } = this.parts;
+    const random = (count: number) => randomBytes(count);
+    const retention = { ...config.retention, isMyTurn: () => this.parts.backend.leads };
+    const elapsed = () => performance.now();
+    const { alone } = this.parts.backend;
+    const { webPictures } = this;
+    const { now, confirmedNow } = this.parts.backend.cluster.clock;
+    const context = {
+      store,
+      hasher: this.hasher,
+      now,
+      confirmedNow,
+      elapsed,
+      random,
+      logger,
+      alone,
+      mayLackData: () => this.parts.gate()?.mayLackData === true,
+      knownRewind: () => this.parts.gate()?.rewind,
+      secretEpoch: () => this.parts.backend.cluster.pki?.authorityRevision,
+      jobObserver: this.parts.jobMetrics,
+    };
+    const reconciler = {
+      onMissing: (missing: MissingBlobs) => {
+        this.parts.backend.missing = missing;
+      },
+    };
+    const files = { contents, pictures, limits: config.files, reconciler };
+    const push =
+      config.push &&
+      new WebPush({ ...config.push, poster: new ThreadedPost(config.push, now), elapsed, logger });
+    // Without HTTPS no device subscribes.
+    if (config.tls || this.parts.addresses().webServers.some((page) => page.startsWith('https:')))
+      push?.checkContact();
+    return createChat(context, {
+      retention,
+      files,
+      packs: this.packs,
+      search: this.search,
+      mail: config.mail && {
+        service: new SmtpMail(config.mail, now),
+        patience: config.mail.awayTime,
+        pages: () =>
+          config.mail?.page === undefined ? linkOrigins(this.parts.addresses()) : [config.mail.page],
+      },
+      signIn: config.signIn && { ...config.signIn, providers: this.providers, url: config.url },
+      push,
+      hooks: {
+        caller:
+          config.bots?.outgoing === false
+            ? noHookClient
+            : new HookPost(config.bots?.allowed ?? [], undefined, now),
+      },
+      directory: directory && { directory },
+      calls: config.calls,
+      links:
+        config.linkPreviews &&
+        webPictures &&
+        new WebLinkReader({ ...config.linkPreviews, pictures: webPictures }),
+      writers: { remote: this.parts.backend.remoteWriter, ...this.parts.metrics.writers },
+      share: (share) => this.parts.backend.share(share),
+      onWritten: () => this.parts.turns.noteMessage(),
+    });
+  }
+
+  private get packs(): PacksOptions {
+    const { backend } = this.parts;
+    return {
+      ...this.parts.config.packing,
+      isMyTurn: () => backend.leads,
+      isShort: async () => {
+        const { space } = await backend.cluster.node();
+        return space === SpaceLevel.LOW || space === SpaceLevel.FULL;
+      },
+      onTotals: (totals) => {
+        backend.cluster.packs = totals;
+      },
+    };
+  }
+
+  private get search(): SearchOptions {
+    return {
+      ...(this.parts.config.search && {
+        index: new ProcessIndex({ folder: join(this.parts.folder, 'search') }),
+      }),
+      askOthers: async (query) => this.parts.backend.searchRemoteIndexes(query),
+      onMissing: (messages) => {
+        this.parts.backend.unindexedMessages = messages;
+      },
+    };
+  }
+}

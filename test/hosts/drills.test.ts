@@ -80,7 +80,8 @@ async function workingTeam(settings: object = {}) {
   await desk(`
     echo '${password}' | holdfast --server ${url} login ann
     holdfast group create '#ops'; holdfast group create '#talk'`);
-  const send = async (words: string) => JSON.parse(await desk(`holdfast --json send '#ops' ${words}`)).seq;
+  const send = async (words: string) =>
+    (JSON.parse(await desk(`holdfast --json send '#ops' ${words}`)) as { seq: number }).seq;
   await desk(`holdfast pin '#ops' ${await send(`'${runbook}'`)}`);
   const fileSeq = await send('--file plan.bin');
   const webhook = (await desk("holdfast bot create '#ops' alerts")).trim();
@@ -123,7 +124,9 @@ async function expectRebuilt(team: Team, first: Host, others: readonly Host[]) {
 
   await expect
     .poll(async () => site.shell(first, 'holdfast status'), patiently)
-    .toSatisfy((status: string) => /now 2 more may/.test(status) && !/Under-replicated|still c/.test(status));
+    .toSatisfy(
+      (status: string) => status.includes('now 2 more may') && !/Under-replicated|still c/.test(status),
+    );
   await awaitCertificate(site, others);
   await first.destroy();
   await site.bed.addName(name, others);

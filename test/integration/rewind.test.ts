@@ -164,7 +164,7 @@ it('the command line and the terminal client offer lost messages, and a logout l
     ['from the terminal', 's'],
   );
   await screen.shows('Done.');
-  expect((await shell.run(['delete', 'ben', '2'])).err).toContain('MESSAGE_REWOUND');
+  expect((await shell.run(['delete', 'ben', '2'])).err).toMatch(/numbers may have changed.*MESSAGE_REWOUND/s);
   expect((await shell.run(['read', 'ben'])).err).toContain('has lost 1 of your messages');
   expect((await shell.run(['outbox', '--lost'])).out).toContain('ben: from the shell');
   expect(await shell.run(['outbox', '--lost', '--send'])).toMatchObject({ status: 0 });

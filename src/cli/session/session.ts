@@ -102,6 +102,9 @@ export class CliSession {
     await this.servers.secure(await this.file.servers.load(saved.username));
     const { named } = this.servers;
     const client = this.connectSaved(saved, named ?? saved.servers, !named);
+    client.rewinds.subscribe(() =>
+      this.output.note('The service was restored. Message numbers may have changed: read again before you use one.'),
+    );
     this.client = client.as(
       saved.token,
       () => this.sent?.clear({ keepLost: true }),

@@ -100,6 +100,7 @@ it('shows a failing target to administrators only, and then a good backup', asyn
   expect(await metrics()).toContain(`holdfast_backup_last_success_timestamp_seconds ${time / 1_000}`);
   const { trailer } = await checkBackup(readSnapshot(new FolderTarget(folder), snapshot, [identity]));
   expect(trailer.counts.accounts).toBe(1);
+  expect(await run('doctor', '--config', configPath)).toMatch(/WARNING .*on the same disk as the data/);
 });
 
 it('serves beside a hanging target, and its backup ends with it', async () => {

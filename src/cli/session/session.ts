@@ -103,7 +103,9 @@ export class CliSession {
     const { named } = this.servers;
     const client = this.connectSaved(saved, named ?? saved.servers, !named);
     client.rewinds.subscribe(() =>
-      this.output.note('The service was restored. Message numbers may have changed: read again before you use one.'),
+      this.output.note(
+        'The service was restored. Message numbers may have changed: read again before you use one.',
+      ),
     );
     this.client = client.as(
       saved.token,

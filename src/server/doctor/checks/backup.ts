@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import type { BackupSchedule } from '../../../model/types.js';
 import { describeSchedule, emptyRecord } from '../../scheduled-backups/schedule-record.js';
 import type { CheckContext } from '../check-context.js';
@@ -15,7 +16,16 @@ export async function checkBackup({ config, stored, now }: CheckContext): Promis
   const facts = await stored;
   if (facts instanceof Unavailable) return [skipped('Not checked', facts.reason)];
   const { lastBackup, backupSchedule = emptyRecord } = facts;
-  if (config.backup) return judgeSchedule(describeSchedule(config.backup, backupSchedule, now));
+  if (config.backup) {
+    const schedule = describeSchedule(config.backup, backupSchedule, now);
+    const { target } = config.backup;
+    // A failing mount may hang.
+    const isProbed = 'folder' in target && schedule.failures === 0;
+    return [
+      ...judgeSchedule(schedule),
+      ...(isProbed ? await judgeFolder(target.folder, config.serverData) : []),
+    ];
+  }
   if (lastBackup === undefined) return [warning('BACKUP_NONE', 'No backup is known.', advice)];
   return now - lastBackup > maxAge
     ? [warning('BACKUP_OLD', `The last backup is ${Math.floor((now - lastBackup) / day)} days old.`, advice)]
@@ -39,6 +49,14 @@ function judgeSchedule({ target, overdue, failures, lastSuccess, lastFailure }: 
     );
   }
   return findings;
+}
+
+/** Backups into a mount point succeed even while nothing is mounted there. */
+async function judgeFolder(folder: string, serverData: string): Promise<Finding[]> {
+  const found = await Promise.all([stat(folder), stat(serverData)]).catch(() => undefined);
+  if (!found || found[0].dev !== found[1].dev) return [];
+  const message = `${folder} is on the same disk as the data, so both would be lost together.`;
+  return [warning('BACKUP_LOCAL', message, "Mount another machine's storage there, or use a bucket.")];
 }
 
 function whenAndWhere({ time, nodeId }: { readonly time: number; readonly nodeId: string }): string {

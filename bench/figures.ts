@@ -1,6 +1,6 @@
 // All figures, in the order of measurement.
 import type { Figure } from './figure.js';
-import { backups } from './figures/backups.js';
+import { backups, clusterBackups } from './figures/backups.js';
 import { busyGroup } from './figures/busy-group.js';
 import { busySites } from './figures/busy-sites.js';
 import { changeCosts } from './figures/change-costs.js';
@@ -63,5 +63,6 @@ export const figures: readonly Figure[] = [
   packScale,
   moveIn,
   backups,
+  clusterBackups,
   elections,
 ];

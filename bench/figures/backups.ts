@@ -19,12 +19,9 @@ export const backups: Figure = {
   onlyWhenNamed: true,
 
   async measure({ sizes }, { rounds }) {
-    const row = (name: string, unit: string, floor: string, atMost: number): Row =>
-      new Row({ name, unit, floor, aims: [{ of: 'median', atMost }] });
-    const bytes = row('a second backup after 1 % more', 'MB', 'the first', 0.1);
-    const memory = row('peak memory of a backup', 'MB', 'a tenth of the data', 1.5);
-    const single = row('a send during a backup, single server', 'ms', 'before and after', 1.3);
-    const five = row('a send during a backup, five nodes', 'ms', 'before and after', 1.3);
+    const bytes = rowWithAim('a second backup after 1 % more', 'MB', 'the first', 0.1);
+    const memory = rowWithAim('peak memory of a backup', 'MB', 'a tenth of the data', 1.5);
+    const single = rowWithAim('a send during a backup, single server', 'ms', 'before and after', 1.3);
     for (let round = 0; round < rounds; round += 1) {
       const tenth = await BackedUpService.with(1, sizes.many / 10, async (service) => service.backUp());
       await BackedUpService.with(1, sizes.many, async (service) => {
@@ -36,14 +33,32 @@ export const backups: Figure = {
         bytes.note('seconds', second.seconds);
         memory.note('the second backup, MB', second.memory / megabyte);
       });
-      const first = await BackedUpService.with(5, sizes.many, async (service) =>
-        backUpBesideSends(service, sizes, five),
-      );
-      memory.note('on one of five nodes, MB', first.memory / megabyte);
     }
-    return [bytes, memory, single, five];
+    return [bytes, memory, single];
   },
 };
+
+export const clusterBackups: Figure = {
+  ...backups,
+  id: 'cluster-backups',
+  title: 'Scheduled backups on five nodes',
+
+  async measure({ sizes }, { rounds }) {
+    const sends = rowWithAim('a send during a backup, five nodes', 'ms', 'before and after', 1.3);
+    await BackedUpService.with(5, sizes.many, async (service) => {
+      for (let round = 0; round < rounds; round += 1) {
+        const { memory } = await backUpBesideSends(service, sizes, sends);
+        sends.note('peak memory of the backup, MB', memory / megabyte);
+        service.emptyTarget();
+      }
+    });
+    return [sends];
+  },
+};
+
+function rowWithAim(name: string, unit: string, floor: string, atMost: number): Row {
+  return new Row({ name, unit, floor, aims: [{ of: 'median', atMost }] });
+}
 
 async function backUpBesideSends(
   service: BackedUpService,

@@ -92,6 +92,10 @@ export class BackedUpService {
     return { bytes: added.reduce((sum, [, size]) => sum + size, 0), memory, seconds };
   }
 
+  emptyTarget(): void {
+    rmSync(this.target, { recursive: true });
+  }
+
   private async start(nodes: number): Promise<void> {
     const backup = {
       folder: this.target,
@@ -111,7 +115,7 @@ export class BackedUpService {
         timeout,
       );
     }
-    rmSync(this.target, { recursive: true });
+    this.emptyTarget();
   }
 
   private async startSingle(config: object): Promise<void> {
@@ -156,7 +160,16 @@ export class BackedUpService {
     };
     for (let left = messages * fileBytesPerMessage; left > 0; left -= fileBytes) {
       const size = Math.min(left, fileBytes);
-      await uploadFile(person, size, randomBytes(size));
+      // Five nodes that write to one disk can stall each other.
+      const isStored = async (): Promise<boolean> =>
+        uploadFile(person, size, randomBytes(size)).then(
+          () => true,
+          (error: unknown) => {
+            process.stderr.write(`an upload is repeated after ${String(error)}\n`);
+            return false;
+          },
+        );
+      await eventually('a file is uploaded', isStored, 120_000, 2_000);
     }
   }
 

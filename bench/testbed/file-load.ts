@@ -54,11 +54,15 @@ export async function exchange(
   return new Promise((resolve, reject) => {
     const calling = request(`${server}${path}`, { method, headers }, (response: IncomingMessage) => {
       let bytes = 0;
-      response.on('data', (data: Buffer) => (bytes += data.length));
+      let refusal = '';
+      response.on('data', (data: Buffer) => {
+        bytes += data.length;
+        if (response.statusCode !== 200) refusal += data.toString();
+      });
       response.on('error', reject);
       response.on('end', () => {
         if (response.statusCode === 200) resolve(bytes);
-        else reject(new Error(`${method} ${path}: ${response.statusCode}`));
+        else reject(new Error(`${method} ${path}: ${response.statusCode} ${refusal}`));
       });
     });
     calling.on('error', reject);

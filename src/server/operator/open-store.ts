@@ -10,6 +10,7 @@ import { LmdbStore } from '../../storage/lmdb/lmdb-store.js';
 import type { Config } from '../config/config.js';
 import { StartError } from '../process/start-error.js';
 import { notResponding, openLocalEtcd } from './local-etcd.js';
+import { withNarrowReads } from './narrow-reads.js';
 import { NodeStore } from './node-store.js';
 
 /**
@@ -65,7 +66,7 @@ async function requireKnown<T extends Moment>(opened: T): Promise<T> {
 async function openNodeMoment(serverData: string, nodeId: string): Promise<Moment> {
   const node = await openLocalEtcd(serverData, nodeId);
   try {
-    const moment = await EtcdMoment.open({ client: node.client });
+    const moment = withNarrowReads(await EtcdMoment.open({ client: node.client }));
     return {
       read: (requests) => moment.read(requests),
       count: (range) => moment.count(range),

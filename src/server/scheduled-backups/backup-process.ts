@@ -13,7 +13,6 @@ import { targetName } from '../config/backup-config.js';
 import type { BackupConfig } from '../config/backup-config.js';
 import { openMoment } from '../operator/open-store.js';
 import { version } from '../process/version.js';
-import { withNarrowReads } from './narrow-reads.js';
 import { createPacer, lowerPriority } from './pacing.js';
 import type { ConfigWithBackup, NodeRequest, NodeResponse, NodeServices } from './process-messages.js';
 
@@ -111,7 +110,7 @@ async function takeSnapshot(config: ConfigWithBackup, target: Target): Promise<v
       pace,
     };
     const { snapshot, writtenBytes } = await withBlobs(config, moment, async (local) =>
-      writeSnapshot(config.cluster ? withNarrowReads(moment) : moment, {
+      writeSnapshot(moment, {
         ...settings,
         contents: withPeers(local),
       }),

@@ -66,10 +66,12 @@ async function backUpBesideSends(
   row: Row,
 ): Promise<MeasuredBackup> {
   await service.sendMany(warmUp * 200);
-  const before = await timeSends(service, sleep(seconds * 1_500));
+  // At full scale a minute, so that the baseline has etcd's compactions too.
+  const baseline = seconds * 15_000;
+  const before = await timeSends(service, sleep(baseline));
   const backup = service.backUp();
   const during = await timeSends(service, backup);
-  const after = await timeSends(service, sleep(seconds * 1_500));
+  const after = await timeSends(service, sleep(baseline));
   row.add(median(during), median([...before, ...after]));
   row.note('before, ms', median(before));
   row.note('after, ms', median(after));

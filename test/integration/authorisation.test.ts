@@ -744,7 +744,7 @@ const served = () => services.filter((service) => !unserved().includes(service))
 
 it("serves nobody the methods for operators and for joining on the clients' ports", async () => {
   const { transports, authorization } = await createWorld();
-  expect(unserved()).toHaveLength(4);
+  expect(unserved()).toHaveLength(5);
   for (const method of unserved().flatMap(({ methods }) => methods))
     for (const transport of [transports.grpc, transports.web])
       for (const who of callers)

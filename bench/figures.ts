@@ -1,9 +1,10 @@
 // All figures, in the order of measurement.
 import type { Figure } from './figure.js';
-import { backups, clusterBackups } from './figures/backups.js';
+import { backups } from './figures/backups.js';
 import { busyGroup } from './figures/busy-group.js';
 import { busySites } from './figures/busy-sites.js';
 import { changeCosts } from './figures/change-costs.js';
+import { clusterBackups } from './figures/cluster-backups.js';
 import { clusterLatency } from './figures/cluster-latency.js';
 import { clusterSends } from './figures/cluster-sends.js';
 import { delivery } from './figures/delivery.js';

@@ -10,7 +10,7 @@ import type { Testbed } from '../testbed/testbed.js';
 const sendInterval = 20;
 /** Keeps an overloaded machine from piling up retries without end. */
 const maxInFlight = 25;
-const megabyte = 1_000_000;
+export const megabyte = 1_000_000;
 
 export const backups: Figure = {
   id: 'backups',
@@ -38,29 +38,11 @@ export const backups: Figure = {
   },
 };
 
-export const clusterBackups: Figure = {
-  ...backups,
-  id: 'cluster-backups',
-  title: 'Scheduled backups on five nodes',
-
-  async measure({ sizes }, { rounds }) {
-    const sends = rowWithAim('a send during a backup, five nodes', 'ms', 'before and after', 1.3);
-    await BackedUpService.with(5, sizes.many, async (service) => {
-      for (let round = 0; round < rounds; round += 1) {
-        const { memory } = await backUpBesideSends(service, sizes, sends);
-        sends.note('peak memory of the backup, MB', memory / megabyte);
-        service.emptyTarget();
-      }
-    });
-    return [sends];
-  },
-};
-
-function rowWithAim(name: string, unit: string, floor: string, atMost: number): Row {
+export function rowWithAim(name: string, unit: string, floor: string, atMost: number): Row {
   return new Row({ name, unit, floor, aims: [{ of: 'median', atMost }] });
 }
 
-async function backUpBesideSends(
+export async function backUpBesideSends(
   service: BackedUpService,
   { seconds, warmUp }: Testbed['sizes'],
   row: Row,

@@ -1,3 +1,4 @@
+import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { expect, it } from 'vitest';
 import { password } from '../testkit/client/api-client.js';
 import { startPebble } from '../testkit/external/pebble.js';
@@ -9,7 +10,6 @@ import { eagerPacking, expectSurvival } from './survival.js';
 it('knows each configuration of the guide: start a new one below, then list it here', () => {
   const configurations = guideBlocks.filter(({ language }) => language !== 'sh');
   expect(configurations.map(({ heading, language }) => `${heading}: ${language}`).sort()).toEqual([
-    'Back up: text',
     'Between the nodes: text', // Output, not a configuration.
     'Hand-written peers: json',
     'Prometheus: yaml',
@@ -18,6 +18,7 @@ it('knows each configuration of the guide: start a new one below, then list it h
     'Reverse proxy: json',
     'Reverse proxy: nginx',
     'Set up a server: json',
+    'Set up: json',
     'Sites: text', // Output, not a configuration.
   ]);
 });
@@ -108,19 +109,20 @@ describeOnBed('the operations guide', () => {
     await expectSurvival(site, 8443);
   });
 
-  it('a single server works behind nginx, and the line of the crontab backs it up', async () => {
+  it('a single server works behind nginx, and is backed up by hand and on schedule', async () => {
     const site = await GuideSite.start(1);
-    await site.serve({ ...guideConfig('Reverse proxy'), ...guideConfig('Retention') });
+    // A host shares / with this machine, but has its own /var/lib.
+    const scheduled = guideBlock('Set up', 'json')
+      .replace('/var/backups/holdfast', '/var/lib/backups')
+      .replace('age1…', await identityToRecipient(await generateIdentity()));
+    await site.serve({ ...guideConfig('Reverse proxy'), ...guideConfig('Retention'), ...(JSON.parse(scheduled) as object) });
     await site.startProxies('plain');
     expect(await site.get('https://alpha.example/')).toContain('<html');
     await expectChat(site, 'https://alpha.example:8443');
 
-    // A host shares / with this machine, so the backups go to its home folder.
-    const job = guideBlock('Back up', 'text')
-      .replace(/^(\S+ ){5}/, '')
-      .replaceAll('\\%', '%')
-      .replace('/backups/', 'backups/');
-    await site.shell(site.host(0), `mkdir backups\n${job}holdfast backup --verify backups/*.backup`);
+    await site.shell(site.host(0), 'holdfast backup monday.backup; holdfast backup --verify monday.backup');
+    const verify = `${guideBlock('Set up', 'sh')}holdfast backup --verify /var/lib/backups`;
+    expect(await site.shell(site.host(0), verify)).toContain('1 account');
   });
 
   it('a first server is reached with its own certificate', async () => {

@@ -10,6 +10,8 @@ const pages = [
   'tls',
   'monitoring',
   'backup',
+  'scheduled-backups',
+  'recovery',
   'upgrade',
   'failures',
   'storage',

@@ -45,6 +45,8 @@ it('after a restore, each client tells of the scheduled messages that wait, and 
   expect((await shell.run(['reschedule', 'two', 'now'])).out).toBe('On its way: text two\n');
 
   const person = await browser.person({ hosts: ['localhost'] });
+  // A new browser learns the generation from a refusal, and repeats the request.
+  person.foreseen = / 503 .*\/(ListSignInWays|Login)\)/;
   const { page } = person;
   await person.logIn(server.webAddress, 'ann');
   await page

@@ -115,7 +115,11 @@ describeOnBed('the operations guide', () => {
     const scheduled = guideBlock('Set up', 'json')
       .replace('/var/backups/holdfast', '/var/lib/backups')
       .replace('age1…', await identityToRecipient(await generateIdentity()));
-    await site.serve({ ...guideConfig('Reverse proxy'), ...guideConfig('Retention'), ...(JSON.parse(scheduled) as object) });
+    await site.serve({
+      ...guideConfig('Reverse proxy'),
+      ...guideConfig('Retention'),
+      ...(JSON.parse(scheduled) as object),
+    });
     await site.startProxies('plain');
     expect(await site.get('https://alpha.example/')).toContain('<html');
     await expectChat(site, 'https://alpha.example:8443');

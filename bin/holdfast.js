@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+import { subscribe } from 'node:diagnostics_channel';
 import { existsSync, statSync } from 'node:fs';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -27,5 +28,16 @@ if (!existsSync(join(folder, 'main.js'))) {
   process.stderr.write(`holdfast: ${reason}\n`);
   process.exit(1);
 }
+
+// grpc-js cannot cancel an attempt to connect. One to a silent machine would keep a finished command alive for minutes.
+/** @type {Set<import('node:net').Socket>} */
+const connecting = new Set();
+subscribe('net.client.socket', (message) => {
+  const { socket } = /** @type {{ socket: import('node:net').Socket }} */ (message);
+  const forget = () => connecting.delete(socket);
+  connecting.add(socket.once('connect', forget).once('close', forget));
+});
+
 const { main } = loadProgram(folder, 'main.js');
 process.exitCode = await main(process.argv);
+for (const socket of connecting) socket.destroy();

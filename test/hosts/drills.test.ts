@@ -160,7 +160,8 @@ describeOnBed("the guide's drills", () => {
 
     await site.bed.addName(name, [alpha, beta]);
     await nodes[0]?.end();
-    expect(await site.shell(alpha, `${recover} 2>&1`)).toMatch(/beta.*last write/s);
+    // The command must not wait until TCP gives up the silent machines, after 127 s.
+    expect(await site.shell(alpha, `timeout 120 ${recover} 2>&1`)).toMatch(/beta.*last write/s);
     await startAsPrinted(site, alpha, serve);
     const token = await site.shell(alpha, fromGuide('recovery', 'node token'));
     await nodes[1]?.end();

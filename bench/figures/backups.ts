@@ -42,14 +42,14 @@ export function rowWithAim(name: string, unit: string, floor: string, atMost: nu
   return new Row({ name, unit, floor, aims: [{ of: 'median', atMost }] });
 }
 
+/** `baseline`: milliseconds of sends before the backup, and again after it. */
 export async function backUpBesideSends(
   service: BackedUpService,
   { seconds, warmUp }: Testbed['sizes'],
   row: Row,
+  baseline: number = seconds * 1_500,
 ): Promise<MeasuredBackup> {
   await service.sendMany(warmUp * 200);
-  // At full scale a minute, so that the baseline has etcd's compactions too.
-  const baseline = seconds * 15_000;
   const before = await timeSends(service, sleep(baseline));
   const backup = service.backUp();
   const during = await timeSends(service, backup);

@@ -11,7 +11,8 @@ export const clusterBackups: Figure = {
     const sends = rowWithAim('a send during a backup, five nodes', 'ms', 'before and after', 1.3);
     await BackedUpService.with(5, sizes.many, async (service) => {
       for (let round = 0; round < rounds; round += 1) {
-        const { memory } = await backUpBesideSends(service, sizes, sends);
+        // At full scale a minute, so that the baseline has etcd's compactions too.
+        const { memory } = await backUpBesideSends(service, sizes, sends, sizes.seconds * 15_000);
         sends.note('peak memory of the backup, MB', memory / megabyte);
         service.emptyTarget();
       }

@@ -32,9 +32,12 @@ import { startUp } from './figures/start-up.js';
 import { subscriberCost } from './figures/subscriber-cost.js';
 import { subscriberMemory } from './figures/subscriber-memory.js';
 import { threads } from './figures/threads.js';
+import { clusterThroughput, throughput } from './figures/throughput.js';
 
 export const figures: readonly Figure[] = [
   sends,
+  throughput,
+  clusterThroughput,
   busyGroup,
   busySites,
   clusterSends,

@@ -42,7 +42,7 @@ export const everyday: Figure = {
     });
     const cluster = await MeasuredCluster.start(nodes, hosts);
     const members = await EtcdMembers.open(cluster.nodes.map(({ dataFolder }) => dataFolder));
-    const all = await EverydayPeople.join(cluster, people);
+    const all = await EverydayPeople.join(cluster.nodes, people, 'gRPC exchange');
     try {
       const costs: Record<'sends' | 'bare', string[]> = { sends: [], bare: [] };
       const measured = async (kind: 'sends' | 'bare', act: (worker: number) => Promise<number>) => {

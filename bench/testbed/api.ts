@@ -84,7 +84,7 @@ export async function deliver(client: Client, message: Buffer, metadata: Metadat
   }
 }
 
-function withId(message: Buffer): { readonly id: string; readonly bytes: Buffer } {
+export function withId(message: Buffer): { readonly id: string; readonly bytes: Buffer } {
   sent += 1;
   const id = `message-${sent}`;
   const bytes = Buffer.from(id);

@@ -23,11 +23,12 @@ export class MeasuredCluster extends Cluster<ClusterNode, Network> {
     size: number,
     hosts?: Hosts,
     config: object = { limits: noLimits },
+    program: string = measured.program,
   ): Promise<MeasuredCluster> {
     const folder = mkdtempSync(join(tmpdir(), 'holdfast-bench-'));
     const flags = [...measured.flags, ...nodeFlags];
     const env = { HOLDFAST_LOG: 'error' };
-    const setup = { ...measured, size, folder, flags, env, config };
+    const setup = { ...measured, program, size, folder, flags, env, config };
     const makeNode = (node: NodeSetup) => {
       const site = hosts?.sites?.[node.number];
       return new ClusterNode({ ...node, config: { ...node.config, ...(site !== undefined && { site }) } });

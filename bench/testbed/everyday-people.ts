@@ -1,38 +1,39 @@
 // People with normal habits: each has a connection and a subscription, and sends one message at a time.
-import { Client, credentials } from '@grpc/grpc-js';
+import { Client, credentials, status } from '@grpc/grpc-js';
 import type { Metadata } from '@grpc/grpc-js';
-import { deliver, join, messageTo } from './api.js';
-import type { MeasuredCluster } from './cluster.js';
+import { eventually } from '../../harness/deadline.js';
+import { SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
+import { join, messageTo, withId } from './api.js';
+import { connect } from './connection.js';
+import type { Connection, Ports, Transport } from './connection.js';
 import { turn } from './turn.js';
 
-const own = { 'grpc.use_local_subchannel_pool': 1 };
-const subscribe = '/holdfast.v1.MessageService/Subscribe';
-const same = (bytes: Buffer) => bytes;
+const messageTag = SubscribeResponseSchema.field.message.number * 8 + 2;
 
-type Person = { readonly client: Client; readonly authorization: Metadata; readonly message: Buffer };
+type Person = { readonly connection: Connection; readonly message: Buffer };
 
 export class EverydayPeople {
   /** Number of repeated attempts, which happen on an overloaded machine. The time of a send includes them. */
   repeated = 0;
-
-  private constructor(private readonly people: readonly Person[]) {}
+  private readonly people: Person[] = [];
+  /** Events that are due. A message goes to its sender and its recipient. */
+  private undelivered = 0;
 
   /** Spreads the people over the nodes. Resolves once all are subscribed. */
-  static async join({ nodes }: MeasuredCluster, count: number): Promise<EverydayPeople> {
-    const people: Person[] = [];
-    const enter = async (i: number) => {
-      const client = new Client(turn(nodes, i).address, credentials.createInsecure(), own);
-      const username = `everyday${i}`;
-      people[i] = { client, authorization: await join(client, username), message: messageTo(username) };
-    };
+  static async join(nodes: readonly Ports[], count: number, transport: Transport): Promise<EverydayPeople> {
+    const all = new EverydayPeople();
     // Create accounts one at a time on each node, because hashing passwords takes long.
     await Promise.all(
-      nodes.map(async (_, node) => {
-        for (let i = node; i < count; i += nodes.length) await enter(i);
+      nodes.map(async (node, first) => {
+        for (let i = first; i < count; i += nodes.length) {
+          const username = `${transport.slice(0, 3)}${i}`;
+          const connection = await connect(transport, node, await register(node, username));
+          all.people[i] = { connection, message: messageTo(username) };
+          await all.subscribe(connection);
+        }
       }),
     );
-    await Promise.all(people.map(follow));
-    return new EverydayPeople(people);
+    return all;
   }
 
   /**
@@ -40,25 +41,48 @@ export class EverydayPeople {
    * the sender.
    */
   async send(sender: number, distance: number): Promise<number> {
-    const { client, authorization } = turn(this.people, sender);
-    const { message } = turn(this.people, sender + distance);
+    const { connection } = turn(this.people, sender);
     const begin = performance.now();
-    this.repeated += await deliver(client, message, authorization);
-    return performance.now() - begin;
+    const { bytes } = withId(turn(this.people, sender + distance).message);
+    for (; ; this.repeated += 1) {
+      try {
+        await connection.call('holdfast.v1.MessageService/SendMessage', bytes);
+        this.undelivered += 2;
+        return performance.now() - begin;
+      } catch (error) {
+        if ((error as { code?: status }).code !== status.UNAVAILABLE) throw error;
+      }
+    }
+  }
+
+  /** Resolves when the subscribers have every acknowledged message. */
+  async delivered(): Promise<void> {
+    await eventually('every message is delivered', () => this.undelivered === 0);
   }
 
   close(): void {
-    for (const { client } of this.people) client.close();
+    for (const { connection } of this.people) connection.close();
+  }
+
+  /** Resolves with the first event. */
+  private subscribe(connection: Connection): Promise<void> {
+    return new Promise((resolve, reject) => {
+      let started = false;
+      const onEvent = (event: Uint8Array) => {
+        if (event[0] === messageTag) this.undelivered -= 1;
+        if (!started) resolve();
+        started = true;
+      };
+      connection.call('holdfast.v1.MessageService/Subscribe', new Uint8Array(), onEvent).catch(reject);
+    });
   }
 }
 
-/** Subscribes, and resolves with the first event. Ignores the events. */
-async function follow({ client, authorization }: Person): Promise<void> {
-  const events = client.makeServerStreamRequest(subscribe, same, same, Buffer.alloc(0), authorization);
-  await new Promise((resolve, reject) => {
-    events.once('data', resolve);
-    // Also handles the error when the client is closed at the end.
-    events.on('error', reject);
-  });
-  events.resume();
+async function register({ address }: Ports, username: string): Promise<Metadata> {
+  const client = new Client(address, credentials.createInsecure());
+  try {
+    return await join(client, username);
+  } finally {
+    client.close();
+  }
 }

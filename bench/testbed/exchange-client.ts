@@ -62,9 +62,9 @@ export class ExchangeClient {
     return client;
   }
 
-  /** `webAddress`: HOST:PORT of the web port. */
+  /** `webAddress`: URL of the web port. */
   static async overWebSocket(webAddress: string, authorization: string): Promise<ExchangeClient> {
-    const socket = new WebSocket(`ws://${webAddress}${path}`, { perMessageDeflate: false });
+    const socket = new WebSocket(new URL(path, webAddress), { perMessageDeflate: false });
     const client = new ExchangeClient(
       (frame) => socket.send(frame),
       () => socket.terminate(),

@@ -23,9 +23,13 @@ export async function startServer({
   data,
   search = true,
   push = {},
-}: { readonly data?: string; readonly search?: boolean; readonly push?: object } = {}): Promise<
-  Listening & { readonly webAddress: string }
-> {
+  program: path = measured.program,
+}: {
+  readonly data?: string;
+  readonly search?: boolean;
+  readonly push?: object;
+  readonly program?: string;
+} = {}): Promise<Listening & { readonly webAddress: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'holdfast-bench-'));
   const config = {
     host: '127.0.0.1',
@@ -34,7 +38,7 @@ export async function startServer({
     push,
     ...(data !== undefined && { server_data: data }),
   };
-  const program = new Server({ ...measured, folder, config });
+  const program = new Server({ ...measured, program: path, folder, config });
   const stop = async () => {
     await stopProgram(program);
     rmSync(folder, { recursive: true, force: true });

@@ -1,0 +1,19 @@
+// The released version that speed is compared with, built from this repository's history.
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../root.js';
+
+export const release = { version: '0.3.0', commit: 'a65c49e' } as const;
+
+/** Returns the path of its program. The first call installs and compiles it. */
+export function releasedProgram(): string {
+  const folder = join(root, '.setup', `release-${release.version}`);
+  if (!existsSync(join(folder, 'dist-web'))) {
+    mkdirSync(folder, { recursive: true });
+    const input = execFileSync('git', ['archive', release.commit], { cwd: root, maxBuffer: Infinity });
+    execFileSync('tar', ['-x'], { cwd: folder, input });
+    execFileSync('npm', ['run', 'setup'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
+  }
+  return join(folder, 'bin', 'holdfast.js');
+}

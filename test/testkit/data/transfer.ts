@@ -12,6 +12,7 @@ import { importStore } from '../../../src/data/export/read/import-store.js';
 import type { ImportOptions, ImportOutcome } from '../../../src/data/export/read/import-store.js';
 import { checkExport } from '../../../src/data/export/read/read-export.js';
 import { exportStore } from '../../../src/data/export/write/export-store.js';
+import type { ExportOptions } from '../../../src/data/export/write/export-store.js';
 import { writeExport } from '../../../src/data/export/write/write-export.js';
 import { decodeKey } from '../../../src/storage/kv/key-codec.js';
 import type { Store } from '../../../src/storage/kv/store.js';
@@ -33,7 +34,7 @@ export async function openStore(): Promise<Store> {
 /** Of a store that nobody writes to meanwhile, or of a moment. */
 export async function exportText(
   store: Pick<Store, 'read'>,
-  options: { pageSize?: number } = {},
+  options: Pick<ExportOptions, 'pageSize' | 'contents'> = {},
 ): Promise<string> {
   let text = '';
   const lines = exportStore(store, { now: () => 1_700_000_000_000, wait: noWait, ...options });

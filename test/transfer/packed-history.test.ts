@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import { packSize } from '../../src/chat/packs/pack-keys.js';
+import { keys } from '../../src/chat/store-keys/keys.js';
+import { operator } from '../testkit/domain/admin.js';
+import { PackTwins, restoredCopy } from '../testkit/models/pack-twins.js';
+import { howOften } from '../testkit/runner/how-often.js';
+
+const seeds = Array.from({ length: howOften(1, 8) }, (_, i) => i + 1);
+const timeout = 180_000;
+
+it.each(seeds)(
+  'packing changes no response, through a restore, retention and deletions (seed %i)',
+  async (seed) => {
+    const twins = await PackTwins.start(seed);
+    const { history } = twins;
+    await twins.run(250);
+    await twins.compare();
+    await twins.pack();
+    await history.deleteAccount(false);
+    await twins.restart(restoredCopy);
+    await twins.compare();
+    await twins.run(100);
+    await history.deleteAccount(true);
+    await twins.compare();
+
+    await twins.restart((data) => data, { retention: { first: 0, maxMessages: 10 } });
+    for (const { store } of [twins.plain, twins.packed])
+      await eventually('retention has run', async () => {
+        const { results } = await store.read(history.rooms.map(({ id }) => ({ key: keys.retained(id) })));
+        return results.flat().length === history.rooms.length;
+      });
+    await twins.compare();
+    await twins.pack();
+    await twins.perform('end the hold', (chat) => chat.holds.end(operator, { username: 'ben' }));
+    await twins.compare();
+
+    await twins.perform('delete the group', (chat) => chat.groups.delete(history.owner, history.group.id));
+    while (history.people.length > 0) await history.deleteAccount(false);
+    await twins.pack();
+    expect(await twins.packed.store.count(keys.conversations())).toBe(
+      await twins.plain.store.count(keys.conversations()),
+    );
+  },
+  timeout,
+);
+
+it.each(seeds)(
+  'packing changes no response where threads span packs (seed %i)',
+  async (seed) => {
+    const twins = await PackTwins.start(100 + seed);
+    const { history } = twins;
+    await twins.run(100);
+    await history.fill(packSize - 10);
+    await twins.pack();
+    await twins.run(120);
+    await history.deleteAccount(false);
+    await twins.compare(history.people.slice(1, 2));
+    await twins.pack();
+    await twins.restart(restoredCopy);
+    await twins.compare([history.owner]);
+  },
+  timeout,
+);

@@ -36,13 +36,13 @@ import type { RequestLog } from '../rpc/request-log.js';
 import { RequestContext } from '../rpc/route.js';
 import type {
   ServerContext,
-  ExchangeRoute,
+  DuplexRoute,
   Route,
   StreamRoute,
   UnaryRoute,
   UploadRoute,
 } from '../rpc/route.js';
-import { GrpcExchange } from './grpc-exchange.js';
+import { GrpcDuplex } from './grpc-duplex.js';
 import { createHookedServer, streamOf } from './grpc-internals.js';
 import type { GrpcRequest } from './grpc-internals.js';
 import { countRequest, decompressCounted, holdOf } from './grpc-memory.js';
@@ -96,7 +96,7 @@ export class GrpcServer {
   private told = false;
   /** Health checks that wait for the next change of the state. */
   private readonly watches = new Set<HealthWatch>();
-  private readonly exchanges = new Set<GrpcExchange>();
+  private readonly duplexes = new Set<GrpcDuplex>();
 
   constructor(
     routes: readonly Route[],
@@ -188,7 +188,7 @@ export class GrpcServer {
   /** Refuses new calls. Resolves when running ones are done, or after `grace` milliseconds. */
   async close(grace: number): Promise<void> {
     this.serving = false;
-    for (const exchange of this.exchanges) exchange.leave();
+    for (const duplex of this.duplexes) duplex.leave();
     // They have been told the last state, and would go on until the connection is cut.
     for (const watch of this.watches) watch.end();
     const closed = this.port.close(grace);
@@ -201,7 +201,7 @@ export class GrpcServer {
   private handlerOf(route: Route): UntypedHandleCall {
     if (route.kind === 'unary') return this.unary(route);
     if (route.kind === 'upload') return this.upload(route);
-    return route.kind === 'stream' ? this.stream(route) : this.exchange(route);
+    return route.kind === 'stream' ? this.stream(route) : this.duplex(route);
   }
 
   private upload({ method, handle }: UploadRoute) {
@@ -227,13 +227,13 @@ export class GrpcServer {
     };
   }
 
-  private exchange(route: ExchangeRoute) {
+  private duplex(route: DuplexRoute) {
     return (call: ServerDuplexStream<Bytes, Bytes>) => {
-      const exchange = new GrpcExchange(call, this.log.begin(route.method.name), () =>
-        this.exchanges.delete(exchange),
+      const duplex = new GrpcDuplex(call, this.log.begin(route.method.name), () =>
+        this.duplexes.delete(duplex),
       );
-      this.exchanges.add(exchange);
-      exchange.begin((answer) => {
+      this.duplexes.add(duplex);
+      duplex.begin((answer) => {
         const opened = route.open(this.streamCall(route, call), answer);
         this.base.limits.windows.trustNode(streamOf(call));
         return opened;
@@ -321,8 +321,8 @@ function peerAccessOf({ cluster }: Partial<ServerContext>): PeerAccess | undefin
 function define({ kind, method }: Route): MethodDefinition<Bytes, Bytes> {
   return {
     path: `/${method.parent.typeName}/${method.name}`,
-    requestStream: kind === 'exchange' || kind === 'upload',
-    responseStream: kind === 'exchange' || kind === 'stream',
+    requestStream: kind === 'duplex' || kind === 'upload',
+    responseStream: kind === 'duplex' || kind === 'stream',
     // The handler parses the request, so that a malformed one gets an error with a reason.
     requestSerialize: identity,
     requestDeserialize: kind === 'stream' ? copy : identity,

@@ -13,7 +13,7 @@ import { GrpcServer } from '../grpc/grpc-server.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { Certificates } from '../network/certificates.js';
 import { RequestLog } from '../rpc/request-log.js';
-import { exchange } from '../rpc/route.js';
+import { duplex } from '../rpc/route.js';
 import type { ServerContext } from '../rpc/route.js';
 import { NodeClient } from './node-client.js';
 import type { Authorities, NodeAddress } from './node-client.js';
@@ -53,7 +53,7 @@ async function start(managed: boolean) {
     limits: new RequestLimits(defaultLimits, Date.now),
     cluster: { peerAccess, identity },
   } as unknown as ServerContext;
-  const route = exchange(NodeService.method.commit, (call, answer) => {
+  const route = duplex(NodeService.method.commit, (call, answer) => {
     requireNode(call);
     return {
       take: (bytes) => answer(Buffer.from(bytes)),

@@ -13,7 +13,7 @@ import { GrpcServer } from '../grpc/grpc-server.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { Certificates } from '../network/certificates.js';
 import { RequestLog } from '../rpc/request-log.js';
-import { exchange } from '../rpc/route.js';
+import { duplex } from '../rpc/route.js';
 import type { ServerContext } from '../rpc/route.js';
 import { NodeClient } from './node-client.js';
 import { peerEndpoints } from './peer-endpoints.js';
@@ -33,7 +33,7 @@ async function startNode(secret: SecretSource = () => key, certificates?: Certif
     limits: new RequestLimits(defaultLimits, Date.now),
     cluster: { peerAccess: accessWith(node.secret, secret) },
   } as unknown as ServerContext;
-  const route = exchange(NodeService.method.commit, (_, answer) => ({
+  const route = duplex(NodeService.method.commit, (_, answer) => ({
     take: (bytes) => answer(Buffer.from(bytes)),
     leave: () => undefined,
     finish: () => Promise.resolve(),

@@ -153,7 +153,7 @@ export type OpenedStream<T> = {
 };
 
 /** Handles a bidirectional stream. */
-export interface Exchange {
+export interface DuplexHandler {
   /** Handles a message of the caller. An error ends the stream. */
   take(bytes: Buffer): void;
   /** Asks the caller to end the stream soon. */
@@ -163,10 +163,10 @@ export interface Exchange {
 }
 
 /** For calls between nodes, over gRPC only. */
-export type ExchangeRoute = {
-  readonly kind: 'exchange';
+export type DuplexRoute = {
+  readonly kind: 'duplex';
   readonly method: DescMethodBiDiStreaming;
-  readonly open: (call: RequestContext, answer: (bytes: Buffer) => void) => Exchange;
+  readonly open: (call: RequestContext, answer: (bytes: Buffer) => void) => DuplexHandler;
 };
 
 /** Receives a stream of requests and answers once. Over gRPC only; the web port takes files over HTTP. */
@@ -177,7 +177,7 @@ export type UploadRoute = {
   readonly handle: (call: RequestContext, requests: AsyncIterable<Buffer>) => Promise<Message>;
 };
 
-export type Route = UnaryRoute | StreamRoute | ExchangeRoute | UploadRoute;
+export type Route = UnaryRoute | StreamRoute | DuplexRoute | UploadRoute;
 
 export function unary<I extends DescMessage, O extends DescMessage>(
   method: DescMethodUnary<I, O>,
@@ -210,8 +210,8 @@ export function upload<I extends DescMessage, O extends DescMessage>(
   };
 }
 
-export function exchange(method: DescMethodBiDiStreaming, open: ExchangeRoute['open']): ExchangeRoute {
-  return { kind: 'exchange', method, open };
+export function duplex(method: DescMethodBiDiStreaming, open: DuplexRoute['open']): DuplexRoute {
+  return { kind: 'duplex', method, open };
 }
 
 export function stream<I extends DescMessage, O extends DescMessage, T>(

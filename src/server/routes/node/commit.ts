@@ -2,9 +2,9 @@ import { NodeService } from '../../../api/holdfast/internal/v1/node_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireNode } from '../../auth/require-node.js';
 import { ForwardingHandler } from '../../forwarding/forwarding-handler.js';
-import { exchange } from '../../rpc/route.js';
+import { duplex } from '../../rpc/route.js';
 
-export const commit = exchange(NodeService.method.commit, (call, answer) => {
+export const commit = duplex(NodeService.method.commit, (call, answer) => {
   const { commitSecret } = requireNode(call);
   const { forwardingTarget } = call.cluster;
   if (!forwardingTarget) throw new ChatError('STORE_UNAVAILABLE');

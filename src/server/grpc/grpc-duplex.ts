@@ -1,11 +1,11 @@
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import type { RunningRequest } from '../rpc/request-log.js';
-import type { Exchange } from '../rpc/route.js';
+import type { DuplexHandler } from '../rpc/route.js';
 import { toStatus } from './grpc-status.js';
 
 /** Serves a bidirectional stream that another node has opened. */
-export class GrpcExchange {
-  private exchange: Exchange | undefined;
+export class GrpcDuplex {
+  private handler: DuplexHandler | undefined;
   private over = false;
 
   constructor(
@@ -15,13 +15,13 @@ export class GrpcExchange {
   ) {}
 
   /** `open`: creates the handler of the stream. It gets a function that sends bytes to the caller. */
-  begin(open: (answer: (bytes: Buffer) => void) => Exchange): void {
+  begin(open: (answer: (bytes: Buffer) => void) => DuplexHandler): void {
     const { call } = this;
     const answer = (bytes: Buffer) => {
       if (!this.over) call.write(bytes);
     };
-    this.attempt(() => (this.exchange = open(answer)));
-    call.on('data', (bytes: Buffer) => this.attempt(() => this.exchange?.take(bytes)));
+    this.attempt(() => (this.handler = open(answer)));
+    call.on('data', (bytes: Buffer) => this.attempt(() => this.handler?.take(bytes)));
     call.on('end', () => void this.finish());
     call.on('cancelled', () => this.end(() => this.running.succeed()));
     call.on('error', () => this.end(() => this.running.succeed()));
@@ -29,11 +29,11 @@ export class GrpcExchange {
 
   /** Asks the caller to end the stream. */
   leave(): void {
-    this.attempt(() => this.exchange?.leave());
+    this.attempt(() => this.handler?.leave());
   }
 
   private async finish(): Promise<void> {
-    await this.exchange?.finish();
+    await this.handler?.finish();
     this.end(() => {
       this.running.succeed();
       this.call.end();

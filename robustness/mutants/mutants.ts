@@ -18,7 +18,7 @@ const calm: readonly FaultKind[] = ['restart', 'kill'];
  */
 const deafToEndings: Edit = {
   file: 'chat/delivery/create-delivery.js',
-  find: 'new Feed(context, people, blockCache, privacies, () => sessions.forget(),',
+  find: 'new Feed(context, people, blockCache, privacies, (sessionId) => sessions.noteEnding(sessionId),',
   replace: 'new Feed(context, people, blockCache, privacies, () => undefined,',
 };
 

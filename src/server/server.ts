@@ -82,6 +82,7 @@ export class HoldfastServer implements ServerContext {
   private readonly log: RequestLog;
   private operators: OperatorSocket | undefined;
   readonly limits: RequestLimits;
+  readonly jobObserver: JobMetrics;
   readonly scheduledBackups: ScheduledBackups;
   private readonly dataStart: DataStart;
   private gate: RestoreGate | undefined;
@@ -112,6 +113,7 @@ export class HoldfastServer implements ServerContext {
     const { config, logger } = options;
     const log = new RequestLog(logger);
     this.log = log;
+    this.jobObserver = jobMetrics;
     this.dataStart = new DataStart(config, logger);
     this.limits = new RequestLimits(config.limits, backend.cluster.clock.now);
     addNodeMetrics(log.registry, backend.cluster);

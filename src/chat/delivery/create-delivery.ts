@@ -55,7 +55,7 @@ export function createDelivery(
     people,
     blockCache,
     privacies,
-    () => sessions.forget(),
+    (sessionId) => sessions.noteEnding(sessionId),
     onConversation,
     onBatch,
   );

@@ -43,7 +43,8 @@ export class Feed {
     private readonly people: GroupPeople,
     private readonly blocks: BlockCache,
     private readonly privacies: PrivacyStore,
-    private readonly onSessionEnded: () => void,
+    /** Without an id, any session may have ended. */
+    private readonly onSessionEnded: (sessionId?: string) => void,
     /** Called for each change in a conversation; undefined: any may have changed. */
     private readonly onConversation: (id: string | undefined) => void = () => undefined,
     /** Called for each commit, after the subscribers; undefined: some were missed. */
@@ -353,7 +354,7 @@ export class Feed {
         this.altered.add(id);
       }
       // This is how a node learns that a session in its cache was ended on another node.
-      if (rest[0] === 's' && change.type === 'delete') this.onSessionEnded();
+      if (rest[0] === 's' && change.type === 'delete') this.onSessionEnded(String(rest[1]));
       return this.byAccount.has(id);
     }
     if (rest[0] === 'i') this.bodies.forget(id);

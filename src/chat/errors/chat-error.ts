@@ -1,6 +1,7 @@
 import { botReasons } from './bot-reasons.js';
 import { callReasons } from './call-reasons.js';
 import { changeReasons } from './change-reasons.js';
+import { exchangeReasons } from './exchange-reasons.js';
 import { fileReasons } from './file-reasons.js';
 import { groupReasons } from './group-reasons.js';
 import { importReasons } from './import-reasons.js';
@@ -17,6 +18,8 @@ import { threadReasons } from './thread-reasons.js';
 
 /** The gRPC status codes that a refusal can have, by name. */
 export type StatusCode =
+  | 'CANCELLED'
+  | 'DEADLINE_EXCEEDED'
   | 'INVALID_ARGUMENT'
   | 'NOT_FOUND'
   | 'ALREADY_EXISTS'
@@ -214,6 +217,7 @@ export const reasons = {
   ...botReasons,
   ...scheduledReasons,
   ...callReasons,
+  ...exchangeReasons,
   LINK_PREVIEWS_OFF: [
     'FAILED_PRECONDITION',
     'Previews of links are turned off on this service: ask its operator.',

@@ -17,15 +17,21 @@ export async function authenticate(
     current = call.needsCurrentLogin && !patient,
   }: { patient?: boolean; current?: boolean } = {},
 ): Promise<Caller> {
-  const { authorization, chat, limits } = call;
-  if (authorization === undefined || authorization === '') throw new ChatError('TOKEN_MISSING');
-  const [, token] = /^(?:bearer|holdfast) +(\S+) *$/i.exec(authorization) ?? [];
-  if (token === undefined) throw new ChatError('TOKEN_MALFORMED');
-  // To a client that has seen a rewind, TOKEN_MALFORMED means that the server does not know its scheme.
-  if (call.generation && !parseSessionToken(token)) throw new ChatError('SESSION_ENDED');
+  const { chat, limits } = call;
+  const token = tokenOf(call);
   const caller = await chat.sessions.authenticate(token, { patient, current, address: () => call.address });
   call.needsCurrentLogin = false;
   limits.call(caller.sessionId);
   requireScope(chat, caller, call.method);
   return caller;
+}
+
+/** Throws TOKEN_MISSING, TOKEN_MALFORMED or SESSION_ENDED. */
+export function tokenOf({ authorization, generation }: RequestContext): string {
+  if (authorization === undefined || authorization === '') throw new ChatError('TOKEN_MISSING');
+  const [, token] = /^(?:bearer|holdfast) +(\S+) *$/i.exec(authorization) ?? [];
+  if (token === undefined) throw new ChatError('TOKEN_MALFORMED');
+  // To a client that has seen a rewind, TOKEN_MALFORMED means that the server does not know its scheme.
+  if (generation && !parseSessionToken(token)) throw new ChatError('SESSION_ENDED');
+  return token;
 }

@@ -1,11 +1,13 @@
 import type { ServerHttp2Stream } from 'node:http2';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import { InputMeter } from '../exchange/input-meter.js';
 import type { MemoryHold, RequestMemory } from '../limits/request-memory.js';
 import { decompress } from '../rpc/decompress.js';
 import { Refusal } from '../rpc/refusal.js';
 import { toStatus } from './grpc-status.js';
 
 const holds = new WeakMap<ServerHttp2Stream, MemoryHold>();
+const meters = new WeakMap<ServerHttp2Stream, InputMeter>();
 
 /** The memory of the call on a stream. */
 export function holdOf(stream: ServerHttp2Stream): MemoryHold | undefined {
@@ -19,10 +21,19 @@ export function countRequest(stream: ServerHttp2Stream, memory: RequestMemory): 
   stream.on('close', endHold);
 }
 
+/** For a stream of requests that has no end: counts each only until the handler removes it. Call it before data arrives. */
+export function meterInput(stream: ServerHttp2Stream, memory: RequestMemory): InputMeter {
+  const meter = new InputMeter(holdOf(stream) ?? memory.begin(undefined));
+  meters.set(stream, meter);
+  return meter;
+}
+
 // Shared functions instead of closures, because there are many streams, most of them idle.
 function addData(this: ServerHttp2Stream, bytes: Buffer): void {
+  const meter = meters.get(this);
+  if (meter) meter.add(bytes.length);
   // After the answer, grpc-js discards the rest.
-  if (!this.headersSent) holdOf(this)?.add(bytes.length);
+  else if (!this.headersSent) holdOf(this)?.add(bytes.length);
 }
 
 function endHold(this: ServerHttp2Stream): void {
@@ -37,7 +48,9 @@ export async function decompressCounted(
 ): Promise<Buffer> {
   try {
     const bytes = await decompress(message, encoding);
-    holdOf(stream)?.add(bytes.length);
+    const meter = meters.get(stream);
+    if (meter) meter.add(bytes.length - message.length);
+    else holdOf(stream)?.add(bytes.length);
     return bytes;
   } catch (error) {
     if (!(error instanceof ChatError)) throw error;

@@ -20,6 +20,7 @@ import type {
 } from '@grpc/grpc-js';
 import type * as reflectionLibrary from '@grpc/reflection';
 import type * as healthLibrary from 'grpc-health-check';
+import { Exchanges } from '../exchange/exchanges.js';
 import { ClientAddresses, networkOf } from '../limits/client-address.js';
 import { baseWindow, setHighWaterMark } from '../limits/receive-windows.js';
 import { exceedsMaxTimer } from '../limits/timeout-header.js';
@@ -43,6 +44,7 @@ import type {
   UploadRoute,
 } from '../rpc/route.js';
 import { GrpcDuplex } from './grpc-duplex.js';
+import { serveExchange } from './grpc-exchange.js';
 import { createHookedServer, streamOf } from './grpc-internals.js';
 import type { GrpcRequest } from './grpc-internals.js';
 import { countRequest, decompressCounted, holdOf } from './grpc-memory.js';
@@ -97,6 +99,7 @@ export class GrpcServer {
   /** Health checks that wait for the next change of the state. */
   private readonly watches = new Set<HealthWatch>();
   private readonly duplexes = new Set<GrpcDuplex>();
+  private readonly exchanges: Exchanges;
 
   constructor(
     routes: readonly Route[],
@@ -108,6 +111,7 @@ export class GrpcServer {
     /** Asks callers for a certificate, as the peer port of a managed node does. */
     private readonly mutualTls = false,
   ) {
+    this.exchanges = new Exchanges(routes, base, log, 'grpc');
     this.server = createHookedServer(serverOptions, {
       initialWindowSize: baseWindow,
       onStream: (stream, headers) => {
@@ -189,6 +193,7 @@ export class GrpcServer {
   async close(grace: number): Promise<void> {
     this.serving = false;
     for (const duplex of this.duplexes) duplex.leave();
+    this.exchanges.close();
     // They have been told the last state, and would go on until the connection is cut.
     for (const watch of this.watches) watch.end();
     const closed = this.port.close(grace);
@@ -200,6 +205,7 @@ export class GrpcServer {
 
   private handlerOf(route: Route): UntypedHandleCall {
     if (route.kind === 'unary') return this.unary(route);
+    if (route.kind === 'exchange') return this.exchange();
     if (route.kind === 'upload') return this.upload(route);
     return route.kind === 'stream' ? this.stream(route) : this.duplex(route);
   }
@@ -224,6 +230,13 @@ export class GrpcServer {
           else reply(toStatus(running.fail(error, () => this.addressOf(call))));
         },
       );
+    };
+  }
+
+  private exchange() {
+    return (call: ServerDuplexStream<Bytes, Bytes>) => {
+      const { address, userAgent, generation } = this.call(call);
+      serveExchange(this.exchanges, call, { address, userAgent, generation });
     };
   }
 
@@ -321,8 +334,8 @@ function peerAccessOf({ cluster }: Partial<ServerContext>): PeerAccess | undefin
 function define({ kind, method }: Route): MethodDefinition<Bytes, Bytes> {
   return {
     path: `/${method.parent.typeName}/${method.name}`,
-    requestStream: kind === 'duplex' || kind === 'upload',
-    responseStream: kind === 'duplex' || kind === 'stream',
+    requestStream: kind !== 'unary' && kind !== 'stream',
+    responseStream: kind !== 'unary' && kind !== 'upload',
     // The handler parses the request, so that a malformed one gets an error with a reason.
     requestSerialize: identity,
     requestDeserialize: kind === 'stream' ? copy : identity,

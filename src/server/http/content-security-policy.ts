@@ -15,7 +15,8 @@ export function contentSecurityPolicy(webServers: readonly string[]): string {
     ['media-src', "'self'", 'blob:', ...nodes].join(' '),
     "font-src 'self'",
     "manifest-src 'self'",
-    ['connect-src', "'self'", ...nodes].join(' '),
+    // A source with http or https does not allow WebSockets, while 'self' does.
+    ['connect-src', "'self'", ...nodes, ...nodes.map((node) => node.replace(/^http/, 'ws'))].join(' '),
     "base-uri 'none'",
     "form-action 'none'",
     "frame-ancestors 'none'",

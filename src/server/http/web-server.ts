@@ -14,6 +14,7 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import { ownOrigin } from '../auth/service-origin.js';
+import { Exchanges } from '../exchange/exchanges.js';
 import { ClientAddresses, networkOf } from '../limits/client-address.js';
 import type { MemoryHold, Connection } from '../limits/request-memory.js';
 import { TcpPort } from '../network/tcp-port.js';
@@ -32,11 +33,13 @@ import { handleMailLink, mailPath } from './mail-links.js';
 import { isDisconnected } from './request-stream.js';
 import { handleSignIn, isSignInPath } from './sign-in-requests.js';
 import { cutOffSlowReader } from './slow-reader.js';
+import { UpgradeRequest } from './upgrade-request.js';
 import type { WebFiles } from './web-files.js';
 import { WebPage, securityHeaders, redirectForGuess } from './web-page.js';
 import { explainable } from './web-request.js';
 import { WebhookRelay } from './webhook-relay.js';
 import { handleWebhook, webhookPath } from './webhook-requests.js';
+import { acceptWebSocket } from './websocket-exchange.js';
 
 /**
  * Milliseconds after which an idle connection is closed. Subscribers receive heartbeats more often. Without the limit,
@@ -50,7 +53,7 @@ const callerAddress = createContextKey('');
 /** Aborts when the caller does not read. */
 const slowReader = createContextKey(new AbortController().signal);
 
-/** The API over Connect and gRPC-Web, the page, health and metrics. */
+/** The API over Connect, gRPC-Web and WebSockets, the page, health and metrics. */
 export class WebServer {
   private readonly server: Server | Http2SecureServer;
   /** The sessions of HTTP/2. Each has to be closed, so that its client sends no more requests. */
@@ -60,6 +63,7 @@ export class WebServer {
   private readonly page: WebPage;
   private readonly files: FileRequests;
   private readonly relay: WebhookRelay;
+  private readonly exchanges: Exchanges;
   /** The state that `/readyz` returns. */
   ready = false;
 
@@ -85,6 +89,10 @@ export class WebServer {
     );
     this.server = certificates ? this.secure(certificates) : this.plain();
     this.server.setTimeout(silence);
+    this.exchanges = new Exchanges(routes, base, log, 'websocket', () => this.shouldLeave);
+    this.server.on('upgrade', (request: IncomingMessage, _: unknown, head: Buffer) =>
+      acceptWebSocket(this.exchanges, request, head, this.addressOf(request)),
+    );
     this.port = new TcpPort(this.server, (address) =>
       // The connections of a proxy belong to many clients.
       base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)),
@@ -100,13 +108,22 @@ export class WebServer {
   async close(grace: number): Promise<void> {
     this.ready = false;
     const closed = this.port.close(grace);
+    this.exchanges.close();
     if ('closeIdleConnections' in this.server) this.server.closeIdleConnections();
     for (const session of this.sessions) session.close();
     await closed;
   }
 
+  /** A balancer of TCP chooses another node only for a new connection. */
+  private get shouldLeave(): boolean {
+    return !this.ready && this.base.addresses.url !== undefined;
+  }
+
   private plain(): Server {
-    return createServer((request, response) => void this.answer(request, response));
+    return createServer(
+      { IncomingMessage: UpgradeRequest },
+      (request, response) => void this.answer(request, response),
+    );
   }
 
   private secure(certificates: ServerCertificates): Http2SecureServer {
@@ -115,6 +132,7 @@ export class WebServer {
       certificates,
       (request: unknown, response: unknown) =>
         void this.answer(request as IncomingMessage, response as ServerResponse),
+      UpgradeRequest,
     );
     server.on('stream', (stream) => this.base.limits.windows.watch(stream));
     server.on('session', (session) => {
@@ -133,8 +151,7 @@ export class WebServer {
     const hold = this.base.limits.memory.begin(connectionOf(request));
     response.once('close', () => hold.end());
     try {
-      // A balancer of TCP chooses another node only for a new connection.
-      if (!this.ready && this.base.addresses.url !== undefined) endConnectionAfter(response);
+      if (this.shouldLeave) endConnectionAfter(response);
       if (path.startsWith(filesPath)) {
         // Only a small part of a file is in memory at a time.
         hold.end();

@@ -1,3 +1,4 @@
+import { IncomingMessage } from 'node:http';
 import { createSecureServer } from 'node:http2';
 import type { Http2SecureServer, Http2ServerRequest, Http2ServerResponse } from 'node:http2';
 import type { Socket } from 'node:net';
@@ -40,6 +41,7 @@ export function createTlsServer(certificates: ServerCertificates, take: (socket:
 export function createHttpsServer(
   certificates: ServerCertificates,
   answer: (request: Http2ServerRequest, response: Http2ServerResponse) => void,
+  http1Request: typeof IncomingMessage = IncomingMessage,
 ): Http2SecureServer {
   const { cert, key } = certificates.current;
   const settings = { maxConcurrentStreams, initialWindowSize: baseWindow };
@@ -48,6 +50,7 @@ export function createHttpsServer(
     key,
     ...byServerName(certificates),
     allowHTTP1: true,
+    Http1IncomingMessage: http1Request,
     handshakeTimeout,
     noDelay: true,
     settings,

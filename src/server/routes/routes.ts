@@ -23,6 +23,7 @@ import { scheduledRoutes } from './scheduled/routes.js';
 import { securityRoutes } from './security/routes.js';
 import { sessionRoutes } from './session/routes.js';
 import { signInRoutes } from './sign-in/routes.js';
+import { streamRoutes } from './stream/routes.js';
 import { threadRoutes } from './thread/routes.js';
 import { joinTokenRoutes } from './join-token/routes.js';
 
@@ -48,6 +49,7 @@ export const routes: readonly Route[] = [
   ...securityRoutes,
   ...sessionRoutes,
   ...signInRoutes,
+  ...streamRoutes,
   ...threadRoutes,
 ];
 

@@ -13,6 +13,8 @@ export const domain = 'holdfast';
 
 // The numbers are the same in gRPC and Connect.
 const numbers: Record<StatusCode, Code> = {
+  CANCELLED: Code.Canceled,
+  DEADLINE_EXCEEDED: Code.DeadlineExceeded,
   INVALID_ARGUMENT: Code.InvalidArgument,
   NOT_FOUND: Code.NotFound,
   ALREADY_EXISTS: Code.AlreadyExists,

@@ -4,7 +4,7 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import { Refusal } from './refusal.js';
 
 /** Methods whose calls last for as long as their callers want. */
-const streams: ReadonlySet<string> = new Set(['Subscribe', 'Commit']);
+const streams: ReadonlySet<string> = new Set(['Subscribe', 'Commit', 'Exchange']);
 
 /** Milliseconds between warnings that the store fails calls. */
 const warnInterval = 60_000;
@@ -98,6 +98,13 @@ export class RequestLog {
   readonly events = new Counter({
     name: 'holdfast_events_total',
     help: 'Events sent to subscribers of this node; a message to a group counts once for each subscriber',
+    registers: [this.registry],
+  });
+
+  readonly exchanges = new Gauge({
+    name: 'holdfast_exchanges',
+    help: 'Open exchanges, each of which carries the calls and events of a client, by transport',
+    labelNames: ['transport'] as const,
     registers: [this.registry],
   });
 

@@ -13,6 +13,7 @@ import type {
 } from '@bufbuild/protobuf';
 import type { Chat } from '../../chat/chat.js';
 import type { TakenStream } from '../../chat/delivery/delivery.js';
+import type { JobObserver } from '../../platform/jobs/job.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { Acme } from '../acme/acme.js';
 import { RequestDeadline } from '../limits/request-deadline.js';
@@ -40,6 +41,7 @@ export interface ServerContext {
   /** Time limit of a call in milliseconds; undefined for none. */
   readonly requestTimeout?: number | undefined;
   readonly limits: RequestLimits;
+  readonly jobObserver?: JobObserver;
   /** Undefined without `acme` in the configuration. */
   readonly acme?: Acme | undefined;
   readonly scheduledBackups?: BackupScheduler | undefined;
@@ -71,7 +73,7 @@ export class RequestContext implements ServerContext {
     private readonly base: ServerContext,
     /** The header `authorization`. */
     readonly authorization: string | undefined,
-    /** Aborts when the caller has gone. Undefined for gRPC, where the stream to the caller ends instead. */
+    /** Aborts when the caller has gone. Undefined for gRPC and exchanges, where the stream to the caller ends instead. */
     readonly signal: AbortSignal | undefined,
     private readonly findAddress: () => string,
     /**
@@ -177,7 +179,10 @@ export type UploadRoute = {
   readonly handle: (call: RequestContext, requests: AsyncIterable<Buffer>) => Promise<Message>;
 };
 
-export type Route = UnaryRoute | StreamRoute | DuplexRoute | UploadRoute;
+/** Carries calls of the other routes of its port, over gRPC or a WebSocket. */
+type ExchangeRoute = { readonly kind: 'exchange'; readonly method: DescMethodBiDiStreaming };
+
+export type Route = ExchangeRoute | UnaryRoute | StreamRoute | DuplexRoute | UploadRoute;
 
 export function unary<I extends DescMessage, O extends DescMessage>(
   method: DescMethodUnary<I, O>,

@@ -22,7 +22,7 @@ import { SessionReads } from './session-reads.js';
 import { SessionRenewal, encodeSession, lifetime } from './session-renewal.js';
 import { isSessionId, parseSessionToken } from './session-token.js';
 import { requireDeviceName } from './sessions.js';
-import type { LoginRequest, SessionUpdate, Sessions } from './sessions.js';
+import type { LoginRequest, SessionUpdate, SessionWatcher, Sessions } from './sessions.js';
 
 /** Milliseconds for which this node may accept changes from a session that another node has ended (the exception in G6). */
 const trustedFor = 1_000;
@@ -40,6 +40,7 @@ type Trusted = { readonly caller: Caller; readonly expireTime: Time; readonly un
 export class SessionStore implements Sessions {
   private readonly trusted = lruCache<string, Trusted>(50_000);
   private readonly checks = new Map<string, Check>();
+  private readonly watchers = new Set<SessionWatcher>();
   /** Counts the sessions ended by this node, so that the result of an earlier read is not trusted. */
   private endings = 0;
   /** Until then, the node's replica is as recent as a trusted session. On the monotonic clock. */
@@ -177,13 +178,32 @@ export class SessionStore implements Sessions {
     return this.requireLive(caller, record && { record, revision: entry.revision }, '');
   }
 
+  async expiryOf({ accountId, sessionId }: Caller): Promise<Time> {
+    const session = await this.reads.later(keys.session(accountId, sessionId));
+    this.assertLive(session);
+    return session.record.expireTime;
+  }
+
+  watchEndings(watcher: SessionWatcher): void {
+    this.watchers.add(watcher);
+  }
+
+  /** For the change feed. `sessionId`: undefined if any may have ended. */
+  noteEnding(sessionId: string | undefined): void {
+    this.forget();
+    for (const watcher of this.watchers) watcher.onSessionEnded(sessionId);
+  }
+
   /** Checks that the session has not ended or expired, and extends it. */
   private requireLive(caller: Caller, session: Stored<SessionRecord> | undefined, address: string): Time {
-    if (!session) throw unknownToken(this.context, 'SESSION_ENDED');
-    const { expireTime } = session.record;
-    if (this.context.now() >= expireTime) throw new ChatError('SESSION_EXPIRED');
+    this.assertLive(session);
     this.renewal.use(caller, session, address);
-    return expireTime;
+    return session.record.expireTime;
+  }
+
+  private assertLive(session: Stored<SessionRecord> | undefined): asserts session {
+    if (!session) throw unknownToken(this.context, 'SESSION_ENDED');
+    if (this.context.now() >= session.record.expireTime) throw new ChatError('SESSION_EXPIRED');
   }
 
   async logout(caller: Caller): Promise<void> {

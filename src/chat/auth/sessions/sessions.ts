@@ -1,4 +1,4 @@
-import type { Caller, Session } from '../../context/types.js';
+import type { Caller, Session, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import type { SecondStepResponse } from '../second-factor/second-step.js';
 import type { DeviceInUse } from './known-devices.js';
@@ -22,6 +22,11 @@ export type LoginRequest = {
   readonly device?: DeviceInUse;
 };
 
+export interface SessionWatcher {
+  /** `sessionId`: undefined if any may have ended. */
+  onSessionEnded(sessionId: string | undefined): void;
+}
+
 export interface Sessions {
   /** Throws SecondStepNeeded if the first proof is right and there has to be another one. */
   login(request: LoginRequest): Promise<OpenedSession>;
@@ -38,6 +43,10 @@ export interface Sessions {
       readonly address?: (() => string) | undefined;
     },
   ): Promise<Caller>;
+  /** Reads a session within 0.1 s, without extending it. Throws SESSION_ENDED, SESSION_EXPIRED or IMPORT_UNFINISHED. */
+  expiryOf(caller: Caller): Promise<Time>;
+  /** Reports the sessions that any node ends from now on. Idempotent. */
+  watchEndings(watcher: SessionWatcher): void;
   logout(caller: Caller): Promise<void>;
   list(caller: Caller): Promise<readonly Session[]>;
   revoke(caller: Caller, sessionId: string): Promise<void>;

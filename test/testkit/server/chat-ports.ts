@@ -1,0 +1,61 @@
+import { pino } from 'pino';
+import { onTestFinished } from 'vitest';
+import type { Chat } from '../../../src/chat/chat.js';
+import { defaultLimits } from '../../../src/server/config/limits-config.js';
+import { GrpcServer } from '../../../src/server/grpc/grpc-server.js';
+import type { WebFiles } from '../../../src/server/http/web-files.js';
+import { WebServer } from '../../../src/server/http/web-server.js';
+import { ClientAddresses } from '../../../src/server/limits/client-address.js';
+import { RequestLimits } from '../../../src/server/limits/request-limits.js';
+import type { ServerCertificates } from '../../../src/server/network/tls-server.js';
+import { routes } from '../../../src/server/routes/routes.js';
+import { RequestLog } from '../../../src/server/rpc/request-log.js';
+import type { Route, ServerContext } from '../../../src/server/rpc/route.js';
+
+export type PortOptions = {
+  /** They replace the routes of their methods. */
+  readonly routes?: readonly Route[];
+  readonly limits?: RequestLimits;
+  readonly now?: () => number;
+  readonly proxies?: readonly string[];
+  /** The public URL. */
+  readonly url?: string;
+  /** For the web port. */
+  readonly certificates?: ServerCertificates;
+};
+
+export type ChatPorts = {
+  readonly address: string;
+  readonly webAddress: string;
+  readonly limits: RequestLimits;
+  readonly metrics: () => Promise<string>;
+  readonly close: (grace: number) => Promise<unknown>;
+};
+
+/** Serves a chat of this process on a gRPC port and a web port, until the test ends. */
+export async function openPorts(chat: () => Chat, options: PortOptions = {}): Promise<ChatPorts> {
+  const { now = Date.now, limits = new RequestLimits(defaultLimits, Date.now), url, certificates } = options;
+  const base = {
+    get chat() {
+      return chat();
+    },
+    cluster: { clock: { now } },
+    addresses: { url, servers: [], webServers: [] },
+    limits,
+  } as unknown as ServerContext;
+  const all = routes.map((route) => options.routes?.find(({ method }) => method === route.method) ?? route);
+  const logger = pino({ level: 'silent' });
+  const log = new RequestLog(logger);
+  const addresses = new ClientAddresses(options.proxies ?? []);
+  const grpc = new GrpcServer(all, base, log, addresses);
+  const web = new WebServer(all, {} as WebFiles, base, log, logger, addresses, certificates);
+  const close = (grace: number) => Promise.all([grpc.close(grace), web.close(grace)]);
+  onTestFinished(async () => void (await close(0)));
+  return {
+    address: `127.0.0.1:${await grpc.listen('127.0.0.1', 0)}`,
+    webAddress: `${certificates ? 'https' : 'http'}://127.0.0.1:${await web.listen('127.0.0.1', 0)}`,
+    limits,
+    metrics: () => log.registry.metrics(),
+    close,
+  };
+}

@@ -167,6 +167,7 @@ export function compile() {
     'tsconfig.build.json',
     'package-lock.json',
     bundler,
+    join('scripts', 'fast-spreads.js'),
     ...loading,
   ];
   step('build', 'compiling', sources, join('dist', 'program'), () => {

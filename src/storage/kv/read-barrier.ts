@@ -1,6 +1,6 @@
 // A call's first read is linearizable: its barrier. The later reads ask the node's own replica for at least the
 // barrier's revision. docs/development/decisions/read-barrier.md has the rules for work that calls share.
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { PromiseContext } from './promise-context.js';
 import { StoreError } from './store-error.js';
 import type {
   RequestOptions,
@@ -25,14 +25,14 @@ type Scope = {
   ended: boolean;
 };
 
-/** Runs work in a scope. Once the work has settled, the timers and promises that it leaves read linearizably. */
+/** Runs work in a scope. Once the work has settled, the promises that it leaves read linearizably. */
 export type ScopeRunner = <T>(work: () => Promise<T>) => Promise<T>;
 
 /** Counts calls, to tell without a clock whether an operation began after a call arrived. */
 let arrivals = 0;
 
 /** Created with the first `BarrierStore`, because tracking slows down every promise of the process. */
-let scopes: AsyncLocalStorage<Scope | undefined> | undefined;
+let scopes: PromiseContext<Scope> | undefined;
 
 /** Ends the tracking until the next `BarrierStore` is created. All reads are linearizable meanwhile. */
 export function disableScopes(): void {
@@ -41,7 +41,7 @@ export function disableScopes(): void {
 }
 
 function currentScope(): Scope | undefined {
-  const scope = scopes?.getStore();
+  const scope = scopes?.current;
   return scope?.ended ? undefined : scope;
 }
 
@@ -123,7 +123,7 @@ export class BarrierStore implements Store {
   private confirmed = 0;
 
   constructor(private readonly store: Store) {
-    scopes ??= new AsyncLocalStorage();
+    scopes ??= new PromiseContext();
   }
 
   async read(requests: readonly ReadRequest[], options?: ReadOptions): Promise<Snapshot> {

@@ -1,4 +1,3 @@
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import type {
   DescMessage,
   DescMethodBiDiStreaming,
@@ -8,6 +7,7 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { Client, Metadata, credentials } from '@grpc/grpc-js';
+import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import { Cluster, KV, Maintenance, Watch } from './api/etcdserverpb/rpc_pb.js';
 import type { WatchCreateRequestSchema } from './api/etcdserverpb/rpc_pb.js';
 import { EtcdError } from './etcd-error.js';
@@ -161,7 +161,7 @@ export class EtcdClient {
     request: MessageInitShape<I>,
     options: EtcdRequestOptions,
   ): Promise<MessageShape<O>> {
-    return this.call(method, encode(method.input, request), decoderOf(method.output), options);
+    return this.call(method, encodeBinary(method.input, request), decoderOf(method.output), options);
   }
 
   private async call<T>(
@@ -214,7 +214,7 @@ export class EtcdClient {
     this.running.add(call);
     signal.addEventListener('abort', onAbort, { once: true });
     try {
-      call.write(encode(method.input, request));
+      call.write(encodeBinary(method.input, request));
       if (method.methodKind === 'server_streaming') call.end();
       for await (const answer of call) yield decode(answer as Buffer);
     } catch (cause) {
@@ -237,13 +237,8 @@ function identity(bytes: Buffer): Buffer {
   return bytes;
 }
 
-function encode<I extends DescMessage>(schema: I, request: MessageInitShape<I>): Buffer {
-  const bytes = toBinary(schema, create(schema, request));
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-}
-
 function decoderOf<O extends DescMessage>(schema: O): (answer: Buffer) => MessageShape<O> {
-  return (answer) => fromBinary(schema, answer);
+  return (answer) => decodeBinary(schema, answer);
 }
 
 function pathOf({ parent, name }: { parent: { typeName: string }; name: string }): string {

@@ -1,5 +1,4 @@
-import type { BinaryReader } from '@bufbuild/protobuf/wire';
-import { readFields } from './read-fields.js';
+import type { ResponseHeader as Header } from './api/etcdserverpb/rpc_pb.js';
 
 /** The needed fields of etcd's `ResponseHeader`, which every response contains. */
 export type ResponseHeader = {
@@ -8,17 +7,6 @@ export type ResponseHeader = {
   readonly raftTerm: bigint;
 };
 
-/** Field numbers in proto/etcd. */
-const fields = { revision: 3, raftTerm: 4 } as const;
-
-export function readHeader(reader: BinaryReader, end: number): ResponseHeader {
-  let revision = 0;
-  let raftTerm = 0n;
-  readFields(reader, end, (field) => {
-    if (field === fields.revision) revision = Number(reader.int64());
-    else if (field === fields.raftTerm) raftTerm = BigInt(reader.uint64());
-    else return false;
-    return true;
-  });
-  return { revision, raftTerm };
+export function toHeader(header: Header | undefined): ResponseHeader {
+  return { revision: Number(header?.revision ?? 0n), raftTerm: header?.raftTerm ?? 0n };
 }

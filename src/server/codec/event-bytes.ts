@@ -1,6 +1,6 @@
-import { create, toBinary } from '@bufbuild/protobuf';
 import { SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
 import type { Event, EventBody } from '../../chat/context/types.js';
+import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { encodeEvent } from './encode.js';
 
 /** The tag of `resume_token`: field number and wire type. */
@@ -24,10 +24,7 @@ const encoded = new WeakMap<EventBody, Uint8Array>();
 export function eventBytes({ body, resumeToken }: Event): Buffer {
   let bytes = encoded.get(body);
   if (!bytes) {
-    bytes = toBinary(
-      SubscribeResponseSchema,
-      create(SubscribeResponseSchema, encodeEvent({ body, resumeToken: '' })),
-    );
+    bytes = encodeBinary(SubscribeResponseSchema, encodeEvent({ body, resumeToken: '' }));
     if (shared.has(body.type)) encoded.set(body, bytes);
   }
   // A resume token is ASCII, so its length is its size in bytes.

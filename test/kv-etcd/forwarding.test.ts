@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { batchLimits } from '../../src/storage/etcd/budgets.js';
+import { ForwardSupervisor } from '../../src/storage/etcd/forward-supervisor.js';
 import { Forwarding } from '../../src/storage/etcd/forwarding.js';
 import { bytes, put, range } from '../../src/storage/kv/contract/fixture.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
@@ -60,7 +61,7 @@ async function openNode() {
       return { signal: controller.signal, abort, answered: () => undefined, end: () => undefined };
     },
   };
-  const node = new Forwarding(line, group, leader);
+  const node = new Forwarding(line, group, new ForwardSupervisor(leader));
   return { there, wire, here, node, loseLeader: () => controllers.at(-1)?.abort('the leader has changed') };
 }
 

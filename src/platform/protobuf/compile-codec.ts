@@ -57,7 +57,9 @@ function compiler<T>(sourceOf: (type: DescMessage) => string): (type: DescMessag
   const compiled = new Map<DescMessage, T>();
   const compile = (type: DescMessage): T => {
     const nested = type.fields.flatMap(({ message, number }, i) =>
-      message ? [`let nested${number} = (...all) => (nested${number} = get(fields[${i}].message))(...all);`] : [],
+      message
+        ? [`let nested${number} = (...all) => (nested${number} = get(fields[${i}].message))(...all);`]
+        : [],
     );
     const own = type.fields.every(isSupported) ? sourceOf(type) : `() => { ${giveUp} }`;
     const source = `${nested.join('\n')}\nreturn ${own};`;
@@ -120,7 +122,9 @@ function decodeField(field: DescField): string {
   const branch = (code: string) => `case ${tagOf(field)}: { ${code} break; }`;
   if (field.fieldKind === 'list') {
     const push = `m.${name}.push(${value});`;
-    return branch(field.packed ? `const to = r.end(); while (r.at < to) ${push} if (r.at > to) ${giveUp}` : push);
+    return branch(
+      field.packed ? `const to = r.end(); while (r.at < to) ${push} if (r.at > to) ${giveUp}` : push,
+    );
   }
   // A message that occurs twice would have to be merged.
   if (oneof) {

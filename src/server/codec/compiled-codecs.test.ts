@@ -3,7 +3,11 @@ import { ScalarType, create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SendMessageRequestSchema, SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
-import { TxnRequestSchema, TxnResponseSchema, WatchResponseSchema } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
+import {
+  TxnRequestSchema,
+  TxnResponseSchema,
+  WatchResponseSchema,
+} from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import { decoderOf, encoderOf } from '../../platform/protobuf/compile-codec.js';
 import { WireReader } from '../../platform/protobuf/wire-reader.js';
@@ -68,22 +72,30 @@ it('agrees with the library on every message type, also for damaged input', () =
       expect(encodeBinary(type, message).toString('hex')).toBe(bytes.toString('hex'));
       const changed = Buffer.from(bytes);
       changed[place % bytes.length] = byte;
-      for (const input of [bytes, changed, bytes.subarray(0, place % bytes.length), Buffer.concat([bytes, bytes])])
+      for (const input of [
+        bytes,
+        changed,
+        bytes.subarray(0, place % bytes.length),
+        Buffer.concat([bytes, bytes]),
+      ])
         expect(outcome(decodeBinary, type, input)).toStrictEqual(outcome(fromBinary, type, input));
     });
     fc.assert(property, { numRuns: 10 });
   }
 });
 
-it.each([0, 127, 128, 16_383, 16_384, 3_000_000])('handles an event of %i letters without the library', (length) => {
-  const value = { seq: 2n ** 63n, text: 'x'.repeat(length), createTime: { seconds: -1n } };
-  const event = create(SubscribeResponseSchema, { event: { case: 'message', value }, resumeToken: 'é' });
-  const writer = new WireWriter();
-  encoderOf(SubscribeResponseSchema)(writer, event);
-  const bytes = writer.finish();
-  expect(bytes.equals(toBinary(SubscribeResponseSchema, event))).toBe(true);
-  expect(decoderOf(SubscribeResponseSchema)(new WireReader(bytes), bytes.length, 0)).toEqual(event);
-});
+it.each([0, 127, 128, 16_383, 16_384, 3_000_000])(
+  'handles an event of %i letters without the library',
+  (length) => {
+    const value = { seq: 2n ** 63n, text: 'x'.repeat(length), createTime: { seconds: -1n } };
+    const event = create(SubscribeResponseSchema, { event: { case: 'message', value }, resumeToken: 'é' });
+    const writer = new WireWriter();
+    encoderOf(SubscribeResponseSchema)(writer, event);
+    const bytes = writer.finish();
+    expect(bytes.equals(toBinary(SubscribeResponseSchema, event))).toBe(true);
+    expect(decoderOf(SubscribeResponseSchema)(new WireReader(bytes), bytes.length, 0)).toEqual(event);
+  },
+);
 
 it('refuses a value that its field cannot hold, and leaves nothing of it in the next message', () => {
   expect(() => encodeBinary(SendMessageRequestSchema, { text: 'secret', knownSeq: -1n })).toThrow('uint64');

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { CommitRequestSchema, CommitResponseSchema } from '../../api/holdfast/internal/v1/node_pb.js';
 import { operationsVersion } from '../../chat/writer/forwarding/operation.js';
 import type { ForwardedOperation, ForwardedOutcome } from '../../chat/writer/forwarding/remote-writer.js';
-import type { ForwardOptions } from '../../storage/etcd/forwarding.js';
+import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
+import type { ForwardOptions } from '../../storage/etcd/forward-supervisor.js';
 import { sizeOf } from '../../storage/etcd/group-commit.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Commit, CommitResult } from '../../storage/kv/store.js';
@@ -59,6 +59,8 @@ export class ForwardingClient {
   /** The requests that have not been written to the stream yet. */
   private unsent = new Map<number, Waiting>();
   private count = 0;
+  /** The numbers of the requests that each signal gives up. */
+  private readonly bySignal = new WeakMap<AbortSignal, number[]>();
   /**
    * Time since which requests are unanswered and nothing has been received; undefined if no answer is
    * missing.
@@ -110,7 +112,7 @@ export class ForwardingClient {
   }
 
   /** Throws StoreError: UNAVAILABLE if the operation was not sent. */
-  async execute(operation: ForwardedOperation, options: ForwardOptions): Promise<ForwardedOutcome> {
+  execute(operation: ForwardedOperation, options: ForwardOptions): Promise<ForwardedOutcome> {
     return new Promise((resolve, reject) => this.submit({ operation, resolve, reject }, options));
   }
 
@@ -121,12 +123,21 @@ export class ForwardingClient {
     const waiting = { ...request, expires };
     this.waiting.set(number, waiting);
     this.silentSince ??= performance.now();
-    signal.addEventListener('abort', () => this.settle(number)?.reject(givenUp(String(signal.reason))), {
-      once: true,
-    });
+    this.watch(signal).push(number);
     // Send all requests of this turn of the event loop together.
     if (this.unsent.size === 0) setImmediate(() => this.send());
     this.unsent.set(number, waiting);
+  }
+
+  private watch(signal: AbortSignal): number[] {
+    const known = this.bySignal.get(signal);
+    if (known) return known;
+    const numbers: number[] = [];
+    this.bySignal.set(signal, numbers);
+    signal.addEventListener('abort', () => {
+      for (const number of numbers) this.settle(number)?.reject(givenUp(String(signal.reason)));
+    });
+    return numbers;
   }
 
   /**
@@ -200,7 +211,7 @@ export class ForwardingClient {
   }
 
   private take(bytes: Buffer): void {
-    const response = fromBinary(CommitResponseSchema, bytes);
+    const response = decodeBinary(CommitResponseSchema, bytes);
     const { nonce, proof, outcomes, leaving, clock } = response;
     this.takesOperations = response.operationsVersion === operationsVersion;
     this.clockAhead = clock - performance.now();
@@ -231,7 +242,7 @@ export class ForwardingClient {
   }
 
   private write(request: MessageInitShape<typeof CommitRequestSchema>): void {
-    this.stream.write(Buffer.from(toBinary(CommitRequestSchema, create(CommitRequestSchema, request))));
+    this.stream.write(encodeBinary(CommitRequestSchema, request));
   }
 
   /**

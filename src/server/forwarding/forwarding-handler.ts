@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { CommitRequestSchema, CommitResponseSchema } from '../../api/holdfast/internal/v1/node_pb.js';
 import type {
@@ -11,6 +10,7 @@ import type {
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { operationsVersion } from '../../chat/writer/forwarding/operation.js';
 import type { ForwardedOutcome } from '../../chat/writer/forwarding/remote-writer.js';
+import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { CommitResult } from '../../storage/kv/store.js';
 import { decodeCommit, encodeOutcome } from './forwarded-commits.js';
@@ -42,7 +42,7 @@ export class ForwardingHandler {
   ) {}
 
   take(bytes: Buffer): void {
-    const { nonce, proof, commits, operations } = fromBinary(CommitRequestSchema, bytes);
+    const { nonce, proof, commits, operations } = decodeBinary(CommitRequestSchema, bytes);
     if (!this.other) {
       if (nonce.length !== nonceBytes) throw new ChatError('TOKEN_MALFORMED');
       this.other = nonce;
@@ -114,11 +114,11 @@ export class ForwardingHandler {
 
   private tell(response: MessageInitShape<typeof CommitResponseSchema>): void {
     const version = this.store.writer?.() ? operationsVersion : 0;
-    const message = create(CommitResponseSchema, {
+    const message = encodeBinary(CommitResponseSchema, {
       ...response,
       operationsVersion: version,
       clock: this.now(),
     });
-    this.answer(Buffer.from(toBinary(CommitResponseSchema, message)));
+    this.answer(message);
   }
 }

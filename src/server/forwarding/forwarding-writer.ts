@@ -3,7 +3,7 @@ import type {
   ForwardedOutcome,
   RemoteWriter,
 } from '../../chat/writer/forwarding/remote-writer.js';
-import type { ForwardOptions } from '../../storage/etcd/forwarding.js';
+import type { ForwardOptions } from '../../storage/etcd/forward-supervisor.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ForwardingClient } from './forwarding-client.js';
 
@@ -19,7 +19,7 @@ export class ForwardingWriter implements RemoteWriter {
 
   async forward(operation: ForwardedOperation): Promise<ForwardedOutcome> {
     try {
-      return await this.supervise(async (options) => this.line.execute(operation, options));
+      return await this.supervise((options) => this.line.execute(operation, options));
     } catch (error) {
       const notSent = error instanceof StoreError && error.code === 'UNAVAILABLE';
       return { status: notSent ? 'declined' : 'unknown', epoch: 0, revision: 0 };

@@ -1,6 +1,7 @@
 import { status } from '@grpc/grpc-js';
 import type { ServiceError } from '@grpc/grpc-js';
-import type { ForwardOptions, LeaderNode } from '../../storage/etcd/forwarding.js';
+import type { ForwardOptions } from '../../storage/etcd/forward-supervisor.js';
+import type { LeaderNode } from '../../storage/etcd/forwarding.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Commit, CommitResult } from '../../storage/kv/store.js';
 import type { NodeAddress, NodeClient } from '../peers/node-client.js';

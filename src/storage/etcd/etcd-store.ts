@@ -24,8 +24,10 @@ import { validateCommit, validateRange, validateRead } from '../kv/validate.js';
 import { BatchedReads } from './batched-reads.js';
 import { budgets } from './budgets.js';
 import { EtcdFeed } from './etcd-feed.js';
-import { Forwarding, supervise } from './forwarding.js';
-import type { ForwardOptions, LeaderNode } from './forwarding.js';
+import { ForwardSupervisor } from './forward-supervisor.js';
+import type { ForwardOptions } from './forward-supervisor.js';
+import { Forwarding } from './forwarding.js';
+import type { LeaderNode } from './forwarding.js';
 import { GroupCommit } from './group-commit.js';
 import type { BatchReport } from './group-commit.js';
 import { Keyspace } from './keyspace.js';
@@ -68,6 +70,7 @@ export class EtcdStore implements Store {
   private readonly space: Space;
   private readonly group: GroupCommit;
   private readonly forwarding: Forwarding | undefined;
+  private readonly supervisor: ForwardSupervisor;
   private readonly feed: EtcdFeed;
   private readonly keyspace: Keyspace;
   private readonly client: EtcdClient;
@@ -87,7 +90,8 @@ export class EtcdStore implements Store {
       observe: options.observe ?? (() => undefined),
     });
     const { leaderNode } = options;
-    this.forwarding = leaderNode && new Forwarding(leaderNode, this.group, this.leader);
+    this.supervisor = new ForwardSupervisor(this.leader);
+    this.forwarding = leaderNode && new Forwarding(leaderNode, this.group, this.supervisor);
     this.feed = new EtcdFeed({
       client,
       keyspace: this.keyspace,
@@ -191,7 +195,7 @@ export class EtcdStore implements Store {
     return (await this.track(counting)).count;
   }
 
-  async commit(commit: Commit, options: RequestOptions = {}): Promise<CommitResult> {
+  commit(commit: Commit, options: RequestOptions = {}): Promise<CommitResult> {
     return this.commitWith((one) => (this.forwarding ?? this.group).submit(one), commit, options);
   }
 
@@ -208,8 +212,8 @@ export class EtcdStore implements Store {
   }
 
   /** Runs another request to the leader's node under the limits of a forwarded commit. */
-  async supervise<T>(request: (options: ForwardOptions) => Promise<T>): Promise<T> {
-    return supervise(this.leader, request);
+  supervise<T>(request: (options: ForwardOptions) => Promise<T>): Promise<T> {
+    return this.supervisor.run(request);
   }
 
   private async commitWith(
@@ -225,14 +229,15 @@ export class EtcdStore implements Store {
     }
     this.space.require(commit);
     const { signal } = options;
+    if (!signal) return await submit(commit);
     return new Promise((resolve, reject) => {
       const onAbort = () => {
         reject(new StoreError('UNKNOWN_OUTCOME', 'the wait for a commit was given up'));
       };
-      signal?.addEventListener('abort', onAbort, { once: true });
+      signal.addEventListener('abort', onAbort, { once: true });
       submit(commit)
         .then(resolve, reject)
-        .finally(() => signal?.removeEventListener('abort', onAbort));
+        .finally(() => signal.removeEventListener('abort', onAbort));
     });
   }
 

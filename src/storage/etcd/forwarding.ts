@@ -1,16 +1,9 @@
 import { StoreError } from '../kv/store-error.js';
 import type { Commit, CommitResult } from '../kv/store.js';
 import { batchLimits, budgets } from './budgets.js';
+import type { ForwardOptions, ForwardSupervisor } from './forward-supervisor.js';
 import { sizeOf } from './group-commit.js';
 import type { GroupCommit } from './group-commit.js';
-import type { LeaderWatch } from './leader-watch.js';
-
-export type ForwardOptions = {
-  /** Deadline of the commit, from `performance.now`. */
-  readonly expires: number;
-  /** Ends the wait for the result. */
-  readonly signal: AbortSignal;
-};
 
 /** The node whose member is the leader. It combines the commits of all nodes in batches. */
 export interface LeaderNode {
@@ -31,7 +24,7 @@ export class Forwarding {
   constructor(
     private readonly node: LeaderNode,
     private readonly group: Pick<GroupCommit, 'submit'>,
-    private readonly leader: Pick<LeaderWatch, 'begin'>,
+    private readonly supervisor: ForwardSupervisor,
   ) {}
 
   async submit(commit: Commit): Promise<CommitResult> {
@@ -53,28 +46,11 @@ export class Forwarding {
   private async forward(commit: Commit): Promise<CommitResult> {
     const expires = performance.now() + budgets.commit;
     try {
-      return await supervise(this.leader, async (options) => this.node.commit(commit, options));
+      return await this.supervisor.run((options) => this.node.commit(commit, options));
     } catch (error) {
       if (!(error instanceof StoreError) || (error.code !== 'UNAVAILABLE' && error.code !== 'CLOSED'))
         throw error;
     }
     return this.group.submit(commit, expires);
-  }
-}
-
-/** Gives a request to the leader's node the time of a commit, and aborts it if the leader changes or is lost. */
-export async function supervise<T>(
-  leader: Pick<LeaderWatch, 'begin'>,
-  request: (options: ForwardOptions) => Promise<T>,
-): Promise<T> {
-  // `answered` is never called, because an answer from the leader's node says nothing about this node's own
-  // member.
-  const call = leader.begin();
-  const timer = setTimeout(call.abort, budgets.commit);
-  try {
-    return await request({ expires: performance.now() + budgets.commit, signal: call.signal });
-  } finally {
-    clearTimeout(timer);
-    call.end();
   }
 }

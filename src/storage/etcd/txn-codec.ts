@@ -1,6 +1,14 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { Compare_CompareTarget, TxnRequestSchema, TxnResponseSchema } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import type { CompareSchema, RequestOpSchema, TxnRequest } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
+import {
+  Compare_CompareTarget,
+  TxnRequestSchema,
+  TxnResponseSchema,
+} from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
+import type {
+  CompareSchema,
+  RequestOpSchema,
+  TxnRequest,
+} from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import { toHeader } from '../../cluster/etcd-client/response-header.js';
 import type { ResponseHeader } from '../../cluster/etcd-client/response-header.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
@@ -85,5 +93,9 @@ function comparison({ key, revision }: Check, keyspace: Keyspace): MessageInitSh
   // etcd treats a missing key as one with revision 0.
   const held = revision !== null && Number.isSafeInteger(revision) && revision > 0;
   const value = BigInt(revision === null ? 0 : held ? revision : neverHeld);
-  return { target: Compare_CompareTarget.MOD, key: keyspace.toEtcd(key), targetUnion: { case: 'modRevision', value } };
+  return {
+    target: Compare_CompareTarget.MOD,
+    key: keyspace.toEtcd(key),
+    targetUnion: { case: 'modRevision', value },
+  };
 }

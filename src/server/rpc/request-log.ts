@@ -38,29 +38,38 @@ const watchedReasons = [
   'BOT_TOO_FAST',
 ];
 
+/** The numbers of a method. They reach the metrics when those are read, which spares each call the look-up of labels. */
+type Tally = {
+  readonly labels: { readonly method: string };
+  readonly isTimed: boolean;
+  running: number;
+  /** Since the metrics were last read. */
+  succeeded: number;
+};
+
 /** A running call. Exactly one of its methods has to be called at its end. */
 export class RunningRequest {
   private readonly started = performance.now();
 
   constructor(
     private readonly log: RequestLog,
-    private readonly method: string,
+    private readonly tally: Tally,
   ) {}
 
   /** Counts an event that was passed to the caller's stream. */
   hand(): void {
-    this.log.events.inc();
+    this.log.newEvents += 1;
   }
 
   succeed(): void {
-    this.log.end(this.method, 'OK', this.started);
+    this.log.end(this.tally, 'OK', this.started);
   }
 
   /** Returns the answer for the caller. `address`: the address of the caller. */
   fail(error: unknown, address?: () => string | undefined): Refusal {
     const refusal = Refusal.from(error);
-    this.log.tell(error, refusal, { method: this.method, address });
-    this.log.end(this.method, refusal.error.code, this.started);
+    this.log.tell(error, refusal, { method: this.tally.labels.method, address });
+    this.log.end(this.tally, refusal.error.code, this.started);
     return refusal;
   }
 }
@@ -68,11 +77,20 @@ export class RunningRequest {
 /** Counts, measures and logs calls, without their contents. */
 export class RequestLog {
   readonly registry = new Registry();
-  private readonly calls = new Counter({
+  /** Events since the metrics were last read. */
+  newEvents = 0;
+  private readonly tallies = new Map<string, Tally>();
+  private readonly calls: Counter = new Counter({
     name: 'holdfast_calls_total',
     help: 'Calls that have ended, by method and status',
     labelNames: ['method', 'status'] as const,
     registers: [this.registry],
+    collect: () => {
+      for (const tally of this.tallies.values()) {
+        if (tally.succeeded > 0) this.calls.inc({ ...tally.labels, status: 'OK' }, tally.succeeded);
+        tally.succeeded = 0;
+      }
+    },
   });
   private readonly seconds = new Histogram({
     name: 'holdfast_call_seconds',
@@ -81,11 +99,14 @@ export class RequestLog {
     buckets: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5],
     registers: [this.registry],
   });
-  private readonly running = new Gauge({
+  private readonly running: Gauge = new Gauge({
     name: 'holdfast_calls_running',
     help: 'Calls under way by method; Subscribe: open streams',
     labelNames: ['method'] as const,
     registers: [this.registry],
+    collect: () => {
+      for (const { labels, running } of this.tallies.values()) this.running.set(labels, running);
+    },
   });
 
   private readonly refusals = new Counter({
@@ -95,10 +116,14 @@ export class RequestLog {
     registers: [this.registry],
   });
 
-  readonly events = new Counter({
+  private readonly events: Counter = new Counter({
     name: 'holdfast_events_total',
     help: 'Events sent to subscribers of this node; a message to a group counts once for each subscriber',
     registers: [this.registry],
+    collect: () => {
+      this.events.inc(this.newEvents);
+      this.newEvents = 0;
+    },
   });
 
   readonly exchanges = new Gauge({
@@ -117,16 +142,23 @@ export class RequestLog {
   }
 
   begin(method: string): RunningRequest {
-    this.running.inc({ method });
-    return new RunningRequest(this, method);
+    let tally = this.tallies.get(method);
+    if (!tally) {
+      tally = { labels: { method }, isTimed: !streams.has(method), running: 0, succeeded: 0 };
+      this.tallies.set(method, tally);
+    }
+    tally.running += 1;
+    return new RunningRequest(this, tally);
   }
 
   /** `started`: start of the call, from `performance.now`. */
-  end(method: string, status: string, started: number): void {
+  end(tally: Tally, status: string, started: number): void {
     const seconds = (performance.now() - started) / 1_000;
-    this.running.dec({ method });
-    this.calls.inc({ method, status });
-    if (!streams.has(method)) this.seconds.observe({ method }, seconds);
+    const { method } = tally.labels;
+    tally.running -= 1;
+    if (status === 'OK') tally.succeeded += 1;
+    else this.calls.inc({ method, status });
+    if (tally.isTimed) this.seconds.observe(tally.labels, seconds);
     if (this.logger.isLevelEnabled('debug')) this.logger.debug({ method, status, seconds }, 'call');
   }
 

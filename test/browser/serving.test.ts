@@ -99,7 +99,7 @@ it('lets the page do nothing but what it is for', async () => {
     "media-src 'self' blob: https://a.example http://b.example:81 http://*:82",
     "font-src 'self'",
     "manifest-src 'self'",
-    "connect-src 'self' https://a.example http://b.example:81 http://*:82",
+    "connect-src 'self' https://a.example http://b.example:81 http://*:82 wss://a.example ws://b.example:81 ws://*:82",
     "base-uri 'none'",
     "form-action 'none'",
     "frame-ancestors 'none'",

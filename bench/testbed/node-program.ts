@@ -28,7 +28,7 @@ export async function startProgram(url: URL): Promise<Program> {
 }
 
 /** Starts one of the programs in `floors/`. Resolves once it listens. */
-export async function startFloor(name: 'http2' | 'grpc'): Promise<Listening> {
+export async function startFloor(name: 'http2' | 'grpc' | 'websocket'): Promise<Listening> {
   const program = await startProgram(new URL(`../floors/${name}-program.js`, import.meta.url));
   const [, address = ''] = await program.printed(/listens on (\S+)/);
   return { address, program, stop: () => stopProgram(program) };

@@ -8,12 +8,18 @@ const perProgram = 5_000;
 /** The answer of a process: its number of open subscriptions, and the bytes that they have received. */
 type Answer = { readonly open: number; readonly bytes: number };
 
+/** `stream`: a gRPC stream of its own. The others are an exchange, over gRPC or a WebSocket. */
+export type SubscriberTransport = 'stream' | 'exchange' | 'websocket';
+
 export class Subscribers {
   private programs: Program[] = [];
   private opened = 0;
 
   /** `address`: HOST:PORT of the server. */
-  constructor(private readonly address: string) {}
+  constructor(
+    private readonly address: string,
+    private readonly transport: SubscriberTransport = 'stream',
+  ) {}
 
   get count(): number {
     return this.opened;
@@ -29,7 +35,7 @@ export class Subscribers {
       const program = await startProgram(new URL('subscribers-program.js', import.meta.url));
       this.programs.push(program);
       await program.printed(/ready/);
-      await program.ask({ address: this.address, tokens: part, live });
+      await program.ask({ address: this.address, tokens: part, live, transport: this.transport });
       this.opened += part.length;
     }
   }

@@ -92,7 +92,9 @@ it('speaks gRPC, and HTTPS over HTTP/2 and HTTP/1.1, and nothing in plain text',
   const page = await askHttp2(session, { ':path': '/' });
   expect(session.alpnProtocol).toBe('h2');
   expect(page[':status']).toBe(200);
-  expect(page['content-security-policy']).toContain(`connect-src 'self' ${webAddress} ${webAddress.replace('https', 'wss')};`);
+  expect(page['content-security-policy']).toContain(
+    `connect-src 'self' ${webAddress} ${webAddress.replace('https', 'wss')};`,
+  );
   const preflight = await askHttp2(session, {
     ':method': 'OPTIONS',
     ':path': '/holdfast.v1.SessionService/Login',

@@ -43,7 +43,10 @@ export function acceptWebSocket(
   address: string,
 ): void {
   const { socket, headers } = request;
-  handshakes ??= new (createRequire(import.meta.url)('ws') as typeof library).WebSocketServer(options);
+  if (!handshakes) {
+    const { WebSocketServer } = createRequire(import.meta.url)('ws') as typeof library;
+    handshakes = new WebSocketServer(options);
+  }
   handshakes.handleUpgrade(request, socket, head, (webSocket) => {
     const peer = { address, userAgent: headers['user-agent'] ?? '' };
     const transport = new WebSocketTransport(webSocket, socket, exchanges, peer);

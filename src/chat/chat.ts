@@ -33,6 +33,7 @@ import type { Packer } from './packs/packer.js';
 import type { Profiles } from './people/profiles.js';
 import type { LiveSignals } from './presence/live-signals.js';
 import type { LegalHolds } from './retention/legal-holds.js';
+import type { RowMerger } from './row-merging/row-merger.js';
 import type { SavedMessages } from './saved-messages/saved-messages.js';
 import type { ScheduledJob } from './scheduled-messages/scheduled-job.js';
 import type { ScheduledStore } from './scheduled-messages/scheduled-store.js';
@@ -84,6 +85,8 @@ export interface Chat {
   readonly files: Files;
   /** Packs old messages now. A started node does this by itself. */
   readonly packer: Pick<Packer, 'survey' | 'follow'>;
+  /** Merges read positions and change logs now. A started node does this by itself. */
+  readonly rowMerger: Pick<RowMerger, 'round'>;
   /** Copies the files and packs that this node is known to lack, without waiting for the next attempt. */
   repairCopies(): void;
   readonly executeForwarded: ExecuteForwarded;

@@ -39,6 +39,7 @@ import type { LiveShare } from './presence/live-signals.js';
 import { PresenceTracker } from './presence/presence-tracker.js';
 import { createRetention } from './retention/create-retention.js';
 import type { RetentionOptions } from './retention/retention.js';
+import { RowMerger } from './row-merging/row-merger.js';
 import { SavedStore } from './saved-messages/saved-store.js';
 import { createScheduledMessages } from './scheduled-messages/create-scheduled-messages.js';
 import { createSearch } from './search/create-search.js';
@@ -141,6 +142,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   // The reconciler and the packer use the plain store. All others read packed messages through `packs.store`.
   const blobReconciler = new BlobReconciler(given, fileOptions.contents, options.files?.reconciler);
   const packs = new Packs(given, fileOptions.contents, options.packs ?? {});
+  const rowMerger = new RowMerger(given, options.packs);
   const chunkFetcher = new ChunkFetcher(
     fileOptions.contents,
     () => blobReconciler.hurry(),
@@ -208,6 +210,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     threads: core.threads,
     files,
     packer: packs.packer,
+    rowMerger,
     executeForwarded: async (forwarded, isExpired) =>
       core.writers.get(forwarded.conversationId).executeForwarded(forwarded, isExpired),
     repairCopies: () => blobReconciler.retry(),
@@ -238,6 +241,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       retention.start();
       if (options.files) blobReconciler.start();
       if (options.files) await packs.start();
+      if (options.files) rowMerger.start();
       if (options.search?.index) indexer.start(incarnation);
       notifications.pushJob?.start();
       hookJob?.start();
@@ -264,6 +268,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         core.signInLog.close(),
         blobReconciler.close(),
         packs.close(),
+        rowMerger.close(),
         indexer.close(),
         notifications.pushJob?.close(),
         hookJob?.close(),

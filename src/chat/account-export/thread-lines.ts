@@ -1,6 +1,6 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
-import { threadRecords } from '../records/thread-records.js';
+import { readAllPositions } from '../message-log/thread-positions.js';
 import { readRange } from '../store-access/read-all.js';
 import { threadKeys } from '../store-keys/thread-keys.js';
 
@@ -16,12 +16,8 @@ export async function threadLines(
 ): Promise<readonly object[]> {
   const follows =
     number !== undefined && number > 0 ? await readRange(store, threadKeys.follows(id, number)) : [];
-  const positions = await readRange(store, threadKeys.positions(accountId, id));
-  if (follows.length + positions.length === 0) return [];
+  const read = await readAllPositions(store, accountId, id);
+  if (follows.length + read.length === 0) return [];
   const followed = follows.map(({ key }) => decodeKey(key)[4]);
-  const read = positions.map(({ key, value }) => [
-    decodeKey(key)[4],
-    threadRecords.position.decode(value).readSeq,
-  ]);
   return [{ type: 'threads', conversation_id: id, followed, read }];
 }

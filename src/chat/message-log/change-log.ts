@@ -1,9 +1,10 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, ReadRequest, Revision, Store, Write } from '../../storage/kv/store.js';
+import type { ReadRequest, Revision, Store, Write } from '../../storage/kv/store.js';
 import type { ChangeRecord } from '../records/change-records.js';
 import { records } from '../records/records.js';
 import { keys } from '../store-keys/keys.js';
+import { changeBlockOf, decodeMergedChanges, toChangeEntry } from './change-entries.js';
+import type { ChangeEntry } from './change-entries.js';
 
 /**
  * The change log of a conversation says which messages were deleted for everyone, edited, pinned or reacted to, in that
@@ -17,9 +18,6 @@ const logLength = 10_000;
 /** Maximum number of missed entries that a client gets. With more, reading the conversation again is less work. */
 const mostTold = 1_000;
 const firstLook = 64;
-
-/** An entry of the change log. */
-export type ChangeEntry = ChangeRecord & { readonly number: number; readonly revision: Revision };
 
 /** The writes that add an entry. `number`: one more than the number of the last entry. */
 export function logWrites(id: string, number: number, record: ChangeRecord): readonly Write[] {
@@ -37,7 +35,17 @@ export async function readLog(
   last = Number.MAX_SAFE_INTEGER - 1,
 ): Promise<readonly ChangeEntry[]> {
   const range = { start: keys.deletion(id, after + 1), end: keys.deletion(id, last + 1) };
-  return ((await store.read([range])).results[0] ?? []).map(toChangeEntry);
+  return (await readEntries(store, id, [range], after + 1, last)).slice(0, limits.readEntries);
+}
+
+/** Reads all entries from one snapshot. `last`: the number of the last one. */
+export async function readWholeLog(store: Pick<Store, 'read'>, id: string, last: number): Promise<readonly ChangeEntry[]> {
+  return last === 0 ? [] : readTail(store, id, oldestLogged(last), last);
+}
+
+/** The lowest number that a log still covers. `last`: the number of its last entry. */
+export function oldestLogged(last: number): number {
+  return Math.max(1, last - logLength + 1);
 }
 
 /** Whether the log still has every entry after the number `after`. */
@@ -55,7 +63,7 @@ export async function changesSince(
   last: number,
   since: Revision,
 ): Promise<readonly ChangeEntry[] | undefined> {
-  const oldest = Math.max(1, last - logLength + 1);
+  const oldest = oldestLogged(last);
   for (let length = firstLook; ; length *= 8) {
     const from = Math.max(oldest, last - length + 1);
     const entries = await readTail(store, id, from, last);
@@ -85,9 +93,25 @@ async function readTail(
     const end = next > last ? Number.MAX_SAFE_INTEGER : next;
     ranges.push({ start: keys.deletion(id, start), end: keys.deletion(id, end) });
   }
-  return (await store.read(ranges)).results.flat().map(toChangeEntry);
+  return readEntries(store, id, ranges, from, Number.MAX_SAFE_INTEGER);
 }
 
-function toChangeEntry({ key, value, revision }: Entry): ChangeEntry {
-  return { ...records.deletion.decode(value), number: decodeKey(key)[3] as number, revision };
+/** Reads these ranges of single rows, and the merged entries with from <= number <= last, in order. */
+async function readEntries(
+  store: Pick<Store, 'read'>,
+  id: string,
+  ranges: readonly ReadRequest[],
+  from: number,
+  last: number,
+): Promise<readonly ChangeEntry[]> {
+  const blocks = { start: keys.mergedChanges(id, changeBlockOf(from)), end: keys.mergedChanges(id, changeBlockOf(last) + 1) };
+  const [merged = [], ...rows] = (await store.read([blocks, ...ranges])).results;
+  const single = rows.flat().map(toChangeEntry);
+  if (merged.length === 0) return single;
+  const entries = [...merged.flatMap(decodeMergedChanges), ...single]
+    .filter(({ number }) => number >= from && number <= last)
+    .sort((a, b) => a.number - b.number);
+  // A merged row keeps the entries that later ones have replaced.
+  const latest = new Map(entries.filter(({ changed }) => changed).map(({ seqs, number }) => [seqs[0], number]));
+  return entries.filter(({ changed, seqs, number }) => !changed || latest.get(seqs[0]) === number);
 }

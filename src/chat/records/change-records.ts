@@ -1,13 +1,22 @@
 import type { Time } from '../context/types.js';
 import { defineRecord, kinds } from './record.js';
 
-const { text, number, flag, listOf } = kinds;
+const { text, number, flag, listOf, maybe } = kinds;
 
 /**
  * Partition conversation: an entry of the change log. It names messages that were deleted for everyone or, since
  * schema 3, one message that was changed in another way. It does not say how.
  */
 export type ChangeRecord = { readonly seqs: readonly number[]; readonly changed: boolean };
+
+/** Partition conversation: many entries of the change log. `numbers`, `revisions` and `seqs` are deltas. */
+export type MergedChangesRecord = {
+  readonly numbers: readonly number[];
+  readonly revisions: readonly number[];
+  /** How many of `seqs` each entry has deleted; null: it has changed one. */
+  readonly deleted: readonly (number | null)[];
+  readonly seqs: readonly number[];
+};
 
 /** Partition conversation: the edits, reactions and pin of a message. Missing if it has none. */
 export type AnnotationRecord = {
@@ -46,6 +55,7 @@ export const changeRecords = {
     { seqs: listOf(number), changed: flag },
     { changed: { since: 2, before: false } },
   ),
+  mergedChanges: defineRecord<MergedChangesRecord>('list of changes', 1, { numbers: listOf(number), revisions: listOf(number), deleted: listOf(maybe(number)), seqs: listOf(number) }),
   annotation: defineRecord<AnnotationRecord>('change of a message', 1, {
     entry: number,
     versions: number,

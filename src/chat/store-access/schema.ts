@@ -25,6 +25,7 @@ export const firstSchemaWith = {
   suspensions: 6,
   extendedScheduledIds: 6,
   forwarding: 6,
+  mergedRows: 6,
   acme: 6,
   scheduledBackups: 6,
 } as const;

@@ -42,4 +42,7 @@ export const threadKeys = {
     start: threadKeys.position(accountId, groupId, from),
     end: threadKeys.position(accountId, groupId, to),
   }),
+  allPositions: (accountId: string): KeyRange => rangeOf(['u', accountId, 'tp']),
+  mergedPositions: (accountId: string, groupId: string, block: number): Key => encodeKey(['u', accountId, 'tm', groupId, block]),
+  allMergedPositions: (accountId: string, groupId: string): KeyRange => rangeOf(['u', accountId, 'tm', groupId]),
 };

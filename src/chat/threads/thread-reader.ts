@@ -9,6 +9,7 @@ import type { OwnGroup } from '../membership/own-groups.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
 import { repliesAmong, firstReplies, lastReplies } from '../message-log/reply-rows.js';
 import type { Reply, ReplySpan } from '../message-log/reply-rows.js';
+import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
 import { closedBetween, intersection, isReadable } from '../records/readable-ranges.js';
 import { noReplies, tailLength, threadRecords } from '../records/thread-records.js';
 import type { ThreadRecord } from '../records/thread-records.js';
@@ -69,27 +70,26 @@ export class ThreadReader {
   /** In the order of `roots`, without messages for which no thread was begun. */
   async read(roots: readonly number[]): Promise<OwnThread[]> {
     const { id, access } = this.own;
-    const results = await readAll(
-      this.store,
-      roots.flatMap((root) => [
+    const results = await readAll(this.store, [
+      ...roots.flatMap((root) => [
         { key: threadKeys.thread(id, root) },
         { key: threadKeys.follow(id, access.self, root) },
-        { key: threadKeys.position(access.member.accountId, id, root) },
       ]),
-    );
+      ...positionRequests(access.member.accountId, id, roots),
+    ]);
+    const positions = decodePositions(results.slice(2 * roots.length).flat());
     return roots.flatMap((root, i) => {
-      const row = results[3 * i]?.[0];
-      return row ? [this.decode(root, row, results[3 * i + 1]?.[0], results[3 * i + 2]?.[0])] : [];
+      const row = results[2 * i]?.[0];
+      return row ? [this.decode(root, row, results[2 * i + 1]?.[0], positions.get(root))] : [];
     });
   }
 
   /** Without `row`: a message for which no thread was begun. */
-  decode(root: number, row?: Entry, follow?: Entry, position?: Entry): OwnThread {
+  decode(root: number, row?: Entry, follow?: Entry, position = 0): OwnThread {
     const { entry, access } = this.own;
     if (row && row.revision > access.headRevision) this.isDoubtful = true;
     const since = follow ? threadRecords.follow.decode(follow.value).since : 0;
-    const stored = position ? threadRecords.position.decode(position.value).readSeq : 0;
-    const read = this.planned?.root === root ? this.planned.readSeq : stored;
+    const read = this.planned?.root === root ? this.planned.readSeq : position;
     return {
       root,
       row: row ? threadRecords.thread.decode(row.value) : noReplies,

@@ -9,6 +9,7 @@ import type { Accesses } from '../membership/access.js';
 import { encodeGroupEntry } from '../membership/conversation-entries.js';
 import { readMessage } from '../message-log/message-log.js';
 import { firstReplies, lastReplies } from '../message-log/reply-rows.js';
+import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { maxPageSize, Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
@@ -98,8 +99,8 @@ export class ThreadStore implements Threads {
       const { own } = await this.find(reader, threadSeq);
       if (seq > reader.own.access.head.seq) throw new ChatError('MESSAGE_NOT_FOUND');
       const key = threadKeys.position(accountId, id, own.root);
-      const stored = (await store.read([{ key }])).results[0]?.[0];
-      const before = stored ? threadRecords.position.decode(stored.value).readSeq : own.root;
+      const { results } = await store.read(positionRequests(accountId, id, [own.root]));
+      const before = decodePositions(results.flat()).get(own.root) ?? own.root;
       if (seq <= before || own.row === noReplies) return own.root;
       // The entry is written too: its revision tells streams that catch up, and orders the member's devices.
       const entry = keys.groupEntry(accountId, id);

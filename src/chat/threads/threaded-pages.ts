@@ -9,6 +9,7 @@ import type { Accesses } from '../membership/access.js';
 import { annotationRequests, decodeAnnotations } from '../message-log/annotations.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { Stretch } from '../message-log/message-log.js';
+import { decodePositions, positionRanges } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { isReadable, readableFrom, readableUpTo } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
@@ -101,17 +102,17 @@ export class ThreadedPages {
       hiddenRange(accountId, id, from, to),
       threadKeys.threads(id, from, to),
       threadKeys.follows(id, before.self, from, to),
-      threadKeys.positions(accountId, id, from, to),
+      ...positionRanges(accountId, id, from, to),
       ...requests,
     ]);
     const access = this.accesses.decode(accountId, id, beside);
     if (!access) throw new ChatError('CONVERSATION_NOT_FOUND');
-    const [marks = [], rows = [], follows = [], positions = [], ...changes] = beside.slice(about.length);
+    const [marks = [], rows = [], follows = [], positions = [], merged = [], ...changes] = beside.slice(about.length);
     const hidden = byNumber(marks, 4);
     const shown = messages
       .flat()
       .filter(({ seq, record }) => !hidden.has(seq) && !isAside(record) && isReadable(access.readable, seq));
-    const [followed, read] = [byNumber(follows, 4), byNumber(positions, 4)];
+    const [followed, read] = [byNumber(follows, 4), decodePositions([...positions, ...merged])];
     return {
       messages: await this.views.show(access, shown, await decodeAnnotations(this.store, requests, changes)),
       threads: [...byNumber(rows, 3)].map(([root, row]) =>

@@ -7,6 +7,7 @@ import type { Access, Accesses, GroupAccess } from '../membership/access.js';
 import { isBlocking } from '../membership/direct-heads.js';
 import { memberPages } from '../membership/member-pages.js';
 import { receiptsFor } from '../membership/read-receipt-settings.js';
+import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { foldUsername } from '../people/username.js';
 import type { MemberRecord } from '../records/group-records.js';
@@ -15,7 +16,6 @@ import { records } from '../records/records.js';
 import type { MessageRecord } from '../records/records.js';
 import { readAll } from '../store-access/read-all.js';
 import { keys } from '../store-keys/keys.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
 
 /** Number of readers whose names are returned. */
 const named = 50;
@@ -144,15 +144,15 @@ export class ReadReceiptStore {
       this.store,
       thread === 0
         ? []
-        : members.map(({ accountId }) => ({ key: threadKeys.position(accountId, id, thread) })),
+        : members.flatMap(({ accountId }) => positionRequests(accountId, id, [thread])),
     );
     return members.filter((_, i) => {
-      const [entry, position] = [entries[i]?.[0], positions[i]?.[0]];
+      const entry = entries[i]?.[0];
       if (!entry) return false;
       const { readSeq, answersRead } = records.groupEntry.decode(entry.value);
       // An answer is read where it is shown.
       if ((thread === 0 || alsoToGroup ? readSeq : answersRead) >= seq) return true;
-      return position !== undefined && records.position.decode(position.value).readSeq >= seq;
+      return (decodePositions(positions.slice(2 * i, 2 * i + 2).flat()).get(thread) ?? 0) >= seq;
     });
   }
 

@@ -1,9 +1,6 @@
-import { surelyLogged } from '../../../chat/message-log/change-log.js';
+import { readWholeLog, surelyLogged } from '../../../chat/message-log/change-log.js';
 import { readMessages } from '../../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../../chat/message-log/message-log.js';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
 import { corrupt } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { LineOf } from '../format/export-line.js';
@@ -40,10 +37,8 @@ export async function* deletionLines(
   last: number,
 ): AsyncGenerator<LineOf<'deletion'>, number> {
   let number = 0;
-  for await (const { key, value } of reader.entries(keys.deletions(id))) {
-    const { seqs, changed } = records.deletion.decode(value);
+  for (const { seqs, changed, number: stored } of await readWholeLog(reader, id, last)) {
     if (changed) continue;
-    const stored = Number(decodeKey(key)[3]);
     // The log may have lost its beginning. Its deletions then get higher numbers than those of any complete
     // log.
     const first = last > surelyLogged ? Math.max(stored, surelyLogged + 1) : stored;

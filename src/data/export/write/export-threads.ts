@@ -1,3 +1,4 @@
+import { readAllPositions } from '../../../chat/message-log/thread-positions.js';
 import type { MessageRecord } from '../../../chat/records/records.js';
 import { threadRecords } from '../../../chat/records/thread-records.js';
 import { threadKeys } from '../../../chat/store-keys/thread-keys.js';
@@ -46,19 +47,9 @@ export async function* exportPositions(
   accountId: string,
   id: string,
 ): AsyncGenerator<LineOf<'thread_positions'>> {
-  const range = threadKeys.positions(accountId, id);
-  let positions: [number, number][] = [];
-  const line = () => ({
-    type: 'thread_positions' as const,
-    account_id: accountId,
-    conversation_id: id,
-    positions,
-  });
-  for await (const { key, value } of reader.entries(range)) {
-    positions.push([Number(decodeKey(key)[4]), threadRecords.position.decode(value).readSeq]);
-    if (positions.length < threadsTogether) continue;
-    yield line();
-    positions = [];
+  const all = await readAllPositions(reader, accountId, id);
+  for (let at = 0; at < all.length; at += threadsTogether) {
+    const positions = all.slice(at, at + threadsTogether);
+    yield { type: 'thread_positions', account_id: accountId, conversation_id: id, positions };
   }
-  if (positions.length > 0) yield line();
 }

@@ -50,7 +50,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   // These rows remain after the last block has ended, because hidden messages stay hidden.
   if (kind === 'bn' || kind === 'dn' || kind === 'kn' || kind === 'q') return 3;
   if (kind === 'y') return factorsOf({ key, value, revision: 0 }) ? 3 : 1;
-  if (kind === 'tp') return 4;
+  if (kind === 'tp' || kind === 'tm') return 4;
   if (kind === 'o') return isExtendedId(String(id)) ? 6 : 5;
   if (kind === 'g') {
     const { marked, answersRead, section } = records.groupEntry.decode(value);

@@ -1,0 +1,42 @@
+// The two stored forms of the change log: a row for each entry, and merged rows for the older ones.
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Entry, Revision } from '../../storage/kv/store.js';
+import { changeRecords } from '../records/change-records.js';
+import type { ChangeRecord } from '../records/change-records.js';
+import { fromDeltas, toDeltas } from '../records/deltas.js';
+
+/** A merged row covers this many numbers of the log. Part of the format. */
+export const changeBlockSize = 128;
+
+/** An entry of the change log. */
+export type ChangeEntry = ChangeRecord & { readonly number: number; readonly revision: Revision };
+
+export function changeBlockOf(number: number): number {
+  return Math.floor(number / changeBlockSize);
+}
+
+export function toChangeEntry({ key, value, revision }: Entry): ChangeEntry {
+  return { ...changeRecords.deletion.decode(value), number: Number(decodeKey(key)[3]), revision };
+}
+
+export function encodeMergedChanges(entries: readonly ChangeEntry[]): Uint8Array {
+  return changeRecords.mergedChanges.encode({
+    numbers: toDeltas(entries.map(({ number }) => number)),
+    revisions: toDeltas(entries.map(({ revision }) => revision)),
+    deleted: entries.map(({ changed, seqs }) => (changed ? null : seqs.length)),
+    seqs: toDeltas(entries.flatMap(({ seqs }) => seqs)),
+  });
+}
+
+export function decodeMergedChanges(row: Entry): ChangeEntry[] {
+  const record = changeRecords.mergedChanges.decode(row.value);
+  const [revisions, seqs] = [fromDeltas(record.revisions), fromDeltas(record.seqs)];
+  let end = 0;
+  return fromDeltas(record.numbers).map((number, i) => {
+    const [start, deleted] = [end, record.deleted[i]];
+    end += deleted ?? 1;
+    // A restored row has the revisions of another store. No entry is newer than its row, which is written only once.
+    const revision = Math.min(revisions[i] ?? 0, row.revision);
+    return { seqs: seqs.slice(start, end), changed: deleted === null, number, revision };
+  });
+}

@@ -1,0 +1,33 @@
+import { limits } from '../../storage/kv/limits.js';
+import type { Commit, Store } from '../../storage/kv/store.js';
+import { changeBlockOf, changeBlockSize, encodeMergedChanges, toChangeEntry } from '../message-log/change-entries.js';
+import { oldestLogged } from '../message-log/change-log.js';
+import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
+import { keys } from '../store-keys/keys.js';
+import { mergeCommit } from './merge-commit.js';
+
+/** The latest entries stay single, because further reactions are likely to replace them. */
+const unmerged = 64;
+
+/** Yields the commits that merge the older entries of a change log, and delete merged rows that have expired. */
+export async function* changeMerges(store: Pick<Store, 'read'>, id: string): AsyncGenerator<Commit> {
+  const [about, head] = (await store.read(logEndRequests(id))).results;
+  const last = decodeLogEnd(id, about?.[0], head?.[0])?.head.deletions ?? 0;
+  const [first, end] = [changeBlockOf(oldestLogged(last)), changeBlockOf(last - unmerged)];
+  const expired = { start: keys.mergedChanges(id, 0), end: keys.mergedChanges(id, first) };
+  if (first > 0 && (await store.read([{ ...expired, limit: 1 }])).results[0]?.[0])
+    yield { reserve: true, checks: [], writes: [{ type: 'deleteRange', ...expired }] };
+  for (let block = first; block < end; block += 1) {
+    const range = { start: keys.deletion(id, block * changeBlockSize), end: keys.deletion(id, end * changeBlockSize) };
+    const [rows = []] = (await store.read([{ ...range, limit: changeBlockSize }])).results;
+    const entries = rows.map(toChangeEntry);
+    if (!entries[0]) return;
+    const found = changeBlockOf(entries[0].number);
+    const inBlock = entries.filter(({ number }) => changeBlockOf(number) === found);
+    const value = encodeMergedChanges(inBlock);
+    // Only deletions of very many scattered messages exceed a value. Their rows expire one by one.
+    if (value.length <= limits.valueBytes)
+      yield mergeCommit(rows.slice(0, inBlock.length), { key: keys.mergedChanges(id, found), revision: null }, value);
+    block = found;
+  }
+}

@@ -1,0 +1,105 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Job } from '../../platform/jobs/job.js';
+import type { JobResult } from '../../platform/jobs/job.js';
+import { StoreError } from '../../storage/kv/store-error.js';
+import type { Commit } from '../../storage/kv/store.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { conversationIds } from '../packs/conversation-ids.js';
+import type { PackingOptions } from '../packs/packing-options.js';
+import { records } from '../records/records.js';
+import { importUnfinished } from '../store-access/import-state.js';
+import { readAll } from '../store-access/read-all.js';
+import { readPages } from '../store-access/read-pages.js';
+import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
+import { keys } from '../store-keys/keys.js';
+import { threadKeys } from '../store-keys/thread-keys.js';
+import { changeMerges } from './change-merges.js';
+import { positionMerges } from './position-merges.js';
+
+/** A person's positions are merged once there are this many single ones. */
+const minPositions = 16;
+const accountsPerRead = 100;
+
+/**
+ * Merges the small rows that grow with use, but that lists and streams must read without a pack: positions in threads,
+ * and change logs (docs/development/data-model.md#merged-rows).
+ */
+export class RowMerger {
+  private readonly job: Job;
+
+  constructor(
+    private readonly context: Pick<ChatContext, 'store' | 'logger' | 'jobObserver'>,
+    private readonly options: PackingOptions = {},
+  ) {
+    const { interval = 3_600_000, poll = Math.min(interval, 20_000) } = options;
+    let isDone = false;
+    this.job = new Job({
+      name: 'row_merging',
+      observer: context.jobObserver,
+      // A node that takes over, or has waited for an upgrade or an import, begins soon.
+      interval: (failures) => (isDone ? interval : Math.min(interval, poll * 2 ** failures)),
+      run: async () => {
+        isDone = false;
+        const result = await this.round();
+        isDone = result !== 'skipped';
+        return result;
+      },
+      onError: (err, failures) => {
+        if (failures === 1) context.logger.warn({ err }, 'some read positions or change logs could not be merged yet');
+      },
+    });
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  /** Waits for the running step. Idempotent. */
+  async close(): Promise<void> {
+    await this.job.close();
+  }
+
+  /** Merges all that is due. Rows that change meanwhile wait for the next round. Throws StoreError. */
+  async round(): Promise<JobResult> {
+    const { store } = this.context;
+    if (!this.mayWork() || !(await hasSchema(store, firstSchemaWith.mergedRows)) || (await importUnfinished(store)))
+      return 'skipped';
+    let damage: StoreError | undefined;
+    for await (const commits of this.partitions()) {
+      try {
+        await this.apply(commits);
+      } catch (error) {
+        // A damaged row must not hold up the other partitions.
+        if (!(error instanceof StoreError && error.code === 'CORRUPT')) throw error;
+        damage ??= error;
+      }
+      if (!this.mayWork()) return 'skipped';
+    }
+    if (damage) throw damage;
+  }
+
+  private async *partitions(): AsyncGenerator<AsyncIterable<Commit>> {
+    const { store } = this.context;
+    for await (const id of conversationIds(store)) yield changeMerges(store, id);
+    for await (const { entries } of readPages(store, keys.accounts(), accountsPerRead)) {
+      const ids = entries.map(({ value }) => records.account.decode(value).id);
+      const rows = await readAll(store, ids.map((id) => ({ ...threadKeys.allPositions(id), limit: minPositions })));
+      for (const [i, id] of ids.entries()) if (rows[i]?.length === minPositions) yield positionMerges(store, id);
+    }
+  }
+
+  private async apply(commits: AsyncIterable<Commit>): Promise<void> {
+    for await (const commit of commits) {
+      const began = performance.now();
+      await this.context.store.commit(commit);
+      // Leaves the store to people's commits for at least half of the time.
+      await sleep(performance.now() - began, undefined, { signal: this.job.signal }).catch(() => undefined);
+      if (!this.mayWork()) return;
+    }
+  }
+
+  private mayWork(): boolean {
+    const { enabled = true, isMyTurn } = this.options;
+    return enabled && !this.job.closed && isMyTurn?.() !== false;
+  }
+}

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
+import { positionMerges } from '../../src/chat/row-merging/position-merges.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { bodyOf, exportText, importText } from '../testkit/data/transfer.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -198,6 +199,8 @@ async function run(steps: readonly Step[]): Promise<void> {
       const moves = movesOf(one, model, callsOf(who, node));
       if (moves) expect([one, await reasonOf(moves[0])].reverse()).toEqual([await reasonOf(moves[1]), one]);
       const follower = followers.get(who) ?? expect.fail();
+      if (one.a % 4 === 0)
+ for await (const commit of positionMerges(first.store, callerOf(who).accountId)) await first.store.commit(commit);
       if (type === 'cut') await follower.cut();
       if (type === 'look') await compareEvents(model, who, follower);
       if (type === 'look' && flag) await compare(model, who, callsOf(who, node));

@@ -1,0 +1,126 @@
+import { expect, it } from 'vitest';
+import { changesSince, logWrites, readLog } from '../../src/chat/message-log/change-log.js';
+import { records } from '../../src/chat/records/records.js';
+import { positionMerges } from '../../src/chat/row-merging/position-merges.js';
+import { readRecord } from '../../src/chat/store-access/optimistic.js';
+import { keys } from '../../src/chat/store-keys/keys.js';
+import { threadKeys } from '../../src/chat/store-keys/thread-keys.js';
+import { rangeOf } from '../../src/storage/kv/key-codec.js';
+import { bodyOf, exportText } from '../testkit/data/transfer.js';
+import { MemoryContents, newGroup, sendMany } from '../testkit/domain/packs.js';
+import { startChat, Subscriber } from '../testkit/domain/test-chat.js';
+import { ThreadCalls } from '../testkit/domain/thread-calls.js';
+import { restoredCopy } from '../testkit/models/pack-twins.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+import { setSchema } from '../testkit/store/set-schema.js';
+
+async function start(schema = 6) {
+  const store = new MemoryStore();
+  await setSchema(store, schema);
+  const { chat, join } = await startChat({ store });
+  const [first, second] = [await join('ann'), await join('ben')];
+  const id = await newGroup(chat, first, ['ben']);
+  return { store, chat, id, ann: new ThreadCalls(chat, first, id), ben: new ThreadCalls(chat, second, id) };
+}
+
+/** Ben has read one or both of the two replies in each thread, and follows two thirds of the threads. */
+async function readThreads(ann: ThreadCalls, ben: ThreadCalls, count = 18): Promise<void> {
+  for (let i = 0; i < count; i += 1) {
+    const { seq } = await (i % 3 === 2 ? ann : ben).send('root');
+    await ann.answer(seq, 'one');
+    await ann.answer(seq, 'two');
+    await ben.read(seq, seq + 1 + (i % 2));
+  }
+}
+
+it('merges positions once all nodes can read them, and changes nothing that people see', async () => {
+  const { store, chat, id, ann, ben } = await start(5);
+  await readThreads(ann, ben, 4);
+  await sendMany(chat, [ann.caller], id, 4_060);
+  await readThreads(ann, ben);
+  const seen = async () => [
+    await ben.list({ conversationId: id }),
+    (await ben.messages(4_050)).threads,
+    await ben.news(),
+    await chat.readers.list(ann.caller, { conversationId: id, seq: 3 }),
+    await chat.readers.list(ann.caller, { conversationId: id, seq: 4 }),
+    bodyOf(await exportText(store)),
+  ];
+  const before = await seen();
+  const { accountId } = ben.caller;
+  const rows = async () =>
+    Promise.all([threadKeys.positions, threadKeys.allMergedPositions].map((range) => store.count(range(accountId, id))));
+  await chat.rowMerger.round();
+  expect(await rows()).toEqual([22, 0]);
+  await setSchema(store, 6);
+  await chat.rowMerger.round();
+  expect(await rows()).toEqual([0, 2]);
+  expect(await seen()).toEqual(before);
+
+  await ann.answer(5, 'late');
+  expect((await ben.read(5, 6)).thread).toMatchObject({ readSeq: 7, unreadCount: 1 });
+  await chat.groups.leave(ben.caller, id);
+  await chat.groups.delete(ann.caller, id);
+  expect(await rows()).toEqual([0, 0]);
+});
+
+it('keeps a position that moves during its merge', async () => {
+  const { store, ann, ben } = await start();
+  await readThreads(ann, ben, 1);
+  for await (const commit of positionMerges(store, ben.caller.accountId)) {
+    await ben.read(2, 4);
+    await store.commit(commit);
+  }
+  expect(await ben.thread(2)).toMatchObject({ readSeq: 4 });
+});
+
+it('tells the same changes from a merged log, also after a restore', async () => {
+  const { store, chat, id: conversationId, ann, ben } = await start();
+  await sendMany(chat, [ann.caller], conversationId, 400);
+  const react = async (seq: number, emoji = '👍') => chat.changes.react(ann.caller, { conversationId, seq, emoji, remove: false });
+  for (let seq = 10; seq < 50; seq += 1) await react(seq);
+  const wanted = { kinds: ['group'] as const, changes: true };
+  const { resumeToken } = await new Subscriber(chat, ben.caller, wanted).caughtUp();
+  await ann.delete([5, 3, 20]);
+  for (let seq = 400; seq >= 50; seq -= 1) await react(seq);
+  const seen = async () => {
+    const resumed = new Subscriber(chat, ben.caller, { ...wanted, resumeToken });
+    await resumed.caughtUp();
+    return [
+      resumed.events.map(({ body }) => body).filter(({ type }) => type !== 'heartbeat'),
+      await Promise.all([0, 126, 127, 128, 300].map((after) => chat.changes.list(ben.caller, { conversationId, after }))),
+      await readLog(store, conversationId, 30, 128),
+      bodyOf(await exportText(store)),
+    ];
+  };
+  const before = await seen();
+  expect(before[0]?.length).toBeGreaterThan(351);
+  await chat.rowMerger.round();
+  expect(await store.count(keys.deletions(conversationId))).toBe(392 - 255);
+  expect(await seen()).toEqual(before);
+
+  await react(10, '🎉');
+  const log = await readLog(store, conversationId, 0);
+  expect(log.filter(({ seqs }) => seqs[0] === 10)).toMatchObject([{ number: 393 }]);
+
+  const { store: copy } = await restoredCopy({ store, contents: new MemoryContents() });
+  const { revision } = await copy.read([{ key: keys.schema() }]);
+  const restored = await readLog(copy, conversationId, 0);
+  expect(restored.map(({ seqs }) => seqs)).toEqual(log.map(({ seqs }) => seqs));
+  expect(restored.filter((entry) => entry.revision > revision)).toEqual([]);
+  expect(await changesSince(copy, conversationId, 393, revision)).toEqual([]);
+});
+
+it('deletes merged entries when the log has moved past them', async () => {
+  const { store, chat, id } = await start();
+  const key = keys.groupHead(id);
+  const { record } = (await readRecord(store, key, records.groupHead)) ?? expect.fail();
+  for (let deletions = 100; deletions <= 15_000; deletions += 100) {
+    const value = records.groupHead.encode({ ...record, deletions });
+    const entry = logWrites(id, deletions, { seqs: [deletions], changed: true });
+    await store.commit({ checks: [], writes: [...entry, { type: 'put', key, value }] });
+    if (deletions % 5_000 === 0) await chat.rowMerger.round();
+  }
+  expect(await store.count(rangeOf(['c', id, 'dm']))).toBeLessThan(80);
+  expect(await readLog(store, id, 5_000)).toHaveLength(100);
+});

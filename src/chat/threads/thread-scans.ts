@@ -15,6 +15,8 @@ import type { OwnThread, ThreadReader } from './thread-reader.js';
 
 /** Number of rows in the first read. Each further read has four times as many. */
 const firstRows = 64;
+/** So few threads are read at once, without first asking which of them the member follows. */
+const fewThreads = 4;
 
 /** Threads with after < turn <= upTo. */
 export type Turns = { readonly after: number; readonly upTo?: number | undefined };
@@ -53,6 +55,15 @@ export async function* followedThreads(reader: ThreadReader, { after, upTo }: Tu
       .sort((a, b) => b.row.turn - a.row.turn);
   };
   let [activities, follows] = [threadKeys.activities(id, after, upTo), threadKeys.follows(id, access.self)];
+  // Usually little has happened. The member's follows begin with the oldest threads, and can lie in any pack.
+  if ((upTo ?? access.head.threadTurn) - after < firstRows) {
+    const [active = []] = (await store.read([{ ...activities, limit: firstRows }])).results;
+    if (active.length < firstRows) {
+      const roots = active.map(({ value }) => threadRecords.activity.decode(value).root);
+      yield await read(roots.length <= fewThreads ? roots : await amongFollowed(reader, roots));
+      return;
+    }
+  }
   let top: number | undefined;
   for (let limit = firstRows; ; limit = Math.min(4 * limit, limits.readEntries)) {
     const { results } = await store.read([

@@ -3,6 +3,7 @@ import type { Figure } from './figure.js';
 import { backups } from './figures/backups.js';
 import { busyGroup } from './figures/busy-group.js';
 import { busySites } from './figures/busy-sites.js';
+import { capacity } from './figures/capacity.js';
 import { changeCosts } from './figures/change-costs.js';
 import { clusterBackups } from './figures/cluster-backups.js';
 import { clusterLatency } from './figures/cluster-latency.js';
@@ -65,6 +66,7 @@ export const figures: readonly Figure[] = [
   startUp,
   packs,
   packScale,
+  capacity,
   moveIn,
   backups,
   clusterBackups,

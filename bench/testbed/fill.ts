@@ -46,10 +46,11 @@ export class Filler {
     options: ChatOptions = {},
     /** Default: one that costs nothing. A server accepts its passwords only if it hashes like the server. */
     hasher = plain,
+    now: () => number = Date.now,
   ) {
     const random = (count: number) => randomBytes(count);
     const elapsed = () => performance.now();
-    const clocks = { now: Date.now, elapsed };
+    const clocks = { now, elapsed };
     this.chat = createChat({ store, hasher, ...clocks, random, logger: silent, alone: true }, options);
   }
 
@@ -149,7 +150,7 @@ async function inTurns(count: number, act: (number: number) => Promise<void>): P
  * Repeats a call like a client if the machine is too slow for the store's time limits. A repeated send has
  * the same id, so it is stored once.
  */
-async function patiently<T>(act: () => Promise<T>): Promise<T> {
+export async function patiently<T>(act: () => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries += 1) {
     try {
       return await act();

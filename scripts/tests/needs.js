@@ -34,7 +34,7 @@ export const users = {
     ...[
       'test/testkit/cluster/test-cluster',
       'test/testkit/cluster/managed-cluster',
-      'test/testkit/etcd/etcd-member',
+      'harness/etcd-member',
       'test/testkit/etcd/engine-cluster',
     ],
     ...[

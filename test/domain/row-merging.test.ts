@@ -49,7 +49,9 @@ it('merges positions once all nodes can read them, and changes nothing that peop
   const before = await seen();
   const { accountId } = ben.caller;
   const rows = async () =>
-    Promise.all([threadKeys.positions, threadKeys.allMergedPositions].map((range) => store.count(range(accountId, id))));
+    Promise.all(
+      [threadKeys.positions, threadKeys.allMergedPositions].map((range) => store.count(range(accountId, id))),
+    );
   await chat.rowMerger.round();
   expect(await rows()).toEqual([22, 0]);
   await setSchema(store, 6);
@@ -77,7 +79,8 @@ it('keeps a position that moves during its merge', async () => {
 it('tells the same changes from a merged log, also after a restore', async () => {
   const { store, chat, id: conversationId, ann, ben } = await start();
   await sendMany(chat, [ann.caller], conversationId, 400);
-  const react = async (seq: number, emoji = '👍') => chat.changes.react(ann.caller, { conversationId, seq, emoji, remove: false });
+  const react = async (seq: number, emoji = '👍') =>
+    chat.changes.react(ann.caller, { conversationId, seq, emoji, remove: false });
   for (let seq = 10; seq < 50; seq += 1) await react(seq);
   const wanted = { kinds: ['group'] as const, changes: true };
   const { resumeToken } = await new Subscriber(chat, ben.caller, wanted).caughtUp();
@@ -88,7 +91,9 @@ it('tells the same changes from a merged log, also after a restore', async () =>
     await resumed.caughtUp();
     return [
       resumed.events.map(({ body }) => body).filter(({ type }) => type !== 'heartbeat'),
-      await Promise.all([0, 126, 127, 128, 300].map((after) => chat.changes.list(ben.caller, { conversationId, after }))),
+      await Promise.all(
+        [0, 126, 127, 128, 300].map((after) => chat.changes.list(ben.caller, { conversationId, after })),
+      ),
       await readLog(store, conversationId, 30, 128),
       bodyOf(await exportText(store)),
     ];

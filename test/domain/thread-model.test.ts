@@ -200,7 +200,8 @@ async function run(steps: readonly Step[]): Promise<void> {
       if (moves) expect([one, await reasonOf(moves[0])].reverse()).toEqual([await reasonOf(moves[1]), one]);
       const follower = followers.get(who) ?? expect.fail();
       if (one.a % 4 === 0)
- for await (const commit of positionMerges(first.store, callerOf(who).accountId)) await first.store.commit(commit);
+        for await (const commit of positionMerges(first.store, callerOf(who).accountId))
+          await first.store.commit(commit);
       if (type === 'cut') await follower.cut();
       if (type === 'look') await compareEvents(model, who, follower);
       if (type === 'look' && flag) await compare(model, who, callsOf(who, node));

@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import type { EtcdMember } from '../../harness/etcd-member.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import { list, put, take, text, write } from '../../src/storage/kv/contract/fixture.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { EtcdCluster } from '../testkit/etcd/etcd-cluster.js';
-import type { EtcdMember } from '../testkit/etcd/etcd-member.js';
 import { withinFakeTime } from '../testkit/time/within-fake-time.js';
 
 /** Milliseconds within which a caller has to be refused (guarantee G9). */

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import type { EtcdMember } from '../../harness/etcd-member.js';
 import { EtcdClient } from '../../src/cluster/etcd-client/etcd-client.js';
 import { clusterRequestTimeout } from '../../src/server/limits/request-deadline.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
@@ -8,7 +9,6 @@ import type { Store } from '../../src/storage/kv/store.js';
 import { connect, join, password, refusalOf } from '../testkit/client/api-client.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { EtcdCluster } from '../testkit/etcd/etcd-cluster.js';
-import type { EtcdMember } from '../testkit/etcd/etcd-member.js';
 import { TcpProxy } from '../testkit/network/tcp-proxy.js';
 import { serveChat } from '../testkit/server/chat-nodes.js';
 import { storeOver } from '../testkit/store/store-over.js';

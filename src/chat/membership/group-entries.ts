@@ -117,13 +117,19 @@ export class GroupEntries {
     await optimistically(async () => {
       const found = await readRecord(store, key, records.groupEntry);
       // Somebody who comes back finds the positions in threads again, unless the group is deleted.
-      const ranges = [threadKeys.positions(accountId, groupId), threadKeys.allMergedPositions(accountId, groupId)];
-      const positions = turn === Number.MAX_SAFE_INTEGER ? ranges.map((range) => ({ type: 'deleteRange' as const, ...range })) : [];
+      const ranges = [
+        threadKeys.positions(accountId, groupId),
+        threadKeys.allMergedPositions(accountId, groupId),
+      ];
+      const positions =
+        turn === Number.MAX_SAFE_INTEGER
+          ? ranges.map((range) => ({ type: 'deleteRange' as const, ...range }))
+          : [];
       if (!found || found.record.turn > turn) return true;
       if (!found.record.joined) {
         if (positions.length === 0) return true;
-const { results } = await store.read(ranges.map((range) => ({ ...range, limit: 1 })));
-if (results.flat().length === 0) return true;
+        const { results } = await store.read(ranges.map((range) => ({ ...range, limit: 1 })));
+        if (results.flat().length === 0) return true;
         return applied(await store.commit({ reserve: true, checks: [], writes: positions }));
       }
       const value = encodeGroupEntry({ ...found.record, ...movedTo('main', found.record, 0), joined: false });

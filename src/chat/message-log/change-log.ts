@@ -39,7 +39,11 @@ export async function readLog(
 }
 
 /** Reads all entries from one snapshot. `last`: the number of the last one. */
-export async function readWholeLog(store: Pick<Store, 'read'>, id: string, last: number): Promise<readonly ChangeEntry[]> {
+export async function readWholeLog(
+  store: Pick<Store, 'read'>,
+  id: string,
+  last: number,
+): Promise<readonly ChangeEntry[]> {
   return last === 0 ? [] : readTail(store, id, oldestLogged(last), last);
 }
 
@@ -104,7 +108,10 @@ async function readEntries(
   from: number,
   last: number,
 ): Promise<readonly ChangeEntry[]> {
-  const blocks = { start: keys.mergedChanges(id, changeBlockOf(from)), end: keys.mergedChanges(id, changeBlockOf(last) + 1) };
+  const blocks = {
+    start: keys.mergedChanges(id, changeBlockOf(from)),
+    end: keys.mergedChanges(id, changeBlockOf(last) + 1),
+  };
   const [merged = [], ...rows] = (await store.read([blocks, ...ranges])).results;
   const single = rows.flat().map(toChangeEntry);
   if (merged.length === 0) return single;
@@ -112,6 +119,8 @@ async function readEntries(
     .filter(({ number }) => number >= from && number <= last)
     .sort((a, b) => a.number - b.number);
   // A merged row keeps the entries that later ones have replaced.
-  const latest = new Map(entries.filter(({ changed }) => changed).map(({ seqs, number }) => [seqs[0], number]));
+  const latest = new Map(
+    entries.filter(({ changed }) => changed).map(({ seqs, number }) => [seqs[0], number]),
+  );
   return entries.filter(({ changed, seqs, number }) => !changed || latest.get(seqs[0]) === number);
 }

@@ -33,10 +33,18 @@ export function positionRequests(accountId: string, id: string, roots: readonly 
 }
 
 /** Like `positionRequests`, for from <= root < to. */
-export function positionRanges(accountId: string, id: string, from: number, to: number): [ReadRequest, ReadRequest] {
+export function positionRanges(
+  accountId: string,
+  id: string,
+  from: number,
+  to: number,
+): [ReadRequest, ReadRequest] {
   return [
     threadKeys.positions(accountId, id, from, to),
-    { start: mergedKeyOf(accountId, id, from), end: threadKeys.mergedPositions(accountId, id, blockOf(to - 1) + 1) },
+    {
+      start: mergedKeyOf(accountId, id, from),
+      end: threadKeys.mergedPositions(accountId, id, blockOf(to - 1) + 1),
+    },
   ];
 }
 
@@ -72,7 +80,10 @@ export async function readAllPositions(
   accountId: string,
   id: string,
 ): Promise<[root: number, readSeq: number][]> {
-  const [single, merged] = [threadKeys.positions(accountId, id), threadKeys.allMergedPositions(accountId, id)];
+  const [single, merged] = [
+    threadKeys.positions(accountId, id),
+    threadKeys.allMergedPositions(accountId, id),
+  ];
   let { results } = await store.read([single, merged]);
   if (results.some(({ length }) => length >= limits.readEntries))
     results = [await readRange(store, single), await readRange(store, merged)];

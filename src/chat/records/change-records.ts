@@ -55,7 +55,12 @@ export const changeRecords = {
     { seqs: listOf(number), changed: flag },
     { changed: { since: 2, before: false } },
   ),
-  mergedChanges: defineRecord<MergedChangesRecord>('list of changes', 1, { numbers: listOf(number), revisions: listOf(number), deleted: listOf(maybe(number)), seqs: listOf(number) }),
+  mergedChanges: defineRecord<MergedChangesRecord>('list of changes', 1, {
+    numbers: listOf(number),
+    revisions: listOf(number),
+    deleted: listOf(maybe(number)),
+    seqs: listOf(number),
+  }),
   annotation: defineRecord<AnnotationRecord>('change of a message', 1, {
     entry: number,
     versions: number,

@@ -59,7 +59,10 @@ export type FollowRecord = { readonly since: number };
 export type PositionRecord = { readonly readSeq: number };
 
 /** Partition user: the same for many threads. `roots`: as deltas. `distances`: from each root to its `readSeq`. */
-export type MergedPositionsRecord = { readonly roots: readonly number[]; readonly distances: readonly number[] };
+export type MergedPositionsRecord = {
+  readonly roots: readonly number[];
+  readonly distances: readonly number[];
+};
 
 export const threadRecords = {
   thread: defineRecord<ThreadRecord>('thread', 1, {
@@ -82,5 +85,8 @@ export const threadRecords = {
   activity: defineRecord<ActivityRecord>('activity of a thread', 1, { root: number, seq: number }),
   follow: defineRecord<FollowRecord>('follower of a thread', 1, { since: number }),
   position: defineRecord<PositionRecord>('position in a thread', 1, { readSeq: number }),
- mergedPositions: defineRecord<MergedPositionsRecord>('list of positions in threads', 1, { roots: listOf(number), distances: listOf(number) }),
+  mergedPositions: defineRecord<MergedPositionsRecord>('list of positions in threads', 1, {
+    roots: listOf(number),
+    distances: listOf(number),
+  }),
 };

@@ -1,6 +1,11 @@
 import { limits } from '../../storage/kv/limits.js';
 import type { Commit, Store } from '../../storage/kv/store.js';
-import { changeBlockOf, changeBlockSize, encodeMergedChanges, toChangeEntry } from '../message-log/change-entries.js';
+import {
+  changeBlockOf,
+  changeBlockSize,
+  encodeMergedChanges,
+  toChangeEntry,
+} from '../message-log/change-entries.js';
 import { oldestLogged } from '../message-log/change-log.js';
 import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
 import { keys } from '../store-keys/keys.js';
@@ -18,7 +23,10 @@ export async function* changeMerges(store: Pick<Store, 'read'>, id: string): Asy
   if (first > 0 && (await store.read([{ ...expired, limit: 1 }])).results[0]?.[0])
     yield { reserve: true, checks: [], writes: [{ type: 'deleteRange', ...expired }] };
   for (let block = first; block < end; block += 1) {
-    const range = { start: keys.deletion(id, block * changeBlockSize), end: keys.deletion(id, end * changeBlockSize) };
+    const range = {
+      start: keys.deletion(id, block * changeBlockSize),
+      end: keys.deletion(id, end * changeBlockSize),
+    };
     const [rows = []] = (await store.read([{ ...range, limit: changeBlockSize }])).results;
     const entries = rows.map(toChangeEntry);
     if (!entries[0]) return;
@@ -27,7 +35,11 @@ export async function* changeMerges(store: Pick<Store, 'read'>, id: string): Asy
     const value = encodeMergedChanges(inBlock);
     // Only deletions of very many scattered messages exceed a value. Their rows expire one by one.
     if (value.length <= limits.valueBytes)
-      yield mergeCommit(rows.slice(0, inBlock.length), { key: keys.mergedChanges(id, found), revision: null }, value);
+      yield mergeCommit(
+        rows.slice(0, inBlock.length),
+        { key: keys.mergedChanges(id, found), revision: null },
+        value,
+      );
     block = found;
   }
 }

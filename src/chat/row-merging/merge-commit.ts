@@ -8,6 +8,9 @@ export function mergeCommit(rows: readonly Entry[], target: Check, value: Uint8A
   return {
     reserve: true,
     checks: [target, ...rows.map(({ key, revision }) => ({ key, revision }))],
-    writes: [{ type: 'put', key: target.key, value }, ...rows.map(({ key }) => ({ type: 'delete' as const, key }))],
+    writes: [
+      { type: 'put', key: target.key, value },
+      ...rows.map(({ key }) => ({ type: 'delete' as const, key })),
+    ],
   };
 }

@@ -45,7 +45,8 @@ export class RowMerger {
         return result;
       },
       onError: (err, failures) => {
-        if (failures === 1) context.logger.warn({ err }, 'some read positions or change logs could not be merged yet');
+        if (failures === 1)
+          context.logger.warn({ err }, 'some read positions or change logs could not be merged yet');
       },
     });
   }
@@ -62,7 +63,11 @@ export class RowMerger {
   /** Merges all that is due. Rows that change meanwhile wait for the next round. Throws StoreError. */
   async round(): Promise<JobResult> {
     const { store } = this.context;
-    if (!this.mayWork() || !(await hasSchema(store, firstSchemaWith.mergedRows)) || (await importUnfinished(store)))
+    if (
+      !this.mayWork() ||
+      !(await hasSchema(store, firstSchemaWith.mergedRows)) ||
+      (await importUnfinished(store))
+    )
       return 'skipped';
     let damage: StoreError | undefined;
     for await (const commits of this.partitions()) {
@@ -83,8 +88,12 @@ export class RowMerger {
     for await (const id of conversationIds(store)) yield changeMerges(store, id);
     for await (const { entries } of readPages(store, keys.accounts(), accountsPerRead)) {
       const ids = entries.map(({ value }) => records.account.decode(value).id);
-      const rows = await readAll(store, ids.map((id) => ({ ...threadKeys.allPositions(id), limit: minPositions })));
-      for (const [i, id] of ids.entries()) if (rows[i]?.length === minPositions) yield positionMerges(store, id);
+      const rows = await readAll(
+        store,
+        ids.map((id) => ({ ...threadKeys.allPositions(id), limit: minPositions })),
+      );
+      for (const [i, id] of ids.entries())
+        if (rows[i]?.length === minPositions) yield positionMerges(store, id);
     }
   }
 

@@ -48,7 +48,8 @@ export const keys = {
   messages: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'm']),
   deletion: (conversationId: string, number: number): Key => encodeKey(['c', conversationId, 'd', number]),
   deletions: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'd']),
-  mergedChanges: (conversationId: string, block: number): Key => encodeKey(['c', conversationId, 'dm', block]),
+  mergedChanges: (conversationId: string, block: number): Key =>
+    encodeKey(['c', conversationId, 'dm', block]),
 
   annotation: (conversationId: string, seq: number): Key => encodeKey(['c', conversationId, 'e', seq]),
   annotations: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'e']),

@@ -43,6 +43,8 @@ export const threadKeys = {
     end: threadKeys.position(accountId, groupId, to),
   }),
   allPositions: (accountId: string): KeyRange => rangeOf(['u', accountId, 'tp']),
-  mergedPositions: (accountId: string, groupId: string, block: number): Key => encodeKey(['u', accountId, 'tm', groupId, block]),
-  allMergedPositions: (accountId: string, groupId: string): KeyRange => rangeOf(['u', accountId, 'tm', groupId]),
+  mergedPositions: (accountId: string, groupId: string, block: number): Key =>
+    encodeKey(['u', accountId, 'tm', groupId, block]),
+  allMergedPositions: (accountId: string, groupId: string): KeyRange =>
+    rangeOf(['u', accountId, 'tm', groupId]),
 };

@@ -107,7 +107,9 @@ export class ThreadedPages {
     ]);
     const access = this.accesses.decode(accountId, id, beside);
     if (!access) throw new ChatError('CONVERSATION_NOT_FOUND');
-    const [marks = [], rows = [], follows = [], positions = [], merged = [], ...changes] = beside.slice(about.length);
+    const [marks = [], rows = [], follows = [], positions = [], merged = [], ...changes] = beside.slice(
+      about.length,
+    );
     const hidden = byNumber(marks, 4);
     const shown = messages
       .flat()

@@ -142,9 +142,7 @@ export class ReadReceiptStore {
     );
     const positions = await readAll(
       this.store,
-      thread === 0
-        ? []
-        : members.flatMap(({ accountId }) => positionRequests(accountId, id, [thread])),
+      thread === 0 ? [] : members.flatMap(({ accountId }) => positionRequests(accountId, id, [thread])),
     );
     return members.filter((_, i) => {
       const entry = entries[i]?.[0];

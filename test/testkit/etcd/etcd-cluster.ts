@@ -2,8 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually } from '../../../harness/deadline.js';
+import { EtcdMember } from '../../../harness/etcd-member.js';
 import { freePorts } from '../../../harness/free-port.js';
-import { EtcdMember } from './etcd-member.js';
 
 /** Real etcd processes that form a cluster. Whoever starts it stops it. */
 export class EtcdCluster {

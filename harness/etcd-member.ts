@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { eventually } from '../../../harness/deadline.js';
-import { EtcdClient } from '../../../src/cluster/etcd-client/etcd-client.js';
-import { memberLimits } from '../../../src/cluster/etcd-client/member-limits.js';
+import { eventually } from './deadline.js';
+import { EtcdClient } from '../src/cluster/etcd-client/etcd-client.js';
+import { memberLimits } from '../src/cluster/etcd-client/member-limits.js';
 
 export type MemberConfig = {
   readonly name: string;

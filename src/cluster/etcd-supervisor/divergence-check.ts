@@ -2,6 +2,7 @@ import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { EtcdError } from '../etcd-client/etcd-error.js';
+import type { Compactions } from './compactions.js';
 import type { EngineLogger } from './engine-logger.js';
 import { comparableHashes, has, parseVersion } from './etcd-version.js';
 import { addressOf } from './peer-client.js';
@@ -10,6 +11,7 @@ import type { PeerClient, PeerHash } from './peer-client.js';
 export type DivergenceCheckOptions = {
   readonly client: EtcdClient;
   readonly peers: PeerClient;
+  readonly compactions: Compactions;
   readonly logger: EngineLogger;
   readonly jobObserver?: JobObserver | undefined;
   /** Raft address of this node's member. */
@@ -22,13 +24,18 @@ export type DivergenceCheckOptions = {
 
 /**
  * Detects members whose data has diverged, for example through a faulty disk or memory: Raft does not check
- * data again after writing it. At each compaction, every member computes a hash for the same revision, so
- * comparing the hashes costs nothing. etcd's own comparison (CompactHashCheck) is off, because it stops the
+ * data again after writing it. At each compaction, every member computes a hash for the same revision, and
+ * caches the last ten. etcd's own comparison (CompactHashCheck) is off, because it stops the
  * writes of the whole cluster, and before version 3.6 does not tell which member is wrong.
  */
 export class DivergenceCheck {
   /** The last revision at which all members agreed. */
   private agreed = 0n;
+  /** Revisions of the newest compaction that a check has seen, and of the one seen before it. */
+  private newest: bigint | undefined;
+  private previous: bigint | undefined;
+  /** Responses for `newest`, by address. Each member is asked once, because it may have to compute the hash. */
+  private readonly newestHashes = new Map<string, PeerHash | undefined>();
   private readonly job: Job;
 
   constructor(private readonly options: DivergenceCheckOptions) {
@@ -56,8 +63,8 @@ export class DivergenceCheck {
 
   private async isOutvoted(): Promise<boolean> {
     const { client, logger } = this.options;
-    const revision = await this.compactedRevision();
-    if (revision === undefined || revision === this.agreed) return false;
+    const revision = await this.revisionToCompare();
+    if (revision === undefined || revision <= this.agreed) return false;
     const { header, members } = await client.memberList({}, this.call());
     const voters = members.filter(({ isLearner }) => !isLearner);
     const hashes = await Promise.all(
@@ -84,6 +91,24 @@ export class DivergenceCheck {
     return false;
   }
 
+  /**
+   * A member that is asked for the hash of its newest compaction before that has ended computes it from all keys, and
+   * applies no write meanwhile. For an older one, it only looks into its cache. So the newest is compared only if
+   * nothing was written since, and no other will follow.
+   */
+  private async revisionToCompare(): Promise<bigint | undefined> {
+    const { client, compactions } = this.options;
+    const newest = await this.compactedRevision();
+    if (newest === undefined) return undefined;
+    if (newest !== this.newest) {
+      [this.previous, this.newest] = [this.newest, newest];
+      this.newestHashes.clear();
+    } else if (compactions.rested && (await client.status(this.call())).header?.revision === newest) {
+      return newest;
+    }
+    return compactions.before(newest) ?? this.previous;
+  }
+
   /** Undefined if the member does not answer, or its version computes unreliable hashes. */
   private async ask(
     isOwn: boolean,
@@ -95,7 +120,9 @@ export class DivergenceCheck {
     const where = isOwn ? own : address;
     const versions = await peers.versions(where, call);
     if (!versions || !has(versions.etcdserver, comparableHashes)) return undefined;
-    const hash = await peers.hash(where, revision, call);
+    const known = revision === this.newest ? this.newestHashes : undefined;
+    const hash = known?.has(where) ? known.get(where) : await peers.hash(where, revision, call);
+    known?.set(where, hash);
     return hash && { ...hash, minor: parseVersion(versions.etcdserver).minor };
   }
 

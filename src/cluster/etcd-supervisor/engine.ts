@@ -8,6 +8,7 @@ import { AddressMove } from './address-move.js';
 import { planToJoin } from './admission-plan.js';
 import type { RequestAdmission } from './admission-plan.js';
 import { chooseEtcd } from './choose-etcd.js';
+import { Compactions } from './compactions.js';
 import { divergedMembers, noteDiverged } from './diverged-members.js';
 import { DivergenceCheck } from './divergence-check.js';
 import { refuseEarlierCluster } from './earlier-cluster.js';
@@ -85,6 +86,7 @@ export class Engine {
   readonly maintenance: Maintenance;
   private readonly reconciler: MembershipReconciler;
   private readonly addressMove: AddressMove;
+  private readonly compactions = new Compactions();
   private readonly divergence: DivergenceCheck;
   private readonly listeners = new Set<(state: EngineState) => void>();
   private readonly end = new AbortController();
@@ -118,6 +120,7 @@ export class Engine {
       quotaBytes,
       logger,
       jobObserver,
+      compactions: this.compactions,
       timing: maintenance,
     });
     const relisten = async () => this.listenWithTls();
@@ -145,6 +148,7 @@ export class Engine {
       logger,
       jobObserver,
       own: ownAddress(listen),
+      compactions: this.compactions,
       interval: options.comparison,
       onDiverged: () => void this.leave(),
     });
@@ -280,6 +284,7 @@ export class Engine {
       await awaitSafeStart({ folder, configured: peers, client, logger, signal: end.signal, ...formation });
     }
     const member = new Member({
+      compactions: this.compactions,
       program,
       flags: this.flagsOf(plan),
       folder: this.folder.path,

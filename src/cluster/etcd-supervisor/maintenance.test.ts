@@ -2,11 +2,12 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { EtcdError } from '../etcd-client/etcd-error.js';
+import { Compactions } from './compactions.js';
 import { Maintenance } from './maintenance.js';
 import { PeerClient } from './peer-client.js';
 
 /** Of a member that does not answer, unless there is a `client`. */
-function start(poll: number, client?: EtcdClient, holdWhileFull = 3_600_000) {
+function start(poll: number, client?: EtcdClient, holdWhileFull = 3_600_000, compactions = new Compactions()) {
   const status = vi.fn(() => Promise.reject(new EtcdError('NOT_SENT', 'etcd Status: not there')));
   const logger = {
     debug: () => undefined,
@@ -17,10 +18,11 @@ function start(poll: number, client?: EtcdClient, holdWhileFull = 3_600_000) {
   const maintenance = new Maintenance({
     client: client ?? ({ status } as unknown as EtcdClient),
     peers: new PeerClient({ scheme: 'http', tls: undefined }),
+    compactions,
     nodeId: 'node1',
     quotaBytes: 1_000_000,
     logger,
-    timing: { poll, tightHistory: 1, defragmentation: 5, holdWhileFull },
+    timing: { poll, compaction: 1, history: 1, tightHistory: 1, defragmentation: 5, holdWhileFull },
   });
   maintenance.start();
   onTestFinished(() => maintenance.close());
@@ -141,4 +143,42 @@ it('drops the history of a backup during which the cluster becomes full', async 
   expect(state.compacted).toBe(held);
   state.size = 920_000n;
   await eventually('it has compacted', () => state.compacted > held);
+});
+
+/** A member whose compaction has been running for 10 s. `isQuiet`: whether 20 further checks start no other. */
+function compactingMember(size: bigint) {
+  const { client, state } = busyMember(size);
+  const clock = { now: 0 };
+  const compactions = new Compactions(() => clock.now);
+  compactions.take('compact tree index', {});
+  clock.now = 10_000;
+  const { maintenance } = start(1, client, undefined, compactions);
+  return {
+    clock,
+    maintenance,
+    finish: () => compactions.take('finished scheduled compaction', {}),
+    compacts: async () => eventually('it has compacted', () => state.compacted > 0n),
+    isQuiet: async () => {
+      const looks = state.looks + 20;
+      await eventually('it has looked often', () => state.looks >= looks);
+      return state.compacted === 0n;
+    },
+  };
+}
+
+it.each(['ends', 'is overdue'])('compacts when space is short as soon as the last compaction %s', async (how) => {
+  const { clock, finish, compacts, isQuiet } = compactingMember(800_000n);
+  expect(await isQuiet()).toBe(true);
+  if (how === 'ends') finish();
+  else clock.now += 1_800_000;
+  await compacts();
+});
+
+it.each(['time', 'writing'])('rests after a long compaction, until enough %s', async (what) => {
+  const { clock, maintenance, finish, compacts, isQuiet } = compactingMember(100_000n);
+  finish();
+  expect(await isQuiet()).toBe(true);
+  if (what === 'time') clock.now += 30_000;
+  else maintenance.noteWritten(10_000);
+  await compacts();
 });

@@ -3,6 +3,7 @@ import type { JobObserver } from '../../platform/jobs/job.js';
 import { AlarmRequest_AlarmAction, AlarmType } from '../etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { EtcdError } from '../etcd-client/etcd-error.js';
+import type { Compactions } from './compactions.js';
 import { DefragmentationLock } from './defragmentation-lock.js';
 import type { EngineLogger } from './engine-logger.js';
 import { HistoryHolds } from './history-holds.js';
@@ -18,13 +19,11 @@ import type { SpaceStatus } from './space.js';
 export type MaintenanceTiming = {
   /** Between checks of the member. */
   readonly poll: number;
-  /**
-   * Between compactions. It is also the length of history that a compaction keeps. Readers that were away for
-   * longer must read the whole store again.
-   */
+  /** Minimum time between compactions. */
   readonly compaction: number;
+  /** Length of history that a compaction keeps. Readers that were away for longer must read the whole store again. */
   readonly history: number;
-  /** Length of history that is kept when space is short. Every check compacts then. */
+  /** Length of history that is kept when space is short. Compactions have no pause then. */
   readonly tightHistory: number;
   /** How long a backup or an export may keep a full cluster from freeing space. */
   readonly holdWhileFull: number;
@@ -56,6 +55,7 @@ export const defaultMaintenanceTiming: MaintenanceTiming = {
 export type MaintenanceOptions = {
   readonly client: EtcdClient;
   readonly peers: PeerClient;
+  readonly compactions: Compactions;
   readonly nodeId: string;
   readonly quotaBytes: number;
   readonly logger: EngineLogger;
@@ -65,6 +65,8 @@ export type MaintenanceOptions = {
 
 /** Part of the quota that may be written before the member is checked early. */
 const unseen = 0.01;
+/** Once this part of the database's size was written, a compaction does not wait for the member to rest. */
+const muchWritten = 0.1;
 /** Minimum number of milliseconds between checks. */
 const shortestPause = 100;
 /** Bytes that a slow defragmentation handles per millisecond. Used to estimate when the next member may begin. */
@@ -84,6 +86,7 @@ export class Maintenance {
   private readonly holds: HistoryHolds;
   /** Bytes written since the last check. */
   private written = 0;
+  private writtenSinceCompaction = 0;
 
   /** Revisions with the times at which they were seen, oldest first. */
   private history: { readonly revision: number; readonly at: number }[] = [];
@@ -135,6 +138,7 @@ export class Maintenance {
   /** Reports bytes written through any node, because writes can fill the database between checks. */
   noteWritten(bytes: number): void {
     this.written += bytes;
+    this.writtenSinceCompaction += bytes;
     if (this.written >= unseen * this.options.quotaBytes) this.job.wake();
   }
 
@@ -222,7 +226,11 @@ export class Maintenance {
     const keep = tight ? this.timing.tightHistory : this.timing.history;
     const old = this.history.findLast(({ at }) => now - at >= keep)?.revision;
     if (old === undefined || old <= this.compacted) return;
-    if (!tight && now - this.lastCompaction < this.timing.compaction) return;
+    const { running, rested } = this.options.compactions;
+    // etcd would queue it, and visit all keys once for each in the queue.
+    if (running) return;
+    const pays = rested || this.writtenSinceCompaction >= muchWritten * space.inUseBytes;
+    if (!tight && (!pays || now - this.lastCompaction < this.timing.compaction)) return;
     const held = await this.oldestHeld(space);
     const target = Math.min(old, held);
     this.lastCompaction = now;
@@ -234,6 +242,7 @@ export class Maintenance {
       if (!(error instanceof EtcdError && error.code === 'COMPACTED')) throw error;
     }
     this.compacted = target;
+    this.writtenSinceCompaction = 0;
   }
 
   /**

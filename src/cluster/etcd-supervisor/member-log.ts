@@ -45,6 +45,8 @@ const ordinary = new Set([
 export class MemberLog {
   /** The process was told to end. Later warnings are a consequence of that. */
   ending = false;
+  /** Called for each entry in JSON. */
+  onEntry: ((message: string, fields: object) => void) | undefined;
   private readonly lastWarned = new Map<string, number>();
   private rest = '';
   private severe: string | undefined;
@@ -79,6 +81,7 @@ export class MemberLog {
       return;
     }
     const { level, msg, error, fields } = entry;
+    this.onEntry?.(msg, fields);
     const text = (error === undefined ? msg : `${msg}: ${error}`).slice(0, lineLimit);
     const isSevere = severe.has(level);
     if (isSevere) this.severe = text;

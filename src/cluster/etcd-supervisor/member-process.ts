@@ -26,7 +26,7 @@ export function describeExit({ status, signal, reason }: MemberExit): string {
 
 /** An etcd process. */
 export class MemberProcess {
-  private readonly log: MemberLog;
+  readonly log: MemberLog;
   private readonly exit: Promise<MemberExit>;
   private ended = false;
 

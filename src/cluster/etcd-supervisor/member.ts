@@ -2,6 +2,7 @@ import { dataLost, portTaken, EngineError } from './engine-error.js';
 import { rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Compactions } from './compactions.js';
 import type { EngineLogger } from './engine-logger.js';
 import { discardDamaged } from './made-certificate.js';
 import { describeExit, MemberProcess } from './member-process.js';
@@ -37,6 +38,8 @@ export type MemberOptions = {
   readonly isUp: (signal: AbortSignal) => Promise<boolean>;
   /** Whether the cluster has removed the member. */
   readonly isRemoved: (signal: AbortSignal) => Promise<boolean>;
+  /** Is told what the log says. */
+  readonly compactions?: Compactions;
   /** Called before the process is told to end. */
   readonly beforeStop: () => void;
   readonly timing?: Partial<MemberTiming>;
@@ -205,6 +208,9 @@ export class Member {
     await discardDamaged(folder);
     const process = MemberProcess.start(program, this.flags, folder, logger);
     this.process = process;
+    const { compactions } = this.options;
+    compactions?.interrupt();
+    process.log.onEntry = (message, fields) => compactions?.take(message, fields);
     if (this.end.signal.aborted) process.kill();
     return process;
   }

@@ -165,6 +165,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     },
     onBatch(batch) {
       rewindWatcher.take(batch);
+      core.listOrders.take(batch);
       packs.take(batch);
       if (batch) coordinator.take(batch);
       chunkFetcher.take(batch);

@@ -5,7 +5,6 @@ import { checkConversationId, isGroupId } from '../context/ids.js';
 import type {
   Caller,
   Conversation,
-  Kinds,
   Notifications,
   ConversationPage,
   Section,
@@ -18,10 +17,7 @@ import type { DirectConversations } from '../membership/direct-conversations.js'
 import { readableBy } from '../membership/direct-heads.js';
 import { othersUpTo, readDirectOf } from '../membership/direct-records.js';
 import type { DirectRecords } from '../membership/direct-records.js';
-import { lastTimes, ownDirect, readOwnDirects } from '../membership/own-directs.js';
-import type { OwnDirect } from '../membership/own-directs.js';
-import { readOwnGroups } from '../membership/own-groups.js';
-import type { OwnGroup } from '../membership/own-groups.js';
+import { ownDirect } from '../membership/own-directs.js';
 import { movedTo } from '../membership/sections.js';
 import type { Sectioned } from '../membership/sections.js';
 import { endedMark, markPoint } from '../membership/unread-marks.js';
@@ -41,20 +37,12 @@ import type { Conversations, ListRequest } from './conversations.js';
 import type { DirectViews } from './direct-views.js';
 import type { GroupHandles } from './group-handles.js';
 import type { GroupViews } from './group-views.js';
-
-type Own = { readonly id: string; readonly time: number } & (
-  | { readonly direct: OwnDirect }
-  | { readonly group: OwnGroup }
-);
-
-const entryOf = (own: Own): Sectioned => ('direct' in own ? own.direct : own.group).entry;
+import type { ListOrders } from './list-orders.js';
+import type { OwnConversation } from './list-reader.js';
 
 type EntryFields = Partial<
   Pick<EntryRecord, 'notifications' | 'notificationsUntil' | 'marked' | 'markedAt'> & Sectioned
 >;
-
-/** Added to the times of pinned conversations, it sorts them before all others. */
-const pinnedLead = 2 ** 52;
 
 export class ConversationStore implements Conversations {
   constructor(
@@ -65,31 +53,22 @@ export class ConversationStore implements Conversations {
     private readonly direct: DirectViews,
     private readonly groups: GroupViews,
     private readonly threads: ThreadReaders,
+    private readonly orders: ListOrders,
   ) {}
 
   async list(caller: Caller, request: ListRequest): Promise<ConversationPage> {
     const { kinds = ['direct'], pinnedFirst = false } = request;
     const query = ['conversations', caller.accountId, ...kinds.filter((kind) => kind !== 'direct')];
     const paging = new Paging(query, request, ['number', 'text']);
-    const [, all] = await Promise.all([
-      callerProfile(this.context.store, caller.accountId),
-      this.own(caller.accountId, kinds, pinnedFirst),
-    ]);
-    const sorted = all.sort((a, b) => b.time - a.time || (a.id < b.id ? -1 : 1));
     const [time, id] = paging.position ?? [];
-    const start =
-      time === undefined || id === undefined
-        ? 0
-        : sorted.findIndex((one) => one.time < time || (one.time === time && one.id > id));
-    const page = start < 0 ? [] : sorted.slice(start, start + paging.size);
-    const items = await this.show(caller.accountId, page);
-    const last = page.at(-1);
-    const more = last !== undefined && start + page.length < sorted.length;
-    if (!more) return { items, nextPageToken: '' };
-    const moreArchived = sorted.slice(start + page.length).some((own) => entryOf(own).section === 'archive');
+    const after = time === undefined || id === undefined ? undefined : { time, id };
+    const [, { conversations, next, moreArchived }] = await Promise.all([
+      callerProfile(this.context.store, caller.accountId),
+      this.orders.page({ accountId: caller.accountId, kinds, pinnedFirst }, after, paging.size),
+    ]);
     return {
-      items,
-      nextPageToken: paging.tokenAt([last.time, last.id]),
+      items: await this.show(caller.accountId, conversations),
+      nextPageToken: next ? paging.tokenAt([next.time, next.id]) : '',
       ...(moreArchived && { moreArchived }),
     };
   }
@@ -199,30 +178,16 @@ export class ConversationStore implements Conversations {
     });
   }
 
-  private async own(accountId: string, kinds: Kinds, pinnedFirst: boolean): Promise<Own[]> {
-    const { store } = this.context;
-    const [{ conversations: direct }, { groups }] = await Promise.all([
-      kinds.includes('direct') ? readOwnDirects(store, accountId) : { conversations: [] },
-      kinds.includes('group') ? readOwnGroups(store, this.accesses, accountId) : { groups: [] },
-    ]);
-    const times = await lastTimes(store, direct);
-    const lead = ({ section }: Sectioned) => (pinnedFirst && section === 'pinned' ? pinnedLead : 0);
-    return [
-      ...direct.map((own) => ({ id: own.id, time: lead(own.entry) + (times.get(own.id) ?? 0), direct: own })),
-      ...groups.map((own) => ({ id: own.id, time: lead(own.entry) + own.access.head.lastTime, group: own })),
-    ];
-  }
-
   /** Keeps the order of the page. Leaves out groups that were deleted in the meantime. */
-  private async show(accountId: string, page: readonly Own[]): Promise<Conversation[]> {
+  private async show(accountId: string, page: readonly OwnConversation[]): Promise<Conversation[]> {
     const [direct, groups] = await Promise.all([
       this.direct.show(
         accountId,
-        page.flatMap((own) => ('direct' in own ? [own.direct] : [])),
+        page.filter((own) => 'state' in own),
       ),
       this.groups.show(
         accountId,
-        page.flatMap((own) => ('group' in own ? [own.group] : [])),
+        page.filter((own) => 'access' in own),
       ),
     ]);
     const shown = new Map([...direct, ...groups].map((conversation) => [conversation.id, conversation]));

@@ -9,6 +9,7 @@ import { ConversationStore } from './conversation-store.js';
 import { DirectViews } from './direct-views.js';
 import { GroupHandles } from './group-handles.js';
 import { GroupViews } from './group-views.js';
+import { ListOrders } from './list-orders.js';
 
 type ConversationsDependencies = {
   readonly context: ChatContext;
@@ -23,11 +24,13 @@ type ConversationsDependencies = {
 export type ConversationsModule = {
   readonly conversations: ConversationStore;
   readonly handles: GroupHandles;
+  readonly listOrders: ListOrders;
 };
 
 export function createConversations(dependencies: ConversationsDependencies): ConversationsModule {
   const { context, accesses, directs, people, directCounts, groupCounts, threadReaders } = dependencies;
   const handles = new GroupHandles(context);
+  const listOrders = new ListOrders(context.store, accesses);
   const conversations = new ConversationStore(
     context,
     directs,
@@ -36,6 +39,7 @@ export function createConversations(dependencies: ConversationsDependencies): Co
     new DirectViews(context, directCounts),
     new GroupViews(context, groupCounts, people, threadReaders),
     threadReaders,
+    listOrders,
   );
-  return { conversations, handles };
+  return { conversations, handles, listOrders };
 }

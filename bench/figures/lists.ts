@@ -1,10 +1,10 @@
 // The time of a page among many messages and accounts, compared with one among few. Also measures the list of
-// a person with many conversations, whose cost grows with their number by design. Calls the domain directly,
+// a person with many conversations, with and without its cached order. Calls the domain directly,
 // because a transport would hide differences.
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
 import { median } from '../report/statistics.js';
-import type { Filler } from '../testbed/fill.js';
+import { Filler } from '../testbed/fill.js';
 import { conversations } from '../testbed/filled-folder.js';
 import type { FilledFolder } from '../testbed/filled-folder.js';
 import { callTimes } from '../testbed/rate.js';
@@ -13,6 +13,10 @@ import { turn } from '../testbed/turn.js';
 /** A person with many conversations, and their number. */
 const popular = 'popular';
 const popularConversations = 2_000;
+/** A person with as few conversations as the reader. */
+const quiet = 'quiet';
+/** Messages between two pages, each to another of the person's conversations. */
+const traffic = 10;
 const first = { pageSize: 50, pageToken: '' };
 type GetPage = () => Promise<unknown>;
 /** The row of a person with a few conversations, which can have many messages. */
@@ -27,6 +31,7 @@ export const lists: Figure = {
     const { many, few, calls } = testbed.sizes;
     const [small, large] = [await testbed.filledFolder(few), await testbed.filledFolder(many)];
     await large.addPopular(popular, popularConversations);
+    await large.addPopular(quiet, conversations);
     const opened: Filler[] = [];
     const open = async (folder: FilledFolder) => {
       const filler = await folder.open();
@@ -46,24 +51,46 @@ export const lists: Figure = {
         await compare(row, page, pageOf(floors, name), { calls, rounds });
         rows.push(row);
       }
-      const own = new Row({
-        name: `ListConversations, first page of ${popularConversations.toLocaleString('en-US')} conversations`,
-        unit: 'ms',
-        floor: `of ${conversations}, in the same folder`,
-        // A page has to read all conversations of its owner, so there is no aim.
-        aims: [],
-      });
-      // Use a tenth of the calls, because each one takes a hundred times as long.
-      const times = { calls: Math.ceil(calls / 10), rounds };
-      await compare(own, await conversationsOf(popular, filler), pageOf(pages, ofReader), times);
-      own.note('times as many conversations', popularConversations / conversations);
-      rows.push(own);
-      return rows;
+      // Use a tenth of the calls, because each one waits for commits.
+      return [...rows, ...(await longListRows(large, filler, Math.ceil(calls / 10), rounds))];
     } finally {
       for (const filler of opened) await filler.close();
     }
   },
 };
+
+async function longListRows({ names }: FilledFolder, filler: Filler, calls: number, rounds: number): Promise<Row[]> {
+  let sent = 0;
+  const medianOf = async (username: string, count: number, cold: boolean, pageSize: number): Promise<number> => {
+    const { caller } = await filler.login(username);
+    const times: number[] = [];
+    for (let call = 0; call < calls; call += 1) {
+      await filler.send(traffic, () => ({ caller, username: turn(names, (sent += 1) % count) }));
+      // A new domain on the same store has empty caches.
+      const { chat } = cold ? new Filler(filler.store) : filler;
+      times.push(...(await callTimes(1, () => chat.conversations.list(caller, { ...first, pageSize }))));
+    }
+    return median(times);
+  };
+  const rows: Row[] = [];
+  for (const [cold, pageSize] of [[true, first.pageSize], [false, first.pageSize], [false, conversations]] as const) {
+    const row = new Row({
+      name: `ListConversations, first ${pageSize} of ${popularConversations.toLocaleString('en-US')}, ${cold ? 'cold' : 'warm'}`,
+      unit: 'ms',
+      floor: `all of ${conversations}, in the same folder`,
+      aims: [{ of: 'median', atMost: 5 }],
+    });
+    row.note('conversations written to before each page', traffic);
+    // The first round only has the code compiled.
+    for (let round = 0; round <= rounds; round += 1) {
+      const long = await medianOf(popular, popularConversations, cold, pageSize);
+      const short = await medianOf(quiet, conversations, cold, pageSize);
+      if (round > 0) row.add(long, short);
+    }
+    rows.push(row);
+  }
+  return rows;
+}
 
 async function compare(
   row: Row,

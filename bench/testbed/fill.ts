@@ -42,7 +42,7 @@ export class Filler {
   readonly chat: Chat;
 
   constructor(
-    private readonly store: Store,
+    readonly store: Store,
     options: ChatOptions = {},
     /** Default: one that costs nothing. A server accepts its passwords only if it hashes like the server. */
     hasher = plain,

@@ -18,7 +18,7 @@ export class FilledFolder {
   bytesBefore = 0;
   bytesAfter = 0;
 
-  private constructor(private readonly names: readonly string[]) {}
+  private constructor(readonly names: readonly string[]) {}
 
   /** Creates `count` accounts and `count` messages. The reader and some of the others write them in turns. */
   static async make(count: number): Promise<FilledFolder> {

@@ -59,9 +59,19 @@ export const lists: Figure = {
   },
 };
 
-async function longListRows({ names }: FilledFolder, filler: Filler, calls: number, rounds: number): Promise<Row[]> {
+async function longListRows(
+  { names }: FilledFolder,
+  filler: Filler,
+  calls: number,
+  rounds: number,
+): Promise<Row[]> {
   let sent = 0;
-  const medianOf = async (username: string, count: number, cold: boolean, pageSize: number): Promise<number> => {
+  const medianOf = async (
+    username: string,
+    count: number,
+    cold: boolean,
+    pageSize: number,
+  ): Promise<number> => {
     const { caller } = await filler.login(username);
     const times: number[] = [];
     for (let call = 0; call < calls; call += 1) {
@@ -73,7 +83,11 @@ async function longListRows({ names }: FilledFolder, filler: Filler, calls: numb
     return median(times);
   };
   const rows: Row[] = [];
-  for (const [cold, pageSize] of [[true, first.pageSize], [false, first.pageSize], [false, conversations]] as const) {
+  for (const [cold, pageSize] of [
+    [true, first.pageSize],
+    [false, first.pageSize],
+    [false, conversations],
+  ] as const) {
     const row = new Row({
       name: `ListConversations, first ${pageSize} of ${popularConversations.toLocaleString('en-US')}, ${cold ? 'cold' : 'warm'}`,
       unit: 'ms',

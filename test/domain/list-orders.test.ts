@@ -27,7 +27,9 @@ const accessesOf = (store: Store) => new Accesses(store, new Usernames(store), n
 /** Reads everything and sorts it. */
 async function plainList(store: Store, { accountId, kinds, pinnedFirst }: ListQuery) {
   const directs = kinds.includes('direct') ? (await readOwnDirects(store, accountId)).conversations : [];
-  const groups = kinds.includes('group') ? (await readOwnGroups(store, accessesOf(store), accountId)).groups : [];
+  const groups = kinds.includes('group')
+    ? (await readOwnGroups(store, accessesOf(store), accountId)).groups
+    : [];
   const times = await lastTimes(store, directs);
   return [...directs, ...groups]
     .map((own) => {

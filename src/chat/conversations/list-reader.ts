@@ -108,7 +108,10 @@ export class ListReader {
     const unscanned = ids.filter((id) => !this.entries.has(id));
     const requests = [];
     for (const id of ids) requests.push(...(await this.accesses.requests(accountId, id)));
-    const { results } = await this.store.read([...requests, ...unscanned.map((id) => ({ key: entryKey(id) }))]);
+    const { results } = await this.store.read([
+      ...requests,
+      ...unscanned.map((id) => ({ key: entryKey(id) })),
+    ]);
     unscanned.forEach((id, i) => {
       const entry = results[requests.length + i]?.[0];
       if (entry) this.entries.set(id, entry);

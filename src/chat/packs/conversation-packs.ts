@@ -3,7 +3,7 @@ import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, KeyRange, ReadRequest, Store } from '../../storage/kv/store.js';
 import { readRange } from '../store-access/read-all.js';
-import { conversationIds } from './conversation-ids.js';
+import { conversationIds } from '../store-access/conversation-ids.js';
 import { packKeys } from './pack-keys.js';
 import { packRecords, chunksOf } from './pack-records.js';
 import type { PackRecord } from './pack-records.js';

@@ -8,7 +8,7 @@ import { confirmedTime } from '../context/confirmed-time.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
 import { messageRange } from '../store-keys/keys.js';
-import { conversationIds } from './conversation-ids.js';
+import { conversationIds } from '../store-access/conversation-ids.js';
 import { readPacks } from './conversation-packs.js';
 import { UnreadablePack } from './pack-files.js';
 import type { PackFiles } from './pack-files.js';

@@ -1,5 +1,4 @@
 import { Job } from '../../platform/jobs/job.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Entry } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
@@ -11,6 +10,7 @@ import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
 import type { LogHead } from '../message-log/log-ends.js';
 import { readMessage, readMessages } from '../message-log/message-log.js';
 import { records } from '../records/records.js';
+import { conversationIds } from '../store-access/conversation-ids.js';
 import { saysUnfinished } from '../store-access/import-state.js';
 import { groupRange, keys } from '../store-keys/keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
@@ -78,13 +78,10 @@ export class Retention {
     const { store, logger } = this.context;
     const { maxAge, maxMessages } = this.options;
     const isLimited = maxAge !== undefined || maxMessages !== undefined;
-    const { start: first, end } = isLimited ? keys.conversations() : groupRange();
     await this.prepare();
-    for (let start = first; !this.job.closed;) {
-      const { results } = await store.read([{ start, end, limit: 1 }, { key: keys.importMarker() }]);
-      const entry = results[0]?.[0];
-      if (!entry || saysUnfinished(results[1]?.[0])) return;
-      const id = String(decodeKey(entry.key)[1]);
+    for await (const id of conversationIds(store, isLimited ? keys.conversations() : groupRange())) {
+      const { results } = await store.read([{ key: keys.importMarker() }]);
+      if (this.job.closed || saysUnfinished(results[0]?.[0])) return;
       try {
         if (isLimited || isGroupId(id)) await this.trim(id);
       } catch (error) {
@@ -95,7 +92,6 @@ export class Retention {
           'expired messages of a conversation cannot be deleted',
         );
       }
-      start = keys.conversation(id).end;
       await yieldToEventLoop();
     }
   }

@@ -1,7 +1,7 @@
 import { Job } from '../../platform/jobs/job.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { KeyRange, Revision, Store } from '../../storage/kv/store.js';
+import type { Revision } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { conversationIds } from '../store-access/conversation-ids.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { keys } from '../store-keys/keys.js';
 import { readNews } from './index-source.js';
@@ -194,7 +194,7 @@ export class Indexer {
       for (const id of known) {
         const own = keys.conversation(id);
         // Those that the index does not have.
-        yield* conversationsIn(store, { start, end: own.start });
+        yield* conversationIds(store, { start, end: own.start }, { atLeast: 0 });
         yield id;
         start = own.end;
       }
@@ -202,7 +202,7 @@ export class Indexer {
       if (last === undefined) break;
       after = last;
     }
-    yield* conversationsIn(store, { start, end });
+    yield* conversationIds(store, { start, end }, { atLeast: 0 });
   }
 
   private tell(missing: number): void {
@@ -217,21 +217,6 @@ export class Indexer {
     await result.written;
     await this.job.sleep((performance.now() - begin) * gentleness);
     return result;
-  }
-}
-
-/** The ids of the conversations in a range of keys, which can be a little out of date. */
-export async function* conversationsIn(
-  store: Pick<Store, 'read'>,
-  { start: first, end }: KeyRange,
-): AsyncGenerator<string, undefined> {
-  for (let start = first; Buffer.compare(start, end) < 0;) {
-    const { results } = await store.read([{ start, end, limit: 1 }], { atLeast: 0 });
-    const entry = results[0]?.[0];
-    if (!entry) return;
-    const id = String(decodeKey(entry.key)[1]);
-    yield id;
-    start = keys.conversation(id).end;
   }
 }
 

@@ -10,7 +10,8 @@ import type { PeerClient } from './peer-client.js';
 function start(revision: bigint, hashOf: (address: string, revision: bigint) => number | undefined) {
   const state = { checks: 0, diverged: false, asked: [] as bigint[] };
   const compactions = new Compactions(() => 0);
-  const finish = (at: number) => compactions.take('finished scheduled compaction', { 'compact-revision': at });
+  const finish = (at: number) =>
+    compactions.take('finished scheduled compaction', { 'compact-revision': at });
   finish(10);
   compactions.take('compact tree index', {});
   const members = [1n, 2n, 3n].map((ID) => ({ ID, name: `node${ID}`, peerURLs: [`http://node${ID}:1`] }));
@@ -53,7 +54,9 @@ it('asks a cluster that is written to only for hashes that no member would compu
 });
 
 it('asks for the last compaction of an idle cluster after its end, and only once', async () => {
-  const { finish, askedLater } = start(20n, (address, at) => (address === 'own' || at === 10n ? 1 : undefined));
+  const { finish, askedLater } = start(20n, (address, at) =>
+    address === 'own' || at === 10n ? 1 : undefined,
+  );
   expect(await askedLater()).not.toContain(20n);
   finish(20);
   expect(await askedLater()).toEqual([10n, 10n, 10n, 20n, 20n, 20n]);

@@ -7,7 +7,12 @@ import { Maintenance } from './maintenance.js';
 import { PeerClient } from './peer-client.js';
 
 /** Of a member that does not answer, unless there is a `client`. */
-function start(poll: number, client?: EtcdClient, holdWhileFull = 3_600_000, compactions = new Compactions()) {
+function start(
+  poll: number,
+  client?: EtcdClient,
+  holdWhileFull = 3_600_000,
+  compactions = new Compactions(),
+) {
   const status = vi.fn(() => Promise.reject(new EtcdError('NOT_SENT', 'etcd Status: not there')));
   const logger = {
     debug: () => undefined,
@@ -166,13 +171,16 @@ function compactingMember(size: bigint) {
   };
 }
 
-it.each(['ends', 'is overdue'])('compacts when space is short as soon as the last compaction %s', async (how) => {
-  const { clock, finish, compacts, isQuiet } = compactingMember(800_000n);
-  expect(await isQuiet()).toBe(true);
-  if (how === 'ends') finish();
-  else clock.now += 1_800_000;
-  await compacts();
-});
+it.each(['ends', 'is overdue'])(
+  'compacts when space is short as soon as the last compaction %s',
+  async (how) => {
+    const { clock, finish, compacts, isQuiet } = compactingMember(800_000n);
+    expect(await isQuiet()).toBe(true);
+    if (how === 'ends') finish();
+    else clock.now += 1_800_000;
+    await compacts();
+  },
+);
 
 it.each(['time', 'writing'])('rests after a long compaction, until enough %s', async (what) => {
   const { clock, maintenance, finish, compacts, isQuiet } = compactingMember(100_000n);

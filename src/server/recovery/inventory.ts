@@ -1,4 +1,4 @@
-import { conversationIds } from '../../chat/packs/conversation-ids.js';
+import { conversationIds } from '../../chat/store-access/conversation-ids.js';
 import { firstIn, messageSeries, packKeys } from '../../chat/packs/pack-keys.js';
 import { chunksOf, packRecords, sizeOf } from '../../chat/packs/pack-records.js';
 import type { PackRecord } from '../../chat/packs/pack-records.js';

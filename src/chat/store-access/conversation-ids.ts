@@ -1,0 +1,41 @@
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Key, KeyRange, ReadOptions, Store } from '../../storage/kv/store.js';
+import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
+import { keys } from '../store-keys/keys.js';
+
+const letters = Array.from('-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz');
+const prefixes = [...letters, ...letters.map((letter) => `g${letter}`)]
+  .sort()
+  .map((prefix) => keys.conversation(prefix).start);
+/** Number of ranges per read. */
+const together = 8;
+
+/**
+ * The ids of the conversations that have any row in `within`, in no order. etcd walks through all keys of a range to return
+ * the first one, and applies no write meanwhile. So this asks for small ranges: one for each first letter of an id, and
+ * for the second letter of a group's.
+ */
+export async function* conversationIds(
+  store: Pick<Store, 'read'>,
+  within: KeyRange = keys.conversations(),
+  options?: ReadOptions,
+): AsyncGenerator<string, undefined> {
+  if (Buffer.compare(within.start, within.end) >= 0) return;
+  const inside = prefixes.filter(
+    (key) => Buffer.compare(within.start, key) < 0 && Buffer.compare(key, within.end) < 0,
+  );
+  const bounds: Key[] = [within.start, ...inside, within.end];
+  const left = bounds.slice(1).map((end, i) => ({ start: bounds[i] ?? end, end, limit: 1 }));
+  while (left.length > 0) {
+    const ranges = left.splice(-together);
+    const { results } = await store.read(ranges, options);
+    for (const [i, range] of ranges.entries()) {
+      const entry = results[i]?.[0];
+      if (!entry) continue;
+      const id = String(decodeKey(entry.key)[1]);
+      left.push({ ...range, start: keys.conversation(id).end });
+      yield id;
+    }
+    await yieldToEventLoop();
+  }
+}

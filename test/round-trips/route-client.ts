@@ -27,7 +27,8 @@ import { routes } from '../../src/server/routes/routes.js';
 import { RequestContext } from '../../src/server/rpc/route.js';
 import type { ServerContext, Route, StreamRoute } from '../../src/server/rpc/route.js';
 
-export const publicRoutes: readonly Route[] = routes.filter((route) => !nodeRoutes.includes(route));
+/** Without the exchange, which only carries calls of the others. */
+export const publicRoutes: readonly Route[] = routes.filter((route) => route.kind !== 'exchange' && !nodeRoutes.includes(route));
 
 type Methods = typeof AccountService.method &
   typeof AdminService.method &
@@ -67,7 +68,7 @@ export function routeClient(server: () => ServerContext, token: string): RouteCl
       const call = new RequestContext(server(), `Bearer ${token}`, undefined, () => '192.0.2.1');
       const { input } = route.method;
       const request = create(input, init);
-      if (route.kind === 'unary') return route.handle(call, request);
+      if (route.kind === 'unary') return create(route.method.output, await route.handle(call, request));
       if (route.kind === 'stream') return drain(route, call, request);
       if (route.kind === 'upload')
         return route.handle(call, Readable.from([Buffer.from(toBinary(input, request))]));

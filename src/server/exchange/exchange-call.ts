@@ -1,6 +1,6 @@
-import { toBinary } from '@bufbuild/protobuf';
 import type { Taker } from '../../chat/delivery/delivery.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { parseBinary } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
 import type { RunningRequest } from '../rpc/request-log.js';
@@ -88,7 +88,7 @@ export class ExchangeCall implements Taker<unknown> {
     try {
       const request = parseBinary(route.method.input, body);
       if (route.kind === 'unary') {
-        this.succeed(toBinary(route.method.output, await route.handle(context, request)));
+        this.succeed(encodeBinary(route.method.output, await route.handle(context, request)));
         return;
       }
       this.stream = await route.open(context, request);

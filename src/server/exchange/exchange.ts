@@ -1,3 +1,4 @@
+import type { ExchangeRequest } from '../../api/holdfast/v1/stream_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import { Refusal } from '../rpc/refusal.js';
@@ -16,7 +17,6 @@ import {
 import type { ExchangeLogin, ExchangeLogins, LoginHolder } from './exchange-logins.js';
 import type { ExchangePeer, ExchangeTransport } from './exchange-transport.js';
 import { decodeRequest, encodePong, encodeRefusal } from './frame-codec.js';
-import type { RequestFrame } from './frame-codec.js';
 import { FrameWriter } from './frame-writer.js';
 import type { WriteListener } from './frame-writer.js';
 
@@ -31,6 +31,8 @@ export interface ExchangePort {
   shouldLeave(): boolean;
   remove(exchange: Exchange): void;
 }
+
+type CallInput = { readonly body: Uint8Array; readonly generation?: bigint | undefined };
 
 /** Approximate memory of a call beside its request. */
 const callOverhead = 4_096;
@@ -52,7 +54,7 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
   /** The calls that lack their last response, by id. */
   private readonly calls = new Map<number, ExchangeCall>();
   /** Those that have not started, in their order of arrival. Undefined if there are none. */
-  private waiting: Map<ExchangeCall, RequestFrame> | undefined;
+  private waiting: Map<ExchangeCall, CallInput> | undefined;
   private waitingBytes = 0;
   private runningCalls = 0;
   private runningBytes = 0;
@@ -98,7 +100,7 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
     if (this.framesRead === framesPerTurn) setImmediate(() => this.beginTurn());
     try {
       const frame = decodeRequest(bytes);
-      this.generation = frame.generation ?? this.generation;
+      if (frame.generation !== undefined) this.generation = Number(frame.generation);
       if (this.authorization === undefined) this.authorize(frame.authorization);
       if (frame.cancel) this.calls.get(frame.id)?.abort(new ChatError('REQUEST_CANCELLED'));
       // A refusal with this id would pass for the response of the first call.
@@ -203,7 +205,7 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
     return this.runningCalls < maxRunningCalls && !this.writer.congested && this.state !== 'closed';
   }
 
-  private accept(frame: RequestFrame, length: number): void {
+  private accept(frame: ExchangeRequest, length: number): void {
     const { id, method, timeoutMs } = frame;
     const route = this.port.routes.get(method);
     if (this.failure) {
@@ -217,17 +219,17 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
       if (!this.waiting && this.hasRoom) this.start(call, frame);
       else {
         // The copy frees the larger buffer in which the body arrived.
-        (this.waiting ??= new Map()).set(call, { ...frame, body: new Uint8Array(frame.body) });
+        (this.waiting ??= new Map()).set(call, { body: new Uint8Array(frame.body), generation: frame.generation });
         this.waitingBytes += length;
       }
     } else this.send(encodeRefusal(id, new Refusal(new ChatError('METHOD_UNKNOWN'))));
   }
 
-  private start(call: ExchangeCall, { body, generation }: RequestFrame): void {
+  private start(call: ExchangeCall, { body, generation }: CallInput): void {
     this.runningCalls += 1;
     this.runningBytes += call.bytes;
     const context = this.createContext();
-    context.generation = generation ?? this.peer.generation;
+    context.generation = generation === undefined ? this.peer.generation : Number(generation);
     call.start(context, body, this.port.log.begin(call.route.method.name));
   }
 

@@ -20,6 +20,7 @@ import type {
 } from '@grpc/grpc-js';
 import type * as reflectionLibrary from '@grpc/reflection';
 import type * as healthLibrary from 'grpc-health-check';
+import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { Exchanges } from '../exchange/exchanges.js';
 import { ClientAddresses, networkOf } from '../limits/client-address.js';
 import { baseWindow, setHighWaterMark } from '../limits/receive-windows.js';
@@ -222,7 +223,7 @@ export class GrpcServer {
       uploaded.then(
         (answer) => {
           running.succeed();
-          reply(null, Buffer.from(toBinary(method.output, answer)));
+          reply(null, encodeBinary(method.output, answer));
         },
         (error: unknown) => {
           // Whoever has left can continue later.
@@ -259,12 +260,12 @@ export class GrpcServer {
     return (call: ServerUnaryCall<Bytes, Bytes>, reply: sendUnaryData<Bytes>) => {
       const running = this.log.begin(name);
       const act = async () =>
-        toBinary(output, await route.handle(this.call(call), parseBinary(input, call.request)));
+        encodeBinary(output, await route.handle(this.call(call), parseBinary(input, call.request)));
       act().then(
         (bytes) => {
           running.succeed();
           holdOf(streamOf(call))?.add(bytes.length);
-          reply(null, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+          reply(null, bytes);
         },
         (error: unknown) => {
           reply(toStatus(running.fail(error, () => this.addressOf(call))));

@@ -3,7 +3,7 @@ import { chmod, rename, rm } from 'node:fs/promises';
 import { createServer } from 'node:http2';
 import type { Http2Server, ServerHttp2Session } from 'node:http2';
 import { join } from 'node:path';
-import type { Message } from '@bufbuild/protobuf';
+import type { DescMessage, Message, MessageInitShape } from '@bufbuild/protobuf';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
 import { ShortPath } from '../../platform/folder/short-path.js';
 import { correctDate } from '../rpc/correct-date.js';
@@ -110,7 +110,7 @@ export class OperatorSocket {
     route: Route & { kind: 'unary' },
     request: Message,
     call: RequestContext,
-  ): Promise<Message> {
+  ): Promise<MessageInitShape<DescMessage>> {
     const running = this.log.begin(route.method.name);
     try {
       const answer = await route.handle(call, request);

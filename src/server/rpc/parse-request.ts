@@ -1,6 +1,7 @@
-import { fromBinary, fromJsonString } from '@bufbuild/protobuf';
+import { fromJsonString } from '@bufbuild/protobuf';
 import type { DescMessage, MessageShape } from '@bufbuild/protobuf';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import { decodeBinary } from '../../platform/protobuf/binary.js';
 
 /** The maximum size of a request. */
 export const maxRequestBytes = 1_024 * 1_024;
@@ -11,7 +12,7 @@ export function parseBinary<D extends DescMessage>(
   bytes: Uint8Array,
   maxBytes = maxRequestBytes,
 ): MessageShape<D> {
-  return parse(bytes, () => fromBinary(input, bytes), maxBytes);
+  return parse(bytes, () => decodeBinary(input, bytes), maxBytes);
 }
 
 /** Like `parseBinary`, for ProtoJSON. Ignores unknown fields. */

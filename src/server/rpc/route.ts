@@ -1,6 +1,6 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { encodeRewind } from '../../wire/generation.js';
-import { create, toBinary } from '@bufbuild/protobuf';
+import { create } from '@bufbuild/protobuf';
 import type {
   DescMessage,
   DescMethodBiDiStreaming,
@@ -14,6 +14,7 @@ import type {
 import type { Chat } from '../../chat/chat.js';
 import type { TakenStream } from '../../chat/delivery/delivery.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
+import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { Acme } from '../acme/acme.js';
 import { RequestDeadline } from '../limits/request-deadline.js';
@@ -135,7 +136,7 @@ export class RequestContext implements ServerContext {
 export type UnaryRoute = {
   readonly kind: 'unary';
   readonly method: DescMethodUnary;
-  readonly handle: (call: RequestContext, request: Message) => Promise<Message>;
+  readonly handle: (call: RequestContext, request: Message) => Promise<MessageInitShape<DescMessage>>;
 };
 
 export type StreamRoute = {
@@ -235,6 +236,6 @@ export function stream<I extends DescMessage, O extends DescMessage, T>(
       return withReadBarrier(() => open(call, request as MessageShape<I>));
     },
     encode: toMessage,
-    toBytes: (item) => toBytes?.(item as T) ?? Buffer.from(toBinary(method.output, toMessage(item))),
+    toBytes: (item) => toBytes?.(item as T) ?? encodeBinary(method.output, encode(item as T)),
   };
 }

@@ -1,12 +1,16 @@
 import { readdirSync } from 'node:fs';
-import { createClient } from '@connectrpc/connect';
+import { Code, createClient } from '@connectrpc/connect';
 import type { CallOptions, Transport } from '@connectrpc/connect';
 import { Http2SessionManager, createConnectTransport, createGrpcTransport } from '@connectrpc/connect-node';
+import { fromBinary } from '@bufbuild/protobuf';
 import type { DescMethod, DescService } from '@bufbuild/protobuf';
 import { pino } from 'pino';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import type { ExchangeResponse } from '../../src/api/holdfast/v1/stream_pb.js';
 import type { Chat } from '../../src/chat/chat.js';
 import type { ServiceRole } from '../../src/chat/context/types.js';
+import { ChatError } from '../../src/chat/errors/chat-error.js';
+import type { Reason } from '../../src/chat/errors/chat-error.js';
 import { machineClock } from '../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { defaultLimits } from '../../src/server/config/limits-config.js';
@@ -15,9 +19,12 @@ import { WebFiles } from '../../src/server/http/web-files.js';
 import { WebServer } from '../../src/server/http/web-server.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';
 import { routes } from '../../src/server/routes/routes.js';
+import { Refusal } from '../../src/server/rpc/refusal.js';
 import { RequestLog } from '../../src/server/rpc/request-log.js';
 import { requireValidUtf8 } from '../../src/server/rpc/strict-utf8.js';
 import { password, refusalOf } from '../testkit/client/api-client.js';
+import { RawExchange, exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
+import type { ExchangeTarget } from '../testkit/client/raw-exchange.js';
 import { operator } from '../testkit/domain/admin.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -47,6 +54,7 @@ type World = {
   /** Of a message in each conversation, by conversation id. */
   readonly files: ReadonlyMap<string, { readonly fileId: string; readonly seq: bigint }>;
   readonly transports: Readonly<Record<'grpc' | 'web', Transport>>;
+  readonly ports: ExchangeTarget;
   readonly chat: Chat;
   /** All that ann has. */
   readonly annsView: () => Promise<unknown>;
@@ -132,6 +140,10 @@ function aboutThread(_: World, conversationId: string): object {
 
 /** Every method, and who may call it. One that is missing here fails the test. */
 const rules: Record<string, Rule> = {
+  'holdfast.v1.StreamService.Exchange': {
+    may: loggedIn,
+    request: () => ({ method: 'holdfast.v1.SessionService/ListSessions' }),
+  },
   'holdfast.v1.AccountService.CreateAccount': {
     may: everybody,
     request: () => ({ username: `new${(made += 1)}`, password }),
@@ -681,6 +693,7 @@ async function createWorld(): Promise<World> {
     conversations: { closed, open, group: group.id },
     annsSession: ann.caller.sessionId,
     files,
+    ports: { address: new URL(baseUrl).host, webAddress: webUrl },
     transports: {
       grpc: createGrpcTransport({ baseUrl, sessionManager }),
       web: createConnectTransport({ baseUrl: webUrl, httpVersion: '1.1' }),
@@ -716,7 +729,11 @@ async function call(method: DescMethod, transport: Transport, request: object, w
   if (method.methodKind === 'unary' || method.methodKind === 'client_streaming') return calling;
   const events: unknown[] = [];
   if (isExchange) {
-    for await (const answer of calling ?? []) events.push(answer);
+    for await (const answer of calling ?? []) {
+      const { error } = answer as Partial<ExchangeResponse>;
+      if (error) throw new Refusal(new ChatError(error.reason as Reason)).toConnectError();
+      events.push(answer);
+    }
     return events;
   }
   let heartbeats = 0;
@@ -784,6 +801,46 @@ it.each(['grpc', 'web'] as const)('lets nobody do over %s but what they may', as
       ]);
       if (who === 'member') continue;
       for (const hidden of [said, world.annsSession]) expect(toText(answer)).not.toContain(hidden);
+      expect(await world.annsView()).toEqual(before);
+    }
+    if (once) world = await createWorld();
+  }
+});
+
+/** Like `call`, with the status and the reason. */
+async function callInExchange(exchange: RawExchange, method: DescMethod, request: object) {
+  exchange.send(frameOf(1, method, { ...request }));
+  const answers: unknown[] = [];
+  for (;;) {
+    const { error, body, more, closing } = await exchange.next(1);
+    if (error) return { outcome: `${Code[error.code]} ${error.reason}`, answers, closing };
+    answers.push(fromBinary(method.output, body));
+    const heartbeats = answers.filter((one) => toText(one).includes('"case":"heartbeat"'));
+    if (!more || heartbeats.length === 2) return { outcome: 'OK', answers, closing };
+  }
+}
+
+it.each(exchangeTransports)('lets nobody do in an exchange over %s but what they may', async (transport) => {
+  let world = await createWorld();
+  for (const method of services.flatMap((service) => service.methods)) {
+    const name = `${method.parent.typeName}.${method.name}`;
+    const isCarried = name in rules && !/\.internal\.|\.(Exchange|Upload|Download|ImportFile)$/.test(name);
+    const { may, request, group, once = false } = rules[name] ?? { may: everybody };
+    const before = await world.annsView();
+    for (const who of callers) {
+      const target = world.conversations[group ? 'group' : who === 'former' ? 'closed' : 'open'];
+      const exchange = await RawExchange.open(transport, world.ports, world.authorization[who] ?? '');
+      const { outcome, answers, closing } = await callInExchange(
+        exchange,
+        method,
+        request?.(world, target) ?? {},
+      );
+      exchange.wire.close();
+      const expected = isCarried ? may[who] : 'Unimplemented METHOD_UNKNOWN';
+      // Without a login the exchange ends, which may come before its call.
+      expect([name, who, outcome]).toEqual([name, who, closing ? loggedIn[who] : expected]);
+      if (who === 'member') continue;
+      for (const hidden of [said, world.annsSession]) expect(toText(answers)).not.toContain(hidden);
       expect(await world.annsView()).toEqual(before);
     }
     if (once) world = await createWorld();

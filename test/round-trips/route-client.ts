@@ -28,7 +28,9 @@ import { RequestContext } from '../../src/server/rpc/route.js';
 import type { ServerContext, Route, StreamRoute } from '../../src/server/rpc/route.js';
 
 /** Without the exchange, which only carries calls of the others. */
-export const publicRoutes: readonly Route[] = routes.filter((route) => route.kind !== 'exchange' && !nodeRoutes.includes(route));
+export const publicRoutes: readonly Route[] = routes.filter(
+  (route) => route.kind !== 'exchange' && !nodeRoutes.includes(route),
+);
 
 type Methods = typeof AccountService.method &
   typeof AdminService.method &

@@ -219,7 +219,10 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
       if (!this.waiting && this.hasRoom) this.start(call, frame);
       else {
         // The copy frees the larger buffer in which the body arrived.
-        (this.waiting ??= new Map()).set(call, { body: new Uint8Array(frame.body), generation: frame.generation });
+        (this.waiting ??= new Map()).set(call, {
+          body: new Uint8Array(frame.body),
+          generation: frame.generation,
+        });
         this.waitingBytes += length;
       }
     } else this.send(encodeRefusal(id, new Refusal(new ChatError('METHOD_UNKNOWN'))));

@@ -14,6 +14,7 @@ it('the examples of the API guide work as written', async () => {
       .flatMap(([, name, code = '']) => (name === language ? [code] : []))
       .join('')
       .replaceAll('http://localhost:8080', webAddress)
+      .replaceAll('ws://localhost:8080', webAddress.replace('http', 'ws'))
       .replaceAll('localhost:8888', address);
   const shell = async (script: string): Promise<string> => {
     // Stands in for npx, which finds these programs only within the clone.
@@ -27,6 +28,8 @@ it('the examples of the API guide work as written', async () => {
     return (await promisify(execFile)('sh', ['-ec', `${npx}\n${script}`], { cwd: folder, env })).stdout;
   };
   await symlink(resolve('dist'), join(folder, 'dist'));
+  await symlink(resolve('node_modules'), join(folder, 'node_modules'));
+  await writeFile(join(folder, 'exchange.mjs'), await examples('docs/api/exchange.md', 'js'));
   await writeFile(join(folder, 'hello.mjs'), await examples('docs/api/README.md', 'js'));
 
   const output = await shell(
@@ -34,11 +37,13 @@ it('the examples of the API guide work as written', async () => {
       await examples('docs/api/README.md', 'sh'),
       'node hello.mjs',
       await examples('docs/api/files.md', 'sh'),
+      await examples('docs/api/exchange.md', 'sh'),
     ].join('\n'),
   );
 
   expect(output).toMatch(/"messages":[^]*"text": +"Hello"/);
   expect(output).toContain('Sent message 2');
+  expect(output).toContain('Stored: One connection');
   expect(await shell('npx holdfast download ann 3 --to -')).toBe('hello');
   expect(await shell("npx holdfast read '#ops'")).toMatch(
     /ops-alerts\[bot\].*The backup is \*done\*[^]*helper\[bot\].*Ready/,

@@ -7,7 +7,7 @@ import { contentOf } from '../files/stored-file.js';
 import { records } from '../records/records.js';
 import { decodeBlock } from './pack-block.js';
 import type { PackedRow } from './pack-block.js';
-import { messageSeries } from './pack-keys.js';
+import { messageSeries, seriesBlocks } from './pack-keys.js';
 import { chunksOf, sizeOf } from './pack-records.js';
 import type { PackRecord } from './pack-records.js';
 
@@ -55,11 +55,16 @@ export class PackFiles {
     }
   }
 
-  /** The rows of all blocks, without caching them. Throws StoreError. */
+  /** One compressed block. Throws StoreError. */
+  async blockBytes(pack: PackRecord, index: number): Promise<Buffer> {
+    return this.gate.run(async () => this.read(pack, pack.ends[index - 1] ?? 0, pack.ends[index] ?? 0));
+  }
+
+  /** The rows of all blocks of senders and messages, without caching them. Throws StoreError. */
   async whole(pack: PackRecord): Promise<readonly (readonly PackedRow[])[]> {
     const bytes = await this.bytes(pack);
     const blocks: (readonly PackedRow[])[] = [];
-    for (const [index, end] of pack.ends.entries())
+    for (const [index, end] of pack.ends.slice(0, seriesBlocks(pack.last)).entries())
       blocks.push(await rowsIn(pack, index, bytes.subarray(pack.ends[index - 1] ?? 0, end)));
     return blocks;
   }

@@ -5,7 +5,16 @@ import { senderBlock } from '../records/sender-blocks.js';
 /** Pack n has the messages from n * packSize + 1 on. A part of the stored format. */
 export const packSize = 2_048;
 
+/** What the anchor of a side row counts: messages, or the turns of threads. Each axis has its own packs. */
+export type Axis = 'seq' | 'turn';
+
 export const packKeys = {
+  /** Before all other rows of packs, so that the deletion of a conversation stops the packer first. */
+  fence: (conversationId: string): Key => encodeKey(['c', conversationId, 'lf']),
+  mark: (conversationId: string): Key => encodeKey(['c', conversationId, 'lm']),
+  index: (conversationId: string, axis: Axis, number: number): Key => encodeKey(['c', conversationId, 'lr', axis, number]),
+  rangeTombstone: (conversationId: string, number: number): Key => encodeKey(['c', conversationId, 'lv', number]),
+  rangeTombstones: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'lv']),
   pack: (conversationId: string, number: number): Key => encodeKey(['c', conversationId, 'lp', number]),
   packs: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'lp']),
   loose: (conversationId: string, fileId: string): Key => encodeKey(['c', conversationId, 'll', fileId]),
@@ -50,6 +59,11 @@ export function firstIn({ first, perPack }: Series, pack: number): number {
 /** Index of the block that has a row, within its pack. */
 export function blockOf({ first, perPack, perBlock, firstBlock }: Series, number: number): number {
   return firstBlock + Math.floor(((number - first) % perPack) / perBlock);
+}
+
+/** Number of the blocks of all series in a pack whose last message is `last`. Blocks of side rows follow them. */
+export function seriesBlocks(last: number): number {
+  return blockOf(messageSeries, last) + 1;
 }
 
 /** The number after the last row of a series that packs have, if `last` is their last message. */
@@ -109,8 +123,17 @@ export function rowsOf(request: ReadRequest): Rows | undefined {
 
 /** Whether this is the key of a pack. */
 export function isPackKey(key: Key): boolean {
+  return hasKind(key, 0x70);
+}
+
+export function isFenceKey(key: Key): boolean {
+  return hasKind(key, 0x66);
+}
+
+/** Whether the kind of a conversation's row is 'l' and this letter. */
+function hasKind(key: Key, letter: number): boolean {
   const at = key[26] === 0x00 ? 27 : 28;
   return (
-    key[1] === 0x63 && key[2] === 0x00 && key[at + 1] === 0x6c && key[at + 2] === 0x70 && key[at + 3] === 0
+    key[1] === 0x63 && key[2] === 0x00 && key[at + 1] === 0x6c && key[at + 2] === letter && key[at + 3] === 0
   );
 }

@@ -25,6 +25,30 @@ export type PackRecord = {
  */
 export type LooseRecord = { readonly size: number; readonly time: Time };
 
+/** No side row with a higher anchor is packed, or is being packed. */
+export type Watermark = { readonly seq: number; readonly turn: number };
+
+/** Partition conversation: what reads and deletions of side rows must know of its packs. Written whenever they change. */
+export type MarkRecord = Watermark & {
+  /** Increases whenever a pack is written. */
+  readonly generation: number;
+  /** The packs of the last generations, latest first, by `indexName`. Cached indexes of other packs stay valid. */
+  readonly rewritten: readonly string[];
+  /** The kinds of rows for which there are range tombstones. */
+  readonly cleared: readonly string[];
+  /** Number of the last range tombstone. */
+  readonly lastTombstone: number;
+};
+
+/** Partition conversation: where the side rows of a pack are (side-index.ts). */
+export type IndexRecord = {
+  readonly blocks: Uint8Array;
+  /** A Bloom filter of the rows' kinds with their prefixes. */
+  readonly filter: Uint8Array;
+  /** The rows come from a backup, so their revisions are those of another store. */
+  readonly restored: boolean;
+};
+
 /** What all packs contain, for the status. */
 export type PackTotals = {
   readonly messages: number;
@@ -41,6 +65,19 @@ export const packRecords = {
     hashes: bytes,
     restored: flag,
   }),
+  /** Tells the feed which deletions of the same revision are the packer's (pack-fence.ts). */
+  fence: defineRecord<Watermark>('fence of packs', 1, { seq: number, turn: number }),
+  mark: defineRecord<MarkRecord>('mark of packs', 1, {
+    seq: number,
+    turn: number,
+    generation: number,
+    rewritten: listOf(text),
+    cleared: listOf(text),
+    lastTombstone: number,
+  }),
+  index: defineRecord<IndexRecord>('index of a pack', 1, { blocks: bytes, filter: bytes, restored: flag }),
+  /** The ranges of side rows that one commit has deleted (tombstones.ts). */
+  rangeTombstone: defineRecord<{ readonly ranges: Uint8Array }>('range tombstone', 1, { ranges: bytes }),
   loose: defineRecord<LooseRecord>('loose pack', 1, { size: number, time: number }),
   /** The import during which messages may be packed (packable-import.ts). */
   packable: defineRecord<{ readonly file: string }>('packable import', 1, { file: text }),

@@ -11,7 +11,7 @@ import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check, Entry, Put, Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { readRecord } from '../store-access/optimistic.js';
+import { storedRecord } from '../store-access/optimistic.js';
 import type { Stored } from '../store-access/optimistic.js';
 import { decodeBlock, encodeBlock } from './pack-block.js';
 import type { PackedRow } from './pack-block.js';
@@ -21,6 +21,7 @@ import { packKeys, rowKey, senderSeries } from './pack-keys.js';
 import type { Series } from './pack-keys.js';
 import { packRecords, chunkNames, sizeOf } from './pack-records.js';
 import type { PackRecord } from './pack-records.js';
+import type { SideUpdate } from './side-update.js';
 
 /** Number of rows in a read, and in a commit of step 4. Sends wait for such a commit, so it has to be short. */
 const together = 256;
@@ -30,7 +31,7 @@ const allSeries = [senderSeries, messageSeries];
 /** `store`: without the packed rows. */
 export type PackWriterDependencies = Pick<ChatContext, 'store' | 'now' | 'random'> & {
   readonly contents: Pick<BlobStore, 'put' | 'remove'>;
-  readonly files: Pick<PackFiles, 'whole'>;
+  readonly files: Pick<PackFiles, 'whole' | 'bytes'>;
   /** Called between two steps. It may wait, or end the work by throwing. */
   readonly rest: () => Promise<void>;
 };
@@ -41,17 +42,31 @@ export type Growth = { readonly messages: number; readonly bytes: number };
 /** The rows that the store has of one series. */
 type Found = { readonly series: Series; readonly entries: readonly Entry[] };
 
+/** What a new version of a pack is made from. */
+type Base = {
+  readonly id: string;
+  readonly number: number;
+  readonly before: Stored<PackRecord> | undefined;
+  /** A message in the store. Like `before`, it is gone before the deletion of a conversation ends. */
+  readonly witness: Entry | undefined;
+  readonly side: SideUpdate | undefined;
+};
+
 export class PackWriter {
   constructor(private readonly parts: PackWriterDependencies) {}
 
   /**
    * Brings a pack up to date with the store, and extends it up to the message `upTo`. Undefined if another node was faster,
-   * or the conversation is being deleted. Throws StoreError or BlobError.
+   * or the conversation is being deleted. `side`: undefined while the schema has no packed side rows. Throws StoreError or BlobError.
    */
-  async write(id: string, number: number, upTo: number): Promise<Growth | undefined> {
+  async write(id: string, number: number, upTo: number, side?: SideUpdate): Promise<Growth | undefined> {
     const { store, files } = this.parts;
     // Read the pack first. If the store lets go of a row after this, the pack has changed too, and step 3 fails.
-    const before = await readRecord(store, packKeys.pack(id, number), packRecords.pack);
+    const key = packKeys.pack(id, number);
+    const [[row] = [], [index] = []] = (await store.read([{ key }, { key: packKeys.index(id, 'seq', number) }])).results;
+    // The schema has risen meanwhile.
+    if (index && !side) return undefined;
+    const before = storedRecord(row, packRecords.pack);
     const first = firstIn(messageSeries, number);
     const known = before?.record.last ?? first - 1;
     const last = Math.max(known, Math.min(upTo, firstIn(messageSeries, number + 1) - 1));
@@ -59,17 +74,21 @@ export class PackWriter {
     for (const series of allSeries)
       found.push({ series, entries: await this.readRows(id, series, number, last) });
     const witness = found.at(-1)?.entries.at(-1);
-    if (!witness) return last === known ? { messages: 0, bytes: 0 } : undefined;
+    if (!witness && !(side && before)) return last === known ? { messages: 0, bytes: 0 } : undefined;
     const { blocks, isChanged } = merge(before ? await files.whole(before.record) : [], found);
     const count = blocks.slice(messageSeries.firstBlock).reduce((sum, rows) => sum + rows.length, 0);
     if (count !== last - first + 1) return undefined;
     let bytes = 0;
-    if (isChanged) {
-      const pack = await this.replace({ id, number, before, witness }, last, blocks);
+    await side?.prepare(files, index, before?.record);
+    if (isChanged || side?.isFileChanged) {
+      const pack = await this.replace({ id, number, before, witness, side }, last, blocks);
       if (!pack) return undefined;
       bytes = sizeOf(pack) - (before ? sizeOf(before.record) : 0);
+    } else if (side?.isIndexChanged) {
+      if (!(await side.commit([{ key, revision: row?.revision ?? null }]))) return undefined;
     }
     for (const { entries } of found) await this.release(entries);
+    await side?.release();
     return { messages: last - known, bytes };
   }
 
@@ -97,20 +116,20 @@ export class PackWriter {
     return all;
   }
 
-  /** Steps 1 to 3. `witness`: a message in the store, which is gone before the deletion of a conversation ends. */
+  /** Steps 1 to 3. */
   private async replace(
-    base: { id: string; number: number; before: Stored<PackRecord> | undefined; witness: Entry },
+    base: Base,
     last: number,
     blocks: readonly (readonly PackedRow[])[],
   ): Promise<PackRecord | undefined> {
     const { store, random, rest } = this.parts;
-    const { id, number, before, witness } = base;
-    const { bytes, ends } = await this.encode(blocks);
+    const { id, number, before, witness, side } = base;
+    const { bytes, ends } = await this.encode(blocks, side?.fileBlocks ?? []);
     const fileId = Buffer.from(random(16)).toString('base64url');
     const [key, loose] = [packKeys.pack(id, number), this.loose(id, fileId, bytes.length)];
     const checks: Check[] = [
       { key, revision: before?.revision ?? null },
-      { key: witness.key, revision: witness.revision },
+      ...(witness ? [{ key: witness.key, revision: witness.revision }] : []),
     ];
     const announced = await store.commit({ reserve: true, checks, writes: [loose] });
     if (!announced.ok) return undefined;
@@ -121,27 +140,27 @@ export class PackWriter {
       { type: 'delete', key: loose.key },
       ...(before ? [this.loose(id, before.record.fileId, sizeOf(before.record))] : []),
     ];
-    const fence = { key: loose.key, revision: announced.revision };
-    const { ok } = await store.commit({ reserve: true, checks: [...checks, fence], writes });
+    const all = [...checks, { key: loose.key, revision: announced.revision }];
+    const ok = side ? await side.commit(all, writes) : (await store.commit({ reserve: true, checks: all, writes })).ok;
     if (ok) return pack;
     await this.discard({ ...loose, revision: announced.revision });
     return undefined;
   }
 
   /** Decodes each block again, because it will be the only copy of its rows. */
-  private async encode(blocks: readonly (readonly PackedRow[])[]) {
+  private async encode(blocks: readonly (readonly PackedRow[])[], sideBlocks: readonly Buffer[]) {
     const parts: Buffer[] = [];
-    const ends: number[] = [];
     for (const rows of blocks) {
       const bytes = await encodeBlock(rows);
       const again = await decodeBlock(bytes);
       if (again.length !== rows.length || !rows.every((row, i) => isSame(row, again[i])))
         throw new StoreError('CORRUPT', 'a new pack does not give back what was put into it');
       parts.push(bytes);
-      ends.push((ends.at(-1) ?? 0) + bytes.length);
       await this.parts.rest();
     }
-    return { bytes: Buffer.concat(parts), ends };
+    parts.push(...sideBlocks);
+    let end = 0;
+    return { bytes: Buffer.concat(parts), ends: parts.map(({ length }) => (end += length)) };
   }
 
   /** Returns the hashes. */

@@ -5,7 +5,9 @@ import { readAll } from '../store-access/read-all.js';
 import type { PackFiles } from './pack-files.js';
 import { blockOf, endOf, messageSeries, numberOf, packKeys, packOf, rowKey, rowsOf } from './pack-keys.js';
 import type { Rows } from './pack-keys.js';
+import type { Mark } from './pack-mark.js';
 import { packRecords } from './pack-records.js';
+import { SideReader } from './side-reader.js';
 
 /** How often a read begins again because a pack was written in the middle of it. */
 const attempts = 20;
@@ -20,17 +22,24 @@ type Packs = Map<string, Entry | undefined>;
 
 /**
  * Answers reads as if packed rows were still in the store, with the revisions that they had there. A row in the store
- * overrides its copy in a pack. Ranges that span more than one series, such as a whole conversation, show only the store.
+ * overrides its copy in a pack. Ranges that span more than one kind, such as a whole conversation, show only the store.
  */
 export class PackedReader implements Pick<Store, 'read'> {
+  /** The store with its packed side rows. */
+  readonly side: SideReader;
+
+  /** `onMark`: called with each mark that is read. */
   constructor(
-    private readonly store: Pick<Store, 'read'>,
-    private readonly files: Pick<PackFiles, 'block'>,
-  ) {}
+    store: Pick<Store, 'read'>,
+    private readonly files: Pick<PackFiles, 'block' | 'blockBytes'>,
+    onMark?: (id: string, mark: Mark) => void,
+  ) {
+    this.side = new SideReader(store, files, onMark);
+  }
 
   async read(requests: readonly ReadRequest[], options?: ReadOptions): Promise<Snapshot> {
     const wanted = wantedBy(requests);
-    if (wanted.length === 0) return this.store.read(requests, options);
+    if (wanted.length === 0) return this.side.read(requests, options);
     for (let i = 0; i < attempts; i += 1) {
       // After the first attempt, read the current state: an older one may predate the pack again.
       const snapshot = await this.attempt(requests, wanted, i === 0 ? options : withoutAge(options));
@@ -51,7 +60,7 @@ export class PackedReader implements Pick<Store, 'read'> {
     // A page of messages asks for its packs at once. Single rows are nearly always in the store, and ask only if not.
     const pages = wanted.filter(({ isRange, series }) => isRange && series === messageSeries);
     const along = [...packRequests(pages)].slice(0, Math.max(0, limits.readRequests - requests.length));
-    const { revision, results: all } = await this.store.read(
+    const { revision, results: all } = await this.side.read(
       [...requests, ...along.map(([, request]) => request)],
       options,
     );
@@ -61,7 +70,7 @@ export class PackedReader implements Pick<Store, 'read'> {
     const packs: Packs = new Map(along.map(([name], i) => [name, all[requests.length + i]?.[0]]));
     const later = [...packRequests(incomplete)].filter(([name]) => !packs.has(name));
     const found = await readAll(
-      this.store,
+      this.side,
       later.map(([, request]) => request),
       { ...options, atLeast: revision },
     );
@@ -93,18 +102,6 @@ export class PackedReader implements Pick<Store, 'read'> {
     if (packed.length === 0 || stored.length === 0) return packed.length === 0 ? stored : packed;
     return [...packed, ...stored].sort((a, b) => Buffer.compare(a.key, b.key)).slice(0, limit);
   }
-}
-
-/** The same store, with packed rows in its reads. */
-export function withPacks(store: Store, files: Pick<PackFiles, 'block'>): Store {
-  const reader = new PackedReader(store, files);
-  return {
-    read: (requests, options) => reader.read(requests, options),
-    count: (range, options) => store.count(range, options),
-    commit: (commit, options) => store.commit(commit, options),
-    changes: (after, options) => store.changes(after, options),
-    close: () => store.close(),
-  };
 }
 
 function wantedBy(requests: readonly ReadRequest[]): readonly Wanted[] {

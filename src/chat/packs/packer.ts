@@ -7,18 +7,19 @@ import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
-import { messageRange } from '../store-keys/keys.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
+import { ConversationPacker } from './conversation-packer.js';
 import { readPacks } from './conversation-packs.js';
 import { UnreadablePack } from './pack-files.js';
 import type { PackFiles } from './pack-files.js';
-import { firstIn, messageSeries, numberOf, packKeys, packOf, rowsOf } from './pack-keys.js';
+import { messageSeries, packKeys, rowsOf } from './pack-keys.js';
 import { packRecords, sizeOf } from './pack-records.js';
 import { PackWriter } from './pack-writer.js';
 import { readImport } from './packable-import.js';
 import type { PackingOptions } from './packing-options.js';
 import { PackingRule } from './packing-rule.js';
 import { PackingThrottle } from './packing-throttle.js';
+import type { SideUpdate } from './side-update.js';
 
 const hour = 3_600_000;
 /** Milliseconds between two updates of the totals while the work goes on. */
@@ -48,7 +49,7 @@ export class Packer {
   constructor(
     private readonly context: Pick<ChatContext, 'store' | 'now' | 'random' | 'logger' | 'jobObserver'>,
     contents: Pick<BlobStore, 'put' | 'remove'>,
-    files: Pick<PackFiles, 'whole'>,
+    private readonly files: Pick<PackFiles, 'whole' | 'bytes' | 'blockBytes'>,
     private readonly options: PackingOptions = {},
   ) {
     this.writer = new PackWriter({ ...context, contents, files, rest: async () => this.rest() });
@@ -102,8 +103,7 @@ export class Packer {
         const packed = packs.at(-1)?.last ?? 0;
         found.messages += packed;
         for (const pack of packs) found.bytes += sizeOf(pack);
-        const isDue = (await this.plan(id, packed)) > packed;
-        if (isDue || (await this.firstInStore(id, 1, packed)) !== undefined) this.pending.add(id);
+        if (await (await this.packerOf(id, packed)).isDue()) this.pending.add(id);
         for (const row of loose) if (this.isOver(row.value)) await this.writer.discard(row);
       });
       await this.rest();
@@ -147,22 +147,19 @@ export class Packer {
     const count = await store.count(packKeys.packs(id));
     const pack =
       count > 0 ? await readRecord(store, packKeys.pack(id, count - 1), packRecords.pack) : undefined;
-    const packed = pack?.record.last ?? 0;
+    const packer = await this.packerOf(id, pack?.record.last ?? 0);
+    return !(await packer.isDue()) || packer.run();
+  }
+
+  private async packerOf(id: string, packed: number): Promise<ConversationPacker> {
     const upTo = await this.plan(id, packed);
-    let isDone = true;
-    // The store has packed messages that have changed, or whose release was interrupted.
-    for (let seq = await this.firstInStore(id, 1, packed); seq !== undefined;) {
-      const number = packOf(messageSeries, seq);
-      if (!(await this.write(id, number, upTo))) isDone = false;
-      seq = await this.firstInStore(id, firstIn(messageSeries, number + 1), packed);
-    }
-    // In their order, so that packs have no gaps.
-    for (let seq = packed + 1; seq <= upTo;) {
-      const number = packOf(messageSeries, seq);
-      if (!(await this.write(id, number, upTo))) return false;
-      seq = firstIn(messageSeries, number + 1);
-    }
-    return isDone;
+    const dependencies = {
+      store: this.context.store,
+      files: this.files,
+      write: async (number: number, side: SideUpdate | undefined) => this.write(id, number, upTo, side),
+      rest: async () => this.rest(),
+    };
+    return new ConversationPacker(dependencies, id, packed, upTo);
   }
 
   private async run(interval: number): Promise<JobResult> {
@@ -207,15 +204,8 @@ export class Packer {
     return upTo;
   }
 
-  private async firstInStore(id: string, from: number, last: number): Promise<number | undefined> {
-    if (from > last) return undefined;
-    const range = { ...messageRange(id, from, last + 1), limit: 1 };
-    const [[row] = []] = (await this.context.store.read([range])).results;
-    return row && numberOf(row.key);
-  }
-
-  private async write(id: string, number: number, upTo: number): Promise<boolean> {
-    const growth = await this.writer.write(id, number, upTo);
+  private async write(id: string, number: number, upTo: number, side: SideUpdate | undefined): Promise<boolean> {
+    const growth = await this.writer.write(id, number, upTo, side);
     if (!growth) return false;
     const { messages, bytes } = this.packed;
     this.packed = { messages: messages + growth.messages, bytes: bytes + growth.bytes };

@@ -6,7 +6,7 @@ import { PackFiles } from './pack-files.js';
 import { packKeys } from './pack-keys.js';
 import { packRecords } from './pack-records.js';
 import type { PackTotals } from './pack-records.js';
-import { withPacks } from './packed-reader.js';
+import { PackedStore } from './packed-store.js';
 import { Packer } from './packer.js';
 import type { PackingOptions } from './packing-options.js';
 
@@ -17,7 +17,7 @@ export type PacksOptions = PackingOptions & {
 
 /** Everything that one node does for packs (docs/development/decisions/packs.md). */
 export class Packs {
-  /** The store for all other code: packed messages are read from it like any others. */
+  /** The store for all other code: packed rows are read from it like any others. */
   readonly store: Store;
   readonly packer: Packer;
   private readonly totalsKey = packKeys.totals();
@@ -30,7 +30,7 @@ export class Packs {
     private readonly options: PacksOptions,
   ) {
     const files = new PackFiles(contents, context.alone);
-    this.store = withPacks(context.store, files);
+    this.store = new PackedStore(context.store, files);
     this.packer = new Packer(context, contents, files, options);
   }
 

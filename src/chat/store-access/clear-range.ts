@@ -1,3 +1,4 @@
+import { keyAfter } from '../../storage/kv/key-codec.js';
 import type { KeyRange, Store } from '../../storage/kv/store.js';
 
 /**
@@ -8,8 +9,10 @@ export async function clearRange(store: Store, range: KeyRange, requireGoing: ()
   for (;;) {
     requireGoing();
     const [entries] = (await store.read([{ ...range, limit: 200 }])).results;
-    if (!entries || entries.length === 0) return;
-    const writes = entries.map((entry) => ({ type: 'delete' as const, key: entry.key }));
+    const last = entries?.at(-1);
+    if (!last) return;
+    // From the start of the range, because deleting a single row beside a packed message leaves a tombstone.
+    const writes = [{ type: 'deleteRange' as const, start: range.start, end: keyAfter(last.key) }];
     await store.commit({ reserve: true, checks: [], writes });
   }
 }

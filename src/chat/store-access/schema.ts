@@ -26,6 +26,7 @@ export const firstSchemaWith = {
   extendedScheduledIds: 6,
   forwarding: 6,
   mergedRows: 6,
+  sideRows: 6,
   acme: 6,
   scheduledBackups: 6,
 } as const;

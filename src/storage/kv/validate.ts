@@ -34,7 +34,7 @@ export function validateRead(requests: readonly ReadRequest[]): void {
   }
 }
 
-/** Whether the operations and bytes of a commit are within the limits. */
+/** Whether the operations and bytes of a commit are within the limits, with room for what packs add to it. */
 export function fitsInCommit({ checks, writes }: Commit): boolean {
   let bytes = 0;
   for (const { key } of checks) bytes += key.length;
@@ -42,7 +42,10 @@ export function fitsInCommit({ checks, writes }: Commit): boolean {
     if (write.type === 'deleteRange') bytes += write.start.length + write.end.length;
     else bytes += write.key.length + (write.type === 'put' ? write.value.length : 0);
   }
-  return checks.length + writes.length <= limits.commitOperations && bytes <= limits.commitBytes;
+  // Deleting packed rows takes a check, two writes and a list of ranges more.
+  const spare = writes.every(({ type }) => type === 'put') ? 0 : 1;
+  const operations = checks.length + writes.length + 3 * spare;
+  return operations <= limits.commitOperations && bytes + spare * limits.valueBytes <= limits.commitBytes;
 }
 
 /** Throws `INVALID` if a commit is malformed or exceeds a limit. */

@@ -3,8 +3,10 @@ import type { Caller, Message } from '../../../src/chat/context/types.js';
 import { noPictures } from '../../../src/chat/files/pictures.js';
 import { readAllPacks, readPacks } from '../../../src/chat/packs/conversation-packs.js';
 import { decodeBlock } from '../../../src/chat/packs/pack-block.js';
+import { seriesBlocks } from '../../../src/chat/packs/pack-keys.js';
 import { packFileOf } from '../../../src/chat/packs/pack-records.js';
 import type { PacksOptions } from '../../../src/chat/packs/packs.js';
+import { decodeSideBlock } from '../../../src/chat/packs/side-block.js';
 import { keys } from '../../../src/chat/store-keys/keys.js';
 import { BlobError, hashOf, inBlocks } from '../../../src/storage/blobs/blob-store.js';
 import type { BlobStore, FoundChunk, Chunk } from '../../../src/storage/blobs/blob-store.js';
@@ -107,11 +109,14 @@ export async function inStore(store: Store, id: string): Promise<number> {
 /** Everything that the current packs of a conversation contain, decompressed. */
 export async function packedText(store: Store, contents: MemoryContents, id: string): Promise<string> {
   const values: Uint8Array[] = [];
-  for (const { fileId, ends } of (await readPacks(store, id)).packs) {
+  for (const { fileId, ends, last } of (await readPacks(store, id)).packs) {
     const parts = [...contents.pieces].filter(([name]) => name.startsWith(fileId));
     const bytes = Buffer.concat(parts.map(([, part]) => part));
-    for (const [i, end] of ends.entries())
-      for (const { value } of await decodeBlock(bytes.subarray(ends[i - 1] ?? 0, end))) values.push(value);
+    for (const [i, end] of ends.entries()) {
+      const block = bytes.subarray(ends[i - 1] ?? 0, end);
+      const rows = i < seriesBlocks(last) ? await decodeBlock(block) : decodeSideBlock(block);
+      for (const { value } of rows) values.push(value);
+    }
   }
   return Buffer.concat(values).toString('latin1');
 }

@@ -1,0 +1,42 @@
+import type { Entry, ReadOptions, Store } from '../../storage/kv/store.js';
+import { storedRecord } from '../store-access/optimistic.js';
+import type { Stored } from '../store-access/optimistic.js';
+import { packKeys } from './pack-keys.js';
+import type { Axis } from './pack-keys.js';
+import { packRecords } from './pack-records.js';
+import type { MarkRecord, Watermark } from './pack-records.js';
+import type { SideRange } from './side-keys.js';
+
+export type Mark = Stored<MarkRecord>;
+
+export const emptyMark: MarkRecord = { seq: 0, turn: 0, generation: 0, rewritten: [], cleared: [], lastTombstone: 0 };
+
+/** Number of rewritten packs that a mark names. */
+const maxRewritten = 16;
+
+export function decodeMark(entry: Entry | undefined): Mark | undefined {
+  return storedRecord(entry, packRecords.mark);
+}
+
+export async function readMark(store: Pick<Store, 'read'>, id: string, options?: ReadOptions): Promise<Mark | undefined> {
+  return decodeMark((await store.read([{ key: packKeys.mark(id) }], options)).results[0]?.[0]);
+}
+
+/** Whether packs may have rows of this range, now or before the watermark rises again. */
+export function reachesPacks({ kind, low }: SideRange, watermark: Watermark | undefined): boolean {
+  return watermark !== undefined && low <= watermark[kind.axis];
+}
+
+export function indexName(axis: Axis, number: number): string {
+  return `${axis}${number}`;
+}
+
+export function withRewritten(mark: MarkRecord, name: string): MarkRecord {
+  return { ...mark, generation: mark.generation + 1, rewritten: [name, ...mark.rewritten].slice(0, maxRewritten) };
+}
+
+/** Whether a pack and its index are certainly the same as in an earlier generation. */
+export function isUnchanged(mark: MarkRecord, name: string, generation: number): boolean {
+  const age = mark.generation - generation;
+  return age >= 0 && age <= mark.rewritten.length && !mark.rewritten.slice(0, age).includes(name);
+}

@@ -1,4 +1,6 @@
 import { packRecords } from '../../chat/packs/pack-records.js';
+import { sideKindOf } from '../../chat/packs/side-keys.js';
+import { isTombstone } from '../../chat/packs/tombstones.js';
 import type { RecordType } from '../../chat/records/record.js';
 import { records } from '../../chat/records/records.js';
 import { botKeys } from '../../chat/store-keys/bot-keys.js';
@@ -55,6 +57,10 @@ const kinds: readonly BackupKind[] = [
   { name: 'ch', part: 'conversations', record: records.head, counted: 'conversations' },
   { name: 'cm', part: 'conversations', record: records.message, counted: 'messages' },
   { name: 'clp', part: 'conversations', record: packRecords.pack },
+  { name: 'clm', part: 'conversations', record: packRecords.mark },
+  { name: 'clr', part: 'conversations', record: packRecords.index },
+  { name: 'clv', part: 'conversations', record: packRecords.rangeTombstone },
+  { name: 'clf', part: 'none', record: packRecords.fence },
   { name: 'cll', part: 'none', record: packRecords.loose },
   { name: 'cd', part: 'conversations', record: records.deletion },
   { name: 'cdm', part: 'conversations', record: records.mergedChanges },
@@ -142,6 +148,11 @@ export const backupParts: readonly { readonly part: BackupKind['part']; readonly
   { part: 'bots', range: botKeys.all() },
   { part: 'sessions', range: keys.users() },
 ];
+
+/** The record in an entry; undefined for the tombstone of a packed row. Throws CORRUPT. */
+export function recordOf(kind: BackupKind, key: Key, value: Uint8Array): object | undefined {
+  return isTombstone(value) && sideKindOf(key) ? undefined : kind.record.decode(value);
+}
 
 /** Undefined if this program does not know the key. Throws CORRUPT if it is malformed. */
 export function kindOf(key: Key): BackupKind | undefined {

@@ -4,7 +4,7 @@ import { newestSchema } from '../../chat/store-access/schema.js';
 import type { Key } from '../../storage/kv/store.js';
 import { readLines, truncated } from '../store-io/line-reader.js';
 import { TransferError, damaged } from '../store-io/transfer-error.js';
-import { backupParts, kindOf } from './backup-kind.js';
+import { backupParts, kindOf, recordOf } from './backup-kind.js';
 import type { BackupKind } from './backup-kind.js';
 import {
   backupBlock,
@@ -129,7 +129,7 @@ function readEntry(value: unknown, line: number): BackupEntry {
   try {
     const kind = key && kindOf(key);
     if (!kind || kind.part === 'none' || !stored) throw damaged(line, 'has a key of an unknown kind');
-    kind.record.decode(stored);
+    recordOf(kind, key, stored);
     return { key, value: stored, kind, line };
   } catch (cause) {
     if (cause instanceof TransferError) throw cause;

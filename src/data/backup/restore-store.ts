@@ -4,7 +4,7 @@ import { packRecords } from '../../chat/packs/pack-records.js';
 import { records } from '../../chat/records/records.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Key, Store } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import { Commits } from '../store-io/commits.js';
 import { fillStore } from '../store-io/fill-store.js';
 import type { FillOutcome, Filling } from '../store-io/fill-store.js';
@@ -14,7 +14,7 @@ import { restorePack } from '../store-io/pack-content.js';
 import type { Wait } from '../store-io/retry.js';
 import { TransferError } from '../store-io/transfer-error.js';
 import { readBackup } from './read-backup.js';
-import type { CheckedBackup } from './read-backup.js';
+import type { BackupEntry, CheckedBackup } from './read-backup.js';
 
 export type RestoreOptions = {
   /** Opens the file at its start. */
@@ -107,7 +107,7 @@ async function writeEntries(
       continue;
     }
     if (content && contents) await putContent(contents, value, content);
-    commits.add({ key, value: kind.record === records.message ? asNew(key, value) : value });
+    commits.add({ key, value: asNew(entry) });
   }
 }
 
@@ -124,10 +124,13 @@ async function putContent(
 }
 
 /**
- * Revisions of the old store mean nothing in this one. The message gets a revision that is older than every
- * commit here.
+ * Revisions of the old store mean nothing in this one. Messages and packed rows get a revision that is
+ * older than every commit here.
  */
-function asNew(key: Key, value: Uint8Array): Uint8Array {
+function asNew({ key, value, kind }: BackupEntry): Uint8Array {
+  if (kind.record === packRecords.index)
+    return packRecords.index.encode({ ...packRecords.index.decode(value), restored: true });
+  if (kind.record !== records.message) return value;
   const record = records.message.decode(value);
   if (record.appended === null) return value;
   const [, conversationId, , seq] = decodeKey(key);

@@ -4,11 +4,15 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { PackFiles } from '../../chat/packs/pack-files.js';
+import { packKeys } from '../../chat/packs/pack-keys.js';
 import { chunksOf, packRecords } from '../../chat/packs/pack-records.js';
+import { sideRowsOf } from '../../chat/packs/side-index.js';
 import { records } from '../../chat/records/records.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
+import { decodeKey } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
 import { LmdbStore } from '../../storage/lmdb/lmdb-store.js';
@@ -81,6 +85,7 @@ export async function compareRestored(
       throw mismatch(`the row of line ${entry.line}`);
     if (entry.content && !(await isRestoredContent(entry, contents)))
       throw mismatch(`the file of line ${entry.line}`);
+    if (entry.kind.record === packRecords.index) await decodeSideRows(row, store, contents);
   }
   if (!(await rows.next()).done) throw mismatch('its number of rows');
 }
@@ -96,7 +101,7 @@ async function* rowsOf(store: Pick<Store, 'read'>): AsyncGenerator<Entry, undefi
 function isRestoredValue({ kind, value }: BackupEntry, stored: Uint8Array): boolean {
   if (Buffer.compare(value, stored) === 0) return true;
   const { record } = kind;
-  if (record !== records.message && record !== packRecords.pack) return false;
+  if (record !== records.message && record !== packRecords.pack && record !== packRecords.index) return false;
   const change = record === records.message ? { appended: 0 } : { restored: true };
   return isDeepStrictEqual({ ...record.decode(value), ...change }, record.decode(Buffer.from(stored)));
 }
@@ -115,8 +120,19 @@ async function isRestoredContent(
     }
   }
   // Packed messages must decode, too.
-  if (pack) for (const index of pack.ends.keys()) await new PackFiles(contents, true).block(pack, index);
+  if (pack) await new PackFiles(contents, true).whole(pack);
   return at === expected.length;
+}
+
+/** Throws if the rows that the index of a pack lists cannot be read. */
+async function decodeSideRows(
+  { key, value }: Entry,
+  store: Pick<Store, 'read'>,
+  contents: Pick<BlobStore, 'read'>,
+): Promise<void> {
+  const [, id, , , number] = decodeKey(key);
+  const pack = await readRecord(store, packKeys.pack(String(id), Number(number)), packRecords.pack);
+  await sideRowsOf(new PackFiles(contents, true), String(id), value, pack?.record);
 }
 
 function mismatch(what: string): RepositoryError {

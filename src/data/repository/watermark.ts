@@ -10,7 +10,7 @@ export type WatermarkState = { readonly revision: Revision; readonly entries: nu
 
 /** Kinds of rows that are numerous and seldom change. The choice only affects how much is reused. */
 const lasting = new Set([
-  ...['cm', 'clp', 'cd', 'cdm', 'utm', 'cf', 'cr', 'co', 'cx', 'ctr', 'ci', 'uh', 'sa', 'si'],
+  ...['cm', 'clp', 'clr', 'cd', 'cdm', 'utm', 'cf', 'cr', 'co', 'cx', 'ctr', 'ci', 'uh', 'sa', 'si'],
   ...['fi', 'fp', 'fu', 'uf', 'ca', 'cb'],
 ]);
 /** The watermark moves up when this share of rows is above it. */

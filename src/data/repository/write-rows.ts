@@ -3,7 +3,7 @@ import { records } from '../../chat/records/records.js';
 import { isBlock } from '../../storage/blobs/blob-store.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { Key } from '../../storage/kv/store.js';
-import { backupParts, kindOf } from '../backup/backup-kind.js';
+import { backupParts, kindOf, recordOf } from '../backup/backup-kind.js';
 import type { BackupCounts } from '../backup/backup-line.js';
 import { BackupTally } from '../backup/backup-tally.js';
 import type { Tallied } from '../backup/backup-tally.js';
@@ -56,7 +56,7 @@ async function* objectsOf(dependencies: RowDependencies, tally: BackupTally): As
         if (kind.part !== part) continue;
         if (last && Buffer.compare(last, key) >= 0) throw corrupt('stored keys are out of order');
         last = key;
-        kind.record.decode(value);
+        recordOf(kind, key, value);
         const row = { key, value, kind };
         tally.add('', row);
         const content = contentOf(row, dependencies, tally);

@@ -1,4 +1,4 @@
-import { backupParts, kindOf } from '../../data/backup/backup-kind.js';
+import { backupParts, kindOf, recordOf } from '../../data/backup/backup-kind.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Moment } from '../../storage/kv/moment.js';
@@ -15,8 +15,9 @@ export async function newestRecordTime(moment: Moment, signal?: AbortSignal): Pr
     for await (const { entries } of reader.pages(range)) {
       signal?.throwIfAborted();
       for (const { key, value } of entries) {
+        const kind = kindOf(key);
         const record: Partial<Record<(typeof fields)[number], number>> =
-          kindOf(key)?.record.decode(value) ?? {};
+          (kind && recordOf(kind, key, value)) ?? {};
         // An import or a wrong clock can leave dates in the future.
         newest = Math.max(newest, ...fields.map((field) => record[field] ?? 0).filter((time) => time <= now));
       }

@@ -66,7 +66,9 @@ export class ConversationPacker {
   async run(): Promise<boolean> {
     const { store } = this.dependencies;
     const hasSideRows = await hasSchema(store, firstSchemaWith.sideRows);
-    const isComplete = await (hasSideRows ? this.packAll() : this.writePacks(await this.dueByMessages(1, this.upTo)));
+    const isComplete = await (hasSideRows
+      ? this.packAll()
+      : this.writePacks(await this.dueByMessages(1, this.upTo)));
     if (this.failure) throw this.failure;
     return isComplete && this.isDone;
   }
@@ -87,7 +89,7 @@ export class ConversationPacker {
   /** Packs the rows with anchors up to `last`. Up to `known`, the store has only those that have changed. */
   private async packAxis(fence: PackFence, axis: Axis, known: number, last: number): Promise<boolean> {
     const { store, rest } = this.dependencies;
-    for (let from = 1; from <= last; ) {
+    for (let from = 1; from <= last;) {
       const base = Math.floor(Math.max(from, known) / packSize) * packSize;
       const window = { axis, from, to: Math.min(last, base + stride) };
       if (!(await fence.raise({ [axis]: window.to }))) return false;
@@ -102,7 +104,10 @@ export class ConversationPacker {
   }
 
   /** Returns false if the visit has to end. */
-  private async writePacks(numbers: readonly number[], changesOf?: (number: number) => SideChanges): Promise<boolean> {
+  private async writePacks(
+    numbers: readonly number[],
+    changesOf?: (number: number) => SideChanges,
+  ): Promise<boolean> {
     for (const number of [...new Set(numbers)].sort((a, b) => a - b)) {
       const changes = changesOf?.(number);
       if (await this.write(number, changes)) continue;
@@ -148,15 +153,20 @@ export class ConversationPacker {
     const packs = await this.packsWith(cleared);
     let isFolded = packs !== undefined;
     for (const pack of packs ?? [])
-      if (fence.isLost || !(await this.write(pack.number, { ...pack, fence, rows: [], cleared }))) isFolded = false;
+      if (fence.isLost || !(await this.write(pack.number, { ...pack, fence, rows: [], cleared })))
+        isFolded = false;
     if (!isFolded) return false;
-    return fence.commitWithMark([], [{ type: 'deleteRange', start: all.start, end: keyAfter(last.key) }], (mark) =>
-      mark.lastTombstone === numberOf(last.key) ? { ...mark, cleared: [] } : mark,
+    return fence.commitWithMark(
+      [],
+      [{ type: 'deleteRange', start: all.start, end: keyAfter(last.key) }],
+      (mark) => (mark.lastTombstone === numberOf(last.key) ? { ...mark, cleared: [] } : mark),
     );
   }
 
   /** The packs that may have rows in these ranges; undefined if the fence is lost. */
-  private async packsWith(ranges: readonly SideRange[]): Promise<Pick<SideChanges, 'axis' | 'number'>[] | undefined> {
+  private async packsWith(
+    ranges: readonly SideRange[],
+  ): Promise<Pick<SideChanges, 'axis' | 'number'>[] | undefined> {
     const { store, files } = this.dependencies;
     const { revision } = await store.read([]);
     const mark = await readMark(store, this.id);
@@ -166,7 +176,8 @@ export class ConversationPacker {
     try {
       for (const range of ranges) {
         const { axis } = range.kind;
-        for await (const { number } of view.blocks(range, false)) packs.set(indexName(axis, number), { axis, number });
+        for await (const { number } of view.blocks(range, false))
+          packs.set(indexName(axis, number), { axis, number });
       }
     } catch (error) {
       if (error instanceof StaleSnapshot) return undefined;
@@ -183,8 +194,9 @@ export class ConversationPacker {
       return firstIn(messageSeries, packOf(messageSeries, seq) + 1);
     };
     const last = Math.min(to, this.packed);
-    for (let seq = await this.firstInStore(from, last); seq !== undefined; ) seq = await this.firstInStore(take(seq), last);
-    for (let seq = Math.max(from, this.packed + 1); seq <= to; ) seq = take(seq);
+    for (let seq = await this.firstInStore(from, last); seq !== undefined;)
+      seq = await this.firstInStore(take(seq), last);
+    for (let seq = Math.max(from, this.packed + 1); seq <= to;) seq = take(seq);
     return numbers;
   }
 

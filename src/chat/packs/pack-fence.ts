@@ -36,7 +36,11 @@ export class PackFence {
 
   /** From here on, deletions up to this watermark leave tombstones. Call this before reading the rows to pack. */
   async raise({ seq = 0, turn = 0 }: Partial<Watermark>): Promise<boolean> {
-    return this.commitWithMark([], [], (mark) => ({ ...mark, seq: Math.max(mark.seq, seq), turn: Math.max(mark.turn, turn) }));
+    return this.commitWithMark([], [], (mark) => ({
+      ...mark,
+      seq: Math.max(mark.seq, seq),
+      turn: Math.max(mark.turn, turn),
+    }));
   }
 
   /** Adds one check and one write. Throws StoreError. */
@@ -48,7 +52,8 @@ export class PackFence {
       writes: [...writes, row],
     });
     if (result.ok) this.revision = result.revision;
-    else this.isLost = (await this.store.read([{ key: row.key }])).results[0]?.[0]?.revision !== this.revision;
+    else
+      this.isLost = (await this.store.read([{ key: row.key }])).results[0]?.[0]?.revision !== this.revision;
     return result.ok;
   }
 

@@ -12,8 +12,10 @@ export const packKeys = {
   /** Before all other rows of packs, so that the deletion of a conversation stops the packer first. */
   fence: (conversationId: string): Key => encodeKey(['c', conversationId, 'lf']),
   mark: (conversationId: string): Key => encodeKey(['c', conversationId, 'lm']),
-  index: (conversationId: string, axis: Axis, number: number): Key => encodeKey(['c', conversationId, 'lr', axis, number]),
-  rangeTombstone: (conversationId: string, number: number): Key => encodeKey(['c', conversationId, 'lv', number]),
+  index: (conversationId: string, axis: Axis, number: number): Key =>
+    encodeKey(['c', conversationId, 'lr', axis, number]),
+  rangeTombstone: (conversationId: string, number: number): Key =>
+    encodeKey(['c', conversationId, 'lv', number]),
   rangeTombstones: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'lv']),
   pack: (conversationId: string, number: number): Key => encodeKey(['c', conversationId, 'lp', number]),
   packs: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'lp']),

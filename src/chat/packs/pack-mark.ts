@@ -9,7 +9,14 @@ import type { SideRange } from './side-keys.js';
 
 export type Mark = Stored<MarkRecord>;
 
-export const emptyMark: MarkRecord = { seq: 0, turn: 0, generation: 0, rewritten: [], cleared: [], lastTombstone: 0 };
+export const emptyMark: MarkRecord = {
+  seq: 0,
+  turn: 0,
+  generation: 0,
+  rewritten: [],
+  cleared: [],
+  lastTombstone: 0,
+};
 
 /** Number of rewritten packs that a mark names. */
 const maxRewritten = 16;
@@ -18,7 +25,11 @@ export function decodeMark(entry: Entry | undefined): Mark | undefined {
   return storedRecord(entry, packRecords.mark);
 }
 
-export async function readMark(store: Pick<Store, 'read'>, id: string, options?: ReadOptions): Promise<Mark | undefined> {
+export async function readMark(
+  store: Pick<Store, 'read'>,
+  id: string,
+  options?: ReadOptions,
+): Promise<Mark | undefined> {
   return decodeMark((await store.read([{ key: packKeys.mark(id) }], options)).results[0]?.[0]);
 }
 
@@ -32,7 +43,11 @@ export function indexName(axis: Axis, number: number): string {
 }
 
 export function withRewritten(mark: MarkRecord, name: string): MarkRecord {
-  return { ...mark, generation: mark.generation + 1, rewritten: [name, ...mark.rewritten].slice(0, maxRewritten) };
+  return {
+    ...mark,
+    generation: mark.generation + 1,
+    rewritten: [name, ...mark.rewritten].slice(0, maxRewritten),
+  };
 }
 
 /** Whether a pack and its index are certainly the same as in an earlier generation. */

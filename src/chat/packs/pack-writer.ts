@@ -63,7 +63,9 @@ export class PackWriter {
     const { store, files } = this.parts;
     // Read the pack first. If the store lets go of a row after this, the pack has changed too, and step 3 fails.
     const key = packKeys.pack(id, number);
-    const [[row] = [], [index] = []] = (await store.read([{ key }, { key: packKeys.index(id, 'seq', number) }])).results;
+    const [[row] = [], [index] = []] = (
+      await store.read([{ key }, { key: packKeys.index(id, 'seq', number) }])
+    ).results;
     // The schema has risen meanwhile.
     if (index && !side) return undefined;
     const before = storedRecord(row, packRecords.pack);
@@ -141,7 +143,9 @@ export class PackWriter {
       ...(before ? [this.loose(id, before.record.fileId, sizeOf(before.record))] : []),
     ];
     const all = [...checks, { key: loose.key, revision: announced.revision }];
-    const ok = side ? await side.commit(all, writes) : (await store.commit({ reserve: true, checks: all, writes })).ok;
+    const ok = side
+      ? await side.commit(all, writes)
+      : (await store.commit({ reserve: true, checks: all, writes })).ok;
     if (ok) return pack;
     await this.discard({ ...loose, revision: announced.revision });
     return undefined;

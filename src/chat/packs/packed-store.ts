@@ -1,8 +1,23 @@
 import { LRUCache } from 'lru-cache';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
-import type { Change, ChangeBatch, Check, Commit, CommitResult, KeyRange, ReadOptions } from '../../storage/kv/store.js';
-import type { ReadRequest, RequestOptions, Revision, Snapshot, Store, Write } from '../../storage/kv/store.js';
+import type {
+  Change,
+  ChangeBatch,
+  Check,
+  Commit,
+  CommitResult,
+  KeyRange,
+  ReadOptions,
+} from '../../storage/kv/store.js';
+import type {
+  ReadRequest,
+  RequestOptions,
+  Revision,
+  Snapshot,
+  Store,
+  Write,
+} from '../../storage/kv/store.js';
 import type { PackFiles } from './pack-files.js';
 import { isFenceKey, packKeys } from './pack-keys.js';
 import { decodeMark, reachesPacks } from './pack-mark.js';
@@ -64,7 +79,10 @@ export class PackedStore implements Store {
     const ids = [...new Set(ranges.flatMap((range) => range?.id ?? []))];
     const keys = [...ids.map(packKeys.mark), ...sideChecks.map(({ key }) => key)].map((key) => ({ key }));
     let marks: Marks = new Map(ids.map((id) => [id, this.marks.get(id)]));
-    let guards = [...marks].map(([id, mark]): Check => ({ key: packKeys.mark(id), revision: mark?.revision ?? null }));
+    let guards = [...marks].map(([id, mark]): Check => ({
+      key: packKeys.mark(id),
+      revision: mark?.revision ?? null,
+    }));
     let failure: CommitResult | undefined;
     for (let i = 0; i < attempts; i += 1) {
       if (failure || sideChecks.length > 0) {
@@ -89,7 +107,10 @@ export class PackedStore implements Store {
 
   private async holds(checks: readonly Check[], options: ReadOptions): Promise<boolean> {
     if (checks.length === 0) return true;
-    const { results } = await this.read(checks.map(({ key }) => ({ key })), options);
+    const { results } = await this.read(
+      checks.map(({ key }) => ({ key })),
+      options,
+    );
     return checks.every(({ revision }, at) => revision === (results[at]?.[0]?.revision ?? null));
   }
 }
@@ -140,7 +161,8 @@ function withoutPacking({ revision, changes }: ChangeBatch): ChangeBatch {
   const shown = changes.flatMap((change): Change | [] => {
     const range = sideRangeOf(change);
     if (!range) return change;
-    if (change.type === 'put') return isTombstone(change.value) ? { type: 'delete', key: change.key } : change;
+    if (change.type === 'put')
+      return isTombstone(change.value) ? { type: 'delete', key: change.key } : change;
     return reachesPacks(range, fences.get(range.id)) ? [] : change;
   });
   return { revision, changes: shown };

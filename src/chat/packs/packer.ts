@@ -204,7 +204,12 @@ export class Packer {
     return upTo;
   }
 
-  private async write(id: string, number: number, upTo: number, side: SideUpdate | undefined): Promise<boolean> {
+  private async write(
+    id: string,
+    number: number,
+    upTo: number,
+    side: SideUpdate | undefined,
+  ): Promise<boolean> {
     const growth = await this.writer.write(id, number, upTo, side);
     if (!growth) return false;
     const { messages, bytes } = this.packed;

@@ -44,7 +44,8 @@ export function decodeSideBlock(bytes: Uint8Array): SideRow[] {
       cells.push(add(columns[at]?.[i], baseOf(bases[at] ?? noBase, at, cells, above)));
     above = cells;
     const revision = cells[0] as Revision;
-    if (keyParts === 0) return { suffix: latin1(cells[1] as Uint8Array), revision, value: cells[2] as Uint8Array };
+    if (keyParts === 0)
+      return { suffix: latin1(cells[1] as Uint8Array), revision, value: cells[2] as Uint8Array };
     const key = encodeKey(cells.slice(1, 1 + keyParts) as KeyPart[]);
     return { suffix: latin1(key), revision, value: pack(cells.slice(1 + keyParts)) };
   });
@@ -52,12 +53,20 @@ export function decodeSideBlock(bytes: Uint8Array): SideRow[] {
 
 function asFields(rows: readonly SideRow[]): Table {
   const parts = rows.map(({ suffix }) => decodeKey(Buffer.from(suffix, 'latin1')));
-  const cells = rows.map(({ revision, value }, i) => [revision, ...(parts[i] ?? []), ...(unpack(value) as Column)]);
+  const cells = rows.map(({ revision, value }, i) => [
+    revision,
+    ...(parts[i] ?? []),
+    ...(unpack(value) as Column),
+  ]);
   return tableOf(parts[0]?.length ?? 0, cells);
 }
 
 function asBytes(rows: readonly SideRow[]): Table {
-  const cells = rows.map(({ suffix, revision, value }) => [revision, Buffer.from(suffix, 'latin1'), Buffer.from(value)]);
+  const cells = rows.map(({ suffix, revision, value }) => [
+    revision,
+    Buffer.from(suffix, 'latin1'),
+    Buffer.from(value),
+  ]);
   return tableOf(0, cells);
 }
 
@@ -109,5 +118,9 @@ function compress(table: Table): Buffer {
 }
 
 function isSame(row: SideRow, other: SideRow | undefined): boolean {
-  return row.suffix === other?.suffix && row.revision === other.revision && Buffer.compare(row.value, other.value) === 0;
+  return (
+    row.suffix === other?.suffix &&
+    row.revision === other.revision &&
+    Buffer.compare(row.value, other.value) === 0
+  );
 }

@@ -19,7 +19,13 @@ const blockLimits = { rows: 1_024, bytes: 131_072 };
 const maxInlineBytes = 40_960;
 
 /** `place`: the bytes of an inline block, or the block's number among the side blocks of the file. */
-type StoredBlock = [kind: string, first: Uint8Array, last: Uint8Array, count: number, place: Uint8Array | number];
+type StoredBlock = [
+  kind: string,
+  first: Uint8Array,
+  last: Uint8Array,
+  count: number,
+  place: Uint8Array | number,
+];
 
 export type SideBlock = {
   readonly kind: string;
@@ -55,7 +61,9 @@ export class SideIndex {
 
   /** The blocks that may have rows of a range, in their order. */
   blocksOf({ kind: { name }, start, end, prefix }: SideRange): SideBlock[] {
-    const blocks = this.blocks.filter(({ kind, first, last }) => kind === name && first < end && last >= start);
+    const blocks = this.blocks.filter(
+      ({ kind, first, last }) => kind === name && first < end && last >= start,
+    );
     return blocks.length > 0 && prefix && !mayContain(this.filter, name + prefix) ? [] : blocks;
   }
 
@@ -91,7 +99,8 @@ export async function buildIndex(
   const blocks: { stored: StoredBlock; bytes: Buffer; isInline: boolean }[] = [];
   for (const kind of sideKinds) {
     for (const rows of inBlocks(all.get(kind.name) ?? [])) {
-      if (kind.hasPrefix) for (const { suffix } of rows) prefixes.add(kind.name + (prefixOf(kind, suffix) ?? ''));
+      if (kind.hasPrefix)
+        for (const { suffix } of rows) prefixes.add(kind.name + (prefixOf(kind, suffix) ?? ''));
       const bound = (at: number) => Buffer.from(rows.at(at)?.suffix ?? '', 'latin1');
       const stored: StoredBlock = [kind.name, bound(0), bound(-1), rows.length, 0];
       blocks.push({ stored, bytes: encodeSideBlock(rows), isInline: kind.isInline });

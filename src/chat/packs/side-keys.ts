@@ -81,7 +81,12 @@ export function sideKey(id: string, kind: Pick<SideKind, 'name'>, suffix: string
   return Buffer.from(`\x02c\0\x02${id}\0\x02${kind.name}\0${suffix}`, 'latin1');
 }
 
-export function keyRangeOf({ id, kind, start, end }: Pick<SideRange, 'id' | 'kind' | 'start' | 'end'>): KeyRange {
+export function keyRangeOf({
+  id,
+  kind,
+  start,
+  end,
+}: Pick<SideRange, 'id' | 'kind' | 'start' | 'end'>): KeyRange {
   return { start: sideKey(id, kind, start), end: sideKey(id, kind, end) };
 }
 

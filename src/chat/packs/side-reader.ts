@@ -1,7 +1,15 @@
 import { keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import { StoreError } from '../../storage/kv/store-error.js';
-import type { Entry, Key, ReadOptions, ReadRange, ReadRequest, Snapshot, Store } from '../../storage/kv/store.js';
+import type {
+  Entry,
+  Key,
+  ReadOptions,
+  ReadRange,
+  ReadRequest,
+  Snapshot,
+  Store,
+} from '../../storage/kv/store.js';
 import type { PackFiles } from './pack-files.js';
 import { packKeys } from './pack-keys.js';
 import { decodeMark, reachesPacks, readMark } from './pack-mark.js';
@@ -61,7 +69,7 @@ export class SideReader implements Pick<Store, 'read'> {
         !reachesPacks(sideRange(id, kind, suffixOf(kind, key), range.end), mark?.record);
       const stored = [...(results[0] ?? [])];
       let count = 0;
-      for (let last = stored[limits.readEntries - 1]; last; ) {
+      for (let last = stored[limits.readEntries - 1]; last;) {
         const rest = { start: keyAfter(last.key), end: all.end };
         if (isRestRecent(last.key)) {
           count = await counter.count(rest, near);
@@ -76,7 +84,10 @@ export class SideReader implements Pick<Store, 'read'> {
       if (after?.revision !== mark?.revision) throw new StaleSnapshot(after?.revision ?? revision);
       count += stored.filter(isLive).length;
       if (!mark || !reachesPacks(range, mark.record)) return count;
-      return count + (await new SideView(this.store, this.cache, id, mark, near).count(range, asRows(range, stored)));
+      return (
+        count +
+        (await new SideView(this.store, this.cache, id, mark, near).count(range, asRows(range, stored)))
+      );
     });
   }
 
@@ -114,19 +125,25 @@ export class SideReader implements Pick<Store, 'read'> {
       return this.merge(one, pages, view, near).then((entries) => (results[one.at] = entries));
     });
     // All of them end first, because they change their parts for the next attempt.
-    for (const outcome of await Promise.allSettled(merging)) if (outcome.status === 'rejected') throw outcome.reason;
+    for (const outcome of await Promise.allSettled(merging))
+      if (outcome.status === 'rejected') throw outcome.reason;
     return { revision, results };
   }
 
   /** Reads more requests than one read takes. The first `own` are the caller's, whose number the store checks. */
-  private async readMany(requests: readonly ReadRequest[], own: number, options: ReadOptions | undefined): Promise<Snapshot> {
+  private async readMany(
+    requests: readonly ReadRequest[],
+    own: number,
+    options: ReadOptions | undefined,
+  ): Promise<Snapshot> {
     const first = await this.store.read(requests.slice(0, Math.max(own, limits.readRequests)), options);
     const results = [...first.results];
-    for (let atLeast = first.revision; results.length < requests.length; ) {
+    for (let atLeast = first.revision; results.length < requests.length;) {
       const some = requests.slice(results.length, results.length + limits.readRequests);
       const later = await this.store.read(some, { ...options, atLeast });
       atLeast = later.revision;
-      if (later.results.flat().some(({ revision }) => revision > first.revision)) throw new StaleSnapshot(atLeast);
+      if (later.results.flat().some(({ revision }) => revision > first.revision))
+        throw new StaleSnapshot(atLeast);
       results.push(...later.results);
     }
     return { revision: first.revision, results };
@@ -149,7 +166,8 @@ export class SideReader implements Pick<Store, 'read'> {
     const stored = asRows(range, entries);
     const edge = full < 0 ? undefined : stored.at(-1)?.suffix;
     let known = range;
-    if (edge !== undefined) known = reverse ? sideRange(id, kind, edge, range.end) : sideRange(id, kind, range.start, edge);
+    if (edge !== undefined)
+      known = reverse ? sideRange(id, kind, edge, range.end) : sideRange(id, kind, range.start, edge);
     const rows = stored.filter(isLive);
     if (view && reachesPacks(known, view.mark.record)) {
       const overridden = new Set(stored.map(({ suffix }) => suffix));
@@ -166,14 +184,18 @@ export class SideReader implements Pick<Store, 'read'> {
 
   /** Parts of a range that get several times as many rows as `seen` in one snapshot. */
   private async widen(request: ReadRange, seen: readonly Entry[], near: ReadOptions): Promise<ReadRange[]> {
-    if (seen.length < limits.readEntries) return [{ ...request, limit: Math.min(16 * seen.length, limits.readEntries) }];
+    if (seen.length < limits.readEntries)
+      return [{ ...request, limit: Math.min(16 * seen.length, limits.readEntries) }];
     const parts: ReadRange[] = [];
     let rest = { ...request, limit: limits.readEntries };
     while (parts.length * partRows < 2 * seen.length) {
       const last = (await this.store.read([{ ...rest, limit: partRows }], near)).results[0]?.[partRows - 1];
       if (!last) break;
       const cut = request.reverse ? last.key : keyAfter(last.key);
-      const [before, after] = [{ ...rest, end: cut }, { ...rest, start: cut }];
+      const [before, after] = [
+        { ...rest, end: cut },
+        { ...rest, start: cut },
+      ];
       parts.push(request.reverse ? after : before);
       rest = request.reverse ? before : after;
     }

@@ -8,7 +8,15 @@ import { threadKeys } from '../store-keys/thread-keys.js';
 import { packSize } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 import type { SideRow } from './side-block.js';
-import { anchorOf, keyRangeOf, numberPart, packOfAnchor, prefixOf, sideKinds, suffixOf } from './side-keys.js';
+import {
+  anchorOf,
+  keyRangeOf,
+  numberPart,
+  packOfAnchor,
+  prefixOf,
+  sideKinds,
+  suffixOf,
+} from './side-keys.js';
 import type { SideKind } from './side-keys.js';
 import { isTombstone } from './tombstones.js';
 
@@ -30,7 +38,11 @@ export function weightOf({ suffix, value }: SideRow): number {
 }
 
 /** Yields the rows in a window, and sometimes none. Skips the rest of each prefix, so it does not read all newer rows. */
-export async function* scanSideRows(store: Pick<Store, 'read'>, id: string, window: Window): AsyncGenerator<FoundRow[]> {
+export async function* scanSideRows(
+  store: Pick<Store, 'read'>,
+  id: string,
+  window: Window,
+): AsyncGenerator<FoundRow[]> {
   let cursors = sideKinds.filter(({ axis }) => axis === window.axis).map((kind) => ({ kind, after: '' }));
   for (;;) {
     const ranges = cursors.flatMap(({ kind, after }) => {
@@ -86,13 +98,21 @@ export async function collectSideRows(
 }
 
 /** The highest turn up to which no thread was active after the message `seq`; at least `known`. */
-export async function lastOldTurn(store: Pick<Store, 'read'>, id: string, known: number, seq: number): Promise<number> {
+export async function lastOldTurn(
+  store: Pick<Store, 'read'>,
+  id: string,
+  known: number,
+  seq: number,
+): Promise<number> {
   const turnOf = ({ key }: Entry) => latestFirst(Number(decodeKey(key)[3]));
   const [[latest] = []] = (await store.read([{ ...threadKeys.activities(id, known), limit: 1 }])).results;
   if (!latest) return known;
   for (let after = known; after < turnOf(latest); after += limits.readEntries) {
-    const [rows = []] = (await store.read([threadKeys.activities(id, after, after + limits.readEntries)])).results;
-    const recent = rows.findLast(({ value }) => !isTombstone(value) && threadRecords.activity.decode(value).seq > seq);
+    const [rows = []] = (await store.read([threadKeys.activities(id, after, after + limits.readEntries)]))
+      .results;
+    const recent = rows.findLast(
+      ({ value }) => !isTombstone(value) && threadRecords.activity.decode(value).seq > seq,
+    );
     if (recent) return turnOf(recent) - 1;
   }
   return turnOf(latest);

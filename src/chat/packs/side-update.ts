@@ -50,20 +50,30 @@ export class SideUpdate {
     const { fence, axis, number } = this.changes;
     const first = pack ? seriesBlocks(pack.last) : 0;
     const file = pack && pack.ends.length > first ? await files.bytes(pack) : Buffer.alloc(0);
-    const blockBytes = async ({ ends }: PackRecord, at: number) => Promise.resolve(file.subarray(ends[at - 1], ends[at]));
-    const all = this.fold(index && (await new SideIndex(index.value, pack).allRows({ blockBytes }, this.rest)));
+    const blockBytes = async ({ ends }: PackRecord, at: number) =>
+      Promise.resolve(file.subarray(ends[at - 1], ends[at]));
+    const all = this.fold(
+      index && (await new SideIndex(index.value, pack).allRows({ blockBytes }, this.rest)),
+    );
     if (!index && [...all.values()].every((rows) => rows.length === 0)) return;
     const { value, fileBlocks } = await buildIndex(all, this.rest);
     this.fileBlocks = fileBlocks;
     this.isFileChanged = !Buffer.concat(fileBlocks).equals(file.subarray(pack?.ends[first - 1]));
     if (!index || Buffer.compare(value, index.value) !== 0)
-      this.writes.push({ type: 'put', key: packKeys.index(fence.id, axis, number), value, erase: index !== undefined });
+      this.writes.push({
+        type: 'put',
+        key: packKeys.index(fence.id, axis, number),
+        value,
+        erase: index !== undefined,
+      });
   }
 
   /** Makes the new version current, together with the writes that do the same for its file. */
   async commit(checks: readonly Check[] = [], writes: readonly Write[] = []): Promise<boolean> {
     const { fence, axis, number } = this.changes;
-    return fence.commitWithMark(checks, [...writes, ...this.writes], (mark) => withRewritten(mark, indexName(axis, number)));
+    return fence.commitWithMark(checks, [...writes, ...this.writes], (mark) =>
+      withRewritten(mark, indexName(axis, number)),
+    );
   }
 
   /** Rows that share a commit with one that has changed stay until the next time. */
@@ -73,14 +83,19 @@ export class SideUpdate {
       const checks = this.folded
         .slice(at, at + together)
         .map(({ kind, suffix, revision }) => ({ key: sideKey(fence.id, kind, suffix), revision }));
-      await fence.commit(checks, checks.map(({ key }) => ({ type: 'delete', key })));
+      await fence.commit(
+        checks,
+        checks.map(({ key }) => ({ type: 'delete', key })),
+      );
       await this.rest();
     }
   }
 
   private fold(packed: RowsByKind | undefined): RowsByKind {
     const { number, rows: found, cleared } = this.changes;
-    const near = cleared.filter(({ low, high }) => packOfAnchor(low) <= number && number <= packOfAnchor(high));
+    const near = cleared.filter(
+      ({ low, high }) => packOfAnchor(low) <= number && number <= packOfAnchor(high),
+    );
     const all: RowsByKind = new Map();
     for (const kind of sideKinds) {
       const ranges = near.filter((range) => range.kind === kind);

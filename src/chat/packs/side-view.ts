@@ -33,7 +33,10 @@ export class SideCache {
     maxSize: 24 * mebibyte,
   });
   /** The ranges of a conversation's range tombstones, with the revision of its mark. */
-  readonly cleared = new LRUCache<string, { readonly revision: Revision; readonly ranges: readonly SideRange[] }>({
+  readonly cleared = new LRUCache<
+    string,
+    { readonly revision: Revision; readonly ranges: readonly SideRange[] }
+  >({
     maxSize: 8 * mebibyte,
     sizeCalculation: ({ ranges }) => itemBytes * (1 + ranges.length),
   });
@@ -102,18 +105,27 @@ export class SideView {
   async count(range: SideRange, overridden: readonly Pick<SideRow, 'suffix'>[]): Promise<number> {
     let count = 0;
     for await (const { index, block } of this.blocks(range, false)) {
-      const changed = new Set(between(overridden, block.first, `${block.last}\0`).map(({ suffix }) => suffix));
+      const changed = new Set(
+        between(overridden, block.first, `${block.last}\0`).map(({ suffix }) => suffix),
+      );
       const isInside = block.first >= range.start && block.last < range.end;
       if (isInside && changed.size === 0 && (await this.clearedIn(block)).length === 0) count += block.count;
-      else count += (await this.rows(range, index, block)).filter(({ suffix }) => !changed.has(suffix)).length;
+      else
+        count += (await this.rows(range, index, block)).filter(({ suffix }) => !changed.has(suffix)).length;
     }
     return count;
   }
 
   /** The blocks that may have rows of a range, with the numbers of their packs. */
-  async *blocks(range: SideRange, reverse: boolean): AsyncGenerator<{ number: number; index: SideIndex; block: SideBlock }> {
+  async *blocks(
+    range: SideRange,
+    reverse: boolean,
+  ): AsyncGenerator<{ number: number; index: SideIndex; block: SideBlock }> {
     const { axis, isDescending } = range.kind;
-    const [first, last] = [packOfAnchor(range.low), packOfAnchor(Math.min(range.high, this.mark.record[axis]))];
+    const [first, last] = [
+      packOfAnchor(range.low),
+      packOfAnchor(Math.min(range.high, this.mark.record[axis])),
+    ];
     const nth = (i: number) => (reverse === isDescending ? first + i : last - i);
     for (let i = 0; i <= last - first; i += 1) {
       const name = indexName(axis, nth(i));
@@ -121,7 +133,10 @@ export class SideView {
       if (!cached && !this.loading.has(name)) {
         // The further a range has come, the more it reads ahead.
         const length = Math.min(i + 2, together, last - first + 1 - i);
-        this.load(axis, Array.from({ length }, (_, ahead) => nth(i + ahead)));
+        this.load(
+          axis,
+          Array.from({ length }, (_, ahead) => nth(i + ahead)),
+        );
       }
       const index = cached ? cached.index : await this.loading.get(name);
       if (!index) continue;
@@ -132,7 +147,9 @@ export class SideView {
 
   private async rows({ start, end }: SideRange, index: SideIndex, block: SideBlock): Promise<SideRow[]> {
     const cleared = await this.clearedIn(block);
-    return between(await this.cache.rows(index, block), start, end).filter(({ suffix }) => !isCovered(cleared, suffix));
+    return between(await this.cache.rows(index, block), start, end).filter(
+      ({ suffix }) => !isCovered(cleared, suffix),
+    );
   }
 
   private cached(name: string): { readonly index: SideIndex | undefined } | undefined {
@@ -150,7 +167,9 @@ export class SideView {
     const reading = this.store.read([...indexes, ...packs], this.options);
     for (const [i, number] of numbers.entries()) {
       const name = indexName(axis, number);
-      const loading = reading.then(({ results }) => this.adopt(name, results[i]?.[0], results[numbers.length + i]?.[0]));
+      const loading = reading.then(({ results }) =>
+        this.adopt(name, results[i]?.[0], results[numbers.length + i]?.[0]),
+      );
       // Nobody waits for an index that was read ahead in vain.
       loading.catch(() => undefined);
       this.loading.set(name, loading);
@@ -162,9 +181,15 @@ export class SideView {
     const newest = row ? Math.max(row.revision, pack?.revision ?? 0) : 0;
     if (newest > this.options.atLeast) throw new StaleSnapshot(newest);
     // Copied, because the values are views of the whole response.
-    const index = row && new SideIndex(new Uint8Array(row.value), pack && packRecords.pack.decode(new Uint8Array(pack.value)));
+    const index =
+      row &&
+      new SideIndex(new Uint8Array(row.value), pack && packRecords.pack.decode(new Uint8Array(pack.value)));
     const size = row ? 16 * itemBytes + row.value.length : itemBytes;
-    this.cache.indexes.set(`${this.id} ${name}`, { generation: this.mark.record.generation, index }, { size });
+    this.cache.indexes.set(
+      `${this.id} ${name}`,
+      { generation: this.mark.record.generation, index },
+      { size },
+    );
     return index;
   }
 

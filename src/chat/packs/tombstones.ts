@@ -19,7 +19,9 @@ export function encodeRanges(ranges: readonly SideRange[]): Uint8Array {
 
 export function decodeRanges(rows: readonly Entry[]): SideRange[] {
   return rows
-    .flatMap(({ value }) => unpack(packRecords.rangeTombstone.decode(value).ranges) as [Uint8Array, Uint8Array][])
+    .flatMap(
+      ({ value }) => unpack(packRecords.rangeTombstone.decode(value).ranges) as [Uint8Array, Uint8Array][],
+    )
     .flatMap(([start, end]) => sideRangeOf({ start, end }) ?? []);
 }
 

@@ -4,7 +4,7 @@ import type { JobResult } from '../../platform/jobs/job.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Commit } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { conversationIds } from '../packs/conversation-ids.js';
+import { conversationIds } from '../store-access/conversation-ids.js';
 import type { PackingOptions } from '../packs/packing-options.js';
 import { records } from '../records/records.js';
 import { importUnfinished } from '../store-access/import-state.js';

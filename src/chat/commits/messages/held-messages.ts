@@ -13,7 +13,7 @@ import { keys, latestFirst } from '../../store-keys/keys.js';
 // last text is copied to a row of its own before the deletion. Earlier texts stay where they are.
 
 /** Number of texts per commit, and of rows per read. */
-const together = 40;
+const together = 32;
 
 /**
  * Messages whose texts were copied, with the time of their last edit. A different time means that the copy is

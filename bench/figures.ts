@@ -29,6 +29,7 @@ import { push } from './figures/push.js';
 import { search } from './figures/search.js';
 import { searchSends } from './figures/search-sends.js';
 import { sends } from './figures/sends.js';
+import { clusterSizing, sizing } from './figures/sizing.js';
 import { startUp } from './figures/start-up.js';
 import { subscriberCost } from './figures/subscriber-cost.js';
 import { subscriberMemory } from './figures/subscriber-memory.js';
@@ -43,6 +44,8 @@ export const figures: readonly Figure[] = [
   busySites,
   clusterSends,
   everyday,
+  sizing,
+  clusterSizing,
   clusterLatency,
   delivery,
   failoverGap,

@@ -134,7 +134,7 @@ export class Filler {
   }
 }
 
-async function inTurns(count: number, act: (number: number) => Promise<void>): Promise<void> {
+export async function inTurns(count: number, act: (number: number) => Promise<void>, parallel: number = inFlight): Promise<void> {
   let next = 0;
   const worker = async () => {
     while (next < count) {
@@ -143,7 +143,7 @@ async function inTurns(count: number, act: (number: number) => Promise<void>): P
       await patiently(() => act(number));
     }
   };
-  await Promise.all(Array.from({ length: Math.min(inFlight, count) }, worker));
+  await Promise.all(Array.from({ length: Math.min(parallel, count) }, worker));
 }
 
 /**

@@ -1,0 +1,62 @@
+// How many connected people a single server and five nodes carry, and what they do at twice that load.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
+import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
+import type { Figure } from '../figure.js';
+import { EtcdMembers } from '../floors/etcd-members.js';
+import { measureSizing, progress } from '../sizing/measure-sizing.js';
+import { fillOrganisation } from '../sizing/organisation.js';
+import { MeasuredCluster } from '../testbed/cluster.js';
+import { startServer } from '../testbed/server.js';
+
+/** `single` and `cluster`: people in the organisation, which bound the search. */
+const plans = {
+  full: { single: 19_200, cluster: 4_800, steps: 4, seconds: 20 },
+  medium: { single: 9_600, cluster: 2_400, steps: 3, seconds: 10 },
+  small: { single: 200, cluster: 200, steps: 1, seconds: 4 },
+};
+
+export const sizing: Figure = {
+  id: 'sizing',
+  title: 'People on a single server',
+  about: 'the most at a busy-hour mix with 99 % delivered in 250 ms, then twice that load',
+  onlyWhenNamed: true,
+
+  async measure(_, { size }) {
+    const plan = plans[size];
+    const folder = mkdtempSync(join(tmpdir(), 'holdfast-bench-'));
+    try {
+      const data = join(folder, 'data');
+      progress(`creating ${plan.single} people`);
+      const members = await fillOrganisation(await LmdbStore.open({ folder: data }), plan.single);
+      const { webAddress, program, stop } = await startServer({ data });
+      return await measureSizing(members, { webAddresses: [webAddress], pids: [program.pid] }, plan).finally(stop);
+    } finally {
+      rmSync(folder, { recursive: true, force: true });
+    }
+  },
+};
+
+export const clusterSizing: Figure = {
+  id: 'cluster-sizing',
+  title: 'People on five nodes',
+  about: sizing.about,
+  onlyWhenNamed: true,
+
+  async measure({ hosts }, { size }) {
+    const plan = plans[size];
+    const cluster = await MeasuredCluster.start(5, hosts);
+    try {
+      progress(`creating ${plan.cluster} people`);
+      const etcd = await EtcdMembers.open([cluster.node(0).dataFolder]);
+      const store = await EtcdStore.open({ client: etcd.client(0) });
+      const members = await fillOrganisation(store, plan.cluster).finally(() => etcd.close());
+      const webAddresses = cluster.nodes.map(({ webAddress }) => webAddress);
+      return await measureSizing(members, { webAddresses, pids: cluster.pids }, plan);
+    } finally {
+      await cluster.close();
+    }
+  },
+};

@@ -219,6 +219,14 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.instance }} refuses calls with {{ $labels.reason }}'
+      - alert: HoldfastOverloaded
+        expr: >-
+          increase(holdfast_refusals_total{reason="SERVER_OVERLOADED"}[2m]) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} is overloaded and refuses calls'
       - alert: HoldfastSlowReaders
         expr: >-
           increase(holdfast_refusals_total{reason="SUBSCRIBER_SLOW"}[10m]) > 20

@@ -32,7 +32,9 @@ export const sizing: Figure = {
       progress(`creating ${plan.single} people`);
       const members = await fillOrganisation(await LmdbStore.open({ folder: data }), plan.single);
       const { webAddress, program, stop } = await startServer({ data });
-      return await measureSizing(members, { webAddresses: [webAddress], pids: [program.pid] }, plan).finally(stop);
+      return await measureSizing(members, { webAddresses: [webAddress], pids: [program.pid] }, plan).finally(
+        stop,
+      );
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

@@ -17,7 +17,11 @@ export type Plan = { readonly steps: number; readonly seconds: number };
 /** Seconds before a step counts. They let an earlier overload end. */
 const leadIn = 3;
 
-export async function measureSizing(members: readonly Member[], service: Service, plan: Plan): Promise<Row[]> {
+export async function measureSizing(
+  members: readonly Member[],
+  service: Service,
+  plan: Plan,
+): Promise<Row[]> {
   const load = new OpenLoad(members, service.webAddresses);
   try {
     const { people, notes, lost } = await search(load, members.length, service, plan);
@@ -84,10 +88,16 @@ async function overload(load: OpenLoad, { pids }: Service, { seconds }: Plan) {
     ...percentileRow('twice the load: 99 % of refusals within', all.refusals),
     ...percentileRow('twice the load: 99 % of accepted messages delivered within', all.deliveries),
     rowOf('twice the load: growth of memory', 'MiB', growth, {}),
-    rowOf(recovery === undefined ? 'not recovered after' : 'recovered after', 's', recovery ?? seconds, {
-      '% in time, each second': after.map(({ timely }) => Math.floor(100 * timely)).join(' '),
-      'refusals, each second': after.map(({ refusals }) => refusals.length).join(' '),
-    }, half),
+    rowOf(
+      recovery === undefined ? 'not recovered after' : 'recovered after',
+      's',
+      recovery ?? seconds,
+      {
+        '% in time, each second': after.map(({ timely }) => Math.floor(100 * timely)).join(' '),
+        'refusals, each second': after.map(({ refusals }) => refusals.length).join(' '),
+      },
+      half,
+    ),
   ];
   return { rows, lost };
 }
@@ -95,7 +105,9 @@ async function overload(load: OpenLoad, { pids }: Service, { seconds }: Plan) {
 function describe(tally: Tally, seconds: number): string {
   const { calls, sends, acknowledged, refusals, failures } = tally;
   const times = (values: readonly number[]) =>
-    values.length === 0 ? 'none' : `median ${quantile(values, 0.5).toFixed(0)}, p99 ${quantile(values, 0.99).toFixed(0)} ms`;
+    values.length === 0
+      ? 'none'
+      : `median ${quantile(values, 0.5).toFixed(0)}, p99 ${quantile(values, 0.99).toFixed(0)} ms`;
   return [
     `${(100 * tally.timely).toFixed(1)} % in time (${times(tally.deliveries)})`,
     `${Math.round(calls / seconds)} calls/s`,
@@ -110,7 +122,13 @@ function percentileRow(name: string, times: readonly number[]): Row[] {
   return times.length === 0 ? [] : [rowOf(name, 'ms', quantile(times, 0.99), {})];
 }
 
-function rowOf(name: string, unit: string, value: number, notes: Record<string, string>, atMost?: number): Row {
+function rowOf(
+  name: string,
+  unit: string,
+  value: number,
+  notes: Record<string, string>,
+  atMost?: number,
+): Row {
   const aims: Aim[] = atMost === undefined ? [] : [{ of: 'worst', atMost }];
   const row = new Row({ name, unit, aims });
   row.add(value);

@@ -18,7 +18,13 @@ const perMillisecond = weights.reduce<number>((sum, count) => sum + count, 0) / 
 const settleTimeout = 30_000;
 const connectTimeout = 180_000;
 
-type Sent = { readonly due: number; readonly tally: Tally; readonly sender: Person; missing: number; acknowledged: boolean };
+type Sent = {
+  readonly due: number;
+  readonly tally: Tally;
+  readonly sender: Person;
+  missing: number;
+  acknowledged: boolean;
+};
 
 export class OpenLoad {
   private readonly people: readonly Person[];

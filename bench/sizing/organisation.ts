@@ -32,10 +32,18 @@ export async function fillOrganisation(store: Store, count: number): Promise<Mem
       });
     const groupsOf = async (size: number) => {
       const groups: Conversation[] = [];
-      await inTurns(count / size, async (i) => {
-        const others = names.slice(i * size + 1, (i + 1) * size);
-        groups[i] = { id: await filler.createGroup(turn(logins, i * size).caller, others), size, lastSeq: 0 };
-      }, 500 / size);
+      await inTurns(
+        count / size,
+        async (i) => {
+          const others = names.slice(i * size + 1, (i + 1) * size);
+          groups[i] = {
+            id: await filler.createGroup(turn(logins, i * size).caller, others),
+            size,
+            lastSeq: 0,
+          };
+        },
+        500 / size,
+      );
       await inTurns(groups.length * pageSize, async (i) => {
         const number = Math.floor(i / pageSize);
         const group = turn(groups, number);
@@ -57,7 +65,9 @@ export async function fillOrganisation(store: Store, count: number): Promise<Mem
       return {
         token,
         conversations: [turn(directs, i), turn(directs, neighbour(i, -1)), turn(teams, team), department],
-        colleagues: logins.slice(team * teamSize, (team + 1) * teamSize).map(({ caller }) => caller.accountId),
+        colleagues: logins
+          .slice(team * teamSize, (team + 1) * teamSize)
+          .map(({ caller }) => caller.accountId),
       };
     });
   } finally {

@@ -1,8 +1,19 @@
 // A connected person: one WebSocket with a subscription like the web app's. Events are decoded only as far as needed.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { BinaryReader } from '@bufbuild/protobuf/wire';
-import { ConversationKind, MessageSchema, ListConversationsRequestSchema, MarkReadRequestSchema } from '../../src/api/holdfast/v1/conversation_pb.js';
-import { ListMessagesRequestSchema, SendMessageRequestSchema, SignalTypingRequestSchema, SubscribeRequestSchema, SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
+import {
+  ConversationKind,
+  MessageSchema,
+  ListConversationsRequestSchema,
+  MarkReadRequestSchema,
+} from '../../src/api/holdfast/v1/conversation_pb.js';
+import {
+  ListMessagesRequestSchema,
+  SendMessageRequestSchema,
+  SignalTypingRequestSchema,
+  SubscribeRequestSchema,
+  SubscribeResponseSchema,
+} from '../../src/api/holdfast/v1/message_pb.js';
 import { GetPresenceRequestSchema } from '../../src/api/holdfast/v1/people_pb.js';
 import { encode } from '../testbed/api.js';
 import { ExchangeClient, Refused } from '../testbed/exchange-client.js';
@@ -30,7 +41,11 @@ export class Person {
     /** Called once for each message that arrives in order. */
     private readonly onMessage: (person: Person, clientMessageId: string) => void,
   ) {
-    this.seats = member.conversations.map((conversation) => ({ conversation, received: conversation.lastSeq, read: 0 }));
+    this.seats = member.conversations.map((conversation) => ({
+      conversation,
+      received: conversation.lastSeq,
+      read: 0,
+    }));
   }
 
   get idle(): boolean {
@@ -71,7 +86,11 @@ export class Person {
   }
 
   page({ conversation }: Seat): Promise<unknown> {
-    const request = { target: { case: 'conversationId', value: conversation.id }, pageSize, threads: true } as const;
+    const request = {
+      target: { case: 'conversationId', value: conversation.id },
+      pageSize,
+      threads: true,
+    } as const;
     return this.call('MessageService/ListMessages', encode(ListMessagesRequestSchema, request));
   }
 
@@ -113,7 +132,8 @@ export class Person {
         .catch((error: unknown) => error);
       if (this.connection !== connection) return;
       this.subscribed = false;
-      const asked = end instanceof Refused && end.reason === 'SERVER_OVERLOADED' ? end.retryDelayMs : undefined;
+      const asked =
+        end instanceof Refused && end.reason === 'SERVER_OVERLOADED' ? end.retryDelayMs : undefined;
       await sleep((asked ?? 500) * (1 + Math.random() / 2));
       if (this.connection !== connection) return;
       if (asked === undefined) this.disconnect();
@@ -123,7 +143,7 @@ export class Person {
   /** Returns whether the event is a heartbeat. */
   private receive(event: Uint8Array): boolean {
     let isHeartbeat = false;
-    for (const reader = new BinaryReader(event); reader.pos < reader.len; ) {
+    for (const reader = new BinaryReader(event); reader.pos < reader.len;) {
       const [field, type] = reader.tag();
       isHeartbeat ||= field === eventFields.heartbeat.number;
       if (field === eventFields.message.number) this.receiveMessage(reader.bytes());
@@ -135,7 +155,7 @@ export class Person {
 
   private receiveMessage(message: Uint8Array): void {
     let [conversationId, seq, id] = ['', 0, ''];
-    for (const reader = new BinaryReader(message); reader.pos < reader.len && id === ''; ) {
+    for (const reader = new BinaryReader(message); reader.pos < reader.len && id === '';) {
       const [field, type] = reader.tag();
       if (field === MessageSchema.field.conversationId.number) conversationId = reader.string();
       else if (field === MessageSchema.field.seq.number) seq = reader.uint32();

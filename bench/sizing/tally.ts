@@ -19,7 +19,8 @@ export class Tally {
   static sum(tallies: readonly Tally[]): Tally {
     const sum = new Tally();
     for (const tally of tallies) {
-      for (const key of ['calls', 'succeeded', 'sends', 'acknowledged', 'expected'] as const) sum[key] += tally[key];
+      for (const key of ['calls', 'succeeded', 'sends', 'acknowledged', 'expected'] as const)
+        sum[key] += tally[key];
       for (const key of ['deliveries', 'refusals', 'lags'] as const) sum[key].push(...tally[key]);
       sum.failures.push(...tally.failures);
     }

@@ -134,7 +134,11 @@ export class Filler {
   }
 }
 
-export async function inTurns(count: number, act: (number: number) => Promise<void>, parallel: number = inFlight): Promise<void> {
+export async function inTurns(
+  count: number,
+  act: (number: number) => Promise<void>,
+  parallel: number = inFlight,
+): Promise<void> {
   let next = 0;
   const worker = async () => {
     while (next < count) {

@@ -82,6 +82,7 @@ export const configKeys = {
     streams: 'open subscriptions per node',
     address_connections: 'connections per address, on both ports together. Trusted proxies are exempt',
     connections: 'connections per node',
+    overload_delay_ms: 'delay of most calls from which a node [sheds load](sizing.md#past-the-limit)',
     slow_reader_seconds: 'time after which a subscriber that reads nothing is disconnected',
   },
   retention: {

@@ -22,6 +22,7 @@ import { GrpcServer } from './grpc/grpc-server.js';
 import { PeerListener, isUnspecified } from './grpc/peer-listener.js';
 import { WebFiles } from './http/web-files.js';
 import { WebServer } from './http/web-server.js';
+import { Admission } from './limits/admission.js';
 import { ClientAddresses } from './limits/client-address.js';
 import { RequestLimits } from './limits/request-limits.js';
 import { addAcmeMetrics } from './metrics/acme-metrics.js';
@@ -83,6 +84,7 @@ export class HoldfastServer implements ServerContext {
   private operators: OperatorSocket | undefined;
   readonly limits: RequestLimits;
   readonly jobObserver: JobMetrics;
+  readonly admission: Admission | undefined;
   readonly scheduledBackups: ScheduledBackups;
   private readonly dataStart: DataStart;
   private gate: RestoreGate | undefined;
@@ -119,7 +121,8 @@ export class HoldfastServer implements ServerContext {
     addNodeMetrics(log.registry, backend.cluster);
     addLeadershipMetrics(log.registry, backend.cluster.leadership);
     addPackMetrics(log.registry, backend.cluster);
-    addLimitMetrics(log.registry, this.limits);
+    this.admission = createAdmission(options, backend.cluster);
+    addLimitMetrics(log.registry, this.limits, this.admission);
     addAcmeMetrics(log.registry, acme);
     addCertificateMetrics(log.registry, { ...certificates, acme, now: backend.cluster.clock.now });
     this.scheduledBackups = new ScheduledBackups({ config, node: backend, logger, observer: jobMetrics });
@@ -453,6 +456,21 @@ async function openBackend(
   }
   const { ClusterBackend } = await import('./backends/cluster-backend.js');
   return ClusterBackend.open(config, cluster, path, logger, observe, certificates, jobMetrics);
+}
+
+function createAdmission({ config, logger }: ServerOptions, cluster: Cluster): Admission | undefined {
+  const target = config.limits.overloadDelay;
+  if (target === undefined) return undefined;
+  return new Admission({
+    target,
+    elapsed: () => performance.now(),
+    roundTrip: () =>
+      Math.max(0, ...(cluster.cachedNode?.roundTrips ?? []).map((one) => one.milliseconds ?? 0)),
+    onChange: (overloaded) => {
+      if (overloaded) logger.warn('the server is overloaded and refuses some calls');
+      else logger.info('the server is no longer overloaded');
+    },
+  });
 }
 
 function isPassing(error: unknown): boolean {

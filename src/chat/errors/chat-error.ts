@@ -152,6 +152,7 @@ export const reasons = {
     'RESOURCE_EXHAUSTED',
     'The server is checking too many passwords: try again shortly.',
   ],
+  SERVER_OVERLOADED: ['RESOURCE_EXHAUSTED', 'The server is overloaded: try again shortly.'],
   SEND_QUEUE_FULL: [
     'RESOURCE_EXHAUSTED',
     'Too many messages are waiting in this conversation: try again shortly.',

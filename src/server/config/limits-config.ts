@@ -23,6 +23,8 @@ export type LimitsConfig = {
   /** Connections on both ports, from one address and in total. */
   readonly addressConnections: number | undefined;
   readonly connections: number | undefined;
+  /** Milliseconds that most calls may take before the node counts as overloaded. */
+  readonly overloadDelay: number | undefined;
   /** Milliseconds after which a subscriber that does not read is disconnected. */
   readonly slowReader: number;
 };
@@ -55,6 +57,7 @@ export const limitsSchema = section(
     streams: countOr(10_000),
     address_connections: countOr(1_000),
     connections: countOr(10_000),
+    overload_delay_ms: countOr(200),
     slow_reader_seconds: bare(
       z
         .number({ error: 'must be a number of seconds' })
@@ -74,6 +77,7 @@ export const limitsSchema = section(
   streams: given.streams,
   addressConnections: given.address_connections,
   connections: given.connections,
+  overloadDelay: given.overload_delay_ms,
   slowReader: given.slow_reader_seconds * 1_000,
 }));
 

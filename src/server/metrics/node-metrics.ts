@@ -1,6 +1,7 @@
 import { Counter, Gauge } from 'prom-client';
 import type { Registry } from 'prom-client';
 import { ClockState, NodeHealth, NodeRole, SiteLoss, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
+import type { Admission } from '../limits/admission.js';
 import type { RequestLimits } from '../limits/request-limits.js';
 import type { Cluster, ClusterStatus, NodeStatus } from '../status/cluster.js';
 
@@ -166,7 +167,15 @@ export function addNodeMetrics(registry: Registry, cluster: Cluster): void {
 }
 
 /** Metrics of the limited resources. */
-export function addLimitMetrics(registry: Registry, limits: RequestLimits): void {
+export function addLimitMetrics(registry: Registry, limits: RequestLimits, admission?: Admission): void {
+  new Gauge({
+    name: 'holdfast_overloaded',
+    help: '1 while this node refuses calls that would wait too long',
+    registers: [registry],
+    collect() {
+      this.set(admission?.overloaded ? 1 : 0);
+    },
+  });
   new Gauge({
     name: 'holdfast_subscribers',
     help: 'Open subscriptions on this node',

@@ -17,6 +17,8 @@ import type { JobObserver } from '../../platform/jobs/job.js';
 import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { Acme } from '../acme/acme.js';
+import type { Admission } from '../limits/admission.js';
+import { classOf } from '../limits/request-class.js';
 import { RequestDeadline } from '../limits/request-deadline.js';
 import type { RequestKind } from '../limits/request-deadline.js';
 import type { RequestLimits } from '../limits/request-limits.js';
@@ -39,6 +41,8 @@ export interface ServerContext {
   readonly chat: Chat;
   readonly cluster: Cluster;
   readonly addresses: Addresses;
+  /** Undefined: no call is refused for overload. */
+  readonly admission?: Admission | undefined;
   /** Time limit of a call in milliseconds; undefined for none. */
   readonly requestTimeout?: number | undefined;
   readonly limits: RequestLimits;
@@ -107,6 +111,10 @@ export class RequestContext implements ServerContext {
 
   get acme(): Acme | undefined {
     return this.base.acme;
+  }
+
+  get admission(): Admission | undefined {
+    return this.base.admission;
   }
 
   get limits(): RequestLimits {
@@ -190,6 +198,7 @@ export function unary<I extends DescMessage, O extends DescMessage>(
   kind: RequestKind,
   handle: (call: RequestContext, request: MessageShape<I>) => Promise<MessageInitShape<O>>,
 ): UnaryRoute {
+  const requestClass = classOf(method);
   return {
     kind: 'unary',
     method,
@@ -197,7 +206,14 @@ export function unary<I extends DescMessage, O extends DescMessage>(
       call.method = method.name;
       call.needsCurrentLogin = true;
       const work = () => withReadBarrier(() => handle(call, request as MessageShape<I>));
-      return create(method.output, await call.time.apply(kind, work));
+      const began = call.admission?.admit(requestClass, call, request);
+      let response;
+      try {
+        response = await call.time.apply(kind, work);
+      } finally {
+        if (began !== undefined) call.admission?.finish(requestClass, began, response !== undefined);
+      }
+      return create(method.output, response);
     },
   };
 }
@@ -227,11 +243,13 @@ export function stream<I extends DescMessage, O extends DescMessage, T>(
   /** Default: what `encode` returns, in Protobuf's binary form. */
   toBytes?: (item: T) => Buffer,
 ): StreamRoute {
+  const requestClass = classOf(method);
   const toMessage = (item: unknown) => create(method.output, encode(item as T));
   return {
     kind: 'stream',
     method,
-    open: (call, request) => {
+    open: async (call, request) => {
+      call.admission?.admit(requestClass, call, request);
       call.method = method.name;
       return withReadBarrier(() => open(call, request as MessageShape<I>));
     },

@@ -9,7 +9,7 @@ export const layers = {
     ['client-error.ts'],
     ['async', 'codec', 'markup', 'rules'],
     ['transport'],
-    ['event-stream.ts', 'rpc'],
+    ['event-stream.ts', 'exchange', 'rpc'],
     ['chat-client.ts'],
     ['files', 'login', 'presence'],
     ['display-text'],

@@ -3,23 +3,24 @@ import { ConnectError } from '@connectrpc/connect';
 import type { Interceptor, Transport } from '@connectrpc/connect';
 import { createGrpcTransport } from '@connectrpc/connect-node';
 import { ClientError } from '../client/client-error.js';
+import { defaultTiming } from '../client/exchange/exchange-connection.js';
+import { ExchangeTransport } from '../client/exchange/exchange-transport.js';
 import { serverClock } from '../client/transport/server-clock.js';
+import { GrpcFrameSocket } from './grpc-frame-socket.js';
 import { rotatingTransport } from './rotating-transport.js';
 import { tlsFailure, wantsTls } from './tls-failure.js';
 import { WindowedSessionManager } from './windowed-session-manager.js';
-
-/** Milliseconds without data after which a connection is pinged, and milliseconds to wait for the answer. */
-const defaultTiming = { pingIntervalMs: 10_000, pingTimeoutMs: 5_000 };
 
 /** Authorities in PEM; undefined: those that this machine trusts. */
 export type Trust = { readonly ca: Buffer | undefined };
 
 /**
  * Opens gRPC connections to servers named HOST:PORT. Connections with running calls are pinged, which detects a dead
- * machine earlier than the operating system does.
+ * machine earlier than the operating system does. A login's calls and events share an exchange where that is possible.
  */
 export class GrpcTransports {
   private readonly managers: WindowedSessionManager[] = [];
+  private readonly exchanges: ExchangeTransport[] = [];
 
   constructor(private readonly timing = defaultTiming) {}
 
@@ -46,6 +47,7 @@ export class GrpcTransports {
 
   /** Closes all connections. */
   close(): void {
+    for (const exchange of this.exchanges) exchange.close();
     for (const manager of this.managers) manager.abort();
   }
 
@@ -56,7 +58,11 @@ export class GrpcTransports {
       const options = { lookup, ...(trust?.ca && { ca: trust.ca }) };
       const sessionManager = new WindowedSessionManager(baseUrl, this.timing, options);
       this.managers.push(sessionManager);
-      return createGrpcTransport({ baseUrl, sessionManager, interceptors: [explain, serverClock.learn] });
+      const transport = new ExchangeTransport(
+createGrpcTransport({ baseUrl, sessionManager, interceptors: [explain, serverClock.learn] }),
+(headers, listener) => GrpcFrameSocket.open(sessionManager, headers, listener), { timing: this.timing });
+this.exchanges.push(transport);
+return transport;
     });
   }
 }

@@ -8,6 +8,8 @@ const streamWindow = 32 * 1_024 * 1_024;
 /** Keeps a connection whose receive windows suit long links. */
 export class WindowedSessionManager extends Http2SessionManager {
   private readonly windows = new WeakMap<Http2Session, ConnectionWindow>();
+  /** The number of requests that keep the process alive. */
+  private readonly running = new WeakMap<Http2Session, number>();
 
   constructor(
     url: string,
@@ -21,14 +23,13 @@ export class WindowedSessionManager extends Http2SessionManager {
     const stream = await super.request(...request);
     const { session } = stream;
     if (!session) return stream;
-    const window = this.windows.get(session) ?? new ConnectionWindow();
-    this.windows.set(session, window);
+    this.count(session, 1);
+    stream.once('close', () => this.count(session, -1));
     const unreadLengths: number[] = [];
     // A listener for `data` would start the flow, and see data only when it is read.
     const push = stream.push.bind(stream);
     stream.push = (chunk: Buffer | null): boolean => {
-      if (chunk && window.add(chunk.length, performance.now()) && !session.destroyed)
-        session.setLocalWindowSize(window.size);
+      if (chunk) this.widen(session, chunk.length);
       if (chunk?.length) unreadLengths.push(chunk.length);
       return push(chunk);
     };
@@ -36,5 +37,27 @@ export class WindowedSessionManager extends Http2SessionManager {
     const read = stream.read.bind(stream);
     stream.read = (size = unreadLengths.shift()): unknown => read(size);
     return stream;
+  }
+
+  /** A request that keeps no process alive. Its response flows at once. */
+  async requestInBackground(...request: Parameters<Http2SessionManager['request']>): Promise<ClientHttp2Stream> {
+    const stream = await super.request(...request);
+    const { session } = stream;
+    if (!session) return stream;
+    this.count(session, 0);
+    return stream.on('data', (chunk: Buffer) => this.widen(session, chunk.length));
+  }
+
+  private count(session: Http2Session, change: number): void {
+    const running = (this.running.get(session) ?? 0) + change;
+    this.running.set(session, running);
+    if (running > 0) session.ref();
+    else session.unref();
+  }
+
+  private widen(session: Http2Session, received: number): void {
+    const window = this.windows.get(session) ?? new ConnectionWindow();
+    this.windows.set(session, window);
+    if (window.add(received, performance.now()) && !session.destroyed) session.setLocalWindowSize(window.size);
   }
 }

@@ -26,6 +26,9 @@ import {
 import { requiredField } from './codec/required-field.js';
 import { EventStream } from './event-stream.js';
 import type { StreamOptions } from './event-stream.js';
+import { withoutExchange } from './exchange/exchange-transport.js';
+import { webSocketTransport } from './exchange/web-socket-transport.js';
+import type { WebSocketClass } from './exchange/web-socket-transport.js';
 import { GroupClient } from './rpc/group-client.js';
 import { MessageChangeClient } from './rpc/message-change-client.js';
 import { PeopleClient } from './rpc/people-client.js';
@@ -62,6 +65,10 @@ export type ChatClientOptions = {
   readonly createTransport: (server: string) => Transport;
   /** The kind of addresses that `createTransport` takes: HOST:PORT for gRPC, or URLs. */
   readonly addresses: AddressKind;
+  /** Whether a login's calls and events share one connection. If false, each is a request of the transport. Default: true. */
+  readonly exchange?: boolean | undefined;
+  /** For that connection to URLs. Default: the browser's class. In Node.js, pass that of the package `ws`. */
+  readonly WebSocket?: WebSocketClass | undefined;
   /** Called with all known servers, the one in use first, so that they can be stored with the session. */
   readonly onServers?: ((servers: readonly string[]) => void) | undefined;
   /** What `onRewind` has reported last. The client uses no server with an older history. */
@@ -158,7 +165,12 @@ export class ChatClient {
 
   /** A client that is not logged in, for `signUp` and `logIn`. */
   static create(options: ChatClientOptions): ChatClient {
-    const { servers, createTransport, addresses, onServers, preferNear } = options;
+    const { servers, addresses, onServers, preferNear } = options;
+    const createTransport = (server: string): Transport => {
+      const transport = options.createTransport(server);
+      if (options.exchange === false) return withoutExchange(transport);
+      return addresses === 'web' ? webSocketTransport(server, transport, options.WebSocket) : transport;
+    };
     const { clock = systemClock, random = systemRandom } = options;
     const list = new ServerList(servers, { clock, random, ...(onServers && { onChange: onServers }) });
     const { rewind, onRewind } = options;

@@ -25,7 +25,8 @@ export async function withTimeout<T>(
   try {
     return await Promise.race([action(inner.signal), stopped]);
   } finally {
-    done.abort();
+    // Without a reason, each call would pay for an exception with its stack.
+    done.abort('done');
     outer?.removeEventListener('abort', forward);
   }
 }

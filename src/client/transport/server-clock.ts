@@ -25,15 +25,20 @@ export class ServerClock {
   readonly learn: Interceptor = (next) => async (request) => {
     const response = await next(request);
     const date = dateHeaders.map((name) => response.header.get(name)).find((one) => one !== null);
-    const difference = Date.now() - Date.parse(date ?? '');
+    this.compare(Date.parse(date ?? ''));
+    return response;
+  };
+
+  /** Takes the time that a server has just reported. Ignores NaN. */
+  compare(serverTime: Time): void {
+    const difference = Date.now() - serverTime;
     const error = Math.abs(difference) > slack ? difference : 0;
     // The difference varies a little from answer to answer.
     if (!Number.isNaN(difference) && Math.abs(error - this.error) > slack) {
       this.error = error;
       this.view.changed();
     }
-    return response;
-  };
+  }
 }
 
 export const serverClock = new ServerClock();

@@ -50,9 +50,9 @@ type State = 'opening' | 'open' | 'doubtful' | 'closed';
 
 /** One exchange. It sends each call at most once, in the order of `begin`. */
 export class ExchangeConnection implements FrameListener {
-  state: State = 'opening';
-  /** Resolves when the state is no longer `opening`. */
-  readonly settled: Promise<void>;
+  private state: State = 'opening';
+  /** Resolves when the state is `open` or `closed`. */
+  settled: Promise<void>;
   private settle: (() => void) | undefined;
   private readonly socket: FrameSocket;
   private readonly generation: bigint | undefined;
@@ -95,7 +95,7 @@ export class ExchangeConnection implements FrameListener {
     return this.state === 'open';
   }
 
-  /** Only while `open` or `doubtful`, and before the signal has aborted. Returns the call's id. */
+  /** Only right after `check`, and before the signal has aborted. Returns the call's id. */
   begin(method: string, body: Uint8Array, limits: CallLimits, receiver: CallReceiver): number {
     do this.lastId = (this.lastId % maxId) + 1;
     while (this.calls.has(this.lastId));
@@ -118,6 +118,14 @@ export class ExchangeConnection implements FrameListener {
     // The caller may have given up on a dead socket, which its next attempt must avoid.
     if (call.framesBefore === this.frames) this.doubt();
     this.finish(id)?.reject(error);
+  }
+
+  doubt(): void {
+    if (this.state !== 'open') return;
+    this.state = 'doubtful';
+    this.settled = new Promise((resolve) => (this.settle = resolve));
+    // The next tick can come at once.
+    this.ping(pingTicks + 1);
   }
 
   close(): void {
@@ -148,7 +156,7 @@ export class ExchangeConnection implements FrameListener {
   }
 
   private receive({ id, body, error, more, serverTimeMs }: ExchangeResponse): void {
-    if (this.state === 'opening') this.settle?.();
+    if (this.state !== 'open') this.settle?.();
     this.state = 'open';
     this.frames += 1;
     this.heardTime = Date.now();
@@ -199,13 +207,6 @@ export class ExchangeConnection implements FrameListener {
     else if (this.ticksIdle >= idleTicks) this.close();
     else if (since(this.heardTime) >= this.timing.pingIntervalMs || since(this.pingTime) >= clockInterval)
       this.ping(pingTicks);
-  }
-
-  private doubt(): void {
-    if (this.state !== 'open') return;
-    this.state = 'doubtful';
-    // The next tick can come at once.
-    this.ping(pingTicks + 1);
   }
 
   private ping(ticks: number): void {

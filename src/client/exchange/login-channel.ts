@@ -59,6 +59,7 @@ export class LoginChannel {
 
   /** The exchange, if it takes calls now. */
   usable(): Path {
+    if (this.dependencies.support.isDown) this.connection?.doubt();
     return this.connection?.check() ? this.connection : undefined;
   }
 

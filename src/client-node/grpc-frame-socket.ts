@@ -19,10 +19,19 @@ export class GrpcFrameSocket implements FrameSocket {
 
   private constructor(private readonly listener: FrameListener) {}
 
-  static open(manager: WindowedSessionManager, headers: ExchangeHeaders, listener: FrameListener): FrameSocket {
+  static open(
+    manager: WindowedSessionManager,
+    headers: ExchangeHeaders,
+    listener: FrameListener,
+  ): FrameSocket {
     const socket = new GrpcFrameSocket(listener);
     manager
-      .requestInBackground('POST', exchangePath, { ...headers, 'content-type': 'application/grpc+proto', te: 'trailers' }, {})
+      .requestInBackground(
+        'POST',
+        exchangePath,
+        { ...headers, 'content-type': 'application/grpc+proto', te: 'trailers' },
+        {},
+      )
       .then((stream) => socket.attach(stream, manager))
       .catch((cause: unknown) => listener.onClose(cause));
     return socket;
@@ -72,7 +81,7 @@ export class GrpcFrameSocket implements FrameSocket {
     this.missing -= chunk.length;
     if (this.missing > 0) return;
     const bytes = this.unread.length === 1 ? chunk : Buffer.concat(this.unread);
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       const start = at + prefixBytes;
       const end = start > bytes.length ? start : start + bytes.readUInt32BE(at + 1);
       if (end > bytes.length) {
@@ -88,7 +97,9 @@ export class GrpcFrameSocket implements FrameSocket {
 
 function errorIn(trailers: IncomingHttpHeaders): unknown {
   try {
-    return findTrailerError(new Headers(Object.entries(trailers).map(([name, value]): [string, string] => [name, String(value)])));
+    return findTrailerError(
+      new Headers(Object.entries(trailers).map(([name, value]): [string, string] => [name, String(value)])),
+    );
   } catch (malformed) {
     return malformed;
   }

@@ -59,10 +59,12 @@ export class GrpcTransports {
       const sessionManager = new WindowedSessionManager(baseUrl, this.timing, options);
       this.managers.push(sessionManager);
       const transport = new ExchangeTransport(
-createGrpcTransport({ baseUrl, sessionManager, interceptors: [explain, serverClock.learn] }),
-(headers, listener) => GrpcFrameSocket.open(sessionManager, headers, listener), { timing: this.timing });
-this.exchanges.push(transport);
-return transport;
+        createGrpcTransport({ baseUrl, sessionManager, interceptors: [explain, serverClock.learn] }),
+        (headers, listener) => GrpcFrameSocket.open(sessionManager, headers, listener),
+        { timing: this.timing },
+      );
+      this.exchanges.push(transport);
+      return transport;
     });
   }
 }

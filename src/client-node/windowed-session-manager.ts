@@ -40,7 +40,9 @@ export class WindowedSessionManager extends Http2SessionManager {
   }
 
   /** A request that keeps no process alive. Its response flows at once. */
-  async requestInBackground(...request: Parameters<Http2SessionManager['request']>): Promise<ClientHttp2Stream> {
+  async requestInBackground(
+    ...request: Parameters<Http2SessionManager['request']>
+  ): Promise<ClientHttp2Stream> {
     const stream = await super.request(...request);
     const { session } = stream;
     if (!session) return stream;
@@ -58,6 +60,7 @@ export class WindowedSessionManager extends Http2SessionManager {
   private widen(session: Http2Session, received: number): void {
     const window = this.windows.get(session) ?? new ConnectionWindow();
     this.windows.set(session, window);
-    if (window.add(received, performance.now()) && !session.destroyed) session.setLocalWindowSize(window.size);
+    if (window.add(received, performance.now()) && !session.destroyed)
+      session.setLocalWindowSize(window.size);
   }
 }

@@ -46,7 +46,8 @@ async function logIn(kind: Kind, address = server()[kind], exchange = true) {
   const watch = async () => {
     const stream = client.subscribe({ onState: ({ state }) => states.push(state) });
     const read = async () => {
-      for await (const event of stream.events(stop.signal)) if (event.type === 'message') texts.push(event.message.text);
+      for await (const event of stream.events(stop.signal))
+        if (event.type === 'message') texts.push(event.message.text);
     };
     const ended = read().catch((error: unknown) => error);
     await eventually('events are connected', () => states.includes('connected'));
@@ -80,7 +81,9 @@ describe.each(['grpc', 'web'] as const)('the library on the %s port', (kind) => 
   it('gets the same error with and without an exchange', async () => {
     const without = await logIn(kind, undefined, false);
     await without.watch();
-    const { code, reason, message } = (await without.send('a', 'nobody').catch((error: unknown) => error)) as ClientError;
+    const { code, reason, message } = (await without
+      .send('a', 'nobody')
+      .catch((error: unknown) => error)) as ClientError;
     expect(without.carried()).toEqual([]);
     const { openExchange, send } = await logIn(kind);
     await openExchange();
@@ -122,23 +125,33 @@ describe.each(['grpc', 'web'] as const)('the library on the %s port', (kind) => 
       while (!exchange) await list();
       process.on('exit', () => console.log(exchange.state));`;
     const address = kind === 'web' ? `http://${server().web}` : server().grpc;
-    const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program, kind, address, token]);
+    const { stdout } = await promisify(execFile)(process.execPath, [
+      '--input-type=module',
+      '-e',
+      program,
+      kind,
+      address,
+      token,
+    ]);
     expect(stdout).toBe('open\n');
   });
 });
 
-it.each(['refuses', 'strips', 'holds'])('shows no error behind a proxy that %s the upgrade', async (manner) => {
-  const proxy = await HttpProxy.start(`http://${server().web}`);
-  proxy.intercept = ({ headers }) => {
-    if (headers.upgrade === undefined) return undefined;
-    if (manner !== 'strips') return manner === 'holds' ? 'hang' : { status: 403 };
-    delete headers.upgrade;
-    delete headers.connection;
-    return undefined;
-  };
-  const { carried, texts, states, watch, send } = await logIn('web', new URL(proxy.url).host);
-  await watch();
-  await send('a');
-  await eventually('it has arrived', () => texts.length > 0);
-  expect([states, carried()]).toEqual([['connected'], []]);
-});
+it.each(['refuses', 'strips', 'holds'])(
+  'shows no error behind a proxy that %s the upgrade',
+  async (manner) => {
+    const proxy = await HttpProxy.start(`http://${server().web}`);
+    proxy.intercept = ({ headers }) => {
+      if (headers.upgrade === undefined) return undefined;
+      if (manner !== 'strips') return manner === 'holds' ? 'hang' : { status: 403 };
+      delete headers.upgrade;
+      delete headers.connection;
+      return undefined;
+    };
+    const { carried, texts, states, watch, send } = await logIn('web', new URL(proxy.url).host);
+    await watch();
+    await send('a');
+    await eventually('it has arrived', () => texts.length > 0);
+    expect([states, carried()]).toEqual([['connected'], []]);
+  },
+);

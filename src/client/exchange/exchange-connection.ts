@@ -195,7 +195,8 @@ export class ExchangeConnection implements FrameListener {
     this.unsent.clear();
     for (const [id, { receiver }] of this.calls) {
       // A reason such as SHUTTING_DOWN would claim that nothing was done. An ended login allows no retry anyway.
-      const applies = isRefusal(cause) && (receiver.onItem !== undefined || cause.code === Code.Unauthenticated);
+      const applies =
+        isRefusal(cause) && (receiver.onItem !== undefined || cause.code === Code.Unauthenticated);
       this.finish(id)?.reject(applies ? cause : lostError(cause));
     }
   }

@@ -26,7 +26,10 @@ export function abortError(signal: AbortSignal | undefined): ConnectError {
 export type CallLimits = { readonly signal: AbortSignal | undefined; readonly timeoutMs: number | undefined };
 
 /** Reports a later abort, or the deadline. Returns a function that stops watching. */
-export function watchLimits({ signal, timeoutMs = 0 }: CallLimits, fail: (error: ConnectError) => void): () => void {
+export function watchLimits(
+  { signal, timeoutMs = 0 }: CallLimits,
+  fail: (error: ConnectError) => void,
+): () => void {
   const onAbort = (): void => fail(abortError(signal));
   const onTimeout = (): void => fail(new ConnectError('the operation timed out', Code.DeadlineExceeded));
   const timer = timeoutMs > 0 ? setTimeout(onTimeout, timeoutMs) : undefined;

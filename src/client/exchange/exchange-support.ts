@@ -38,7 +38,9 @@ export class ExchangeSupport {
       return response;
     } catch (error) {
       if (!signal?.aborted)
-        this.setDown(['UNREACHABLE', 'CONNECTION_LOST', 'TLS_FAILED'].includes(ClientError.from(error).reason));
+        this.setDown(
+          ['UNREACHABLE', 'CONNECTION_LOST', 'TLS_FAILED'].includes(ClientError.from(error).reason),
+        );
       throw error;
     }
   }

@@ -4,7 +4,11 @@ import { Code, createClient } from '@connectrpc/connect';
 import type { CallOptions, Interceptor } from '@connectrpc/connect';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { hang, lost, transports } from '../../../test/testkit/client/scripted-servers.js';
-import { MessageService, SendMessageRequestSchema, SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
+import {
+  MessageService,
+  SendMessageRequestSchema,
+  SubscribeResponseSchema,
+} from '../../api/holdfast/v1/message_pb.js';
 import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../api/holdfast/v1/stream_pb.js';
 import type { ExchangeRequest } from '../../api/holdfast/v1/stream_pb.js';
 import { encodeRewind, requestHeaders } from '../../wire/generation.js';
@@ -22,7 +26,10 @@ class FakeSocket implements FrameSocket {
   readonly frames: ExchangeRequest[] = [];
   closed = false;
 
-  constructor(readonly listener: FrameListener, public answersPings: boolean) {}
+  constructor(
+    readonly listener: FrameListener,
+    public answersPings: boolean,
+  ) {}
 
   get texts(): string[] {
     const sends = this.frames.filter(({ method }) => method.endsWith('/SendMessage'));
@@ -73,14 +80,19 @@ function setUp() {
   const open = (_: unknown, listener: FrameListener) => {
     const socket = new FakeSocket(listener, world.upgrade === 'passes');
     sockets.push(socket);
-    queueMicrotask(() => (world.isDown || world.upgrade === 'refused' ? listener.onClose(undefined) : listener.onOpen()));
+    queueMicrotask(() =>
+      world.isDown || world.upgrade === 'refused' ? listener.onClose(undefined) : listener.onOpen(),
+    );
     return socket;
   };
   const transport = new ExchangeTransport(fallback, open, { bypass: () => world.bypass });
   const client = createClient(MessageService, transport);
   const headers = requestHeaders(0, 'ann');
   const send = async (text: string, options?: CallOptions) =>
-    client.sendMessage({ text }, { headers, ...options }).then(() => undefined, (error: unknown) => ClientError.from(error));
+    client.sendMessage({ text }, { headers, ...options }).then(
+      () => undefined,
+      (error: unknown) => ClientError.from(error),
+    );
   const last = () => sockets.at(-1) ?? expect.unreachable();
   const subscribe = async (options?: CallOptions) => {
     const events = client.subscribe({}, { headers, ...options })[Symbol.asyncIterator]();
@@ -108,9 +120,16 @@ it('opens no exchange for a few calls, one for many, and closes it when it is id
 
 it('gives each login and generation its own exchange', async () => {
   const { sockets, subscribe } = setUp();
-  for (const [generation, token] of [[0, 'ann'], [0, 'ben'], [0, 'ann'], [7, 'ann']] as const)
+  for (const [generation, token] of [
+    [0, 'ann'],
+    [0, 'ben'],
+    [0, 'ann'],
+    [7, 'ann'],
+  ] as const)
     await subscribe({ headers: requestHeaders(generation, token) });
-  expect(sockets.map(({ frames }) => [frames[0]?.authorization, ...frames.map((one) => one.generation)])).toEqual([
+  expect(
+    sockets.map(({ frames }) => [frames[0]?.authorization, ...frames.map((one) => one.generation)]),
+  ).toEqual([
     ['Bearer ann', 0n, 0n, 0n],
     ['Bearer ben', 0n, 0n],
     ['Holdfast ann', 7n, 7n],
@@ -219,17 +238,20 @@ it('ends an exchange that answers no ping', async () => {
   expect(await first).toMatchObject({ reason: 'CONNECTION_LOST' });
 });
 
-it.each(['a sleep', 'a call without any answer'])('avoids the exchange after %s until it answers', async (event) => {
-  const { ordinary, send, subscribe, last } = setUp();
-  await subscribe();
-  last().answersPings = false;
-  if (event === 'a sleep') vi.setSystemTime(Date.now() + 3_600_000);
-  else await Promise.all([send('lost', { timeoutMs: 3_000 }), pass(3_000)]);
-  await send('a');
-  last().pong();
-  void send('b');
-  expect([ordinary, last().texts.at(-1)]).toEqual([['a'], 'b']);
-});
+it.each(['a sleep', 'a call without any answer'])(
+  'avoids the exchange after %s until it answers',
+  async (event) => {
+    const { ordinary, send, subscribe, last } = setUp();
+    await subscribe();
+    last().answersPings = false;
+    if (event === 'a sleep') vi.setSystemTime(Date.now() + 3_600_000);
+    else await Promise.all([send('lost', { timeoutMs: 3_000 }), pass(3_000)]);
+    await send('a');
+    last().pong();
+    void send('b');
+    expect([ordinary, last().texts.at(-1)]).toEqual([['a'], 'b']);
+  },
+);
 
 it("learns the server's time", async () => {
   const { subscribe, last } = setUp();
@@ -242,7 +264,10 @@ it("learns the server's time", async () => {
 it('bounds what a slow consumer has not read, and then gives it a request of its own', async () => {
   const { ordinary, subscribe, last } = setUp();
   const { events } = await subscribe();
-  const body = toBinary(SubscribeResponseSchema, create(SubscribeResponseSchema, { resumeToken: 'x'.repeat(2 ** 20) }));
+  const body = toBinary(
+    SubscribeResponseSchema,
+    create(SubscribeResponseSchema, { resumeToken: 'x'.repeat(2 ** 20) }),
+  );
   for (let i = 0; i < 20; i += 1) last().respond({ id: 1, body, more: true });
   expect(last().frames.at(-1)).toMatchObject({ id: 1, cancel: true });
   for (let i = 1; i < 8; i += 1) await events.next();

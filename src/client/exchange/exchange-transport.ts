@@ -1,5 +1,12 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { DescMessage, DescMethod, DescMethodStreaming, DescMethodUnary, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import type {
+  DescMessage,
+  DescMethod,
+  DescMethodStreaming,
+  DescMethodUnary,
+  MessageInitShape,
+  MessageShape,
+} from '@bufbuild/protobuf';
 import { Code, ConnectError, createContextKey, createContextValues } from '@connectrpc/connect';
 import type { ContextValues, StreamResponse, Transport, UnaryResponse } from '@connectrpc/connect';
 import { createAsyncIterable } from '@connectrpc/connect/protocol';
@@ -36,8 +43,17 @@ export class ExchangeTransport implements Transport {
   private readonly channels = new Map<string, LoginChannel>();
   private sweptAt = performance.now();
 
-  constructor(fallback: Transport, open: OpenSocket, private readonly options: ExchangeOptions = {}) {
-    this.dependencies = { fallback, open, timing: options.timing ?? defaultTiming, support: new ExchangeSupport() };
+  constructor(
+    fallback: Transport,
+    open: OpenSocket,
+    private readonly options: ExchangeOptions = {},
+  ) {
+    this.dependencies = {
+      fallback,
+      open,
+      timing: options.timing ?? defaultTiming,
+      support: new ExchangeSupport(),
+    };
   }
 
   readonly unary = <I extends DescMessage, O extends DescMessage>(
@@ -52,7 +68,10 @@ export class ExchangeTransport implements Transport {
     const send = (path: Path, limits: CallLimits): Promise<UnaryResponse<I, O>> => {
       const body = path && encode(method.input, input);
       if (body) return call(path, method, body, limits);
-      return support.observe(fallback.unary(method, signal, limits.timeoutMs, headers, input, values), signal);
+      return support.observe(
+        fallback.unary(method, signal, limits.timeoutMs, headers, input, values),
+        signal,
+      );
     };
     const isCarried = method.parent.typeName.startsWith('holdfast.v1.') && method.name !== 'ImportFile';
     const channel = isCarried && !signal?.aborted ? this.channelOf(headers, values) : undefined;
@@ -96,7 +115,14 @@ export class ExchangeTransport implements Transport {
         connection?.cancel(id, lostError());
       }
     }
-    return { stream: true, service: method.parent, method, header: new Headers(), trailer: new Headers(), message: items() };
+    return {
+      stream: true,
+      service: method.parent,
+      method,
+      header: new Headers(),
+      trailer: new Headers(),
+      message: items(),
+    };
   };
 
   /** Ends the exchanges and their calls. Later calls open new ones. */
@@ -147,7 +173,14 @@ async function call<I extends DescMessage, O extends DescMessage>(
     connection.begin(nameOf(method), body, limits, { resolve, reject });
   });
   const message = decode(method.output, bytes);
-  return { stream: false, service: method.parent, method, header: new Headers(), trailer: new Headers(), message };
+  return {
+    stream: false,
+    service: method.parent,
+    method,
+    header: new Headers(),
+    trailer: new Headers(),
+    message,
+  };
 }
 
 function nameOf({ parent, name }: Pick<DescMethod, 'parent' | 'name'>): string {
@@ -155,7 +188,10 @@ function nameOf({ parent, name }: Pick<DescMethod, 'parent' | 'name'>): string {
 }
 
 /** Undefined if the request is large or invalid. The fallback then sends it, or throws its usual error. */
-function encode<I extends DescMessage>(schema: I, input: MessageInitShape<I> | undefined): Uint8Array | undefined {
+function encode<I extends DescMessage>(
+  schema: I,
+  input: MessageInitShape<I> | undefined,
+): Uint8Array | undefined {
   try {
     const body = toBinary(schema, create(schema, input));
     return body.length > maxBodyBytes ? undefined : body;

@@ -98,7 +98,8 @@ export class LoginChannel {
   /** A far or busy server delays ordinary requests too. A proxy that holds the exchange back does not. */
   private async outwait(signal: AbortSignal): Promise<void> {
     await systemClock.wait(minWait, signal);
-    for (let trip = 0; trip < roundTrips && !signal.aborted && !this.closed; trip += 1) await this.ping(signal);
+    for (let trip = 0; trip < roundTrips && !signal.aborted && !this.closed; trip += 1)
+      await this.ping(signal);
   }
 
   private async ping(signal: AbortSignal): Promise<void> {

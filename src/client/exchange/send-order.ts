@@ -24,7 +24,8 @@ export class SendOrder {
   /** `send` gets what is left of the limits. */
   run<T>(limits: CallLimits, send: (path: Path, limits: CallLimits) => Promise<T>): Promise<T> {
     const chosen = this.choosePath();
-    if (this.isIdle || (chosen === this.path && this.waiting.size === 0)) return this.track(chosen, send(chosen, limits));
+    if (this.isIdle || (chosen === this.path && this.waiting.size === 0))
+      return this.track(chosen, send(chosen, limits));
     const began = performance.now();
     return new Promise((resolve, reject) => {
       const leave = (): void => {
@@ -35,7 +36,8 @@ export class SendOrder {
         start: (path) => {
           leave();
           const { signal, timeoutMs = 0 } = limits;
-          const left = timeoutMs > 0 ? Math.max(1, Math.ceil(began + timeoutMs - performance.now())) : undefined;
+          const left =
+            timeoutMs > 0 ? Math.max(1, Math.ceil(began + timeoutMs - performance.now())) : undefined;
           resolve(this.track(path, send(path, { signal, timeoutMs: left })));
         },
         fail: (error) => {
@@ -61,7 +63,11 @@ export class SendOrder {
 
   /** Waiting sends share the fate of a lost connection, as they would on it. Otherwise they overtake the retries. */
   private readonly onError = (error: unknown): void => {
-    if (this.waiting.size > 0 && ClientError.from(error).serverFailed && ConnectError.from(error).code !== Code.Canceled)
+    if (
+      this.waiting.size > 0 &&
+      ClientError.from(error).serverFailed &&
+      ConnectError.from(error).code !== Code.Canceled
+    )
       this.failWaiting(lostError());
     this.onEnd();
   };

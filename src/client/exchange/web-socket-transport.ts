@@ -49,7 +49,11 @@ function bypass(): boolean {
 }
 
 /** Adds exchanges over WebSockets to the transport for a web port. Without a class for them, it returns `fallback`. */
-export function webSocketTransport(baseUrl: string, fallback: Transport, Socket: WebSocketClass | undefined = browser.WebSocket): Transport {
+export function webSocketTransport(
+  baseUrl: string,
+  fallback: Transport,
+  Socket: WebSocketClass | undefined = browser.WebSocket,
+): Transport {
   if (!Socket) return fallback;
   return new ExchangeTransport(fallback, (_, listener) => open(Socket, baseUrl, listener), { bypass });
 }
@@ -65,7 +69,8 @@ function open(Socket: WebSocketClass, baseUrl: string, listener: FrameListener):
       if (typeof data === 'string') listener.onClose(new Error('a text frame arrived'));
       else listener.onFrame(new Uint8Array(data as ArrayBuffer));
     });
-    for (const type of ['error', 'close'] as const) socket.addEventListener(type, () => listener.onClose(undefined));
+    for (const type of ['error', 'close'] as const)
+      socket.addEventListener(type, () => listener.onClose(undefined));
   } catch (cause) {
     // Some browsers throw if the page's security policy forbids the address.
     queueMicrotask(() => listener.onClose(cause));

@@ -213,7 +213,7 @@ export function unary<I extends DescMessage, O extends DescMessage>(
       } finally {
         if (began !== undefined) call.admission?.finish(requestClass, began, response !== undefined);
       }
-      return create(method.output, response);
+      return response;
     },
   };
 }

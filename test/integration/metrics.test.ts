@@ -174,7 +174,7 @@ it('has an alert for every limit that can be reached', async () => {
   const errors = await readFile(new URL('../../docs/api/errors.md', import.meta.url), 'utf8');
   const limits = [...errors.matchAll(/^\| `(\w+)` +\| `RESOURCE_EXHAUSTED`/gm)].map(([, reason]) => reason);
   // Of a single request, and told by what is left of the room.
-  const others = new Set(['REQUEST_TOO_LARGE', 'STORE_FULL', 'FILES_FULL']);
+  const others = new Set(['REQUEST_TOO_LARGE', 'FIRST_FRAME_TOO_LARGE', 'STORE_FULL', 'FILES_FULL']);
   const watched = expressions.flatMap((expression) => labelsOf(expression).map(({ value }) => value));
   expect(limits.length).toBeGreaterThan(10);
   expect(limits.filter((reason = '') => !others.has(reason) && !watched.includes(reason))).toEqual([]);

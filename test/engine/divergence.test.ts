@@ -25,6 +25,9 @@ it('stops a node for good whose data is not what the others have, and the others
     return cluster.get('node3').state.name === 'stopped';
   });
   expect(cluster.get('node3').state).toMatchObject({ failure: { code: 'DIVERGED' } });
+  // The node understands what this version of etcd logs about compactions.
+  const { compactions } = cluster.get('node1');
+  await eventually('a compaction was seen to end', () => compactions.before(2n ** 53n) !== undefined);
   await expect.poll(() => cluster.get('node1').diverged()).toEqual(new Set([memberId]));
   await cluster.closeNode('node3');
   expect(await cluster.refusal('node3')).toMatchObject({

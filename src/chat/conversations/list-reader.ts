@@ -1,5 +1,5 @@
 import { limits } from '../../storage/kv/limits.js';
-import type { Entry, Key, Revision, Store } from '../../storage/kv/store.js';
+import type { Entry, Key, ReadRequest, Revision, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { isGroupId } from '../context/ids.js';
 import type { Kinds, Time } from '../context/types.js';
@@ -106,7 +106,7 @@ export class ListReader {
     const { accountId } = this.query;
     const entryKey = (id: string): Key => (isGroupId(id) ? keys.groupEntry : keys.entry)(accountId, id);
     const unscanned = ids.filter((id) => !this.entries.has(id));
-    const requests = [];
+    const requests: ReadRequest[] = [];
     for (const id of ids) requests.push(...(await this.accesses.requests(accountId, id)));
     const { results } = await this.store.read([
       ...requests,

@@ -4,8 +4,8 @@ import type { ChangeBatch, Key, Revision } from '../../storage/kv/store.js';
 /** Number of changed conversations and entries after which a new segment begins, and the one before last is dropped. */
 const defaultSegmentSize = 25_000;
 /**
- * Milliseconds to wait for the feed. It is usually less than one behind, but it never brings a revision that changed
- * only the supervisor's keys.
+ * Milliseconds to wait for the feed. It follows the member closely, but never brings a revision that changed only the
+ * supervisor's keys.
  */
 const feedTimeout = 20;
 

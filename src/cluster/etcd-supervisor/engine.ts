@@ -86,7 +86,7 @@ export class Engine {
   readonly maintenance: Maintenance;
   private readonly reconciler: MembershipReconciler;
   private readonly addressMove: AddressMove;
-  private readonly compactions = new Compactions();
+  readonly compactions: Compactions = new Compactions();
   private readonly divergence: DivergenceCheck;
   private readonly listeners = new Set<(state: EngineState) => void>();
   private readonly end = new AbortController();

@@ -97,6 +97,7 @@ export const configKeys = {
       'time between passes over all conversations, up to 7200. Growing ones are checked every 20 s',
     keep_replaced_hours:
       'how long a replaced pack stays on disk, from 0.01 to 18. A backup or export must finish within this time',
+    rest_ratio: 'while people send messages, packing rests this many times as long as it works, from 0 to 9',
   },
   files: {
     max_file_bytes: 'maximum size of a file, up to 2 GiB',

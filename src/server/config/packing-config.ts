@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { PackingOptions } from '../../chat/packs/packing-options.js';
 import { bare, section } from './config-values.js';
 
-export type PackingConfig = Required<Pick<PackingOptions, 'enabled' | 'keep' | 'interval' | 'keepReplaced'>>;
+export type PackingConfig = Required<Pick<PackingOptions, 'enabled' | 'keep' | 'interval' | 'keepReplaced' | 'gentleness'>>;
 
 const between = (least: number, most: number) => {
   const form = { error: `must be a number from ${least} to ${most}` };
@@ -16,6 +16,7 @@ export const packingSchema = section(
     // With these limits, deleted text leaves the packs within a day.
     interval_seconds: bare(between(1, 7_200)).default(3_600),
     keep_replaced_hours: bare(between(0.01, 18)).default(6),
+    rest_ratio: bare(between(0, 9)).default(9),
   },
   'must be a JSON object',
 );
@@ -26,5 +27,6 @@ export function readPacking(file: z.infer<typeof packingSchema>): PackingConfig 
     keep: file.keep_messages,
     interval: file.interval_seconds * 1_000,
     keepReplaced: file.keep_replaced_hours * 3_600_000,
+    gentleness: file.rest_ratio,
   };
 }

@@ -51,17 +51,17 @@ async function playRound(
   const folder = await folderFor(options, seed);
   const began = performance.now();
   const after = () => `${((performance.now() - began) / 1_000).toFixed(0).padStart(4)} s`;
-  const { nodes, faults, hosts } = options;
+  const { nodes, faults, hosts, transports } = options;
   const where = hosts ? ` on hosts ${hosts.delay} ms apart` : '';
   tell(`seed ${seed}: ${nodes} nodes${where}, ${minutes} min, faults ${faults.join(', ')}`);
   const duration = minutes * 60_000;
-  const round = { seed, nodes, hosts, duration, faults, visitors, folder, program };
+  const round = { seed, nodes, hosts, duration, faults, transports, visitors, folder, program };
   const { histories, logs, trouble } = await Round.run({
     ...round,
     tell: (line) => tell(`${after()}  ${line}`),
   });
   const history = await readHistory(histories);
-  const { findings } = judge(history, { nodes, duration, kinds: faults });
+  const { findings } = judge(history, { nodes, duration, kinds: faults, transports });
   const found = [...trouble.map((one) => `run: ${one}`), ...findings.lines];
   if (found.length === 0 && !options.keep) {
     await rm(folder, { recursive: true, force: true });
@@ -110,7 +110,7 @@ function judge(history: History, expected: Expected): Report {
 
 /** Checks the files of earlier rounds again, without changing them. Returns the exit status. */
 async function judgeStored(
-  { nodes, faults: kinds }: Options,
+  { nodes, faults: kinds, transports }: Options,
   rounds: readonly StoredRound[],
 ): Promise<number> {
   const failed: string[] = [];
@@ -120,7 +120,7 @@ async function judgeStored(
     const history = await readHistory(round.histories);
     const begin = history.noted('calls') ?? 0;
     const duration = (history.noted('healed') ?? begin) - begin;
-    const { lines } = judge(history, { nodes, duration, kinds }).findings;
+    const { lines } = judge(history, { nodes, duration, kinds, transports }).findings;
     for (const line of lines) tell(`  ${line}`);
     if (lines.length > 0) failed.push(round.folder);
     held.push(kindsHeld(history));

@@ -2,6 +2,8 @@ import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
 import { clockKinds, faultKinds } from './faults/fault.js';
 import type { FaultKind } from './faults/fault.js';
+import { transports } from './history/transport-record.js';
+import type { Transport } from './history/transport-record.js';
 
 export type Options = {
   readonly minutes: number;
@@ -12,6 +14,7 @@ export type Options = {
   /** Only notifications on devices are tried, with dying nodes, in one round. */
   readonly notifications: boolean;
   readonly faults: readonly FaultKind[];
+  readonly transports: readonly Transport[];
   /**
    * Name of a server with a built-in bug that the checker must find, or `all`; undefined for the normal
    * server.
@@ -26,7 +29,7 @@ export type Options = {
 };
 
 export const usage = `npm run robustness -- [--minutes 2] [--seed N] [--nodes 5] [--notifications] [--faults ${faultKinds.join(',')}]
-  [--hosts] [--delay MS] [--mutant NAME|all] [--folder PATH] [--keep] [--check PATH]`;
+  [--transports ${transports.join(',')}] [--hosts] [--delay MS] [--mutant NAME|all] [--folder PATH] [--keep] [--check PATH]`;
 
 /** Shorter runs have no time for the long faults. They include one only if `--faults` names it. */
 const minutesForLongFaults = 4;
@@ -44,6 +47,7 @@ export function readOptions(args: readonly string[]): Options {
       delay: { type: 'string' },
       notifications: { type: 'boolean', default: false },
       faults: { type: 'string' },
+      transports: { type: 'string' },
       mutant: { type: 'string' },
       folder: { type: 'string' },
       keep: { type: 'boolean', default: false },
@@ -55,11 +59,12 @@ export function readOptions(args: readonly string[]): Options {
   const onHosts = values.hosts || values.delay !== undefined;
   if (onHosts && values.notifications)
     throw new Error('--notifications: does not run with --hosts or --delay');
+  if (values.notifications && values.transports !== undefined) throw new Error('--notifications: does not run with --transports');
   const isPossible = (kind: FaultKind) =>
     ![...clockKinds, 'block-raft'].includes(kind) || (onHosts ? nodes >= 3 : kind === 'clock');
   const hasTime = minutes >= minutesForLongFaults || values.check !== undefined;
   const faults =
-    readFaults(values.faults) ??
+    readList('faults', values.faults, faultKinds) ??
     faultKinds.filter((kind) => isPossible(kind) && (hasTime || !longFaults.includes(kind)));
   const impossible = faults.find((kind) => !isPossible(kind));
   if (impossible)
@@ -71,6 +76,7 @@ export function readOptions(args: readonly string[]): Options {
     hosts: onHosts ? { delay: number('delay', values.delay ?? '0', 0, 1_000) } : undefined,
     notifications: values.notifications,
     faults,
+    transports: [...new Set(readList('transports', values.transports, transports) ?? transports)],
     mutant: values.mutant,
     folder: values.folder,
     keep: values.keep,
@@ -78,11 +84,11 @@ export function readOptions(args: readonly string[]): Options {
   };
 }
 
-function readFaults(text: string | undefined): FaultKind[] | undefined {
+function readList<T extends string>(option: string, text: string | undefined, kinds: readonly T[]): T[] | undefined {
   if (text === undefined) return undefined;
   return text.split(',').map((name) => {
-    const kind = faultKinds.find((one) => one === name.trim());
-    if (!kind) throw new Error(`--faults: ${name} is none of ${faultKinds.join(', ')}`);
+    const kind = kinds.find((one) => one === name.trim());
+    if (!kind) throw new Error(`--${option}: ${name} is none of ${kinds.join(', ')}`);
     return kind;
   });
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { History } from '../history/history.js';
 import type { HistoryRecord } from '../history/record.js';
+import type { TrafficRecord } from '../history/transport-record.js';
 import { checkAssumptions, neverHeld } from './assumptions.js';
 import { Findings } from './violation.js';
 
@@ -9,6 +10,7 @@ type Change = {
   readonly evidence?: string;
   readonly faults?: number;
   readonly notes?: readonly string[];
+  readonly traffic?: Partial<TrafficRecord>;
 };
 
 /** Returns the findings for a run of 10 s on one node. */
@@ -17,6 +19,7 @@ function found({
   evidence = 'seen',
   faults = 1,
   notes = ['calls', 'calm', 'end'],
+  traffic,
 }: Change): string[] {
   const records: HistoryRecord[] = notes.map((note, i) => ({ type: 'note', note, at: 5_000 * i }));
   for (let i = 0; i < calls; i += 1) {
@@ -29,8 +32,9 @@ function found({
     records.push({ ...fault, at: 50, phase: 'held', evidence: 'blocked' });
     records.push({ ...fault, at: 60, phase: 'end', evidence });
   }
+  records.push({ type: 'traffic', at: 0, node: 0, transport: 'websocket', calls: 1, events: 1, interrupted: 0, ...traffic });
   const findings = new Findings();
-  checkAssumptions(new History(records), { nodes: 1, kinds: ['cut'], duration: 10_000 }, findings);
+  checkAssumptions(new History(records), { nodes: 1, kinds: ['cut'], duration: 10_000, transports: ['websocket'] }, findings);
   return findings.all.map(({ promise, kind }) => `${promise} ${kind}`);
 }
 
@@ -44,6 +48,11 @@ it('takes no run for good without faults, calls or an end', () => {
   expect(found({ evidence: 'it met 0 chunks of bytes' })).toEqual(['run met-nothing']);
   expect(found({ calls: 0 })).toEqual(['run too-few', 'run node-unused']);
   expect(found({ notes: ['calls'] })).toEqual(['run cut-short']);
+});
+
+it('takes no run for good in which a chosen transport has carried no calls or no events', () => {
+  for (const traffic of [{ calls: 0 }, { events: 0 }, { transport: 'unary' }] as const)
+    expect(found({ traffic })).toEqual(['run transport-unused']);
 });
 
 /** Returns the findings for a kind of fault that was begun `begun` times and was in force `held` times. */

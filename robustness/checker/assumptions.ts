@@ -1,5 +1,6 @@
 import type { History } from '../history/history.js';
 import type { OperationName } from '../history/record.js';
+import type { Transport } from '../history/transport-record.js';
 import type { Findings } from './violation.js';
 
 const operations: readonly OperationName[] = [
@@ -78,6 +79,8 @@ export type Expected = {
   readonly kinds: readonly string[];
   /** Milliseconds during which faults were made. */
   readonly duration: number;
+  /** Each must carry events, and calls to every node. */
+  readonly transports?: readonly Transport[];
 };
 
 /** Checks that the run is meaningful: faults happened, and clients made successful calls meanwhile. */
@@ -124,6 +127,12 @@ export function checkAssumptions(history: History, expected: Expected, findings:
   }
   for (let node = 0; node < expected.nodes; node += 1) {
     if (!served.some((call) => call.node === node)) miss('node-unused', `node${node + 1} has served no call`);
+  }
+  for (const transport of expected.transports ?? []) {
+    const own = history.traffic.filter((record) => record.transport === transport);
+    const reached = new Set(own.filter(({ calls }) => calls > 0).map(({ node }) => node)).size;
+    if (reached < expected.nodes) miss('transport-unused', `${transport} has carried calls to ${reached} of ${expected.nodes} nodes`);
+    else if (own.every(({ events }) => events === 0)) miss('transport-unused', `${transport} has carried no event`);
   }
   const during = served.filter(({ start, end: ended }) =>
     held.some((fault) => start <= fault.at && ended >= fault.at - 1_000),

@@ -1,10 +1,12 @@
 import type { HistoryWriter } from '../history/history-writer.js';
+import type { Transport } from '../history/transport-record.js';
 import type { Random } from '../random.js';
 import { AdminCaller } from './admin-caller.js';
 import { Administrator } from './administrator.js';
 import { Caller } from './caller.js';
 import { ChangeCaller } from './change-caller.js';
 import { ChangeFollower } from './change-follower.js';
+import { Connections } from './connections.js';
 import { DirectFollower } from './direct-follower.js';
 import { Editor } from './editor.js';
 import type { Follower } from './follower.js';
@@ -14,7 +16,7 @@ import { GroupPerson } from './group-person.js';
 import { LibraryUser } from './library-user.js';
 import { Newcomer } from './newcomer.js';
 import { NodeChoice } from './node-choice.js';
-import { NodeConnection } from './node-connection.js';
+import type { NodeAddresses } from './node-connection.js';
 import { Person } from './person.js';
 import { Recorder } from './recorder.js';
 import { Visitor } from './visitor.js';
@@ -26,8 +28,9 @@ export type CrowdSetup = {
   readonly name: string;
   readonly history: HistoryWriter;
   readonly random: Random;
-  /** HOST:PORT of every node. */
-  readonly addresses: readonly string[];
+  readonly addresses: readonly NodeAddresses[];
+  readonly transports: readonly Transport[];
+  readonly libraryTransport: Transport;
   /** People with accounts. All processes use the same accounts. */
   readonly people: readonly Identity[];
   readonly visitors: number;
@@ -57,7 +60,7 @@ type OfPeople = Readonly<Record<string, readonly string[]>>;
 
 /** All clients in one process. */
 export class Crowd {
-  private readonly connections: NodeConnection[];
+  private readonly connections: Connections;
   private readonly actors: Actor[];
   private readonly pauses: Random[];
   private readonly following: Follower[];
@@ -71,8 +74,8 @@ export class Crowd {
   private streams: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly setup: CrowdSetup) {
-    const { name, addresses, people, random, history } = setup;
-    this.connections = addresses.map((address) => new NodeConnection(address));
+    const { name, addresses, transports, people, random, history } = setup;
+    this.connections = new Connections(addresses, () => transports, random.fork('transports'));
     const recorder = new Recorder(name, history, this.connections);
     const names = people.map(({ username }) => username);
     const persons = people.map((identity) => {
@@ -137,7 +140,7 @@ export class Crowd {
         const nodes = new NodeChoice(own, addresses.length);
         return new ChangeFollower({ caller, recorder, history, identity, nodes, random: own }, conversations);
       });
-    this.library = new LibraryUser(`${name}.library`, recorder, addresses, random.pick(people), names);
+    this.library = new LibraryUser(`${name}.library`, recorder, { addresses, transport: setup.libraryTransport }, random.pick(people), names);
   }
 
   start(): void {
@@ -180,7 +183,7 @@ export class Crowd {
     while (missing().length > 0 && performance.now() < end) await sleep(50);
     this.ended.abort();
     await this.streams;
-    for (const connection of this.connections) connection.close();
+    this.connections.close(this.setup.history);
     return missing();
   }
 

@@ -23,6 +23,8 @@ const weights = {
 export const emojis = ['👍', '❤️', '🎉'] as const;
 /** Number of recent messages that all editors change. It is small, so that their changes collide. */
 const hot = 5;
+/** Share of the calls that concern any message. Most of those are packed, or about to be. */
+const oldShare = 0.3;
 
 type Post = {
   readonly to: string;
@@ -80,8 +82,10 @@ export class Editor {
     const { id } = known;
     const way = nodes.next();
     if (known.head === 0) return this.read(login, known);
-    const place = { conversation: id, seq: random.int(Math.max(1, known.head - hot + 1), known.head + 1) };
-    const own = [...known.own].slice(-2);
+    const isOld = random.chance(oldShare);
+    const first = isOld ? 1 : Math.max(1, known.head - hot + 1);
+    const place = { conversation: id, seq: random.int(first, known.head + 1) };
+    const own = [...known.own].slice(isOld ? 0 : -2);
     switch (random.weighted(weights)) {
       case 'post':
         return this.post(login, this.nextPost(known), known);

@@ -1,8 +1,12 @@
+import { createConnectTransport } from '@connectrpc/connect-web';
+import { WebSocket } from 'ws';
 import { ChatClient } from '../../src/client/chat-client.js';
 import { ClientError } from '../../src/client/client-error.js';
 import type { Message } from '../../src/client/types.js';
 import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
 import type { SeenMessage } from '../history/record.js';
+import type { Transport } from '../history/transport-record.js';
+import type { NodeAddresses } from './node-connection.js';
 import type { Recorder } from './recorder.js';
 
 const pause = 250;
@@ -19,12 +23,13 @@ export class LibraryUser {
   constructor(
     private readonly name: string,
     private readonly recorder: Recorder,
-    servers: readonly string[],
+    { addresses, transport }: { readonly addresses: readonly NodeAddresses[]; readonly transport: Transport },
     private readonly identity: { readonly username: string; readonly password: string },
     private readonly people: readonly string[],
   ) {
-    const createTransport = this.transports.create;
-    this.client = ChatClient.create({ servers, createTransport, addresses: 'grpc', patience });
+    this.client = ChatClient.create(transport === 'websocket' ? {
+servers: addresses.map(({ webAddress }) => webAddress), addresses: 'web', createTransport: (baseUrl) => createConnectTransport({ baseUrl }), WebSocket, patience } : {
+servers: addresses.map(({ address }) => address), addresses: 'grpc', createTransport: this.transports.create, exchange: transport === 'exchange', patience });
   }
 
   async run(stopped: AbortSignal): Promise<void> {

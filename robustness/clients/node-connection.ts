@@ -6,21 +6,15 @@ import type {
   MessageInitShape,
   MessageShape,
 } from '@bufbuild/protobuf';
-import { anyUnpack } from '@bufbuild/protobuf/wkt';
-import { Client, Metadata, credentials } from '@grpc/grpc-js';
-import type { ServiceError } from '@grpc/grpc-js';
-import { ErrorInfoSchema } from '../../src/api/google/rpc/error_details_pb.js';
-import { StatusSchema } from '../../src/api/google/rpc/status_pb.js';
+import { status } from '@grpc/grpc-js';
+import type { Traffic, Transport } from '../history/transport-record.js';
+import type { Channel, Failure } from './transports/channel.js';
+import { ExchangeChannel } from './transports/exchange-channel.js';
+import { GrpcChannel } from './transports/grpc-channel.js';
+import { openWebSocketLink } from './transports/websocket-link.js';
 
-/** The error of a call. */
-export type Failure = {
-  /** The gRPC status code. */
-  readonly code: number;
-  /**
-   * Reason of the server's refusal. NOT_CONNECTED: the call was not sent. Empty: the server gave no reason.
-   */
-  readonly reason: string;
-};
+/** HOST:PORT of the gRPC port, and the URL of the web port. */
+export type NodeAddresses = { readonly address: string; readonly webAddress: string };
 
 export type CallOptions = {
   /** Empty for calls without a session. */
@@ -29,31 +23,24 @@ export type CallOptions = {
   readonly deadline: number;
 };
 
-const options = {
-  'grpc.enable_retries': 0,
-  'grpc.use_local_subchannel_pool': 1,
-  'grpc.initial_reconnect_backoff_ms': 100,
-  'grpc.min_reconnect_backoff_ms': 100,
-  'grpc.max_reconnect_backoff_ms': 500,
-} as const;
+const unavailable: number = status.UNAVAILABLE;
 
-/** Milliseconds to wait for a connection to a node. */
-const connecting = 1_000;
-
-/** Makes calls to one node, without retries and without trying other nodes. */
+/** Makes calls to one node over one transport, without retries and without trying other nodes. */
 export class NodeConnection {
-  private readonly client: Client;
+  readonly traffic: Traffic = { calls: 0, events: 0, interrupted: 0 };
+  private readonly grpc: GrpcChannel;
+  /** For calls with a token. */
+  private readonly channel: Channel;
 
-  /** `address`: HOST:PORT. */
-  constructor(address: string) {
-    this.client = new Client(address, credentials.createInsecure(), options);
+  constructor({ address, webAddress }: NodeAddresses, readonly transport: Transport = 'unary') {
+    this.grpc = new GrpcChannel(address);
+    this.channel = transport === 'unary' ? this.grpc : new ExchangeChannel((token, listener) =>
+      transport === 'exchange' ? this.grpc.openLink(token, listener) : openWebSocketLink(webAddress, listener));
   }
 
   /** Whether the node can be reached now. */
   async ready(): Promise<boolean> {
-    return new Promise((resolve) => {
-      this.client.waitForReady(Date.now() + connecting, (error) => resolve(error === undefined));
-    });
+    return this.grpc.ready();
   }
 
   /** Rejects with a Failure. */
@@ -63,19 +50,17 @@ export class NodeConnection {
     { token, deadline }: CallOptions,
   ): Promise<MessageShape<O>> {
     return new Promise((resolve, reject) => {
-      this.client.makeUnaryRequest(
-        pathOf(method),
-        (message: MessageShape<I>) => Buffer.from(toBinary(method.input, message)),
-        (bytes: Buffer) => fromBinary(method.output, bytes),
-        create(method.input, request),
-        metadataOf(token),
-        { deadline: Date.now() + deadline },
-        (error, reply) => {
+      (token === '' ? this.grpc : this.channel).start({
+        ...encode(method, request),
+        token,
+        deadline,
+        onBody: (body) => resolve(fromBinary(method.output, body)),
+        onEnd: (failure) => {
+          if (token !== '') this.count(failure);
           // oxlint-disable-next-line typescript/prefer-promise-reject-errors -- a value, as callers look at it only
-          if (error) reject(failureOf(error));
-          else if (reply) resolve(reply);
+          if (failure) reject(failure);
         },
-      );
+      });
     });
   }
 
@@ -93,54 +78,40 @@ export class NodeConnection {
     }: { token: string; signal: AbortSignal; onEvent: (event: MessageShape<O>) => void },
   ): Promise<Failure | undefined> {
     return new Promise((resolve) => {
-      const stream = this.client.makeServerStreamRequest(
-        pathOf(method),
-        (message: MessageShape<I>) => Buffer.from(toBinary(method.input, message)),
-        (bytes: Buffer) => fromBinary(method.output, bytes),
-        create(method.input, request),
-        metadataOf(token),
-      );
-      let aborted = false;
-      const abort = () => {
-        aborted = true;
-        stream.cancel();
-      };
-      signal.addEventListener('abort', abort);
-      const end = (failure: Failure | undefined) => {
-        signal.removeEventListener('abort', abort);
-        resolve(failure);
-      };
-      stream.on('data', (event: MessageShape<O>) => {
-        // Events after the abort don't count as received.
-        if (!aborted) onEvent(event);
+      const cancel = this.channel.start({
+        ...encode(method, request),
+        token,
+        onBody: (body) => {
+          // Events after the abort don't count as received.
+          if (signal.aborted) return;
+          this.traffic.events += 1;
+          onEvent(fromBinary(method.output, body));
+        },
+        onEnd: (failure = { code: 0, reason: '' }) => {
+          signal.removeEventListener('abort', cancel);
+          this.count(failure);
+          resolve(signal.aborted ? undefined : failure);
+        },
       });
-      stream.on('error', (error: ServiceError) => end(aborted ? undefined : failureOf(error)));
-      stream.on('end', () => end(aborted ? undefined : { code: 0, reason: '' }));
-      if (signal.aborted) abort();
+      signal.addEventListener('abort', cancel);
+      if (signal.aborted) cancel();
     });
   }
 
   close(): void {
-    this.client.close();
+    if (this.channel !== this.grpc) this.channel.close();
+    this.grpc.close();
+  }
+
+  private count(failure: Failure | undefined): void {
+    if (!failure) this.traffic.calls += 1;
+    else if (failure.code === unavailable && failure.reason !== 'NOT_CONNECTED') this.traffic.interrupted += 1;
   }
 }
 
-function pathOf(method: DescMethodUnary | DescMethodServerStreaming): string {
-  return `/${method.parent.typeName}/${method.name}`;
-}
-
-function metadataOf(token: string): Metadata {
-  const metadata = new Metadata();
-  if (token !== '') metadata.set('authorization', `Bearer ${token}`);
-  return metadata;
-}
-
-function failureOf(error: ServiceError): Failure {
-  const [bytes] = error.metadata.get('grpc-status-details-bin');
-  if (!(bytes instanceof Uint8Array)) return { code: error.code, reason: '' };
-  for (const detail of fromBinary(StatusSchema, bytes).details) {
-    const info = anyUnpack(detail, ErrorInfoSchema);
-    if (info) return { code: error.code, reason: info.reason };
-  }
-  return { code: error.code, reason: '' };
+function encode<I extends DescMessage>(
+  { parent, name, input }: DescMethodUnary<I> | DescMethodServerStreaming<I>,
+  request: MessageInitShape<I>,
+): { method: string; body: Uint8Array } {
+  return { method: `${parent.typeName}/${name}`, body: toBinary(input, create(input, request)) };
 }

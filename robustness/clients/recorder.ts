@@ -1,7 +1,10 @@
 import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import type { HistoryWriter } from '../history/history-writer.js';
 import type { Outcome, Request, Result } from '../history/record.js';
-import type { Failure, NodeConnection } from './node-connection.js';
+import type { Transport } from '../history/transport-record.js';
+import type { Connections } from './connections.js';
+import type { NodeConnection } from './node-connection.js';
+import type { Failure } from './transports/channel.js';
 
 /** The end of a recorded call. `reply` is present if it succeeded. */
 export type Ended<T> = {
@@ -26,13 +29,13 @@ export type Recorded<I extends DescMessage, O extends DescMessage> = {
 };
 
 /** Reasons of errors after which the outcome is unknown. */
-const open = new Set(['', 'OUTCOME_UNKNOWN', 'INTERNAL']);
+const open = new Set(['', 'OUTCOME_UNKNOWN', 'INTERNAL', 'REQUEST_TIMED_OUT', 'REQUEST_CANCELLED']);
 
 /** The end of a call that has thrown this. Throws errors that are no Failure. */
 export function endOf(error: unknown): Ended<never> {
-  const { code, reason } = error as Failure;
+  const { code, reason, unanswered = false } = error as Failure;
   if (typeof code !== 'number') throw error;
-  return { outcome: open.has(reason) ? 'unknown' : 'refused', reason: reason || `code ${code}` };
+  return { outcome: unanswered || open.has(reason) ? 'unknown' : 'refused', reason: reason || `code ${code}` };
 }
 
 /** Makes calls and records them. */
@@ -43,7 +46,7 @@ export class Recorder {
   constructor(
     private readonly name: string,
     private readonly history: HistoryWriter,
-    private readonly nodes: readonly NodeConnection[],
+    private readonly connections: Connections,
   ) {}
 
   nextId(): string {
@@ -52,13 +55,11 @@ export class Recorder {
   }
 
   get nodeCount(): number {
-    return this.nodes.length;
+    return this.connections.nodeCount;
   }
 
   connection(node: number): NodeConnection {
-    const connection = this.nodes[node];
-    if (!connection) throw new Error(`there is no node ${node}`);
-    return connection;
+    return this.connections.pick(node);
   }
 
   /** Errors of the server are returned, not thrown. */
@@ -69,7 +70,8 @@ export class Recorder {
     const id = this.nextId();
     const connection = this.connection(node);
     const ready = await connection.ready();
-    this.history.add({ type: 'call', id, client, node, call: recorded.call });
+    const transport = token === '' ? 'unary' : connection.transport;
+this.history.add({ type: 'call', id, client, node, transport, call: recorded.call });
     if (!ready) return this.end(id, { outcome: 'refused', reason: 'NOT_CONNECTED' });
     let reply;
     try {
@@ -83,9 +85,9 @@ export class Recorder {
   /**
    * Records the start of a call that is made elsewhere, for example by the client library. Returns its id.
    */
-  begin(client: string, node: number, call: Request): string {
+  begin(client: string, node: number, call: Request, transport?: Transport): string {
     const id = this.nextId();
-    this.history.add({ type: 'call', id, client, node, call });
+    this.history.add({ type: 'call', id, client, node, ...(transport && { transport }), call });
     return id;
   }
 

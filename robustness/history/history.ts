@@ -10,6 +10,7 @@ import type {
   Request,
   Result,
 } from './record.js';
+import type { TrafficRecord } from './transport-record.js';
 
 /** A call with its end. If no end was recorded, the outcome is unknown and `end` is Infinity. */
 export type Call<O extends OperationName = OperationName> = {
@@ -30,6 +31,7 @@ export class History {
   readonly events: readonly EventRecord[];
   readonly faults: readonly FaultRecord[];
   readonly notes: readonly NoteRecord[];
+  readonly traffic: TrafficRecord[] = [];
 
   /** The records can be in any order, because they are sorted by time. */
   constructor(records: Iterable<HistoryRecord>) {
@@ -46,6 +48,7 @@ export class History {
       } else if (record.type === 'return') returns.push(record);
       else if (record.type === 'event') events.push(record);
       else if (record.type === 'fault') faults.push(record);
+      else if (record.type === 'traffic') this.traffic.push(record);
       else notes.push(record);
     }
     for (const { id, at, outcome, reason = '', result = {} } of returns) {

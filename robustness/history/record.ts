@@ -6,9 +6,10 @@ import type { GroupRequest, GroupResult, GroupStreamEvent } from './group-record
 import type { ScheduledRequest, ScheduledResult } from './scheduled-record.js';
 import type { SearchRequest, SearchResult } from './search-record.js';
 import type { ThreadRequest, ThreadResult } from './thread-record.js';
+import type { TrafficRecord, Transport } from './transport-record.js';
 
 /** The records of a run, written as JSON lines. Times are those of `moment`. */
-export type HistoryRecord = CallRecord | ReturnRecord | EventRecord | FaultRecord | NoteRecord;
+export type HistoryRecord = CallRecord | ReturnRecord | EventRecord | FaultRecord | NoteRecord | TrafficRecord;
 
 /** The outcome of a call. `unknown`: it may have taken effect, or may still do so later. */
 export type Outcome = 'ok' | 'refused' | 'unknown';
@@ -20,6 +21,8 @@ export type CallRecord = {
   readonly client: string;
   /** Index of the called node; -1 if the client library chooses it. */
   readonly node: number;
+  /** For whoever reads the history. Absent from some calls, such as those with several attempts. */
+  readonly transport?: Transport;
   readonly at: number;
   readonly call: Request;
 };

@@ -1,6 +1,7 @@
 import type { FaultKind } from '../faults/fault.js';
 import { adminMutants } from './admin-mutants.js';
 import { changeMutants } from './change-mutants.js';
+import { exchangeMutants } from './exchange-mutants.js';
 import { forwardOnlyCommits, forwardingMutants } from './forwarding-mutants.js';
 import { groupMutants } from './group-mutants.js';
 import { hostMutants } from './host-mutants.js';
@@ -384,6 +385,7 @@ export const mutants: readonly Mutant[] = [
     ],
   },
   ...forwardingMutants,
+  ...exchangeMutants,
   ...groupMutants,
   ...changeMutants,
   ...searchMutants,

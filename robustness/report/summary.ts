@@ -1,4 +1,5 @@
 import type { History } from '../history/history.js';
+import type { Traffic } from '../history/transport-record.js';
 import { heldFaults } from '../checker/refusals.js';
 
 export function summary(history: History): string[] {
@@ -11,9 +12,18 @@ export function summary(history: History): string[] {
   const together = mostAtOnce(history);
   return [
     `${history.calls.length} calls: ${outcomes.ok} ok, ${outcomes.refused} refused, ${outcomes.unknown} unknown; ${history.events.length} events`,
+    ...trafficLines(history),
     `done: ${told(operations)}`,
     `faults: ${told(faults)}; nodes gone at a time: ${together} at most`,
   ];
+}
+
+function trafficLines({ traffic }: History): string[] {
+  return [...new Set(traffic.map(({ transport }) => transport))].map((transport) => {
+    const own = traffic.filter((record) => record.transport === transport);
+    const total = (key: keyof Traffic) => own.reduce((sum, record) => sum + record[key], 0);
+    return `over ${transport}: ${total('calls')} calls ok, ${total('events')} events, ${total('interrupted')} interrupted`;
+  });
 }
 
 function count(names: readonly string[]): Map<string, number> {

@@ -80,10 +80,13 @@ export class BusyGroup {
         (await caller.send({ ...patientWay, node: retryNode }, id, true));
       if (seq !== undefined) this.unflagged.push(seq);
     };
+    const isExchange = this.recorder.connection(node).transport !== 'unary';
     const sends: Promise<void>[] = [];
     while (!this.stop.signal.aborted) {
       sends.push(deliver(randomUUID(), random.int(0, this.recorder.nodeCount)));
       if (sends.length === maxInFlight) await sends.shift();
+      // So that frames also arrive in one read.
+      if (isExchange && random.chance(0.2)) continue;
       await sleep(random.int(5, random.chance(0.5) ? 30 : 4 * this.pause));
     }
     await Promise.all(sends);

@@ -13,7 +13,7 @@ import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { PushService as PushApi } from '../../src/api/holdfast/v1/push_pb.js';
 import { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
 import { NodeConnection } from '../clients/node-connection.js';
-import type { Failure } from '../clients/node-connection.js';
+import type { Failure } from '../clients/transports/channel.js';
 import { NodeProcess } from '../cluster/node-process.js';
 import type { Absence, NotificationHistory, SentNotice } from '../history/notification-record.js';
 import { Random } from '../random.js';
@@ -80,7 +80,7 @@ export class Notifying {
     const setup = { size: nodes, folder, program, config, direct: true };
     this.cluster = new Cluster(...(await placeNodes(setup, (node) => new NodeProcess(node))));
     await this.cluster.start();
-    this.connections.push(...this.cluster.nodes.map(({ address }) => new NodeConnection(address)));
+    this.connections.push(...this.cluster.nodes.map((node) => new NodeConnection(node)));
     const writer = await this.join('writer');
     const all = await Promise.all(Array.from({ length: people }, async (_, i) => this.withPhone(`p${i}`)));
     const rooms: Group[] = [];

@@ -2,25 +2,29 @@ import { eventually } from '../../harness/deadline.js';
 import { ClusterService } from '../../src/api/holdfast/v1/cluster_pb.js';
 import { Archivist, keptMessages } from '../clients/archivist.js';
 import type { Caller, Login } from '../clients/caller.js';
+import type { Connections } from '../clients/connections.js';
 import type { NodeConnection } from '../clients/node-connection.js';
 import type { Random } from '../random.js';
 import { readEverything } from './final-reads.js';
 import { createPeople, logInAll } from './people.js';
 
-/** Every conversation of 16 messages has a pack, and replaced files are deleted within a round. */
-export const eagerPacking = { keep_messages: keptMessages, interval_seconds: 1, keep_replaced_hours: 0.01 };
+/**
+ * Every conversation of 16 messages has a pack, and replaced files are deleted within a round. With rests, a pass over all
+ * conversations would take longer than a leader lasts here.
+ */
+export const eagerPacking = { keep_messages: keptMessages, interval_seconds: 1, keep_replaced_hours: 0.01, rest_ratio: 0 };
 
 /**
  * Two people with a long conversation, most of which is packed. Call this before other clients start: they slow packing down,
  * and disable accounts that its reads expect in the list.
  */
-export async function preparePacking(caller: Caller, connections: readonly NodeConnection[], random: Random) {
+export async function preparePacking(caller: Caller, connections: Connections, random: Random) {
   const logins = await logInAll(caller, await createPeople(caller, 'k', 2));
   const [[, login] = [], [to] = []] = logins;
-  const [connection] = connections;
-  if (!login || to === undefined || !connection) throw new Error('nobody can write a long conversation');
-  const archivist = new Archivist(caller, login, to, connections.length, random);
-  const readAll = async () => readEverything(caller, new Map([[to, login]]), connections.length);
+  const connection = connections.pick(0);
+  if (!login || to === undefined) throw new Error('nobody can write a long conversation');
+  const archivist = new Archivist(caller, login, to, connections.nodeCount, random);
+  const readAll = async () => readEverything(caller, new Map([[to, login]]), connections.nodeCount);
   await archivist.begin();
   // So that the first fault meets packs, however slow the machine is.
   await whenPacked(connection, login, 16);
@@ -37,11 +41,10 @@ export async function preparePacking(caller: Caller, connections: readonly NodeC
       stop.abort();
       await running;
     },
-    /** Reads the conversation through every node. Returns the number of all packed messages. */
-    async read(): Promise<number> {
-      await readAll();
-      return whenPacked(connection, login, 1);
-    },
+    /** Reads the conversation through every node. */
+    read: readAll,
+    /** The number of all packed messages. */
+    count: async () => whenPacked(connection, login, 1),
   };
 }
 

@@ -11,7 +11,7 @@ import { FileKeeper } from '../clients/file-keeper.js';
 import { AdminCaller } from '../clients/admin-caller.js';
 import { ChangeCaller } from '../clients/change-caller.js';
 import { GroupCaller } from '../clients/group-caller.js';
-import { NodeConnection } from '../clients/node-connection.js';
+import { Connections } from '../clients/connections.js';
 import { Planner } from '../clients/planner.js';
 import { Recorder } from '../clients/recorder.js';
 import { NodeProcess } from '../cluster/node-process.js';
@@ -42,6 +42,7 @@ export type RoundOptions = {
   /** Milliseconds during which faults may begin. */
   readonly duration: number;
   readonly faults: readonly FaultKind[];
+  readonly transports: Options['transports'];
   /** Number of clients in each process that repeatedly log in and out. Default: 1. */
   readonly visitors?: number | undefined;
   /** Folder for all files of the round. */
@@ -78,8 +79,7 @@ export class Round {
   private readonly history: HistoryWriter;
   private readonly paths: string[];
   private readonly clients = new ClientProcesses();
-  private readonly connections: NodeConnection[] = [];
-  private readonly busyConnections: NodeConnection[] = [];
+  private readonly connections: Connections[] = [];
   private readonly trouble: string[] = [];
   /** Clients in this process. */
   private readonly workloads: { end(): Promise<unknown> }[] = [];
@@ -111,7 +111,7 @@ export class Round {
   }
 
   private async carryOut(): Promise<void> {
-    const { seed, nodes, hosts, duration, faults, visitors = 1, folder, program, tell } = this.options;
+    const { seed, nodes, hosts, duration, faults, transports, visitors = 1, folder, program, tell } = this.options;
     const random = new Random(seed);
     const config = {
       // All accounts are created from one address, which would soon reach these limits.
@@ -129,9 +129,13 @@ export class Round {
       : new Cluster(...(await placeNodes(setup, makeNode)));
     if (hosts) this.history.add({ type: 'note', note: 'true time', trueTime: Date.now() });
     await this.cluster.start();
-    const addresses = this.cluster.nodes.map(({ address }) => address);
-    this.connections.push(...addresses.map((address) => new NodeConnection(address)));
-    const recorder = new Recorder('run', this.history, this.connections);
+    const addresses = this.cluster.nodes.map(({ address, webAddress }) => ({ address, webAddress }));
+    const connections = new Connections(addresses, () => transports, new Random(seed));
+    // The order of sends holds within a connection, so the busy group has only one to each node.
+    const oneTransport = (node: number) => transports.filter((_, i) => i === (seed + node) % transports.length);
+    const busyConnections = new Connections(addresses, oneTransport, new Random(seed));
+    this.connections.push(connections, busyConnections);
+    const recorder = new Recorder('run', this.history, connections);
     const caller = new Caller('run', recorder);
     const [identities, editing, [owner, ...subjects]] = await Promise.all([
       createPeople(caller, 'p', people),
@@ -153,9 +157,9 @@ export class Round {
     ]);
     const [watcher] = logins.values();
     if (!watcher || !planning || !busyOwner) throw new Error('there is nobody');
-    const health = new Health(this.connections, watcher.token);
+    const health = new Health(connections, watcher.token);
     await health.all();
-    const packing = await preparePacking(caller, this.connections, random.fork('packs'));
+    const packing = await preparePacking(caller, connections, random.fork('packs'));
     const groupCaller = new GroupCaller('run', recorder);
     const groups = await createGroups(groupCaller, logins);
     const changeCaller = new ChangeCaller('run', recorder);
@@ -179,8 +183,7 @@ export class Round {
     const threading = await Threading.start(recorder, talkers, random.fork('threads'));
     const planner = new Planner(recorder, ...planning, random.fork('plans'));
     planner.start();
-    this.busyConnections.push(...addresses.map((address) => new NodeConnection(address)));
-    const busyRecorder = new Recorder('busy', this.history, this.busyConnections);
+    const busyRecorder = new Recorder('busy', this.history, busyConnections);
     const busy = new BusyGroup(busyRecorder, busyOwner, random.fork('busy'), busyPause);
     this.workloads.push(keeper, searching, threading, planner, packing, busy);
     await busy.start();
@@ -191,6 +194,8 @@ export class Round {
       seed: random.int(0, 2 ** 31),
       name: `clients${index + 1}`,
       addresses,
+      transports,
+      libraryTransport: transports[index % transports.length] ?? 'unary',
       people: identities,
       visitors,
       groups,
@@ -211,6 +216,7 @@ export class Round {
     });
     await schedule.run();
     this.note('healed');
+    tell(`${await packing.count()} messages are packed`);
     await Promise.all(this.workloads.map(async (workload) => workload.end()));
     const files = await keeper.end();
     await this.clients.all(() => ({ order: 'calm' }));
@@ -230,14 +236,15 @@ export class Round {
       );
     }
     this.note('final reads');
-    await Promise.all([
+    const reading = Promise.all([
       readEverything(caller, logins, nodes),
       readGroups(groupCaller, logins, { groups, nodes }),
       readChanging(changeCaller, editorLogins, { conversations: changing, nodes }),
       busy.readEverything(),
+      packing.read(),
     ]);
-    tell(`${await packing.read()} messages are packed`);
-    const [unsearchable, missed, ...trouble] = await Promise.all([
+    const [, unsearchable, missed, ...trouble] = await Promise.all([
+      reading,
       searching.findEverything(),
       followEverything({ recorder, history: this.history }, logins, conversations),
       readFiles(files, nodes),
@@ -277,7 +284,7 @@ export class Round {
     // After a failure, they would go on beside the next round.
     for (const workload of this.workloads) workload.end().catch(() => undefined);
     await this.clients.close();
-    for (const connection of [...this.connections, ...this.busyConnections]) connection.close();
+    for (const connections of this.connections.splice(0)) connections.close(this.history);
     await this.cluster?.close();
     await this.history.close();
   }

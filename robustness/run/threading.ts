@@ -9,7 +9,7 @@ import { untilOk } from './people.js';
 
 /** Average milliseconds between two steps of a person. */
 const pause = 400;
-/** Number of latest threads in which people talk, and that are looked at through every node at the end. */
+/** Number of latest threads in which people mostly talk, and that are looked at through every node at the end. */
 const open = 5;
 
 /** One person begins threads in a group, and the others answer in them at the same time, through any node. */
@@ -81,7 +81,8 @@ export class Threading {
     const others = this.people.slice(1).filter((one) => one !== person);
     const own: number[] = [];
     while (!this.stop.signal.aborted) {
-      const root = random.pick(this.roots.slice(-open));
+      // Older threads are packed.
+const root = random.pick(random.chance(0.2) ? this.roots : this.roots.slice(-open));
       const kind = random.weighted(weights);
       if (kind === 'begin') this.roots.push(await person.begin());
       if (kind === 'leave') await person.leave(root);
@@ -91,7 +92,10 @@ export class Threading {
         if (kind === 'stray') await person.move(seq, root);
         own.push(seq);
       }
-      if (kind === 'delete') for (const seq of own.splice(-random.int(1, 4), 1)) await person.delete(seq);
+      if (kind === 'delete') {
+const depth = random.chance(0.2) ? own.length : 3;
+for (const seq of own.splice(-random.int(1, depth + 1), 1)) await person.delete(seq);
+}
       const last = await person.lookAtThread(root, random.int(0, this.nodes));
       if (kind === 'read' && last) await person.read(root, last);
       if (kind === 'read' || random.chance(0.3)) await person.lookAtNews(random.int(0, this.nodes));

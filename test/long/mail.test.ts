@@ -27,9 +27,9 @@ it.each<{ name: string; trouble: MailTrouble }>([
     };
     const cluster = await TestCluster.start(5, { mail });
     await cluster.pagesKnowAll();
-    const { client, address } = cluster.node(0);
+    const { client } = cluster.node(0);
     const [ann, ben] = [await join(client, 'ann'), await join(client, 'ben')];
-    const connection = new NodeConnection(address);
+    const connection = new NodeConnection(cluster.node(0));
     const way = { token: ann.headers.authorization.replace('Bearer ', ''), deadline: 20_000 };
     const wish = { address: 'ann@example.org', withText: true };
     await connection.call(MailService.method.setMail, wish, way);

@@ -9,7 +9,7 @@ import { connect, login } from '../testkit/client/api-client.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const browser = TestBrowser.use({
+const browser = TestBrowser.use({ intercepts: true,
   args: [
     '--use-fake-device-for-media-stream=fps=5',
     '--use-fake-ui-for-media-stream',
@@ -263,12 +263,10 @@ it('calls a person and a group, also while the server dies', async () => {
     .toEqual([2, 0]);
 
   // Where calls are off, the settings are empty and there are no buttons.
-  await cleo.page.route('**/GetCallSettings', async (route) =>
-    route.fulfill({ contentType: 'application/proto', body: '' }),
-  );
+  await cleo.intercept('GetCallSettings', { atResponse: true, outcome: 'empty' });
   await cleo.page.goto(`${server.webAddress}/#/with/ann`);
   await button(cleo, 'Voice call').waitFor();
-  await Promise.all([cleo.page.waitForResponse('**/GetCallSettings'), cleo.page.reload()]);
+  await Promise.all([cleo.calls.response('GetCallSettings'), cleo.page.reload()]);
   await cleo.say('ann', 'No calls here');
   await ann.page.getByRole('link').getByText('No calls here').waitFor();
   expect(await button(cleo, 'Voice call').count()).toBe(0);

@@ -1,4 +1,3 @@
-import { EventEmitter, once } from 'node:events';
 import { expect, it } from 'vitest';
 import { emojiButton } from '../testkit/browser/background-parts.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
@@ -9,7 +8,7 @@ import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use({
+const browser = TestBrowser.use({ intercepts: true,
   args: ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
 });
 const server = shared(() => startServer());
@@ -121,15 +120,13 @@ it('formats a selection, and completes emoji in the chosen skin tone', async () 
 
 it('leaves the caret where it is when the first message makes the conversation', async () => {
   const { person, page, field, other, button } = await talking('quick');
-  const typist = new EventEmitter();
-  const typed = once(typist, 'typed');
-  await page.route('**/SendMessage', async (route) => typed.then(async () => route.continue()));
+  const release = await person.hold('SendMessage');
   await field.fill('first');
   await field.press('Enter');
   await person.unsent(other).waitFor();
   await page.keyboard.type('ac');
   await page.keyboard.press('ArrowLeft');
-  typist.emit('typed');
+  release();
   await button('Find in this conversation').waitFor();
   await person.messages(other).getByText('Sent').waitFor();
   await page.keyboard.type('b');

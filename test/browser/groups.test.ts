@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
@@ -9,7 +8,7 @@ import { connect, join, login, password } from '../testkit/client/api-client.js'
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const server = shared(() => startServer());
 const onPhone = { viewport: phone, isMobile: true, hasTouch: true };
 
@@ -124,9 +123,7 @@ it('carries three people through the life of a group', async () => {
   await openDetails(ann);
   // How far they have read is told seconds later, and is refused if they are out of the group by then.
   for (const person of [ben, cleo]) person.foreseen = refusedCall;
-  const late = new AbortController();
-  const released = once(late.signal, 'abort');
-  await cleo.page.route('**/SendMessage', async (route) => released.then(async () => route.continue()));
+  const release = await cleo.hold('SendMessage');
   await cleo.page
     .locator('input[type=file]')
     .setInputFiles([{ name: 'plan.bin', mimeType: 'application/octet-stream', buffer: Buffer.from('plan') }]);
@@ -141,7 +138,7 @@ it('carries three people through the life of a group', async () => {
 
   // A line below the list leads to what was still on its way, and its file can be saved.
   await cleo.page.getByRole('button', { name: 'Back to conversations' }).click();
-  late.abort();
+  release();
   const unsent = cleo.page.getByRole('link', { name: '1 message was not sent' });
   await unsent.waitFor();
   // In a low window, other notes wait behind it.
@@ -442,15 +439,14 @@ it('does not look for mentions again after each message if there are more than s
   for (let i = 0; i < 102; i += 1) await say(`@kay alarm ${i}`);
   const { page } = kay;
   // Until servers have heard of reading, their number of mentions does not fit.
-  const isRead = page.waitForResponse((response) => response.url().endsWith('/MarkRead'));
+  const isRead = kay.calls.response('MarkRead');
   await row(kay, /Alarms.*alarm 101/).click();
   await page.getByRole('button', { name: /^To the first of \d+ mentions$/ }).waitFor();
   await isRead;
-  const loads: string[] = [];
-  page.on('request', (request) => request.url().endsWith('/ListMessages') && loads.push(request.url()));
+  const loads = kay.calls.record('ListMessages');
   for (const text of ['one', 'two', 'three']) {
     await say(text);
     await row(kay, new RegExp(text)).waitFor();
   }
-  expect(loads).toEqual([]);
+  expect(loads()).toEqual([]);
 });

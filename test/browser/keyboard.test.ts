@@ -8,7 +8,7 @@ import type { Person } from '../testkit/browser/browser.js';
 import { connect, join, password } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use({ motion: true });
+const browser = TestBrowser.use({ intercepts: true, motion: true });
 
 it('takes a person from signing up to a first message, and on, with the keyboard alone', async () => {
   const server = await startServer();
@@ -158,7 +158,7 @@ it('chooses nobody with the arrow keys who no longer matches what was typed', as
   await people.getByRole('link', { name: 'ben' }).waitFor();
   await people.getByRole('link', { name: 'New group' }).waitFor();
   // From now on, there is no answer: the earlier results are still shown.
-  await page.route(/FindPeople/, () => undefined);
+  await ann.hold('FindPeople');
   await page.keyboard.type('be');
   // Only the list without a text has this link.
   await people.getByRole('link', { name: 'New group' }).waitFor({ state: 'detached' });

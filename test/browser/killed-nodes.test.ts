@@ -82,6 +82,12 @@ it(
     expect(texts.slice(2)).toEqual(shown);
     for (const { page } of [eva, finn]) expect(await page.evaluate('window.sameDocument')).toBe(true);
 
+    await eventually('the page uses the WebSocket of another node', async () => {
+      await eva.say('finn', 'Still here.');
+      await eventually('it is sent', async () => (await eva.unsent('finn').count()) === 0);
+      return eva.calls.socketOf('SendMessage') !== undefined;
+    });
+
     // What the page had not shown yet does not come from its node any more.
     await eva.page.getByRole('button', { name: 'Account eva' }).click();
     await eva.page.getByRole('menuitem', { name: 'Cluster' }).click();

@@ -2,10 +2,11 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { Locator, Page } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
+import type { Person } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
@@ -13,7 +14,7 @@ import { lifetime, shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const world = shared(async () => {
   const photo = await sharp({ create: { width: 600, height: 400, channels: 3, background: 'coral' } })
     .png()
@@ -41,14 +42,8 @@ const world = shared(async () => {
 });
 
 /** Holds back the page's question about a link. A slow site would not do, because the server gives up on it. */
-async function hold(page: Page, path: string): Promise<() => void> {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/GetLinkPreview', async (route) => {
-    if (route.request().postData()?.includes(path)) await released;
-    await route.fallback();
-  });
-  return release;
+async function hold(person: Person, path: string): Promise<() => void> {
+return person.hold('GetLinkPreview', { when: (body) => body.includes(path) });
 }
 
 /** Somebody at a browser, and a friend who has written these texts and whose conversation is read. */
@@ -102,7 +97,7 @@ it('shows a card for links near the screen, and keeps the reader in place', asyn
     text,
   ];
   const { person, page, name, friend, own, conversationId, go, open } = await withMessages('ann', texts);
-  const [late, last] = [await hold(page, '/late'), await hold(page, '/last')];
+  const [late, last] = [await hold(person, '/late'), await hold(person, '/last')];
   await open();
   const row = (seq: number) => page.locator(`[data-seq="${seq}"]`);
   const card = (seq: number) => row(seq).locator('[data-preview]');
@@ -210,7 +205,7 @@ it('finds archived conversations beyond the first page, and takes a description 
   let { page } = person;
   await person.logIn(webAddress, 'cleo');
   await page.getByRole('link', { name: /Oldest/ }).click({ button: 'right' });
-  const stored = page.waitForResponse('**/SetSection');
+  const stored = person.calls.response('SetSection');
   await page.getByRole('menuitem', { name: 'Archive' }).click();
   await stored;
   await person.closeTab();
@@ -238,14 +233,13 @@ it('asks once where previews are off, and shows all parts of the administration 
   const person = await browser.person({ viewport: phone, isMobile: true, hasTouch: true });
   const { page } = person;
   person.foreseen = / 400 .*GetLinkPreview/;
-  let calls = 0;
-  page.on('request', (request) => (calls += Number(request.url().endsWith('/GetLinkPreview'))));
+  const calls = person.calls.record('GetLinkPreview');
   await person.signUp(webAddress, 'dan');
   await join(connect(address), 'eve');
   await person.talkTo('eve');
   for (const path of ['one', 'two']) await person.say('eve', `${world().site}/${path}`);
   await page.locator('[data-seq="2"]:not(:has([data-grows]))').getByRole('link').waitFor();
-  expect(calls).toBe(1);
+  expect(calls()).toHaveLength(1);
 
   await new CommandLine(home, address).run([
     'admin',

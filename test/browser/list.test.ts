@@ -1,4 +1,4 @@
-import type { Route } from 'playwright-core';
+import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { PresenceState } from '../../src/api/holdfast/v1/people_pb.js';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
@@ -9,7 +9,7 @@ import { connect, join } from '../testkit/client/api-client.js';
 import { lifetime, shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const server = shared(async () => {
   const { address, webAddress } = await startServer();
   const client = connect(address);
@@ -34,14 +34,6 @@ async function write(from: Friend, to: string, text: string) {
   const request = { target, text, clientMessageId: crypto.randomUUID() };
   const { message } = await client.messages.sendMessage(request, friends[from]);
   return { conversationId: message?.conversationId ?? '', seq: message?.seq ?? 0n };
-}
-
-/** Holds the page's calls of a method until the returned function is called, and then does `then`. */
-async function hold({ page }: Person, method: string, then: (route: Route) => Promise<void>) {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(`**/${method}`, async (route) => released.then(async () => then(route)));
-  return release;
 }
 
 /** Somebody with six unread conversations: Hikers, finn, eve, dan, cleo, ben. */
@@ -136,9 +128,7 @@ it('pins and archives conversations at once and on all devices, and says when th
   await expect.poll(() => names(mobile)).toBe('cleo ben eve Hikers finn dan');
 
   hal.nodesFail = true;
-  const release = await hold(hal, 'SetSection', async (route) =>
-    route.fulfill({ status: 501, json: { code: 'unimplemented' } }),
-  );
+  const release = await hal.hold('SetSection', { outcome: { code: Code.Unimplemented } });
   await choose(hal, 'dan', 'Archive');
   await row(hal, 'dan').waitFor({ state: 'detached' });
   release();
@@ -149,11 +139,10 @@ it('pins and archives conversations at once and on all devices, and says when th
   // Offline it says so at once, without trying.
   await hal.context.setOffline(true);
   await page.getByRole('status').getByText('offline').first().waitFor({ state: 'attached' });
-  const tried: string[] = [];
-  page.on('request', (request) => tried.push(request.url()));
+  const tried = hal.calls.record('SetSection');
   await choose(hal, 'dan', 'Pin to the top');
   await page.getByText('The conversation is not pinned.').waitFor();
-  expect(tried.filter((url) => url.endsWith('/SetSection'))).toEqual([]);
+  expect(tried()).toEqual([]);
   await hal.context.setOffline(false);
 });
 
@@ -169,7 +158,7 @@ it('shows who is online and what became of the last message, and asks only for r
   await mark(ann, 'ben', 'online').waitFor();
   expect(await list(ann).getByRole('img').count()).toBe(2);
 
-  const release = await hold(ann, 'SendMessage', async (route) => route.continue());
+  const release = await ann.hold('SendMessage');
   const toBen = await write('ben', 'ann', 'Well?');
   await row(ann, 'ben').click();
   await ann.say('ben', 'On my way');
@@ -192,10 +181,7 @@ it('shows who is online and what became of the last message, and asks only for r
   await row(ann, conversation?.title ?? '').waitFor();
   await page.goto(`${server().webAddress}/#/`);
   await page.setViewportSize({ width: 1_280, height: 480 });
-  const asked: string[] = [];
-  page.on('request', (request) => {
-    if (request.url().endsWith('/ListReaders')) asked.push(request.postDataBuffer()?.toString() ?? '');
-  });
+  const asked = ann.calls.record('ListReaders');
   // Browsers that can notify would show the offer of notifications, which takes the room of a row.
   await page.evaluate(`localStorage.setItem('holdfast/notifications-offered', '')`);
   // The list that the browser has kept may still have ben near the top.
@@ -203,11 +189,11 @@ it('shows who is online and what became of the last message, and asks only for r
   await page.reload();
   await mark(ann, 'finn', 'online').waitFor();
   await mark(ann, 'ben', 'sent').waitFor();
-  await expect.poll(() => asked.length).toBeGreaterThan(0);
-  expect(asked.join()).not.toContain(toBen.conversationId);
+  await expect.poll(() => asked().length).toBeGreaterThan(0);
+  expect(asked().map(({ body }) => body).join()).not.toContain(toBen.conversationId);
   expect(await mark(ann, 'ben', 'online').count()).toBe(0);
   await row(ann, 'Hikers').scrollIntoViewIfNeeded();
   await mark(ann, 'ben', 'read').waitFor();
   await mark(ann, 'ben', 'online').waitFor();
-  expect(asked).toHaveLength(2);
+  expect(asked()).toHaveLength(2);
 });

@@ -13,7 +13,7 @@ import { writeBigExport } from '../testkit/data/big-export.js';
 import { ServerProcess, program } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 /** Milliseconds: generous, against hanging on a busy machine. */
 const limit = 240_000;
 const length = 20_000;
@@ -131,12 +131,10 @@ async function staysInPlace(person: Person): Promise<void> {
   let release: () => void = () => undefined;
   const held = new Promise<void>((resolve) => (release = resolve));
   let asked = false;
-  const calls = '**/holdfast.v1.MessageService/ListMessages';
-  await person.page.route(calls, async (route) => {
-    asked = true;
-    await held;
-    await route.continue();
-  });
+  const pass = await person.intercept('ListMessages', { until: async () => {
+asked = true;
+await held;
+} });
   await eventually('more is asked for', async () => {
     await person.page.mouse.wheel(0, -2_000);
     return asked;
@@ -155,7 +153,7 @@ async function staysInPlace(person: Person): Promise<void> {
   await eventually('more is there', async () => ((await shown(person))[0] ?? first) < first);
   const after = await row.boundingBox();
   expect(Math.abs((after?.y ?? 0) - (before?.y ?? 0))).toBeLessThan(2);
-  await person.page.unroute(calls);
+  pass();
 }
 
 /** Numbers of the messages in the page. */

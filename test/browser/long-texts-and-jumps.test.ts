@@ -1,17 +1,17 @@
+import { Code } from '@connectrpc/connect';
 import { randomUUID } from 'node:crypto';
 import { text as readText } from 'node:stream/consumers';
-import { create, toBinary } from '@bufbuild/protobuf';
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { ErrorInfoSchema } from '../../src/api/google/rpc/error_details_pb.js';
 import { GroupJoin } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { atRest, pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser, refusedCall } from '../testkit/browser/browser.js';
+import type { Person } from '../testkit/browser/browser.js';
 import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const server = shared(() => startServer({ limits: { sends: { burst: 5_000, per_minute: 6_000 } } }));
 
 /** Somebody at a browser, and a colleague who creates open groups and writes in them. */
@@ -44,12 +44,9 @@ const log = (length: number) =>
     '\n',
   );
 
-async function refuseOnce(page: Page, method: string): Promise<void> {
-  const info = create(ErrorInfoSchema, { domain: 'holdfast', reason: 'SOMETHING_NEW' });
-  const value = Buffer.from(toBinary(ErrorInfoSchema, info)).toString('base64');
-  const details = [{ type: ErrorInfoSchema.typeName, value }];
-  const json = { code: 'invalid_argument', message: 'Not this time.', details };
-  await page.route(`**/${method}`, (route) => route.fulfill({ status: 400, json }), { times: 1 });
+async function refuseOnce(person: Person, method: string): Promise<void> {
+const outcome = { code: Code.InvalidArgument, reason: 'SOMETHING_NEW', message: 'Not this time.' };
+await person.intercept(method, { once: true, outcome });
 }
 
 /** The marked match, if nothing clips or covers it. */
@@ -134,7 +131,7 @@ it('offers a text that is too long as a file, and loses nothing', async () => {
   await page.reload();
   await button('message.txt').waitFor();
   await atRest(page);
-  await refuseOnce(page, 'SendMessage');
+  await refuseOnce(person, 'SendMessage');
   await field.press('Enter');
   const saved = async (link: Locator) => {
     const [download] = await Promise.all([page.waitForEvent('download'), link.click()]);
@@ -181,7 +178,7 @@ it('offers to join the open group of a link, and then shows the message', async 
   for (let i = 0; i < 110; i += 1) await plans.say(`line ${i}`);
   await page.goto(`${plans.link}/${seq}`);
   await page.getByRole('heading', { name: /Join .?plans/ }).waitFor();
-  await refuseOnce(page, 'ListGroups');
+  await refuseOnce(person, 'ListGroups');
   await page.reload();
   await page.getByRole('heading', { name: 'could not be loaded' }).waitFor();
   await button('Try again').click();

@@ -5,7 +5,7 @@ import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const server = shared(() => startServer());
 
 it('leaves unread what came during an outage, also if the answer to an own message comes first', async () => {
@@ -28,8 +28,7 @@ it('leaves unread what came during an outage, also if the answer to an own messa
 
   // Only the events can't be reached.
   ann.nodesFail = true;
-  const events = '**/holdfast.v1.MessageService/Subscribe';
-  await page.route(events, (route) => route.abort());
+  const pass = await ann.intercept('Subscribe', { outcome: 'lost' });
   await page.reload();
   await ann.messages('ben').getByText('hello').waitFor();
   await send('first');
@@ -38,7 +37,7 @@ it('leaves unread what came during an outage, also if the answer to an own messa
   await expect
     .poll(async () => (await client.messages.listMessages({ target }, ben)).messages[0]?.text)
     .toBe('anybody there?');
-  await page.unroute(events);
+  pass();
 
   await expect.poll(left).toBeLessThan(55);
   await page.getByText('New messages', { exact: true }).waitFor();

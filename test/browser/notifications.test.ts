@@ -150,7 +150,7 @@ it('notifies while the page is closed: what the push service got is shown, once,
   const fay = await browser.person({ permissions: ['notifications'], hosts: ['localhost'], keepsPage: true });
   await fay.context.addInitScript(`window.pushDevice = ${JSON.stringify({ endpoint, p256dh, auth })}`);
   const address = server().webAddress.replace('127.0.0.1', 'localhost');
-  const subscribed = fay.page.waitForResponse(/SetPushSubscription/);
+  const subscribed = fay.calls.response('SetPushSubscription');
   await fay.signUp(address, 'fay');
   const token = await login(client, 'fay');
   await subscribed;

@@ -9,7 +9,7 @@ import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 
 it('shows the pins and newest messages of a group that was never opened while all servers are gone', async () => {
   const [port = 0] = await freePorts(1);
@@ -92,10 +92,7 @@ it('follows what changed while the page was closed, in one tab, and ends with a 
   await client.conversations.removeMember({ conversationId: left.conversationId, username: 'ann' }, ben);
   await client.conversations.deleteGroup({ conversationId: deleted.conversationId }, ben);
   await operations.say('meanwhile');
-  const requests: string[] = [];
-  ann.context.on('request', (request) =>
-    requests.push(...(/ListMessages|ListPinned|MarkRead/.exec(request.url()) ?? [])),
-  );
+  const requests = ann.calls.record('ListMessages', 'ListPinned', 'MarkRead');
   await open();
   const second = await ann.context.newPage();
   await second.goto(server.webAddress);
@@ -108,7 +105,7 @@ it('follows what changed while the page was closed, in one tab, and ends with a 
   ann.page = second;
   await operations.say('for the second tab');
   await copied(second, ['for the second tab']);
-  expect(requests).toEqual(['ListPinned']);
+  expect(requests().map(({ method }) => method)).toEqual(['ListPinned']);
   await client.sessions.logout({}, asAnn);
   await eventually('the copy is erased', async () => (await offlineCopy(second)) === '');
 });
@@ -129,7 +126,7 @@ it('can be switched off, and gives its space to the outbox', async () => {
   await copied(page, ['call the owner']);
 
   await ann.talkTo('ben');
-  await page.route('**/SendMessage', (route) => route.abort());
+  await ann.intercept('SendMessage', { outcome: 'lost' });
   // The device is full until the copy is erased.
   await page.evaluate(`{
     const { put, delete: remove } = IDBObjectStore.prototype;

@@ -1,11 +1,10 @@
-import { EventEmitter, once } from 'node:events';
+import { Code } from '@connectrpc/connect';
+import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { create, toBinary } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { ErrorInfoSchema } from '../../src/api/google/rpc/error_details_pb.js';
 import { ReadReceipts } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { atRest, uncovered } from '../testkit/browser/at-rest.js';
 import { backgroundParts, emojiButton } from '../testkit/browser/background-parts.js';
@@ -16,7 +15,7 @@ import { connect, join, login } from '../testkit/client/api-client.js';
 import { lifetime, shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const world = shared(async () => {
   const site = createServer(({ url = '' }, response) => {
     response.writeHead(200, { 'content-type': 'text/html' }).end(`<title>The page ${url.slice(1)}</title>`);
@@ -105,17 +104,15 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
   await button('2 votes · Who voted').and(page.locator(':focus')).waitFor();
 
   person.nodesFail = true;
-  const info = create(ErrorInfoSchema, { domain: 'holdfast', reason: 'METHOD_UNKNOWN' });
-  const value = Buffer.from(toBinary(ErrorInfoSchema, info)).toString('base64');
-  const json = { code: 'unimplemented', details: [{ type: ErrorInfoSchema.typeName, value }] };
-  await page.route('**/React', async (route) => route.fulfill({ status: 404, json }));
+  const accept = await person.intercept('React', { outcome: { code: Code.Unimplemented, reason: 'METHOD_UNKNOWN' } });
   await option('Pizza 0 votes', false).click();
   await page.getByText('Your vote was not saved.').first().waitFor();
   await option('Pizza 0 votes', false).waitFor();
   await button('Drop').click();
 
   // A vote waits for a server, also across a reload.
-  await page.route('**/React', async (route) => route.abort());
+  accept();
+const pass = await person.intercept('React', { outcome: 'lost' });
   await option('Pizza 0 votes', false).click();
   await poll.getByRole('status').getByText('Waiting').waitFor();
   await page.evaluate(`location.hash = '#/'`);
@@ -129,7 +126,7 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
   await page.reload();
   await option('Pizza 1 vote', true).waitFor();
   await poll.getByRole('status').getByText('Waiting').waitFor();
-  await page.unrouteAll();
+  pass();
   await poll.getByText('Waiting').waitFor({ state: 'detached' });
   await expect.poll(counts).toEqual({ '1️⃣': 1, '2️⃣': 2, '👍': 1 });
 });
@@ -169,9 +166,7 @@ it('keeps one vote in a poll with a single choice, and ticks the poll twice once
   await page.keyboard.type('Lunch?\nPizza\nSoup');
   await page.getByRole('checkbox', { name: 'Allow several answers', checked: true }).click();
   // The first question about readers waits until there is one.
-  const friends = new EventEmitter();
-  const read = once(friends, 'read');
-  await page.route('**/ListReaders', async (route) => read.then(async () => route.continue()));
+  const release = await person.hold('ListReaders');
   await button('Send the poll').click();
   const option = (name: string, checked: boolean) => page.getByRole('radio', { name, checked });
   const votes = async () => (await last())?.reactions.map(({ emoji }) => emoji);
@@ -194,7 +189,7 @@ it('keeps one vote in a poll with a single choice, and ticks the poll twice once
   const { text, seq = 0n } = (await last()) ?? {};
   expect(text).toBe('🔘 Lunch?\n1️⃣ Pizza\n2️⃣ Soup');
   await client.conversations.markRead({ conversationId, seq }, friend);
-  friends.emit('read');
+  release();
   await page.locator('[data-row="message"]').getByText('Read', { exact: true }).waitFor();
   const row = page.getByRole('link', { name: /Crew.*You: 📊 Lunch\?$/ });
   await row.getByRole('img', { name: 'read', exact: true }).waitFor();
@@ -258,10 +253,7 @@ it('asks again for the settings of calls', async () => {
   person.nodesFail = true;
   await button('Voice call').waitFor();
   // Unlike a lost answer, this error leaves the connection as it is.
-  const info = create(ErrorInfoSchema, { domain: 'holdfast', reason: 'INTERNAL' });
-  const value = Buffer.from(toBinary(ErrorInfoSchema, info)).toString('base64');
-  const json = { code: 'internal', details: [{ type: ErrorInfoSchema.typeName, value }] };
-  await page.route('**/GetCallSettings', async (route) => route.fulfill({ status: 500, json }), { times: 1 });
+  await person.intercept('GetCallSettings', { once: true, outcome: { code: Code.Internal, reason: 'INTERNAL' } });
   await page.reload();
   await button('Voice call').waitFor();
 });

@@ -8,7 +8,7 @@ import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 // On an idle machine, hundreds of messages come faster than a session may usually send them.
 const server = shared(() => startServer({ limits: { sends: { burst: 5_000, per_minute: 6_000 } } }));
 
@@ -150,14 +150,10 @@ it('returns to where somebody was reading, and on another device to the first ne
   const { conversationId } = await hal.send('more news');
   const noted = JSON.stringify({ conversationId, place: { seq: 10, top: -10 } });
   await page.addInitScript(`sessionStorage.setItem('holdfast/place', ${JSON.stringify(noted)})`);
-  await page.route('**/ListMessages', async (route) => {
-    await person.messages('hal').nth(99).waitFor({ state: 'attached' });
-    await route.continue();
-  });
+  const pass = await person.intercept('ListMessages', { until: async () => person.messages('hal').nth(99).waitFor({ state: 'attached' }) });
   await page.reload();
   await expect.poll(place).toEqual([10, expect.closeTo(-10, -1)]);
-  // A request that is still held when the browser closes would be an error.
-  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  pass();
 
   const phone = await browser.person();
   await phone.logIn(server().webAddress, 'gil');

@@ -1,4 +1,4 @@
-import { EventEmitter, once } from 'node:events';
+import { Code } from '@connectrpc/connect';
 import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
 import { expect, it } from 'vitest';
@@ -11,7 +11,7 @@ import { picture as photo } from '../testkit/data/media.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const server = shared(() => startServer());
 
 /** Two people with their conversation open. The second one has a phone. */
@@ -43,15 +43,12 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
 
   // The server stores the first attempt, but the page hears that it knows no such call.
   await field.fill('Happy birthday');
-  await page.route('**/ScheduleMessage', async (route) => {
-    await route.fetch();
-    await route.fulfill({ status: 404 });
-  });
+  const pass = await ann.intercept('ScheduleMessage', { atResponse: true, outcome: { code: Code.Unimplemented } });
   await button(ann, 'Schedule for later').click();
   await button(ann, /^In an hour/).click();
   await dialog.getByText('This server can’t send messages later yet.').waitFor();
   expect(await page.locator('#compose').inputValue()).toBe('Happy birthday');
-  await page.unroute('**/ScheduleMessage');
+  pass();
   await dialog.getByLabel('Date').fill('2020-01-01');
   await button(ann, 'Schedule').click();
   await dialog.getByText('This time has passed.').waitFor();
@@ -100,7 +97,7 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
 
   // The call hangs, and the page is loaded again before its answer.
   await button(ann, 'Close').click();
-  await page.route('**/ScheduleMessage', () => undefined);
+  await ann.hold('ScheduleMessage');
   await field.fill('Only once');
   await button(ann, 'Schedule for later').click();
   await button(ann, /^In an hour/).click();
@@ -152,22 +149,12 @@ it('makes, sends, collects and removes a sticker, and removes the text of a pict
   await input.setInputFiles({ ...picture, buffer: Buffer.from('no picture') });
   await page.getByText('This browser can’t read that picture.').waitFor();
   // A sticker can be sent as soon as it is shown, even before the server has answered.
-  const user = new EventEmitter();
-  const clicked = once(user, 'clicked');
-  await page.route(
-    '**/SendMessage',
-    async (route) => {
-      const response = await route.fetch();
-      await clicked;
-      await route.fulfill({ response });
-    },
-    { times: 1 },
-  );
+  const release = await cleo.hold('SendMessage', { once: true, atResponse: true });
   await input.setInputFiles(picture);
   await button(cleo, 'Send sticker 1').locator('img').waitFor();
   expect(await violations(cleo)).toEqual([]);
   await button(cleo, 'Send sticker 1').click();
-  user.emit('clicked');
+  release();
   await page.getByRole('link', { name: /dan.*Sticker/ }).waitFor();
   const own = cleo.messages('dan').locator('[data-bubble]:has([aria-label=Sticker] img)');
   // The stored message takes the place of the waiting one, with another picture.
@@ -240,11 +227,13 @@ it('shows a seen picture without a server, and erases it with its message and at
   await expect.poll(kept).toContain('left');
 
   eve.nodesFail = true;
-  await page.route(/holdfast\.v1\.|\/files\//, (route) => route.abort());
+  const pass = await eve.intercept('*', { outcome: 'lost' });
+await page.route(/\/files\//, (route) => route.abort());
   await page.reload();
   await expect.poll(() => eve.messages('finn').locator('img').count()).toBe(2);
   await expect.poll(kept).toEqual(['sealed', 'sealed']);
   await page.unrouteAll();
+pass();
 
   await eve.messages('finn').first().press('Enter');
   await page.getByRole('menuitem', { name: 'Delete for everyone' }).click();

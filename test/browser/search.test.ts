@@ -1,3 +1,4 @@
+import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
@@ -6,7 +7,7 @@ import type { ApiClient } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const server = shared(() => startServer());
 
 /** A group with a long conversation, in which `name` writes of a kite now and then. */
@@ -38,12 +39,7 @@ it('finds messages while typing and by filters, shows one in its place, and find
   const messages = page.getByRole('navigation', { name: 'Messages' });
   const hits = messages.getByRole('link');
   // The answer to the first letters comes last.
-  let release = () => undefined as unknown;
-  await page.route(/SearchMessages/, async (route) => {
-    if (route.request().postData()?.includes('kite')) return route.continue();
-    await new Promise<unknown>((resolve) => (release = () => resolve(undefined)));
-    return route.continue().catch(() => undefined);
-  });
+  const release = await ann.hold('SearchMessages', { when: (body) => !body.includes('kite') });
   await find.click();
   await keyboard.type('kit');
   await page
@@ -54,7 +50,6 @@ it('finds messages while typing and by filters, shows one in its place, and find
   await keyboard.type('e');
   await hits.nth(3).waitFor();
   release();
-  await page.unroute(/SearchMessages/);
   expect(await messages.locator('mark').allInnerTexts()).toEqual(['kite', 'kite', 'kite', 'kite']);
   expect(await hits.first().innerText()).toMatch(/ben\s[\s\S]*My kite is red/);
   expect(await violations(ann)).toEqual([]);
@@ -147,7 +142,7 @@ it('returns to the results as they were on a phone, and finds people on servers 
   await expect.poll(() => old.boundingBox()).toEqual(place);
 
   cleo.nodesFail = true;
-  await page.route(/SearchMessages/, (route) => route.fulfill({ status: 404 }));
+  await cleo.intercept('SearchMessages', { outcome: { code: Code.Unimplemented } });
   await find.fill('windy');
   await page
     .getByRole('navigation', { name: 'People' })

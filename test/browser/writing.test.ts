@@ -7,7 +7,7 @@ import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ intercepts: true });
 const server = shared(() => startServer());
 
 /** Two people of this test; the first one has the second one's conversation open. */
@@ -220,7 +220,7 @@ it('keeps an edit across a reload, and shows both texts after one of another dev
   await person.messages(other).getByText('Sent').waitFor();
   await backgroundParts(page);
   person.nodesFail = true;
-  await page.route('**/EditMessage', (route) => route.abort());
+  const pass = await person.intercept('EditMessage', { outcome: 'lost' });
   await field.press('ArrowUp');
   const editing = page.locator('textarea:focus');
   await expect.poll(() => editing.inputValue()).toBe('at siix');
@@ -235,7 +235,7 @@ it('keeps an edit across a reload, and shows both texts after one of another dev
   await expect.poll(() => page.evaluate(keys)).toEqual(['change']);
   await page.reload();
   await person.messages(other).getByText('at six').waitFor();
-  await page.unroute('**/EditMessage');
+  pass();
   await person.messages(other).getByText('edited').first().waitFor();
   await backgroundParts(page);
 
@@ -296,14 +296,8 @@ it('what is a person’s own follows to the phone: drafts, saved messages, marks
   // Nothing was typed here since it was shared.
   await expect.poll(() => field.inputValue()).toBe('half a thou');
   // Each device saves some seconds after a key. The phone has to be the first.
-  const saved = mobile.page.waitForResponse(
-    (response) =>
-      response.url().endsWith('/SaveDraft') &&
-      (response.request().postData() ?? '').includes('half a thought'),
-  );
-  await page.route('**/SaveDraft', async (route) =>
-    saved.then(() => route.continue()).catch(() => undefined),
-  );
+  const saved = mobile.calls.response('SaveDraft', 'half a thought');
+await desk.intercept('SaveDraft', { until: async () => saved });
   await field.fill('half a thousand');
   await mobile.field(other).fill('half a thought');
   await mobile.page.getByRole('link', { name: 'Back' }).click();

@@ -5,7 +5,6 @@ import type {
   Browser,
   BrowserContext,
   BrowserContextOptions,
-  ConsoleMessage,
   Locator,
   Page,
 } from 'playwright-core';
@@ -13,6 +12,9 @@ import type { Host } from '../../../harness/bed/host.js';
 import { launchChromium } from '../../../harness/chromium.js';
 import { password } from '../client/api-client.js';
 import { lifetime } from '../lifetime.js';
+import { CallInterceptor } from './call-interceptor.js';
+import type { Interception } from './call-interceptor.js';
+import { PageCalls } from './page-calls.js';
 import { createLogin, storeLogin } from './stored-login.js';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 
@@ -43,11 +45,11 @@ async function commonBrowser(): Promise<Browser> {
 export class TestBrowser {
   private running: Browser | undefined;
 
-  private constructor(private readonly motion: boolean) {}
+  private constructor(private readonly motion: boolean, private readonly intercepts = false) {}
 
   /** To be called outside of tests. */
-  static use({ motion = false, ...needs }: BrowserNeeds = {}): TestBrowser {
-    const browser = new TestBrowser(motion);
+  static use({ motion = false, intercepts = false, ...needs }: BrowserNeeds = {}): TestBrowser {
+    const browser = new TestBrowser(motion, intercepts);
     const isCommon = Object.keys(needs).length === 0;
     beforeAll(async () => {
       browser.running = await (isCommon ? commonBrowser() : launchChromium({ unpacked, ...needs }));
@@ -85,11 +87,13 @@ export class TestBrowser {
     if (!keepsCopy) await context.addInitScript(withoutCopy);
     // The browser's maker has the real one.
     await context.addInitScript(pushService);
-    const person = new Person(context, await context.newPage(), ['127.0.0.1', ...hosts]);
+    const interceptor = this.intercepts ? await CallInterceptor.install(context) : undefined;
+    const person = new Person(context, await context.newPage(), ['127.0.0.1', ...hosts], interceptor);
     onTestFinished(async ({ task }) => {
       if (task.result?.state === 'fail') await person.keepPicture(task.name);
       await context.close();
       expect(person.complaints).toEqual([]);
+      expect(interceptor?.unused ?? [], 'interceptions that have met no call').toEqual([]);
     });
     return person;
   }
@@ -118,6 +122,8 @@ export type BrowserNeeds = {
   readonly whole?: boolean;
   /** Its users see animations. They take a fifth of the browser's processor time, so only some tests have them. */
   readonly motion?: boolean;
+  /** Allows `Person.intercept`. All frames of WebSockets then pass through the test's process. */
+  readonly intercepts?: boolean;
   /** Of its command line. */
   readonly args?: readonly string[];
 };
@@ -142,19 +148,23 @@ export class Person {
   nodesFail = false;
   /** What else the browser may say from now on, followed by the address in brackets. */
   foreseen: RegExp | undefined;
+  readonly calls: PageCalls;
 
   constructor(
     readonly context: BrowserContext,
     public page: Page,
     private readonly hosts: readonly string[],
+    private readonly interceptor: CallInterceptor | undefined,
   ) {
-    context.on('request', (request) => {
-      const url = new URL(request.url());
-      const own = ['data:', 'blob:'].includes(url.protocol) || this.hosts.includes(url.hostname);
-      if (!own) this.complaints.push(`a request to ${url.href}`);
+    context.on('request', (request) => this.checkHost(request.url()));
+    this.calls = new PageCalls(context, {
+      onSocket: (url) => this.checkHost(url),
+      // In the words that the browser has for a refused HTTP request.
+      onRefusal: (status, reason, url) =>
+        this.hear('error', `Failed to load resource: the server responded with a status of ${status} (${reason})`, url),
     });
     // Violations of the page's policy are told here too.
-    context.on('console', (message) => this.hear(message));
+    context.on('console', (message) => this.hear(message.type(), message.text(), message.location().url));
     context.on('weberror', (error) => this.complaints.push(error.error().stack ?? String(error.error())));
   }
 
@@ -235,19 +245,38 @@ export class Person {
     this.page = next;
   }
 
-  private hear(message: ConsoleMessage): void {
-    if (message.type() !== 'error' && message.type() !== 'warning') return;
-    const { url } = message.location();
-    const text = message.text();
+  /** As `CallInterceptor.add`. The test fails unless a call is intercepted. */
+  async intercept(method: string, interception: Interception): Promise<() => void> {
+    if (!this.interceptor) throw new Error('this needs TestBrowser.use({ intercepts: true })');
+    return this.interceptor.add(method, interception);
+  }
+
+  /** Holds the calls of a method until the returned function is called. */
+  async hold(method: string, interception: Omit<Interception, 'until'> = {}): Promise<() => void> {
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await this.intercept(method, { ...interception, until: async () => released });
+    return release;
+  }
+
+  private checkHost(url: string): void {
+    const { protocol, hostname } = new URL(url);
+    if (!['data:', 'blob:'].includes(protocol) && !this.hosts.includes(hostname)) this.complaints.push(`a request to ${url}`);
+  }
+
+  private hear(type: string, text: string, url: string): void {
+    if (type !== 'error' && type !== 'warning') return;
     const failedCall = text.startsWith('Failed to load resource: ') && url.includes('/holdfast.v1.');
-    if (this.nodesFail && (failedCall || text.includes('net::ERR_'))) return;
+    if (this.nodesFail && (failedCall || /net::ERR_|^WebSocket connection to /.test(text))) return;
+    // Like an aborted request, of which the browser says nothing.
+    if (text.endsWith('WebSocket is closed before the connection is established.')) return;
     // A browser says so of every page over plain HTTP.
     if (text.startsWith('The Cross-Origin-Opener-Policy header has been ignored')) return;
     // What the client asks a node before a login, only to see whether it answers.
     if (failedCall && text.includes(' 401 ') && url.endsWith('/ListSessions')) return;
     // The page asks once whether the service makes previews of links.
     if (failedCall && text.includes(' 400 ') && url.endsWith('/GetLinkPreview')) return;
-    const complaint = `${message.type()}: ${text} (${url})`;
+    const complaint = `${type}: ${text} (${url})`;
     if (!this.foreseen?.test(complaint)) this.complaints.push(complaint);
   }
 

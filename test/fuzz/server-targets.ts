@@ -8,10 +8,13 @@ import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
+import { GrpcChannel } from '../../robustness/clients/transports/grpc-channel.js';
+import { openWebSocketLink } from '../../robustness/clients/transports/websocket-link.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { requestOf } from './bytes-targets.js';
+import { damagedWebSocket, randomFrames, sendFrames } from './exchange-cases.js';
 import { mutate } from './mutator.js';
 import type { Random } from './mutator.js';
 import type { Target } from './target.js';
@@ -79,6 +82,11 @@ export async function serverTargets(): Promise<{ targets: Target[]; verify: () =
       },
     };
   };
+  const channel = new GrpcChannel(address);
+  onTestFinished(() => channel.close());
+  const token = authorization.replace('Bearer ', '');
+  const harmless = methods.filter((method) => !method.ending);
+  const frames = (random: Random) => randomFrames(random, harmless, authorization);
   const targets = [
     checked('bytes to the gRPC port', 20, async (random) => send(port, mutate(random, [grpc]))),
     checked('bytes to the web port', 20, async (random) => send(webPort, mutate(random, [http, page, grpc]))),
@@ -121,6 +129,9 @@ export async function serverTargets(): Promise<{ targets: Target[]; verify: () =
         throw new Error(`${method.path} as ${type}: ${status}`);
       }
     }),
+    checked('exchange over gRPC', 50, async (random) => sendFrames((listener) => channel.openLink(token, listener), frames(random))),
+    checked('exchange over a WebSocket', 50, async (random) => sendFrames((listener) => openWebSocketLink(webAddress, listener), frames(random))),
+    checked('bytes of a WebSocket', 20, async (random) => send(webPort, damagedWebSocket(random, frames(random)))),
   ];
   return { targets, verify };
 }

@@ -1,5 +1,6 @@
 import { createClient } from '@connectrpc/connect';
 import type { Interceptor, Transport } from '@connectrpc/connect';
+import { createWritableIterable } from '@connectrpc/connect/protocol';
 import { Http2SessionManager, createConnectTransport, createGrpcTransport } from '@connectrpc/connect-node';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
@@ -12,7 +13,9 @@ import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import { FileService } from '../../src/api/holdfast/v1/file_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
+import { StreamService } from '../../src/api/holdfast/v1/stream_pb.js';
 import { password, refusalOf, withToken } from '../testkit/client/api-client.js';
+import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
 import { startNginx } from '../testkit/external/nginx.js';
 import { makeCertificate } from '../testkit/server/certificates.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -111,6 +114,23 @@ it('is reached on both ports through the nginx of the docs, which tells where pe
   };
   expect(await statusOf('PUT', `/files/${file?.id}?offset=0`, content)).toBe(200);
   expect(await statusOf('GET', '/metrics')).toBe(403);
+
+  // Each exchange carries more than nginx's default limit for a request, and gets responses while it stays open.
+  const call = frameOf(1, AccountService.method.getAccount, { username: 'ann' });
+  const padded = { ...call, authorization: 'x'.repeat(100_000) };
+  const { exchange } = await RawExchange.overWebSocket(webSessions.authority, authority);
+  exchange.send({ authorization: `Bearer ${token}` });
+  const requests = createWritableIterable<typeof padded>();
+  const responses = createClient(StreamService, onGrpc('192.0.2.1')).exchange(requests, withToken(token))[Symbol.asyncIterator]();
+  for (let i = 0; i < 15; i += 1) {
+    exchange.send(padded);
+    expect(await exchange.outcome(1)).toBe('OK');
+    const [response] = await Promise.all([responses.next(), requests.write(padded)]);
+    expect(response.value).toMatchObject({ id: 1 });
+    expect(response.value).not.toHaveProperty('error');
+  }
+  requests.close();
+  expect((await responses.next()).done).toBe(true);
 
   const guess = async (transport: Transport) =>
     refusalOf(createClient(SessionService, transport).login({ username: 'ann', password: 'a guess' }));

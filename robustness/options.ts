@@ -59,7 +59,8 @@ export function readOptions(args: readonly string[]): Options {
   const onHosts = values.hosts || values.delay !== undefined;
   if (onHosts && values.notifications)
     throw new Error('--notifications: does not run with --hosts or --delay');
-  if (values.notifications && values.transports !== undefined) throw new Error('--notifications: does not run with --transports');
+  if (values.notifications && values.transports !== undefined)
+    throw new Error('--notifications: does not run with --transports');
   const isPossible = (kind: FaultKind) =>
     ![...clockKinds, 'block-raft'].includes(kind) || (onHosts ? nodes >= 3 : kind === 'clock');
   const hasTime = minutes >= minutesForLongFaults || values.check !== undefined;
@@ -84,7 +85,11 @@ export function readOptions(args: readonly string[]): Options {
   };
 }
 
-function readList<T extends string>(option: string, text: string | undefined, kinds: readonly T[]): T[] | undefined {
+function readList<T extends string>(
+  option: string,
+  text: string | undefined,
+  kinds: readonly T[],
+): T[] | undefined {
   if (text === undefined) return undefined;
   return text.split(',').map((name) => {
     const kind = kinds.find((one) => one === name.trim());

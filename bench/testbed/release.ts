@@ -7,11 +7,11 @@ import { root } from '../root.js';
 export const release = { version: '0.3.0', commit: 'a65c49e' } as const;
 
 /** Returns the path of its program. The first call installs and compiles it. */
-export function releasedProgram(): string {
-  const folder = join(root, '.setup', `release-${release.version}`);
+export function releasedProgram(clone: string = root): string {
+  const folder = join(clone, '.setup', `release-${release.version}`);
   if (!existsSync(join(folder, 'dist-web'))) {
     mkdirSync(folder, { recursive: true });
-    const input = execFileSync('git', ['archive', release.commit], { cwd: root, maxBuffer: Infinity });
+    const input = execFileSync('git', ['archive', release.commit], { cwd: clone, maxBuffer: Infinity });
     execFileSync('tar', ['-x'], { cwd: folder, input });
     execFileSync('npm', ['run', 'setup'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
   }

@@ -32,9 +32,22 @@ function found({
     records.push({ ...fault, at: 50, phase: 'held', evidence: 'blocked' });
     records.push({ ...fault, at: 60, phase: 'end', evidence });
   }
-  records.push({ type: 'traffic', at: 0, node: 0, transport: 'websocket', calls: 1, events: 1, interrupted: 0, ...traffic });
+  records.push({
+    type: 'traffic',
+    at: 0,
+    node: 0,
+    transport: 'websocket',
+    calls: 1,
+    events: 1,
+    interrupted: 0,
+    ...traffic,
+  });
   const findings = new Findings();
-  checkAssumptions(new History(records), { nodes: 1, kinds: ['cut'], duration: 10_000, transports: ['websocket'] }, findings);
+  checkAssumptions(
+    new History(records),
+    { nodes: 1, kinds: ['cut'], duration: 10_000, transports: ['websocket'] },
+    findings,
+  );
   return findings.all.map(({ promise, kind }) => `${promise} ${kind}`);
 }
 

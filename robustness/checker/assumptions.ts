@@ -131,8 +131,10 @@ export function checkAssumptions(history: History, expected: Expected, findings:
   for (const transport of expected.transports ?? []) {
     const own = history.traffic.filter((record) => record.transport === transport);
     const reached = new Set(own.filter(({ calls }) => calls > 0).map(({ node }) => node)).size;
-    if (reached < expected.nodes) miss('transport-unused', `${transport} has carried calls to ${reached} of ${expected.nodes} nodes`);
-    else if (own.every(({ events }) => events === 0)) miss('transport-unused', `${transport} has carried no event`);
+    if (reached < expected.nodes)
+      miss('transport-unused', `${transport} has carried calls to ${reached} of ${expected.nodes} nodes`);
+    else if (own.every(({ events }) => events === 0))
+      miss('transport-unused', `${transport} has carried no event`);
   }
   const during = served.filter(({ start, end: ended }) =>
     held.some((fault) => start <= fault.at && ended >= fault.at - 1_000),

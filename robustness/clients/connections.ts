@@ -13,7 +13,9 @@ export class Connections {
     transportsOf: (node: number) => readonly Transport[],
     private readonly random: Random,
   ) {
-    this.byNode = nodes.map((node, i) => transportsOf(i).map((transport) => new NodeConnection(node, transport)));
+    this.byNode = nodes.map((node, i) =>
+      transportsOf(i).map((transport) => new NodeConnection(node, transport)),
+    );
   }
 
   get nodeCount(): number {

@@ -140,7 +140,13 @@ export class Crowd {
         const nodes = new NodeChoice(own, addresses.length);
         return new ChangeFollower({ caller, recorder, history, identity, nodes, random: own }, conversations);
       });
-    this.library = new LibraryUser(`${name}.library`, recorder, { addresses, transport: setup.libraryTransport }, random.pick(people), names);
+    this.library = new LibraryUser(
+      `${name}.library`,
+      recorder,
+      { addresses, transport: setup.libraryTransport },
+      random.pick(people),
+      names,
+    );
   }
 
   start(): void {

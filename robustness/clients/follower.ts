@@ -68,7 +68,12 @@ export abstract class Follower {
     if (!(await connection.ready()) || stopped.aborted) return nodes.move();
     const { call, message } = await this.begin(login, node);
     const { token, account, session } = login;
-    const id = recorder.begin(caller.name, node, { op: 'subscribe', ...call, account, session }, connection.transport);
+    const id = recorder.begin(
+      caller.name,
+      node,
+      { op: 'subscribe', ...call, account, session },
+      connection.transport,
+    );
     const controller = new AbortController();
     this.current = controller;
     // A subscriber on a suspended node receives nothing, so it changes nodes after a while.

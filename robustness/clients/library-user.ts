@@ -27,9 +27,23 @@ export class LibraryUser {
     private readonly identity: { readonly username: string; readonly password: string },
     private readonly people: readonly string[],
   ) {
-    this.client = ChatClient.create(transport === 'websocket' ? {
-servers: addresses.map(({ webAddress }) => webAddress), addresses: 'web', createTransport: (baseUrl) => createConnectTransport({ baseUrl }), WebSocket, patience } : {
-servers: addresses.map(({ address }) => address), addresses: 'grpc', createTransport: this.transports.create, exchange: transport === 'exchange', patience });
+    this.client = ChatClient.create(
+      transport === 'websocket'
+        ? {
+            servers: addresses.map(({ webAddress }) => webAddress),
+            addresses: 'web',
+            createTransport: (baseUrl) => createConnectTransport({ baseUrl }),
+            WebSocket,
+            patience,
+          }
+        : {
+            servers: addresses.map(({ address }) => address),
+            addresses: 'grpc',
+            createTransport: this.transports.create,
+            exchange: transport === 'exchange',
+            patience,
+          },
+    );
   }
 
   async run(stopped: AbortSignal): Promise<void> {

@@ -32,10 +32,19 @@ export class NodeConnection {
   /** For calls with a token. */
   private readonly channel: Channel;
 
-  constructor({ address, webAddress }: NodeAddresses, readonly transport: Transport = 'unary') {
+  constructor(
+    { address, webAddress }: NodeAddresses,
+    readonly transport: Transport = 'unary',
+  ) {
     this.grpc = new GrpcChannel(address);
-    this.channel = transport === 'unary' ? this.grpc : new ExchangeChannel((token, listener) =>
-      transport === 'exchange' ? this.grpc.openLink(token, listener) : openWebSocketLink(webAddress, listener));
+    this.channel =
+      transport === 'unary'
+        ? this.grpc
+        : new ExchangeChannel((token, listener) =>
+            transport === 'exchange'
+              ? this.grpc.openLink(token, listener)
+              : openWebSocketLink(webAddress, listener),
+          );
   }
 
   /** Whether the node can be reached now. */
@@ -105,7 +114,8 @@ export class NodeConnection {
 
   private count(failure: Failure | undefined): void {
     if (!failure) this.traffic.calls += 1;
-    else if (failure.code === unavailable && failure.reason !== 'NOT_CONNECTED') this.traffic.interrupted += 1;
+    else if (failure.code === unavailable && failure.reason !== 'NOT_CONNECTED')
+      this.traffic.interrupted += 1;
   }
 }
 

@@ -35,7 +35,10 @@ const open = new Set(['', 'OUTCOME_UNKNOWN', 'INTERNAL', 'REQUEST_TIMED_OUT', 'R
 export function endOf(error: unknown): Ended<never> {
   const { code, reason, unanswered = false } = error as Failure;
   if (typeof code !== 'number') throw error;
-  return { outcome: unanswered || open.has(reason) ? 'unknown' : 'refused', reason: reason || `code ${code}` };
+  return {
+    outcome: unanswered || open.has(reason) ? 'unknown' : 'refused',
+    reason: reason || `code ${code}`,
+  };
 }
 
 /** Makes calls and records them. */
@@ -71,7 +74,7 @@ export class Recorder {
     const connection = this.connection(node);
     const ready = await connection.ready();
     const transport = token === '' ? 'unary' : connection.transport;
-this.history.add({ type: 'call', id, client, node, transport, call: recorded.call });
+    this.history.add({ type: 'call', id, client, node, transport, call: recorded.call });
     if (!ready) return this.end(id, { outcome: 'refused', reason: 'NOT_CONNECTED' });
     let reply;
     try {

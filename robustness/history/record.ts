@@ -9,7 +9,13 @@ import type { ThreadRequest, ThreadResult } from './thread-record.js';
 import type { TrafficRecord, Transport } from './transport-record.js';
 
 /** The records of a run, written as JSON lines. Times are those of `moment`. */
-export type HistoryRecord = CallRecord | ReturnRecord | EventRecord | FaultRecord | NoteRecord | TrafficRecord;
+export type HistoryRecord =
+  | CallRecord
+  | ReturnRecord
+  | EventRecord
+  | FaultRecord
+  | NoteRecord
+  | TrafficRecord;
 
 /** The outcome of a call. `unknown`: it may have taken effect, or may still do so later. */
 export type Outcome = 'ok' | 'refused' | 'unknown';

@@ -18,11 +18,13 @@ export class Health {
     const end = performance.now() + patience;
     for (let node = 0; node < this.connections.nodeCount; node += 1) {
       const reports = this.connections.all(node).map(async (connection) => {
-      while (!(await this.seesAll(connection))) {
-        if (performance.now() > end)
-          throw new Error(`node${node + 1} does not report all nodes over ${connection.transport}, though all are up`);
-        await new Promise((resolve) => setTimeout(resolve, 200));
-      }
+        while (!(await this.seesAll(connection))) {
+          if (performance.now() > end)
+            throw new Error(
+              `node${node + 1} does not report all nodes over ${connection.transport}, though all are up`,
+            );
+          await new Promise((resolve) => setTimeout(resolve, 200));
+        }
       });
       await Promise.all(reports);
     }

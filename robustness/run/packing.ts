@@ -12,7 +12,12 @@ import { createPeople, logInAll } from './people.js';
  * Every conversation of 16 messages has a pack, and replaced files are deleted within a round. With rests, a pass over all
  * conversations would take longer than a leader lasts here.
  */
-export const eagerPacking = { keep_messages: keptMessages, interval_seconds: 1, keep_replaced_hours: 0.01, rest_ratio: 0 };
+export const eagerPacking = {
+  keep_messages: keptMessages,
+  interval_seconds: 1,
+  keep_replaced_hours: 0.01,
+  rest_ratio: 0,
+};
 
 /**
  * Two people with a long conversation, most of which is packed. Call this before other clients start: they slow packing down,

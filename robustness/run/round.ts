@@ -111,7 +111,18 @@ export class Round {
   }
 
   private async carryOut(): Promise<void> {
-    const { seed, nodes, hosts, duration, faults, transports, visitors = 1, folder, program, tell } = this.options;
+    const {
+      seed,
+      nodes,
+      hosts,
+      duration,
+      faults,
+      transports,
+      visitors = 1,
+      folder,
+      program,
+      tell,
+    } = this.options;
     const random = new Random(seed);
     const config = {
       // All accounts are created from one address, which would soon reach these limits.
@@ -132,7 +143,8 @@ export class Round {
     const addresses = this.cluster.nodes.map(({ address, webAddress }) => ({ address, webAddress }));
     const connections = new Connections(addresses, () => transports, new Random(seed));
     // The order of sends holds within a connection, so the busy group has only one to each node.
-    const oneTransport = (node: number) => transports.filter((_, i) => i === (seed + node) % transports.length);
+    const oneTransport = (node: number) =>
+      transports.filter((_, i) => i === (seed + node) % transports.length);
     const busyConnections = new Connections(addresses, oneTransport, new Random(seed));
     this.connections.push(connections, busyConnections);
     const recorder = new Recorder('run', this.history, connections);

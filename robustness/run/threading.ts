@@ -82,7 +82,7 @@ export class Threading {
     const own: number[] = [];
     while (!this.stop.signal.aborted) {
       // Older threads are packed.
-const root = random.pick(random.chance(0.2) ? this.roots : this.roots.slice(-open));
+      const root = random.pick(random.chance(0.2) ? this.roots : this.roots.slice(-open));
       const kind = random.weighted(weights);
       if (kind === 'begin') this.roots.push(await person.begin());
       if (kind === 'leave') await person.leave(root);
@@ -93,9 +93,9 @@ const root = random.pick(random.chance(0.2) ? this.roots : this.roots.slice(-ope
         own.push(seq);
       }
       if (kind === 'delete') {
-const depth = random.chance(0.2) ? own.length : 3;
-for (const seq of own.splice(-random.int(1, depth + 1), 1)) await person.delete(seq);
-}
+        const depth = random.chance(0.2) ? own.length : 3;
+        for (const seq of own.splice(-random.int(1, depth + 1), 1)) await person.delete(seq);
+      }
       const last = await person.lookAtThread(root, random.int(0, this.nodes));
       if (kind === 'read' && last) await person.read(root, last);
       if (kind === 'read' || random.chance(0.3)) await person.lookAtNews(random.int(0, this.nodes));

@@ -9,7 +9,8 @@ import { connect, login } from '../testkit/client/api-client.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const browser = TestBrowser.use({ intercepts: true,
+const browser = TestBrowser.use({
+  intercepts: true,
   args: [
     '--use-fake-device-for-media-stream=fps=5',
     '--use-fake-ui-for-media-stream',

@@ -8,7 +8,8 @@ import { connect, join } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-const browser = TestBrowser.use({ intercepts: true,
+const browser = TestBrowser.use({
+  intercepts: true,
   args: ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
 });
 const server = shared(() => startServer());

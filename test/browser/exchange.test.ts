@@ -12,7 +12,10 @@ import { startServer } from '../testkit/server/running-server.js';
 const browser = TestBrowser.use();
 
 /** Ann reaches the server only at `origin`. With `talk`, she and Ben each write a message. */
-async function converse(origin: string, webPort: number): Promise<{ ann: Person; talk: () => Promise<void> }> {
+async function converse(
+  origin: string,
+  webPort: number,
+): Promise<{ ann: Person; talk: () => Promise<void> }> {
   const { address } = await startServer({ web_port: webPort, web_addresses: [origin] });
   const client = connect(address);
   const ben = await join(client, 'ben');
@@ -25,9 +28,16 @@ async function converse(origin: string, webPort: number): Promise<{ ann: Person;
   const talk = async () => {
     count += 1;
     await ann.say('ben', `question ${count}`);
-    await ann.messages('ben').filter({ hasText: `question ${count}` }).getByText('Sent').waitFor();
+    await ann
+      .messages('ben')
+      .filter({ hasText: `question ${count}` })
+      .getByText('Sent')
+      .waitFor();
     const text = `reply ${count}`;
-    await client.messages.sendMessage({ target: { case: 'username', value: 'ann' }, text, clientMessageId: `${count}` }, ben);
+    await client.messages.sendMessage(
+      { target: { case: 'username', value: 'ann' }, text, clientMessageId: `${count}` },
+      ben,
+    );
     await ann.messages('ben').getByText(text).waitFor();
     expect(await ann.messages('ben').count()).toBe(2 * count);
   };
@@ -67,7 +77,10 @@ it('sends calls and gets events over one WebSocket without a token in its URL, a
 
 it('falls back to requests behind a proxy without WebSockets', async () => {
   const [front = 0, port = 0] = await freePorts(2);
-  await startNginx(`server { listen 127.0.0.1:${front}; location / { proxy_pass http://127.0.0.1:${port}; } }`, front);
+  await startNginx(
+    `server { listen 127.0.0.1:${front}; location / { proxy_pass http://127.0.0.1:${port}; } }`,
+    front,
+  );
   const { ann, talk } = await converse(`http://127.0.0.1:${front}`, port);
   await talk();
   await talk();

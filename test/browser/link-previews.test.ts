@@ -43,7 +43,7 @@ const world = shared(async () => {
 
 /** Holds back the page's question about a link. A slow site would not do, because the server gives up on it. */
 async function hold(person: Person, path: string): Promise<() => void> {
-return person.hold('GetLinkPreview', { when: (body) => body.includes(path) });
+  return person.hold('GetLinkPreview', { when: (body) => body.includes(path) });
 }
 
 /** Somebody at a browser, and a friend who has written these texts and whose conversation is read. */

@@ -190,7 +190,11 @@ it('shows who is online and what became of the last message, and asks only for r
   await mark(ann, 'finn', 'online').waitFor();
   await mark(ann, 'ben', 'sent').waitFor();
   await expect.poll(() => asked().length).toBeGreaterThan(0);
-  expect(asked().map(({ body }) => body).join()).not.toContain(toBen.conversationId);
+  expect(
+    asked()
+      .map(({ body }) => body)
+      .join(),
+  ).not.toContain(toBen.conversationId);
   expect(await mark(ann, 'ben', 'online').count()).toBe(0);
   await row(ann, 'Hikers').scrollIntoViewIfNeeded();
   await mark(ann, 'ben', 'read').waitFor();

@@ -131,10 +131,12 @@ async function staysInPlace(person: Person): Promise<void> {
   let release: () => void = () => undefined;
   const held = new Promise<void>((resolve) => (release = resolve));
   let asked = false;
-  const pass = await person.intercept('ListMessages', { until: async () => {
-asked = true;
-await held;
-} });
+  const pass = await person.intercept('ListMessages', {
+    until: async () => {
+      asked = true;
+      await held;
+    },
+  });
   await eventually('more is asked for', async () => {
     await person.page.mouse.wheel(0, -2_000);
     return asked;

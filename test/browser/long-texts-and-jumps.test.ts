@@ -45,8 +45,8 @@ const log = (length: number) =>
   );
 
 async function refuseOnce(person: Person, method: string): Promise<void> {
-const outcome = { code: Code.InvalidArgument, reason: 'SOMETHING_NEW', message: 'Not this time.' };
-await person.intercept(method, { once: true, outcome });
+  const outcome = { code: Code.InvalidArgument, reason: 'SOMETHING_NEW', message: 'Not this time.' };
+  await person.intercept(method, { once: true, outcome });
 }
 
 /** The marked match, if nothing clips or covers it. */

@@ -19,7 +19,10 @@ it('offers to load the page again when there is a node that its policy does not 
     const response = await route.fetch();
     const headers = response.headers();
     const policy = headers['content-security-policy'] ?? '';
-    if (before > 0) headers['content-security-policy'] = policy.replaceAll(` ${other}`, '').replaceAll(` ${other?.replace('http', 'ws')}`, '');
+    if (before > 0)
+      headers['content-security-policy'] = policy
+        .replaceAll(` ${other}`, '')
+        .replaceAll(` ${other?.replace('http', 'ws')}`, '');
     before -= 1;
     await route.fulfill({ response, headers });
   });

@@ -104,7 +104,9 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
   await button('2 votes · Who voted').and(page.locator(':focus')).waitFor();
 
   person.nodesFail = true;
-  const accept = await person.intercept('React', { outcome: { code: Code.Unimplemented, reason: 'METHOD_UNKNOWN' } });
+  const accept = await person.intercept('React', {
+    outcome: { code: Code.Unimplemented, reason: 'METHOD_UNKNOWN' },
+  });
   await option('Pizza 0 votes', false).click();
   await page.getByText('Your vote was not saved.').first().waitFor();
   await option('Pizza 0 votes', false).waitFor();
@@ -112,7 +114,7 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
 
   // A vote waits for a server, also across a reload.
   accept();
-const pass = await person.intercept('React', { outcome: 'lost' });
+  const pass = await person.intercept('React', { outcome: 'lost' });
   await option('Pizza 0 votes', false).click();
   await poll.getByRole('status').getByText('Waiting').waitFor();
   await page.evaluate(`location.hash = '#/'`);
@@ -253,7 +255,10 @@ it('asks again for the settings of calls', async () => {
   person.nodesFail = true;
   await button('Voice call').waitFor();
   // Unlike a lost answer, this error leaves the connection as it is.
-  await person.intercept('GetCallSettings', { once: true, outcome: { code: Code.Internal, reason: 'INTERNAL' } });
+  await person.intercept('GetCallSettings', {
+    once: true,
+    outcome: { code: Code.Internal, reason: 'INTERNAL' },
+  });
   await page.reload();
   await button('Voice call').waitFor();
 });

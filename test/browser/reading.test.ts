@@ -150,7 +150,9 @@ it('returns to where somebody was reading, and on another device to the first ne
   const { conversationId } = await hal.send('more news');
   const noted = JSON.stringify({ conversationId, place: { seq: 10, top: -10 } });
   await page.addInitScript(`sessionStorage.setItem('holdfast/place', ${JSON.stringify(noted)})`);
-  const pass = await person.intercept('ListMessages', { until: async () => person.messages('hal').nth(99).waitFor({ state: 'attached' }) });
+  const pass = await person.intercept('ListMessages', {
+    until: async () => person.messages('hal').nth(99).waitFor({ state: 'attached' }),
+  });
   await page.reload();
   await expect.poll(place).toEqual([10, expect.closeTo(-10, -1)]);
   pass();

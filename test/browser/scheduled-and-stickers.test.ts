@@ -43,7 +43,10 @@ it('schedules a text once, keeps it until then, and changes, sends and deletes i
 
   // The server stores the first attempt, but the page hears that it knows no such call.
   await field.fill('Happy birthday');
-  const pass = await ann.intercept('ScheduleMessage', { atResponse: true, outcome: { code: Code.Unimplemented } });
+  const pass = await ann.intercept('ScheduleMessage', {
+    atResponse: true,
+    outcome: { code: Code.Unimplemented },
+  });
   await button(ann, 'Schedule for later').click();
   await button(ann, /^In an hour/).click();
   await dialog.getByText('This server can’t send messages later yet.').waitFor();
@@ -228,12 +231,12 @@ it('shows a seen picture without a server, and erases it with its message and at
 
   eve.nodesFail = true;
   const pass = await eve.intercept('*', { outcome: 'lost' });
-await page.route(/\/files\//, (route) => route.abort());
+  await page.route(/\/files\//, (route) => route.abort());
   await page.reload();
   await expect.poll(() => eve.messages('finn').locator('img').count()).toBe(2);
   await expect.poll(kept).toEqual(['sealed', 'sealed']);
   await page.unrouteAll();
-pass();
+  pass();
 
   await eve.messages('finn').first().press('Enter');
   await page.getByRole('menuitem', { name: 'Delete for everyone' }).click();

@@ -297,7 +297,7 @@ it('what is a person’s own follows to the phone: drafts, saved messages, marks
   await expect.poll(() => field.inputValue()).toBe('half a thou');
   // Each device saves some seconds after a key. The phone has to be the first.
   const saved = mobile.calls.response('SaveDraft', 'half a thought');
-await desk.intercept('SaveDraft', { until: async () => saved });
+  await desk.intercept('SaveDraft', { until: async () => saved });
   await field.fill('half a thousand');
   await mobile.field(other).fill('half a thought');
   await mobile.page.getByRole('link', { name: 'Back' }).click();

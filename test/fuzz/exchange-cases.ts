@@ -29,15 +29,21 @@ export function randomFrames(random: Random, methods: readonly Method[], authori
       ...(random.below(8) === 0 && { generation: random.pick([0n, 1n, 2n ** 64n - 1n]) }),
     });
   });
-  return [encode({ authorization }), ...frames].map((frame) => (random.below(6) === 0 ? mutate(random, [frame]) : frame));
+  return [encode({ authorization }), ...frames].map((frame) =>
+    random.below(6) === 0 ? mutate(random, [frame]) : frame,
+  );
 }
 
 /** Resolves once the server has responded to a ping after the frames, or has ended the exchange with a reason. */
-export async function sendFrames(open: (listener: LinkListener) => Link, frames: readonly Buffer[]): Promise<void> {
+export async function sendFrames(
+  open: (listener: LinkListener) => Link,
+  frames: readonly Buffer[],
+): Promise<void> {
   let link: Link | undefined;
   await new Promise<void>((resolve, reject) => {
     const judge = (reason: string | undefined) => {
-      if (reason === '' || reason === 'INTERNAL' || reason === 'NOT_CONNECTED') reject(new Error(`an error has the reason "${reason}"`));
+      if (reason === '' || reason === 'INTERNAL' || reason === 'NOT_CONNECTED')
+        reject(new Error(`an error has the reason "${reason}"`));
     };
     link = open({
       onFrame: (frame) => {
@@ -67,5 +73,7 @@ export function damagedWebSocket(random: Random, frames: readonly Buffer[]): Buf
       return [Buffer.from([kind, ...length, 0, 0, 0, 0]), frame];
     }),
   );
-  return Buffer.concat(random.below(4) === 0 ? [mutate(random, [handshake]), wire] : [handshake, mutate(random, [wire])]);
+  return Buffer.concat(
+    random.below(4) === 0 ? [mutate(random, [handshake]), wire] : [handshake, mutate(random, [wire])],
+  );
 }

@@ -129,9 +129,15 @@ export async function serverTargets(): Promise<{ targets: Target[]; verify: () =
         throw new Error(`${method.path} as ${type}: ${status}`);
       }
     }),
-    checked('exchange over gRPC', 50, async (random) => sendFrames((listener) => channel.openLink(token, listener), frames(random))),
-    checked('exchange over a WebSocket', 50, async (random) => sendFrames((listener) => openWebSocketLink(webAddress, listener), frames(random))),
-    checked('bytes of a WebSocket', 20, async (random) => send(webPort, damagedWebSocket(random, frames(random)))),
+    checked('exchange over gRPC', 50, async (random) =>
+      sendFrames((listener) => channel.openLink(token, listener), frames(random)),
+    ),
+    checked('exchange over a WebSocket', 50, async (random) =>
+      sendFrames((listener) => openWebSocketLink(webAddress, listener), frames(random)),
+    ),
+    checked('bytes of a WebSocket', 20, async (random) =>
+      send(webPort, damagedWebSocket(random, frames(random))),
+    ),
   ];
   return { targets, verify };
 }

@@ -121,7 +121,9 @@ it('is reached on both ports through the nginx of the docs, which tells where pe
   const { exchange } = await RawExchange.overWebSocket(webSessions.authority, authority);
   exchange.send({ authorization: `Bearer ${token}` });
   const requests = createWritableIterable<typeof padded>();
-  const responses = createClient(StreamService, onGrpc('192.0.2.1')).exchange(requests, withToken(token))[Symbol.asyncIterator]();
+  const responses = createClient(StreamService, onGrpc('192.0.2.1'))
+    .exchange(requests, withToken(token))
+    [Symbol.asyncIterator]();
   for (let i = 0; i < 15; i += 1) {
     exchange.send(padded);
     expect(await exchange.outcome(1)).toBe('OK');

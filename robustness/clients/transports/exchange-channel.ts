@@ -33,7 +33,10 @@ class Exchange {
   private lastId = 0;
 
   constructor(token: string, open: OpenLink) {
-    this.link = open(token, { onFrame: (frame) => this.receive(frame), onEnd: (failure) => this.end(failure) });
+    this.link = open(token, {
+      onFrame: (frame) => this.receive(frame),
+      onEnd: (failure) => this.end(failure),
+    });
     this.write({ authorization: `Bearer ${token}` });
   }
 
@@ -51,7 +54,8 @@ class Exchange {
     if (this.ended) return;
     this.ended = true;
     this.link.close();
-    for (const id of this.calls.keys()) this.finish(id, { ...failure, unanswered: failure.reason !== 'NOT_CONNECTED' });
+    for (const id of this.calls.keys())
+      this.finish(id, { ...failure, unanswered: failure.reason !== 'NOT_CONNECTED' });
   }
 
   private receive(frame: Uint8Array): void {

@@ -39,10 +39,14 @@ export class GrpcChannel implements Channel {
   start({ method, body, token, deadline, onBody, onEnd }: EncodedCall): () => void {
     const request = [`/${method}`, asBuffer, asBuffer, body, metadataOf(token)] as const;
     if (deadline !== undefined) {
-      const call = this.client.makeUnaryRequest(...request, { deadline: Date.now() + deadline }, (error, reply) => {
-        if (reply) onBody(reply);
-        onEnd(error ? failureOf(error) : undefined);
-      });
+      const call = this.client.makeUnaryRequest(
+        ...request,
+        { deadline: Date.now() + deadline },
+        (error, reply) => {
+          if (reply) onBody(reply);
+          onEnd(error ? failureOf(error) : undefined);
+        },
+      );
       return () => call.cancel();
     }
     const stream = this.client.makeServerStreamRequest(...request);

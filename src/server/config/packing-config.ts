@@ -2,7 +2,9 @@ import { z } from 'zod';
 import type { PackingOptions } from '../../chat/packs/packing-options.js';
 import { bare, section } from './config-values.js';
 
-export type PackingConfig = Required<Pick<PackingOptions, 'enabled' | 'keep' | 'interval' | 'keepReplaced' | 'gentleness'>>;
+export type PackingConfig = Required<
+  Pick<PackingOptions, 'enabled' | 'keep' | 'interval' | 'keepReplaced' | 'gentleness'>
+>;
 
 const between = (least: number, most: number) => {
   const form = { error: `must be a number from ${least} to ${most}` };

@@ -1,13 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type {
-  Browser,
-  BrowserContext,
-  BrowserContextOptions,
-  Locator,
-  Page,
-} from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import type { Host } from '../../../harness/bed/host.js';
 import { launchChromium } from '../../../harness/chromium.js';
 import { password } from '../client/api-client.js';
@@ -45,7 +39,10 @@ async function commonBrowser(): Promise<Browser> {
 export class TestBrowser {
   private running: Browser | undefined;
 
-  private constructor(private readonly motion: boolean, private readonly intercepts = false) {}
+  private constructor(
+    private readonly motion: boolean,
+    private readonly intercepts = false,
+  ) {}
 
   /** To be called outside of tests. */
   static use({ motion = false, intercepts = false, ...needs }: BrowserNeeds = {}): TestBrowser {
@@ -161,7 +158,11 @@ export class Person {
       onSocket: (url) => this.checkHost(url),
       // In the words that the browser has for a refused HTTP request.
       onRefusal: (status, reason, url) =>
-        this.hear('error', `Failed to load resource: the server responded with a status of ${status} (${reason})`, url),
+        this.hear(
+          'error',
+          `Failed to load resource: the server responded with a status of ${status} (${reason})`,
+          url,
+        ),
     });
     // Violations of the page's policy are told here too.
     context.on('console', (message) => this.hear(message.type(), message.text(), message.location().url));
@@ -261,7 +262,8 @@ export class Person {
 
   private checkHost(url: string): void {
     const { protocol, hostname } = new URL(url);
-    if (!['data:', 'blob:'].includes(protocol) && !this.hosts.includes(hostname)) this.complaints.push(`a request to ${url}`);
+    if (!['data:', 'blob:'].includes(protocol) && !this.hosts.includes(hostname))
+      this.complaints.push(`a request to ${url}`);
   }
 
   private hear(type: string, text: string, url: string): void {

@@ -7,7 +7,10 @@ import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../../src/api/
 import { methodOf } from './page-calls.js';
 
 /** `empty`: a response without fields. `lost`: the call fails as if the network had. */
-type Outcome = 'empty' | 'lost' | { readonly code: Code; readonly reason?: string; readonly message?: string };
+type Outcome =
+  | 'empty'
+  | 'lost'
+  | { readonly code: Code; readonly reason?: string; readonly message?: string };
 
 export type Interception = {
   /** Chooses calls by their encoded request. Default: all. */
@@ -59,7 +62,8 @@ export class CallInterceptor {
 
   private match(path: string, body: string): Rule | undefined {
     const rule = this.active.find(
-      ({ method, when, once, used }) => ['*', methodOf(path)].includes(method) && !(once && used) && (when?.(body) ?? true),
+      ({ method, when, once, used }) =>
+        ['*', methodOf(path)].includes(method) && !(once && used) && (when?.(body) ?? true),
     );
     if (rule) rule.used = true;
     return rule;
@@ -75,8 +79,12 @@ export class CallInterceptor {
     if (outcome === 'empty') return route.fulfill({ contentType: 'application/proto', body: '' });
     const { code, reason = '', message } = outcome;
     const info = toBinary(ErrorInfoSchema, create(ErrorInfoSchema, { domain: 'holdfast', reason }));
-    const details = reason === '' ? [] : [{ type: ErrorInfoSchema.typeName, value: Buffer.from(info).toString('base64') }];
-    return route.fulfill({ status: codeToHttpStatus(code), json: { code: codeToString(code), message, details } });
+    const details =
+      reason === '' ? [] : [{ type: ErrorInfoSchema.typeName, value: Buffer.from(info).toString('base64') }];
+    return route.fulfill({
+      status: codeToHttpStatus(code),
+      json: { code: codeToString(code), message, details },
+    });
   }
 
   private relay(page: WebSocketRoute): void {
@@ -92,7 +100,8 @@ export class CallInterceptor {
     };
     page.onMessage((frame) => {
       const { id, method, body, cancel } = fromBinary(ExchangeRequestSchema, Buffer.from(frame));
-      if (cancel && held.delete(id)) return page.send(frameOf(id, { code: Code.Canceled, reason: 'REQUEST_CANCELLED' }));
+      if (cancel && held.delete(id))
+        return page.send(frameOf(id, { code: Code.Canceled, reason: 'REQUEST_CANCELLED' }));
       const rule = method === '' ? undefined : this.match(method, Buffer.from(body).toString());
       if (rule?.atResponse) atResponse.set(id, rule);
       if (!rule || rule.atResponse) server.send(frame);

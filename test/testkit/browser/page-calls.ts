@@ -30,10 +30,14 @@ export class PageCalls {
   readonly all: PageCall[] = [];
   readonly sockets: WebSocket[] = [];
 
-  constructor(context: BrowserContext, private readonly listener: PageCallsListener) {
+  constructor(
+    context: BrowserContext,
+    private readonly listener: PageCallsListener,
+  ) {
     const requests = new WeakMap<Request, PageCall>();
     context.on('request', (request) => {
-      if (methodOf(request.url()) !== '') requests.set(request, this.add(request.url(), request.postData() ?? ''));
+      if (methodOf(request.url()) !== '')
+        requests.set(request, this.add(request.url(), request.postData() ?? ''));
     });
     context.on('response', (response) => {
       const call = requests.get(response.request());
@@ -52,7 +56,8 @@ export class PageCalls {
 
   /** Waits for the next response to a request with this text in it. */
   async response(method: string, text = ''): Promise<void> {
-    const count = () => this.all.filter((call) => call.answered && call.method === method && call.body.includes(text)).length;
+    const count = () =>
+      this.all.filter((call) => call.answered && call.method === method && call.body.includes(text)).length;
     const before = count();
     await eventually(`${method} is answered`, () => count() > before, 50_000);
   }

@@ -35,8 +35,8 @@ export class ChatUser {
   static async start(
     saved: SavedSession,
     storage: OutboxStorage = new MemoryOutboxStorage(),
+    client: ChatClient = clientOf(saved.servers),
   ): Promise<ChatUser> {
-    const client = clientOf(saved.servers);
     const user = new ChatUser(await ChatSession.open({ client, saved, storage }));
     user.session.start();
     onTestFinished(() => user.end());

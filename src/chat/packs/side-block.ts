@@ -51,6 +51,11 @@ export function decodeSideBlock(bytes: Uint8Array): SideRow[] {
   });
 }
 
+/** Sorts in place. */
+export function sortRows(rows: SideRow[], reverse = false): SideRow[] {
+  return rows.sort((a, b) => (a.suffix < b.suffix === reverse ? 1 : -1));
+}
+
 function asFields(rows: readonly SideRow[]): Table {
   const parts = rows.map(({ suffix }) => decodeKey(Buffer.from(suffix, 'latin1')));
   const cells = rows.map(({ revision, value }, i) => [

@@ -8,10 +8,10 @@ import type { PackFiles } from './pack-files.js';
 import { seriesBlocks } from './pack-keys.js';
 import { packRecords } from './pack-records.js';
 import type { PackRecord } from './pack-records.js';
-import { decodeSideBlock, encodeSideBlock } from './side-block.js';
+import { decodeSideBlock, encodeSideBlock, sortRows } from './side-block.js';
 import type { SideRow } from './side-block.js';
-import { latin1, prefixOf, sideKey, sideKinds } from './side-keys.js';
-import type { SideRange } from './side-keys.js';
+import { anchorOf, latin1, prefixOf, sideKey, sideKinds } from './side-keys.js';
+import type { SideKind, SideRange } from './side-keys.js';
 
 /** A page decodes whole blocks, so a block ends at either of these. */
 const blockLimits = { rows: 1_024, bytes: 131_072 };
@@ -75,7 +75,7 @@ export class SideIndex {
       if (!this.pack) return [];
       bytes = await files.blockBytes(this.pack, seriesBlocks(this.pack.last) + bytes);
     }
-    const rows = intact(() => decodeSideBlock(bytes));
+    const rows = sortRows(intact(() => decodeSideBlock(bytes)));
     return this.restored ? rows.map((row) => ({ ...row, revision: 0 })) : rows;
   }
 
@@ -103,7 +103,7 @@ export async function buildIndex(
         for (const { suffix } of rows) prefixes.add(kind.name + (prefixOf(kind, suffix) ?? ''));
       const bound = (at: number) => Buffer.from(rows.at(at)?.suffix ?? '', 'latin1');
       const stored: StoredBlock = [kind.name, bound(0), bound(-1), rows.length, 0];
-      blocks.push({ stored, bytes: encodeSideBlock(rows), isInline: kind.isInline });
+      blocks.push({ stored, bytes: encodeSideBlock(byAnchor(kind, rows)), isInline: kind.isInline });
       await rest();
     }
   }
@@ -148,6 +148,14 @@ function* inBlocks(rows: readonly SideRow[]): Generator<readonly SideRow[]> {
     yield rows.slice(from, i + 1);
     [from, bytes] = [i + 1, 0];
   }
+}
+
+/** In this order, numbers and times rise in small steps, which compress best. */
+function byAnchor(kind: SideKind, rows: readonly SideRow[]): SideRow[] {
+  return rows
+    .map((row) => ({ row, anchor: anchorOf(kind, row.suffix) }))
+    .sort((a, b) => a.anchor - b.anchor || a.row.revision - b.row.revision)
+    .map(({ row }) => row);
 }
 
 function intact<T>(decode: () => T): T {

@@ -14,7 +14,7 @@ export type SideKind = {
   readonly hasPrefix: boolean;
   /** The anchor is stored as `latestFirst`. */
   readonly isDescending: boolean;
-  /** Lists and counts read these rows, so their blocks stay in the store. */
+  /** Lists, counts and live events read these rows, so their blocks stay in the store. */
   readonly isInline: boolean;
 };
 
@@ -29,7 +29,7 @@ export const sideKinds: readonly SideKind[] = [
   defineKind('tf', { hasPrefix: true, isInline: true }),
   defineKind('t', { isInline: true }),
   defineKind('tr', { hasPrefix: true, isInline: true }),
-  defineKind('tw'),
+  defineKind('tw', { isInline: true }),
   defineKind('e'),
   defineKind('f'),
   defineKind('r'),

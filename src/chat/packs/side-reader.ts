@@ -14,10 +14,11 @@ import type { PackFiles } from './pack-files.js';
 import { packKeys } from './pack-keys.js';
 import { decodeMark, reachesPacks, readMark } from './pack-mark.js';
 import type { Mark } from './pack-mark.js';
+import { sortRows } from './side-block.js';
 import type { SideRow } from './side-block.js';
 import { keyRangeOf, sideKey, sideRange, sideRangeOf, suffixOf } from './side-keys.js';
 import type { SideRange } from './side-keys.js';
-import { SideCache, SideView, StaleSnapshot, sortRows } from './side-view.js';
+import { SideCache, SideView, StaleSnapshot } from './side-view.js';
 import { isTombstone } from './tombstones.js';
 
 /** How often a read begins again, because a pack was written meanwhile or tombstones have used up its limit. */

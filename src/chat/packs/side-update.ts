@@ -5,13 +5,13 @@ import { packKeys, seriesBlocks } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 import { indexName, withRewritten } from './pack-mark.js';
 import type { PackRecord } from './pack-records.js';
+import { sortRows } from './side-block.js';
 import { SideIndex, buildIndex } from './side-index.js';
 import type { RowsByKind } from './side-index.js';
 import { packOfAnchor, sideKey, sideKinds } from './side-keys.js';
 import type { SideRange } from './side-keys.js';
 import { maxKindWeight, weightOf } from './side-scan.js';
 import type { FoundRow } from './side-scan.js';
-import { sortRows } from './side-view.js';
 import { isCovered, isTombstone } from './tombstones.js';
 
 /** Number of rows that the store lets go of in one commit. Each takes a check and a write, and so does the fence. */

@@ -7,6 +7,7 @@ import type { Axis } from './pack-keys.js';
 import { indexName, isUnchanged, readMark } from './pack-mark.js';
 import type { Mark } from './pack-mark.js';
 import { packRecords } from './pack-records.js';
+import { sortRows } from './side-block.js';
 import type { SideRow } from './side-block.js';
 import { SideIndex } from './side-index.js';
 import type { SideBlock } from './side-index.js';
@@ -217,11 +218,6 @@ export class SideView {
     cache.cleared.set(id, { revision: this.mark.revision, ranges });
     return ranges;
   }
-}
-
-/** Sorts in place. */
-export function sortRows(rows: SideRow[], reverse = false): SideRow[] {
-  return rows.sort((a, b) => (a.suffix < b.suffix === reverse ? 1 : -1));
 }
 
 /** The sorted rows with start <= suffix < end. */

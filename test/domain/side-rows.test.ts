@@ -15,8 +15,22 @@ import { threadKeys } from '../../src/chat/store-keys/thread-keys.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Key, ReadRequest, Store, Write } from '../../src/storage/kv/store.js';
 import { fitsInCommit } from '../../src/storage/kv/validate.js';
-import { MemoryContents, historyOf, newGroup, packedText, packing, sendMany } from '../testkit/domain/packs.js';
-import { bareGroup, groupId as id, put, sideRowsInStore, times, writeAll } from '../testkit/domain/side-rows.js';
+import {
+  MemoryContents,
+  historyOf,
+  newGroup,
+  packedText,
+  packing,
+  sendMany,
+} from '../testkit/domain/packs.js';
+import {
+  bareGroup,
+  groupId as id,
+  put,
+  sideRowsInStore,
+  times,
+  writeAll,
+} from '../testkit/domain/side-rows.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -37,7 +51,13 @@ async function startGroup(schema: number) {
   const [ann, ben] = [await join('ann'), await join('ben')];
   const conversationId = await newGroup(chat, ann, ['ben']);
   const send = async (text: string, threadSeq = 0) =>
-    chat.messages.send(threadSeq > 0 ? ann : ben, { target: { conversationId }, text, threadSeq, clientMessageId: randomBytes(8).toString('hex'), knownSeq: undefined });
+    chat.messages.send(threadSeq > 0 ? ann : ben, {
+      target: { conversationId },
+      text,
+      threadSeq,
+      clientMessageId: randomBytes(8).toString('hex'),
+      knownSeq: undefined,
+    });
   const { seq } = await send('firstdraft @ann');
   await chat.changes.edit(ben, { conversationId, seq, text: 'better @ann', clientEditId: 'e' });
   await chat.changes.react(ann, { conversationId, seq, emoji: '👍', remove: false });
@@ -49,9 +69,14 @@ async function startGroup(schema: number) {
 
 it('packs only messages under schema 5, and the rows beside them once the schema has risen', async () => {
   const { store, chat, ben, conversationId, another } = await startGroup(5);
-  const [history, rows] = [await historyOf(chat, ben, conversationId), await sideRowsInStore(store, conversationId)];
+  const [history, rows] = [
+    await historyOf(chat, ben, conversationId),
+    await sideRowsInStore(store, conversationId),
+  ];
   await chat.packer.survey();
-  const kinds = (await readRange(store, keys.conversation(conversationId))).map(({ key }) => String(decodeKey(key)[2]));
+  const kinds = (await readRange(store, keys.conversation(conversationId))).map(({ key }) =>
+    String(decodeKey(key)[2]),
+  );
   expect(kinds.filter((kind) => kind.startsWith('l'))).toEqual(['lp']);
   expect(await sideRowsInStore(store, conversationId)).toBe(rows);
   await raiseSchema(store);
@@ -68,7 +93,12 @@ it('counts unread replies in old threads, finds their followers and shows recent
   const page = { pageSize: 20, pageToken: '' };
   const view = async (own: typeof chat) => [
     await own.conversations.list(ben, { ...page, kinds: ['group'] }),
-    await own.messages.list(ben, { ...page, target: { conversationId }, beforeSeq: undefined, afterSeq: undefined }),
+    await own.messages.list(ben, {
+      ...page,
+      target: { conversationId },
+      beforeSeq: undefined,
+      afterSeq: undefined,
+    }),
   ];
   for (let i = 0; i < 2; i += 1) {
     const before = await view(chat);
@@ -89,36 +119,53 @@ it('removes the earlier texts of a deleted message from its pack, and all rows o
   expect(await packedText(store, contents, conversationId)).not.toMatch(/firstdraft|better/);
   await chat.messages.delete(ann, { conversationId, seqs: [seq + 1], forEveryone: true });
   await chat.groups.delete(ann, conversationId);
-  await eventually('the group is gone', async () => (await store.count(keys.conversation(conversationId))) === 1);
+  await eventually(
+    'the group is gone',
+    async () => (await store.count(keys.conversation(conversationId))) === 1,
+  );
 });
 
-it.each(['killedBefore', 'killedAfter', 'late'] as const)('loses and revives no row if any commit is %s', async (fate) => {
-  for (let step = 0; ; step += 1) {
-    const { store, visit, node } = await bareGroup(8);
-    await writeAll(store, times(8, (seq) => [put(keys.annotation(id, seq)), put(keys.version(id, seq, 0))]).flat());
-    await visit(4);
-    await writeAll(node(), [remove(keys.annotation(id, 2)), { type: 'deleteRange', ...keys.versions(id, 3) }]);
-    const faulty = new FaultyStore(store, (number) => (number === step ? fate : 'done'));
-    if (await visit(8, faulty).catch(() => false)) return expect(step).toBeGreaterThan(6);
-    await writeAll(node(), [remove(keys.annotation(id, 6))]);
-    const lateCommit = async () => writeAll(faulty, [remove(keys.pushPosition())]).catch(() => undefined);
-    for (const next of [visit, lateCommit, visit]) {
-      expect(await partsIn(node(), keys.annotations(id), 3)).toEqual([1, 3, 4, 5, 7, 8]);
-      expect(await partsIn(node(), keys.allVersions(id), 3)).toEqual([1, 2, 4, 5, 6, 7, 8]);
-      await next();
+it.each(['killedBefore', 'killedAfter', 'late'] as const)(
+  'loses and revives no row if any commit is %s',
+  async (fate) => {
+    for (let step = 0; ; step += 1) {
+      const { store, visit, node } = await bareGroup(8);
+      await writeAll(
+        store,
+        times(8, (seq) => [put(keys.annotation(id, seq)), put(keys.version(id, seq, 0))]).flat(),
+      );
+      await visit(4);
+      await writeAll(node(), [
+        remove(keys.annotation(id, 2)),
+        { type: 'deleteRange', ...keys.versions(id, 3) },
+      ]);
+      const faulty = new FaultyStore(store, (number) => (number === step ? fate : 'done'));
+      if (await visit(8, faulty).catch(() => false)) return expect(step).toBeGreaterThan(6);
+      await writeAll(node(), [remove(keys.annotation(id, 6))]);
+      const lateCommit = async () => writeAll(faulty, [remove(keys.pushPosition())]).catch(() => undefined);
+      for (const next of [visit, lateCommit, visit]) {
+        expect(await partsIn(node(), keys.annotations(id), 3)).toEqual([1, 3, 4, 5, 7, 8]);
+        expect(await partsIn(node(), keys.allVersions(id), 3)).toEqual([1, 2, 4, 5, 6, 7, 8]);
+        await next();
+      }
+      expect(await sideRowsInStore(store)).toBe(0);
     }
-    expect(await sideRowsInStore(store)).toBe(0);
-  }
-});
+  },
+);
 
 it('takes one request for recent rows, and deletes them without a tombstone', async () => {
   const { store, visit, node } = await bareGroup(8);
-  await writeAll(store, times(5, (seq) => put(keys.annotation(id, seq))));
+  await writeAll(
+    store,
+    times(5, (seq) => put(keys.annotation(id, seq))),
+  );
   await visit(4);
   const [own, reads, commits] = [node(), vi.spyOn(store, 'read'), vi.spyOn(store, 'commit')];
   expect(await partsIn(own, annotationRange(id, 5, 9), 3)).toEqual([5]);
   await writeAll(own, [remove(keys.annotation(id, 5)), { type: 'deleteRange', ...keys.versions(id, 5) }]);
-  expect([reads.mock.calls.length, commits.mock.calls.length, await sideRowsInStore(store)]).toEqual([1, 1, 0]);
+  expect([reads.mock.calls.length, commits.mock.calls.length, await sideRowsInStore(store)]).toEqual([
+    1, 1, 0,
+  ]);
 });
 
 it('fails a check for absence if the row is written and packed just before the commit', async () => {
@@ -132,7 +179,9 @@ it('fails a check for absence if the row is written and packed just before the c
       return store.commit(commit);
     },
   });
-  expect((await node(racing).commit({ checks: [{ key, revision: null }], writes: [put(key)] })).ok).toBe(false);
+  expect((await node(racing).commit({ checks: [{ key, revision: null }], writes: [put(key)] })).ok).toBe(
+    false,
+  );
 });
 
 it('takes the largest commit of deletions that the writer makes', async () => {
@@ -146,11 +195,17 @@ it('takes the largest commit of deletions that the writer makes', async () => {
 it('pages and counts a long thread across thousands of tombstones', async () => {
   const { store, visit, node } = await bareGroup(6_000);
   const reply = (seq: number) => threadKeys.answer(id, 1, seq);
-  await writeAll(store, times(8_000, (seq) => put(reply(seq))));
+  await writeAll(
+    store,
+    times(8_000, (seq) => put(reply(seq))),
+  );
   await visit();
   const [own, all] = [node(), threadKeys.answers(id, 1, 0, 9_000)];
   expect(await own.count(all)).toBe(8_000);
-  await writeAll(own, times(4_000, (i) => remove(reply(i + 1))));
+  await writeAll(
+    own,
+    times(4_000, (i) => remove(reply(i + 1))),
+  );
   for (let i = 0; i < 2; i += 1) {
     expect(await own.count(all)).toBe(4_000);
     expect(await partsIn(own, { ...all, limit: 3 }, 4)).toEqual([1, 4_002, 4_003]);
@@ -163,8 +218,14 @@ it('pages and counts a long thread across thousands of tombstones', async () => 
 
 it('opens one block for the messages of a file, and one for a page of many reactions', async () => {
   const { store, contents, visit, node } = await bareGroup(4 * packSize);
-  await writeAll(store, times(80, (i) => put(keys.messageOfFile(id, `file${(37 * i) % 80}`, 100 * i))));
-  await writeAll(store, times(5_000, (order) => put(keys.reaction(id, 7, '👍', order, 'ann'))));
+  await writeAll(
+    store,
+    times(80, (i) => put(keys.messageOfFile(id, `file${(37 * i) % 80}`, 100 * i))),
+  );
+  await writeAll(
+    store,
+    times(5_000, (order) => put(keys.reaction(id, 7, '👍', order, 'ann'))),
+  );
   await visit();
   const reads = vi.spyOn(contents, 'read');
   expect(await partsIn(node(), keys.messagesOfFile(id, 'file40'), 4)).toEqual([4_000]);
@@ -176,7 +237,8 @@ it('leaves in the store what a pack has no room for, and does not rewrite the fu
   const { store, visit, node } = await bareGroup(2 * packSize + 1);
   const value = Buffer.alloc(60_000);
   for (const seq of [1, packSize + 1, 2 * packSize + 1])
-    for (let i = 0; i < (seq > 2 * packSize ? 10 : 220); i += 1) await writeAll(store, [put(keys.version(id, seq, i), value)]);
+    for (let i = 0; i < (seq > 2 * packSize ? 10 : 220); i += 1)
+      await writeAll(store, [put(keys.version(id, seq, i), value)]);
   await visit();
   const packs = await readPacks(store, id);
   await visit();
@@ -186,8 +248,12 @@ it('leaves in the store what a pack has no room for, and does not rewrite the fu
 
 it('puts blocks into the file that the index has no room for', async () => {
   const { store, visit, node } = await bareGroup(packSize);
-  await writeAll(store, times(packSize, (root) => put(threadKeys.thread(id, root), randomBytes(32))));
-  const values = async () => (await readRange(node(), threadKeys.threads(id, 0, 9_000))).map(({ value }) => value.join());
+  await writeAll(
+    store,
+    times(packSize, (root) => put(threadKeys.thread(id, root), randomBytes(32))),
+  );
+  const values = async () =>
+    (await readRange(node(), threadKeys.threads(id, 0, 9_000))).map(({ value }) => value.join());
   const before = await values();
   await visit();
   expect([await values(), await sideRowsInStore(store)]).toEqual([before, 0]);
@@ -205,6 +271,8 @@ it('goes on packing behind a pack whose file is missing', async () => {
 it('keeps the bytes of values that MessagePack would write differently', () => {
   for (const hex of ['9201cd0001', '9201a4efbbbf61', '9201cb3fb999999999999a', '01', '']) {
     const rows = [{ suffix: '\x02a\0', revision: 7, value: Buffer.from(hex, 'hex') }];
-    expect(decodeSideBlock(encodeSideBlock(rows)).map(({ value }) => Buffer.from(value).toString('hex'))).toEqual([hex]);
+    expect(
+      decodeSideBlock(encodeSideBlock(rows)).map(({ value }) => Buffer.from(value).toString('hex')),
+    ).toEqual([hex]);
   }
 });

@@ -25,7 +25,8 @@ export function times<T>(count: number, make: (number: number) => T): T[] {
 }
 
 export async function writeAll(store: Store, writes: readonly Write[]): Promise<void> {
-  for (let at = 0; at < writes.length; at += 500) await store.commit({ checks: [], writes: writes.slice(at, at + 500) });
+  for (let at = 0; at < writes.length; at += 500)
+    await store.commit({ checks: [], writes: writes.slice(at, at + 500) });
 }
 
 /** Number of side rows and tombstones that the store itself has of a conversation. */
@@ -39,7 +40,10 @@ export async function sideRowsInStore(store: Store, id = groupId): Promise<numbe
 export async function bareGroup(messages: number) {
   const [store, contents] = [new MemoryStore(), new MemoryContents()];
   await raiseSchema(store);
-  await writeAll(store, [put(keys.group(groupId)), ...times(messages, (seq) => put(keys.message(groupId, seq)))]);
+  await writeAll(store, [
+    put(keys.group(groupId)),
+    ...times(messages, (seq) => put(keys.message(groupId, seq))),
+  ]);
   const visit = async (wanted = messages, own: Store = store): Promise<boolean> => {
     const shared = { store: own, files: new PackFiles(contents), rest: async () => Promise.resolve() };
     const writer = new PackWriter({ ...shared, contents, now: () => 0, random: randomBytes });

@@ -50,7 +50,9 @@ export async function openPorts(chat: () => Chat, options: PortOptions = {}): Pr
   const grpc = new GrpcServer(all, base, log, addresses);
   const web = new WebServer(all, {} as WebFiles, base, log, logger, addresses, certificates);
   const close = (grace: number) => Promise.all([grpc.close(grace), web.close(grace)]);
-  onTestFinished(async () => void (await close(0)));
+  onTestFinished(async () => {
+    await close(0);
+  });
   return {
     address: `127.0.0.1:${await grpc.listen('127.0.0.1', 0)}`,
     webAddress: `${certificates ? 'https' : 'http'}://127.0.0.1:${await web.listen('127.0.0.1', 0)}`,

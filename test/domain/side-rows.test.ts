@@ -184,6 +184,24 @@ it('fails a check for absence if the row is written and packed just before the c
   );
 });
 
+it('reads one snapshot although a range tombstone is folded in meanwhile', async () => {
+  for (let step = 1; step <= 4; step += 1) {
+    const { store, visit, node } = await bareGroup(4);
+    await writeAll(store, [put(keys.version(id, 1, 0))]);
+    await visit();
+    await writeAll(node(), [{ type: 'deleteRange', ...keys.versions(id, 1) }]);
+    let reads = 0;
+    const racing = storeOver(store, {
+      read: async (requests, options) => {
+        reads += 1;
+        if (reads === step) await visit();
+        return store.read(requests, options);
+      },
+    });
+    expect(await partsIn(node(racing), keys.versions(id, 1), 3)).toEqual([]);
+  }
+});
+
 it('takes the largest commit of deletions that the writer makes', async () => {
   const { visit, node } = await bareGroup(512);
   await visit();

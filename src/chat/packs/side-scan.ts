@@ -1,7 +1,7 @@
 // Finds the side rows and tombstones that the store has beside old messages.
+import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { threadRecords } from '../records/thread-records.js';
 import { latestFirst } from '../store-keys/keys.js';
 import { threadKeys } from '../store-keys/thread-keys.js';

@@ -15,6 +15,8 @@ it('offers to load the page again when there is a node that its policy does not 
   const { page } = ann;
   // As if the node had not known the other one yet when the page was loaded: the page, and its question about it.
   let before = 2;
+  // A page that the test supplies has no address, so Chromium takes it for a public one.
+  ann.foreseen = /WebSocket.*LOCAL_NETWORK_ACCESS/;
   await page.route(`${own}/`, async (route) => {
     const response = await route.fetch();
     const headers = response.headers();

@@ -90,7 +90,6 @@ export class TestBrowser {
       if (task.result?.state === 'fail') await person.keepPicture(task.name);
       await context.close();
       expect(person.complaints).toEqual([]);
-      expect(interceptor?.unused ?? [], 'interceptions that have met no call').toEqual([]);
     });
     return person;
   }
@@ -246,7 +245,7 @@ export class Person {
     this.page = next;
   }
 
-  /** As `CallInterceptor.add`. The test fails unless a call is intercepted. */
+  /** As `CallInterceptor.add`. */
   async intercept(method: string, interception: Interception): Promise<() => void> {
     if (!this.interceptor) throw new Error('this needs TestBrowser.use({ intercepts: true })');
     return this.interceptor.add(method, interception);

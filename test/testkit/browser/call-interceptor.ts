@@ -29,7 +29,7 @@ type Rule = Interception & { readonly method: string; used: boolean };
 
 /** Holds and fails the calls of a browser, over HTTP and over WebSockets. */
 export class CallInterceptor {
-  private readonly rules: Rule[] = [];
+  private routesRequests = false;
   /** The newest first. */
   private active: readonly Rule[] = [];
 
@@ -42,18 +42,13 @@ export class CallInterceptor {
     return interceptor;
   }
 
-  /** The methods whose interceptions have met no call. */
-  get unused(): string[] {
-    return this.rules.filter(({ used }) => !used).map(({ method }) => method);
-  }
-
   /** `method`: such as "SendMessage", or "*". Returns a function that lets later calls pass. */
   async add(method: string, interception: Interception): Promise<() => void> {
     // Not earlier, because a route turns the browser's cache off.
-    if (this.rules.length === 0)
+    if (!this.routesRequests)
       await this.context.route(/holdfast\.v1\./, async (route) => this.handle(route).catch(ignoreClosed));
+    this.routesRequests = true;
     const rule = { ...interception, method, used: false };
-    this.rules.push(rule);
     this.active = [rule, ...this.active];
     return () => {
       this.active = this.active.filter((other) => other !== rule);

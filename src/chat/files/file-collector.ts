@@ -5,11 +5,13 @@ import type { Entry, Key } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
+import { isGroupId, isId } from '../context/ids.js';
 import { records } from '../records/records.js';
 import { applied } from '../store-access/optimistic.js';
-import { readAll, readRange } from '../store-access/read-all.js';
+import { readRange } from '../store-access/read-all.js';
 import { keys } from '../store-keys/keys.js';
 import type { FileQuota } from './file-quota.js';
+import { FileUses } from './file-uses.js';
 import { isPicture } from './shown-pictures.js';
 
 const hour = 3_600_000;
@@ -49,8 +51,10 @@ export class FileCollector {
     let deleted = 0;
     const now = this.context.elapsed();
     const found = new Map<string, { revision: number; since: number }>();
+    const uses = new FileUses(this.context);
     for await (const files of this.pages()) {
-      for (const file of await this.unusedOf(files)) {
+      for (const file of files) {
+        if (this.closed || !(await this.isUnused(file, uses))) continue;
         const revision = rowsOf(file, 'i')[0]?.revision ?? 0;
         const before = this.seen.get(file.id);
         const since = before?.revision === revision ? before.since : now;
@@ -85,30 +89,17 @@ export class FileCollector {
     }
   }
 
-  private async unusedOf(files: readonly FileRows[]): Promise<readonly FileRows[]> {
-    const now = confirmedTime(this.context);
-    const unused: FileRows[] = [];
-    const doubtful: { readonly file: FileRows; readonly conversationId: string }[] = [];
-    for (const file of files) {
-      const record = fileIn(file);
-      if (!record) continue;
-      const { useTime, createTime } = record;
-      if (useTime === 0 && now - createTime < unsentFor) continue;
-      const uses = rowsOf(file, 'u').map(({ key }) => String(decodeKey(key)[3]));
-      if (uses.length === 0) unused.push(file);
-      for (const conversationId of uses) doubtful.push({ file, conversationId });
+  private async isUnused(file: FileRows, uses: FileUses): Promise<boolean> {
+    const record = fileIn(file);
+    if (!record) return false;
+    if (record.useTime === 0 && confirmedTime(this.context) - record.createTime < unsentFor) return false;
+    for (const { key } of rowsOf(file, 'u')) {
+      const user = String(decodeKey(key)[3]);
+      const isConversation = isId(user) || isGroupId(user);
+      if (isConversation && (await uses.mayHave(user, file.id))) return false;
+      if (await isPicture(this.context.store, user, file.id)) return false;
     }
-    const found = await readAll(
-      this.context.store,
-      doubtful.map(({ file, conversationId }) => ({
-        ...keys.messagesOfFile(conversationId, file.id),
-        limit: 1,
-      })),
-    );
-    const used = new Set(doubtful.flatMap(({ file }, i) => ((found[i]?.length ?? 0) > 0 ? [file] : [])));
-    for (const { file, conversationId } of doubtful)
-      if (!used.has(file) && (await isPicture(this.context.store, conversationId, file.id))) used.add(file);
-    return [...unused, ...new Set(doubtful.flatMap(({ file }) => (used.has(file) ? [] : [file])))];
+    return true;
   }
 
   private async delete(file: FileRows): Promise<boolean> {

@@ -13,11 +13,13 @@ import {
   firstIn,
   messageSeries,
   packKeys,
+  packOf,
   senderSeries,
 } from '../../chat/packs/pack-keys.js';
-import { isPackKey, packOf } from '../../chat/packs/pack-keys.js';
 import { packFileOf, packRecords } from '../../chat/packs/pack-records.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';
+import { withoutFile } from '../../chat/packs/side-index.js';
+import { latin1 } from '../../chat/packs/side-keys.js';
 import { records } from '../../chat/records/records.js';
 import type { MessageRecord } from '../../chat/records/records.js';
 import { noSenders, senderBlock, withAside, withSender } from '../../chat/records/sender-blocks.js';
@@ -41,13 +43,15 @@ export type LostPack = { readonly conversationId: string; readonly first: number
 /** A store at one moment, with its files and packs. */
 export type Data = { readonly moment: Moment; readonly blobs: Pick<BlobStore, 'read'> };
 
+/** What other rows say about the messages of a conversation, by their numbers. */
+type Traces = ReadonlyMap<number, Partial<MessageRecord>>;
+
 /** A view of the data in which all packs can be read. `lost`: in the order of their messages. */
 export async function replaceLostPacks(data: Data, lost: readonly LostPack[]): Promise<Data> {
   if (lost.length === 0) return data;
   const rows = new Map<string, Uint8Array>();
   const files = new Map<string | undefined, Buffer>();
-  const replace = (entry: Entry): Entry =>
-    isPackKey(entry.key) ? { ...entry, value: rows.get(entry.key.join()) ?? entry.value } : entry;
+  const replace = (entry: Entry): Entry => ({ ...entry, value: rows.get(latin1(entry.key)) ?? entry.value });
   const view: Data = {
     moment: {
       count: async (range) => data.moment.count(range),
@@ -64,20 +68,27 @@ export async function replaceLostPacks(data: Data, lost: readonly LostPack[]): P
       },
     },
   };
-  for (const pack of lost) {
+  for (const { conversationId, first } of lost) {
+    const key = packKeys.index(conversationId, 'seq', packOf(messageSeries, first));
+    const [[index] = []] = (await data.moment.read([{ key }])).results;
+    if (index) rows.set(latin1(key), withoutFile(index.value));
+  }
+  let traces: Traces = new Map();
+  for (const [i, pack] of lost.entries()) {
     const { conversationId, first, last } = pack;
-    const { bytes, ...content } = await encodePack(pack, await placeholders(view, pack, lost));
+    if (conversationId !== lost[i - 1]?.conversationId) traces = await readTraces(view, conversationId);
+    const { bytes, ...content } = await encodePack(pack, await placeholders(view, pack, lost, traces));
     const fileId = randomBytes(16).toString('base64url');
     files.set(fileId, bytes);
     rows.set(
-      packKeys.pack(conversationId, packOf(messageSeries, first)).join(),
+      latin1(packKeys.pack(conversationId, packOf(messageSeries, first))),
       packRecords.pack.encode({ ...content, last, fileId, restored: true }),
     );
   }
   return view;
 }
 
-async function placeholders(view: Data, pack: LostPack, lost: readonly LostPack[]): Promise<MessageRecord[]> {
+async function placeholders(view: Data, pack: LostPack, lost: readonly LostPack[], traces: Traces): Promise<MessageRecord[]> {
   const { conversationId: id, first, last } = pack;
   const store = new MomentReader(view.moment, wait, 500);
   const log = new PackedReader(view.moment, new PackFiles(view.blobs));
@@ -88,7 +99,6 @@ async function placeholders(view: Data, pack: LostPack, lost: readonly LostPack[
   for await (const entry of store.entries(messageRange(id, first, end))) known.push(decodeMessage(entry));
   const after = await readMessage(log, id, end);
   if (after) known.push(after);
-  const traces = await readTraces(store, pack);
   let previous = first > 1 ? (await readMessage(log, id, first - 1))?.record : undefined;
   const messages: MessageRecord[] = [];
   for (let seq = first; seq <= last; seq += 1) {
@@ -122,19 +132,16 @@ function directSender(
   return sent < due ? { sender: 0, ordinal: sent + 1 } : { sender: 1, ordinal: seq - sent };
 }
 
-/** What other rows say about the lost messages, by their numbers. */
-async function readTraces(
-  store: MomentReader,
-  { conversationId: id, first, last }: LostPack,
-): Promise<ReadonlyMap<number, Partial<MessageRecord>>> {
+async function readTraces({ moment, blobs }: Data, id: string): Promise<Traces> {
+  const store = new MomentReader(moment, wait, 1_000, new PackFiles(blobs));
   const traces = new Map<number, Partial<MessageRecord>>();
-  for await (const { key } of store.entries({ start: keys.kept(id, first), end: keys.kept(id, last + 1) }))
+  for await (const { key } of store.entries(keys.allKept(id)))
     traces.set(Number(decodeKey(key)[3]), { text: null, appended: 0 });
-  for await (const { key, value } of store.entries(threadKeys.threads(id, first, last + 1)))
+  for await (const { key, value } of store.entries(threadKeys.threads(id, 0, Number.MAX_SAFE_INTEGER)))
     if (records.thread.decode(value).titled) traces.set(Number(decodeKey(key)[3]), { title: lostTitle });
   for await (const { key, value } of store.entries(rangeOf(['c', id, 'tr']))) {
     const [thread = 0, seq = 0] = decodeKey(key).slice(3).map(Number);
-    if (seq >= first && seq <= last) traces.set(seq, { thread, sender: records.answer.decode(value).sender });
+    traces.set(seq, { thread, sender: records.answer.decode(value).sender });
   }
   return traces;
 }

@@ -30,7 +30,8 @@ import { withNodeStore } from '../run-briefly.js';
 import { carryOver } from './carry-over.js';
 import { copyBlobs } from './inventory.js';
 import type { Inventory, MissingFile } from './inventory.js';
-import type { Data } from './lost-packs.js';
+import type { Data, LostPack } from './lost-packs.js';
+import { repairLostRows } from './lost-rows.js';
 import type { NewNode, NodeConfig } from './new-node.js';
 import { incarnationOf } from './survivors.js';
 
@@ -41,6 +42,7 @@ export type StagingOptions = {
   readonly env: Environment;
   readonly withoutSessions: boolean;
   readonly keptUntil: number;
+  readonly lostPacks: readonly LostPack[];
   readonly note: (line: string) => void;
 };
 
@@ -95,6 +97,7 @@ export class StagedNode {
         checked,
         withoutSessions,
         finish: async () => {
+          await repairLostRows(store, blobs, options.lostPacks);
           await carryOver(data.moment, store, incarnation);
           await recordRewind(store, {
             keptUntil,

@@ -81,7 +81,8 @@ export class PackTwins {
 
   async pack(commits = Infinity): Promise<void> {
     this.commitsLeft = commits;
-    await this.packed.chat.packer.survey().catch((error: unknown) => {
+    const { packer, rowMerger } = this.packed.chat;
+    await packer.survey().then(() => rowMerger.round()).catch((error: unknown) => {
       if (error !== interruption) throw error;
     });
     this.commitsLeft = Infinity;

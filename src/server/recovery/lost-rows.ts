@@ -1,0 +1,114 @@
+// A lost pack takes the rows beside its messages with it, except for those that the store has. What is left must agree
+// with itself again: counts would be wrong otherwise, and no import would accept an export.
+import { nothingDone } from '../../chat/commits/messages/message-commit-builder.js';
+import { decodeMessage } from '../../chat/message-log/message-log.js';
+import type { StoredMessage } from '../../chat/message-log/message-log.js';
+import { PackFiles } from '../../chat/packs/pack-files.js';
+import { PackedStore } from '../../chat/packs/packed-store.js';
+import { fileWrites } from '../../chat/records/attached-file.js';
+import { records } from '../../chat/records/records.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRange } from '../../chat/store-access/read-all.js';
+import { annotationRange, keys, messageRange, reactedRange } from '../../chat/store-keys/keys.js';
+import { kindOf } from '../../data/backup/backup-kind.js';
+import { MomentReader } from '../../data/store-io/moment-reader.js';
+import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { KeyRange, Store, Write } from '../../storage/kv/store.js';
+import { wait } from '../backup/export-import.js';
+import type { LostPack } from './lost-packs.js';
+import { replyWrites, threadWrites } from './lost-threads.js';
+import { put, readGrouped, replacing } from './row-repair.js';
+
+const lostVersion = '(This earlier text was lost with its server.)';
+const writesPerCommit = 200;
+
+/** `restored`: has the result of `replaceLostPacks`, and no server uses it yet. Idempotent. Throws StoreError. */
+export async function repairLostRows(
+  restored: Store,
+  blobs: Pick<BlobStore, 'read'>,
+  lost: readonly LostPack[],
+): Promise<void> {
+  if (lost.length === 0) return;
+  const store = new PackedStore(restored, new PackFiles(blobs));
+  const commit = async (writes: readonly Write[]): Promise<void> => {
+    for (let at = 0; at < writes.length; at += writesPerCommit)
+      await store.commit({ reserve: true, checks: [], writes: writes.slice(at, at + writesPerCommit) });
+  };
+  for (const pack of lost) {
+    const { conversationId: id, first, last } = pack;
+    const all = (await readRange(store, messageRange(id, first, last + 1))).map(decodeMessage);
+    const messages = all.filter(({ record }) => record.text !== null);
+    await commit(await changeWrites(store, pack, messages));
+    await commit(await reactedWrites(store, pack));
+    await commit(await replyWrites(store, id, messages));
+  }
+  const lostSeqs = new Map(lost.map(({ conversationId, first }) => [conversationId, first]));
+  for (const id of lostSeqs.keys()) await commit(await threadWrites(store, id));
+  for await (const write of uploadWrites(store, lostSeqs)) await commit([write]);
+}
+
+/** The rows of one kind for all messages of a pack. */
+function spanOf({ conversationId: id, first, last }: LostPack, rangeOf: (id: string, seq: number) => KeyRange): KeyRange {
+  return { start: rangeOf(id, first).start, end: rangeOf(id, last).end };
+}
+
+/** Counts the reactions that are left, and fills in earlier texts, marks of pins and lists of files. */
+async function changeWrites(store: Store, pack: LostPack, messages: readonly StoredMessage[]): Promise<Write[]> {
+  const { conversationId: id, first, last } = pack;
+  const annotations = await readGrouped(store, annotationRange(id, first, last + 1));
+  const reactions = await readGrouped(store, spanOf(pack, keys.reactions));
+  const texts = await readGrouped(store, spanOf(pack, keys.versions));
+  const pins = (await readRecord(store, keys.pins(id), records.pins))?.record.seqs ?? [];
+  return messages.flatMap(({ seq, record }) => {
+    const stored = annotations.get(seq) ?? [];
+    const before = stored[0] ? records.annotation.decode(stored[0].value) : nothingDone;
+    const given = (reactions.get(seq) ?? []).map(({ key }) => String(decodeKey(key)[4]));
+    const numbers = (texts.get(seq) ?? []).map(({ key }) => Number(decodeKey(key)[4]));
+    const versions = Math.max(before.versions, ...numbers, Number(record.editTime > 0));
+    const fileIds = record.files.map(([fileId]) => fileId);
+    const pinned = pins.includes(seq);
+    const hasExtras = record.replyTo > 0 || record.forwardedFrom !== null || fileIds.length > 0;
+    if (stored.length + given.length + versions === 0 && !pinned && !hasExtras) return [];
+    const emojis = [...new Set([...before.emojis, ...given])].filter((emoji) => given.includes(emoji));
+    const counts = emojis.map((emoji) => given.filter((one) => one === emoji).length);
+    const annotation = records.annotation.encode({ ...before, versions, pinned, emojis, counts });
+    const writes = replacing(stored, [put(keys.annotation(id, seq), annotation)]);
+    const placeholder = records.version.encode({ text: lostVersion, time: record.createTime });
+    for (let number = 1; number <= versions; number += 1)
+      if (!numbers.includes(number)) writes.push(put(keys.version(id, seq, number), placeholder));
+    return fileIds.length > 0 ? [...writes, ...fileWrites(id, seq, fileIds)] : writes;
+  });
+}
+
+/** Makes the index of reactions by account agree with the reactions. A deleted account has no index in a group. */
+async function reactedWrites(store: Store, pack: LostPack): Promise<Write[]> {
+  const { conversationId: id, first, last } = pack;
+  const pair = (await readRecord(store, keys.info(id), records.info))?.record.memberIds;
+  const members = (await readRange(store, keys.members(id))).map(({ value }) => records.member.decode(value).accountId);
+  const reactions = (await readRange(store, spanOf(pack, keys.reactions))).map(({ key }) => decodeKey(key));
+  const writes: Write[] = [];
+  for (const accountId of pair ?? members) {
+    const wanted = reactions
+      .filter((parts) => parts[6] === accountId)
+      .map(([, , , seq, emoji, order]) =>
+        put(keys.reacted(id, accountId, Number(seq), String(emoji)), records.reacted.encode({ order: Number(order) })),
+      );
+    writes.push(...replacing(await readRange(store, reactedRange(id, accountId, first, last + 1)), wanted));
+  }
+  return writes;
+}
+
+/**
+ * An upload without a message may have had a lost one, perhaps under a legal hold, so the collector must not delete it.
+ * `lostSeqs`: the number of one lost message, by conversation.
+ */
+async function* uploadWrites(store: Store, lostSeqs: ReadonlyMap<string, number>): AsyncGenerator<Write> {
+  for await (const { key } of new MomentReader(store, wait, 500).entries(keys.files())) {
+    const [, fileId = '', , id = ''] = decodeKey(key).map(String);
+    const seq = lostSeqs.get(id);
+    if (seq === undefined || kindOf(key)?.record !== records.fileUse) continue;
+    const { results } = await store.read([{ ...keys.messagesOfFile(id, fileId), limit: 1 }]);
+    if (results.flat().length === 0) yield put(keys.messageOfFile(id, fileId, seq), records.messageOfFile.encode({ seq }));
+  }
+}

@@ -1,7 +1,7 @@
 // A lost pack takes the rows beside its messages with it, except for those that the store has. What is left must agree
 // with itself again: counts would be wrong otherwise, and no import would accept an export.
 import { nothingDone } from '../../chat/commits/messages/message-commit-builder.js';
-import { decodeMessage } from '../../chat/message-log/message-log.js';
+import { decodeMessage, putMessage } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
 import { PackedStore } from '../../chat/packs/packed-store.js';
@@ -21,6 +21,8 @@ import { replyWrites, threadWrites } from './lost-threads.js';
 import { put, readGrouped, replacing } from './row-repair.js';
 
 const lostVersion = '(This earlier text was lost with its server.)';
+/** The marks also count a message's edits, whose number is limited. */
+const lostEditMark = '-'.repeat(18);
 const writesPerCommit = 200;
 
 /** `restored`: has the result of `replaceLostPacks`, and no server uses it yet. Idempotent. Throws StoreError. */
@@ -65,18 +67,21 @@ async function changeWrites(store: Store, pack: LostPack, messages: readonly Sto
     const before = stored[0] ? records.annotation.decode(stored[0].value) : nothingDone;
     const given = (reactions.get(seq) ?? []).map(({ key }) => String(decodeKey(key)[4]));
     const numbers = (texts.get(seq) ?? []).map(({ key }) => Number(decodeKey(key)[4]));
-    const versions = Math.max(before.versions, ...numbers, Number(record.editTime > 0));
+    const versions = stored[0] ? before.versions : Math.max(...numbers, Number(record.editTime > 0));
+    const edits = stored[0] ? before.edits : Array<string>(versions).fill(lostEditMark);
     const fileIds = record.files.map(([fileId]) => fileId);
     const pinned = pins.includes(seq);
     const hasExtras = record.replyTo > 0 || record.forwardedFrom !== null || fileIds.length > 0;
     if (stored.length + given.length + versions === 0 && !pinned && !hasExtras) return [];
     const emojis = [...new Set([...before.emojis, ...given])].filter((emoji) => given.includes(emoji));
     const counts = emojis.map((emoji) => given.filter((one) => one === emoji).length);
-    const annotation = records.annotation.encode({ ...before, versions, pinned, emojis, counts });
+    const annotation = records.annotation.encode({ ...before, versions, edits, pinned, emojis, counts });
     const writes = replacing(stored, [put(keys.annotation(id, seq), annotation)]);
     const placeholder = records.version.encode({ text: lostVersion, time: record.createTime });
     for (let number = 1; number <= versions; number += 1)
       if (!numbers.includes(number)) writes.push(put(keys.version(id, seq, number), placeholder));
+    if (versions > 0 && record.editTime === 0)
+      writes.push(putMessage(id, seq, { ...record, editTime: record.createTime, appended: 0 }));
     return fileIds.length > 0 ? [...writes, ...fileWrites(id, seq, fileIds)] : writes;
   });
 }

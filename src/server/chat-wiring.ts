@@ -150,6 +150,7 @@ export class ChatWiring {
     const { backend } = this.parts;
     return {
       ...this.parts.config.packing,
+      packerStore: this.parts.gate()?.forPacker(),
       isMyTurn: () => backend.leads,
       isShort: async () => {
         const { space } = await backend.cluster.node();

@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { SessionReads } from '../../src/chat/auth/sessions/session-reads.js';
+import { allowPacking } from '../../src/chat/packs/packable-import.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
 import { keys } from '../../src/chat/store-keys/keys.js';
 import { ImportMarker } from '../../src/data/store-io/import-marker.js';
@@ -26,6 +27,18 @@ it('no job reads partial data, even before the feed has reported the restore', a
   await marker.put({ file: 'f', run: 'r', line: 1, state: 'done' });
   expect([await gate.count(keys.tasks()), gate.mayLackData]).toEqual([0, false]);
   expect(gate.rewind).toMatchObject({ keptUntil: 5 });
+});
+
+it('only the packer reads partial data, and only that of a large import', async () => {
+  const { store } = await storeInFolder();
+  const gate = new RestoreGate(store);
+  const forPacker = gate.forPacker();
+  await (await ImportMarker.read(store, noWait)).put({ file: 'f', run: 'r', line: 0, state: 'unfinished' });
+  expect(await importUnfinished(forPacker)).toBe(true);
+  await expect(forPacker.read([keys.tasks()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+  await allowPacking(store, 'f');
+  expect(await forPacker.count(keys.tasks())).toBe(0);
+  await expect(gate.read([keys.tasks()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
 });
 
 it('an account counts although it was deleted on another node', async () => {

@@ -13,6 +13,8 @@ import type { PackingOptions } from './packing-options.js';
 export type PacksOptions = PackingOptions & {
   /** Called with what all packs contain, at the start and when it changes. */
   readonly onTotals?: (totals: PackTotals) => void;
+  /** For the packer, if the chat's store refuses reads during an import. */
+  readonly packerStore?: Store | undefined;
 };
 
 /** Everything that one node does for packs (docs/development/decisions/packs.md). */
@@ -31,7 +33,7 @@ export class Packs {
   ) {
     const files = new PackFiles(contents, context.alone);
     this.store = new PackedStore(context.store, files);
-    this.packer = new Packer(context, contents, files, options);
+    this.packer = new Packer({ ...context, store: options.packerStore ?? context.store }, contents, files, options);
   }
 
   /** Call this once `take` gets the changes of the store. */

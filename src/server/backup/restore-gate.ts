@@ -1,3 +1,4 @@
+import { readImport } from '../../chat/packs/packable-import.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import { keys } from '../../chat/store-keys/keys.js';
 import type { Rewind } from '../../model/rewind.js';
@@ -39,6 +40,22 @@ export class RestoreGate implements Store {
   /** Whether a token that the store does not know may still arrive with a restore. */
   get mayLackData(): boolean {
     return this.state === 'partial' || (this.state === 'empty' && !this.hasHadAccount);
+  }
+
+  /** The same store, except that it shows a large import, which fits only if it is packed while it runs. */
+  forPacker(): Store {
+    let isPackable = false;
+    const source = async (): Promise<Store> => {
+      isPackable ||= this.state === 'partial' && (await readImport(this.store)) === 'packable';
+      return isPackable ? this.store : this;
+    };
+    return {
+      read: async (requests, options) => (await source()).read(requests, options),
+      count: async (range, options) => (await source()).count(range, options),
+      commit: (commit, options) => this.commit(commit, options),
+      changes: (after, options) => this.changes(after, options),
+      close: () => this.close(),
+    };
   }
 
   read(requests: readonly ReadRequest[], options?: ReadOptions): Promise<Snapshot> {

@@ -46,7 +46,11 @@ it('a snapshot reads as the backup file, passes a trial restore, and reads files
   const [ann] = [await register('ann'), await register('ben')];
   const { conversationId } = await say(chat, ann, 'ben', 'hello');
   await sendMany(chat, [ann], conversationId, 70);
+  const reaction = { conversationId, seq: 1, emoji: '👍' };
+  await chat.changes.react(ann, { ...reaction, remove: false });
   await chat.packer.survey();
+  // Leaves tombstones.
+  await chat.changes.react(ann, { ...reaction, remove: true });
   await source.addFile(300_000);
   const first = await source.write(target);
   expect((await objectPaths(target, first.name, 'content')).length).toBeGreaterThan(1);

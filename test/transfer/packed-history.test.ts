@@ -5,6 +5,7 @@ import { keys } from '../../src/chat/store-keys/keys.js';
 import { operator } from '../testkit/domain/admin.js';
 import { PackTwins, restoredCopy } from '../testkit/models/pack-twins.js';
 import { howOften } from '../testkit/runner/how-often.js';
+import { countSideRows } from '../testkit/store/packed-rows.js';
 
 const seeds = Array.from({ length: howOften(1, 8) }, (_, i) => i + 1);
 const timeout = 180_000;
@@ -17,6 +18,8 @@ it.each(seeds)(
     await twins.run(250);
     await twins.compare();
     await twins.pack();
+    const [plain, packed] = [await countSideRows(twins.plain.store), await countSideRows(twins.packed.store)];
+    expect(packed).toBeLessThan(plain / 5);
     await history.deleteAccount(false);
     await twins.restart(restoredCopy);
     await twins.compare();

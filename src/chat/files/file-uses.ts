@@ -28,8 +28,12 @@ export class FileUses {
       return results.flat().length > 0;
     } catch (err) {
       // A missing pack must hold up neither the other conversations nor retention, which runs afterwards.
-      if (!(err instanceof StoreError && (err.code === 'CORRUPT' || err.cause instanceof BlobError))) throw err;
-      logger.warn({ err, conversationId }, 'all files of a conversation stay, because its messages cannot be read');
+      if (!(err instanceof StoreError && (err.code === 'CORRUPT' || err.cause instanceof BlobError)))
+        throw err;
+      logger.warn(
+        { err, conversationId },
+        'all files of a conversation stay, because its messages cannot be read',
+      );
       this.unreadable.add(conversationId);
       return true;
     }
@@ -37,7 +41,7 @@ export class FileUses {
 
   private async readList(conversationId: string): Promise<Float64Array> {
     const fingerprints: number[] = [];
-    for (let range = keys.allFilesOfMessages(conversationId); ; ) {
+    for (let range = keys.allFilesOfMessages(conversationId); ;) {
       const [rows = []] = (await this.context.store.read([range])).results;
       for (const { value } of rows)
         fingerprints.push(...records.filesOfMessage.decode(value).fileIds.map(fingerprintOf));

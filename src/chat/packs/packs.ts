@@ -33,7 +33,12 @@ export class Packs {
   ) {
     const files = new PackFiles(contents, context.alone);
     this.store = new PackedStore(context.store, files);
-    this.packer = new Packer({ ...context, store: options.packerStore ?? context.store }, contents, files, options);
+    this.packer = new Packer(
+      { ...context, store: options.packerStore ?? context.store },
+      contents,
+      files,
+      options,
+    );
   }
 
   /** Call this once `take` gets the changes of the store. */

@@ -88,7 +88,12 @@ export async function replaceLostPacks(data: Data, lost: readonly LostPack[]): P
   return view;
 }
 
-async function placeholders(view: Data, pack: LostPack, lost: readonly LostPack[], traces: Traces): Promise<MessageRecord[]> {
+async function placeholders(
+  view: Data,
+  pack: LostPack,
+  lost: readonly LostPack[],
+  traces: Traces,
+): Promise<MessageRecord[]> {
   const { conversationId: id, first, last } = pack;
   const store = new MomentReader(view.moment, wait, 500);
   const log = new PackedReader(view.moment, new PackFiles(view.blobs));

@@ -51,12 +51,19 @@ export async function repairLostRows(
 }
 
 /** The rows of one kind for all messages of a pack. */
-function spanOf({ conversationId: id, first, last }: LostPack, rangeOf: (id: string, seq: number) => KeyRange): KeyRange {
+function spanOf(
+  { conversationId: id, first, last }: LostPack,
+  rangeOf: (id: string, seq: number) => KeyRange,
+): KeyRange {
   return { start: rangeOf(id, first).start, end: rangeOf(id, last).end };
 }
 
 /** Counts the reactions that are left, and fills in earlier texts, marks of pins and lists of files. */
-async function changeWrites(store: Store, pack: LostPack, messages: readonly StoredMessage[]): Promise<Write[]> {
+async function changeWrites(
+  store: Store,
+  pack: LostPack,
+  messages: readonly StoredMessage[],
+): Promise<Write[]> {
   const { conversationId: id, first, last } = pack;
   const annotations = await readGrouped(store, annotationRange(id, first, last + 1));
   const reactions = await readGrouped(store, spanOf(pack, keys.reactions));
@@ -90,14 +97,19 @@ async function changeWrites(store: Store, pack: LostPack, messages: readonly Sto
 async function reactedWrites(store: Store, pack: LostPack): Promise<Write[]> {
   const { conversationId: id, first, last } = pack;
   const pair = (await readRecord(store, keys.info(id), records.info))?.record.memberIds;
-  const members = (await readRange(store, keys.members(id))).map(({ value }) => records.member.decode(value).accountId);
+  const members = (await readRange(store, keys.members(id))).map(
+    ({ value }) => records.member.decode(value).accountId,
+  );
   const reactions = (await readRange(store, spanOf(pack, keys.reactions))).map(({ key }) => decodeKey(key));
   const writes: Write[] = [];
   for (const accountId of pair ?? members) {
     const wanted = reactions
       .filter((parts) => parts[6] === accountId)
       .map(([, , , seq, emoji, order]) =>
-        put(keys.reacted(id, accountId, Number(seq), String(emoji)), records.reacted.encode({ order: Number(order) })),
+        put(
+          keys.reacted(id, accountId, Number(seq), String(emoji)),
+          records.reacted.encode({ order: Number(order) }),
+        ),
       );
     writes.push(...replacing(await readRange(store, reactedRange(id, accountId, first, last + 1)), wanted));
   }
@@ -114,6 +126,7 @@ async function* uploadWrites(store: Store, lostSeqs: ReadonlyMap<string, number>
     const seq = lostSeqs.get(id);
     if (seq === undefined || kindOf(key)?.record !== records.fileUse) continue;
     const { results } = await store.read([{ ...keys.messagesOfFile(id, fileId), limit: 1 }]);
-    if (results.flat().length === 0) yield put(keys.messageOfFile(id, fileId, seq), records.messageOfFile.encode({ seq }));
+    if (results.flat().length === 0)
+      yield put(keys.messageOfFile(id, fileId, seq), records.messageOfFile.encode({ seq }));
   }
 }

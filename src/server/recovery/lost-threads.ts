@@ -13,11 +13,20 @@ import type { Entry, Store, Write } from '../../storage/kv/store.js';
 import { put, readGrouped, replacing } from './row-repair.js';
 
 /** The rows that are missing for the replies among these messages. */
-export async function replyWrites(store: Store, id: string, messages: readonly StoredMessage[]): Promise<Write[]> {
+export async function replyWrites(
+  store: Store,
+  id: string,
+  messages: readonly StoredMessage[],
+): Promise<Write[]> {
   const rows = messages
     .filter(({ record }) => record.thread > 0)
-    .map(({ seq, record }) => put(threadKeys.answer(id, record.thread, seq), records.answer.encode(replyOf(record))));
-  const found = await readAll(store, rows.map(({ key }) => ({ key })));
+    .map(({ seq, record }) =>
+      put(threadKeys.answer(id, record.thread, seq), records.answer.encode(replyOf(record))),
+    );
+  const found = await readAll(
+    store,
+    rows.map(({ key }) => ({ key })),
+  );
   return rows.filter((_, i) => found[i]?.length === 0);
 }
 
@@ -30,7 +39,10 @@ export async function threadWrites(store: Store, id: string): Promise<Write[]> {
   // Activities are in no file, so none is lost.
   const activities = (await readRange(store, threadKeys.activities(id, 0))).reverse();
   const turns = new Map(
-    activities.map(({ key, value }) => [records.activity.decode(value).root, latestFirst(Number(decodeKey(key)[3]))]),
+    activities.map(({ key, value }) => [
+      records.activity.decode(value).root,
+      latestFirst(Number(decodeKey(key)[3])),
+    ]),
   );
   const writes: Write[] = [];
   // In the order of turns, because a lost time becomes that of the turn before.
@@ -39,7 +51,12 @@ export async function threadWrites(store: Store, id: string): Promise<Write[]> {
     const stored = threads.get(root) ?? [];
     const before = stored[0]
       ? records.thread.decode(stored[0].value)
-      : { ...noReplies, seeded: true, time, titled: Boolean((await readMessage(store, id, root))?.record.title) };
+      : {
+          ...noReplies,
+          seeded: true,
+          time,
+          titled: Boolean((await readMessage(store, id, root))?.record.title),
+        };
     ({ time } = before);
     const thread = { ...withReplies(before, replies.get(root) ?? []), turn: turns.get(root) ?? 0 };
     if (thread.turn > 0 && thread.answers === 0 && !thread.titled) {
@@ -59,7 +76,10 @@ export async function threadWrites(store: Store, id: string): Promise<Write[]> {
 
 function withReplies(thread: ThreadRecord, rows: readonly Entry[]): ThreadRecord {
   if (rows.length === thread.answers) return thread;
-  const replies = rows.map(({ key, value }) => ({ seq: Number(decodeKey(key)[4]), ...records.answer.decode(value) }));
+  const replies = rows.map(({ key, value }) => ({
+    seq: Number(decodeKey(key)[4]),
+    ...records.answer.decode(value),
+  }));
   const tail = replies.slice(-tailLength);
   return {
     ...thread,

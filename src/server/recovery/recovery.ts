@@ -207,7 +207,11 @@ export class Recovery {
     const keptUntil = earlier?.keptUntil ?? survivors.source.position.lastWriteTime;
     const report = {
       ...planned,
-      missing_files: await staged.build(node, data, { ...options, keptUntil, lostPacks: inventory.lostMessages }),
+      missing_files: await staged.build(node, data, {
+        ...options,
+        keptUntil,
+        lostPacks: inventory.lostMessages,
+      }),
     };
     // A chunk is damaged before its end, or a survivor has gone.
     const agreed = new Set(planned.missing_files.map(({ id }) => id));

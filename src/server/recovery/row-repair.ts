@@ -20,7 +20,11 @@ export function replacing(stored: readonly Entry[], wanted: readonly Put[]): Wri
 }
 
 /** Rows of a conversation by a number in their keys. `part`: its position; by default it follows the kind. */
-export async function readGrouped(store: Pick<Store, 'read'>, range: KeyRange, part = 3): Promise<Map<number, Entry[]>> {
+export async function readGrouped(
+  store: Pick<Store, 'read'>,
+  range: KeyRange,
+  part = 3,
+): Promise<Map<number, Entry[]>> {
   const groups = new Map<number, Entry[]>();
   for (const row of await readRange(store, range)) {
     const number = Number(decodeKey(row.key)[part]);

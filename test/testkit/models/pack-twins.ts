@@ -4,6 +4,7 @@ import { Random } from '../../../robustness/random.js';
 import type { Chat } from '../../../src/chat/chat.js';
 import type { ChatOptions } from '../../../src/chat/create-chat.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
+import { decodeKey } from '../../../src/storage/kv/key-codec.js';
 import type { Moment } from '../../../src/storage/kv/moment.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { backupText, restoreText } from '../data/backup.js';
@@ -12,6 +13,7 @@ import { MemoryContents, packing } from '../domain/packs.js';
 import { directIndex } from '../domain/search-index.js';
 import { startChat } from '../domain/test-chat.js';
 import { MemoryStore } from '../store/memory-store.js';
+import { sideRows } from '../store/packed-rows.js';
 import { storeOver } from '../store/store-over.js';
 import { outcomeOf, publicReads } from './public-reads.js';
 import { RandomHistory } from './random-history.js';
@@ -82,9 +84,12 @@ export class PackTwins {
   async pack(commits = Infinity): Promise<void> {
     this.commitsLeft = commits;
     const { packer, rowMerger } = this.packed.chat;
-    await packer.survey().then(() => rowMerger.round()).catch((error: unknown) => {
-      if (error !== interruption) throw error;
-    });
+    await packer
+      .survey()
+      .then(() => rowMerger.round())
+      .catch((error: unknown) => {
+        if (error !== interruption) throw error;
+      });
     this.commitsLeft = Infinity;
   }
 
@@ -100,7 +105,7 @@ export class PackTwins {
     return outcomes[0]?.response;
   }
 
-  /** Compares the exports, and all that these people can read. */
+  /** Compares the exports, the rows beside messages, and all that these people can read. */
   async compare(people = this.history.people): Promise<void> {
     const { plain, packed, history } = this;
     for (const caller of people) {
@@ -108,6 +113,10 @@ export class PackTwins {
       for (const [name, outcome] of await publicReads(plain.chat, caller, history.rooms))
         expectEqual(`${name} for ${caller.username}`, found.get(name), outcome);
     }
+    const [found, expected] = [await sideRows(packed), await sideRows(plain)].map((rows) =>
+      rows.map(({ key, value }) => [...decodeKey(key), Buffer.from(value).toString('hex')].join(' ')),
+    );
+    expectEqual('rows', found, expected);
     const pageSize = this.random.pick([23, 500]);
     const linesOf = async ({ store, contents }: Data): Promise<string[]> =>
       bodyOf(await exportText(store, { contents, pageSize }));

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import type { ChatOptions } from '../../src/chat/create-chat.js';
 import { changesSince, logWrites, readLog } from '../../src/chat/message-log/change-log.js';
 import { records } from '../../src/chat/records/records.js';
 import { positionMerges } from '../../src/chat/row-merging/position-merges.js';
@@ -7,17 +9,17 @@ import { keys } from '../../src/chat/store-keys/keys.js';
 import { threadKeys } from '../../src/chat/store-keys/thread-keys.js';
 import { rangeOf } from '../../src/storage/kv/key-codec.js';
 import { bodyOf, exportText } from '../testkit/data/transfer.js';
-import { MemoryContents, newGroup, sendMany } from '../testkit/domain/packs.js';
+import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
 import { startChat, Subscriber } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { restoredCopy } from '../testkit/models/pack-twins.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 
-async function start(schema = 6) {
+async function start(schema = 6, options: ChatOptions = {}) {
   const store = new MemoryStore();
   await setSchema(store, schema);
-  const { chat, join } = await startChat({ store });
+  const { chat, join } = await startChat({ store, ...options });
   const [first, second] = [await join('ann'), await join('ben')];
   const id = await newGroup(chat, first, ['ben']);
   return { store, chat, id, ann: new ThreadCalls(chat, first, id), ben: new ThreadCalls(chat, second, id) };
@@ -64,6 +66,24 @@ it('merges positions once all nodes can read them, and changes nothing that peop
   await chat.groups.leave(ben.caller, id);
   await chat.groups.delete(ann.caller, id);
   expect(await rows()).toEqual([0, 0]);
+});
+
+it('merges by itself on a started node', async () => {
+  const { store, id, ann, ben } = await start(6, packing(new MemoryContents(), { interval: 20, poll: 20 }));
+  await readThreads(ann, ben);
+  await eventually('a row is merged', async () => (await store.count(threadKeys.allMergedPositions(ben.caller.accountId, id))) > 0);
+});
+
+it('counts the news of packed threads without any pack file', async () => {
+  const { store, chat, id, ann, ben } = await start(6, packing(new MemoryContents()));
+  await readThreads(ann, ben);
+  await sendMany(chat, [ann.caller], id, 300);
+  await ben.readConversation(355);
+  await chat.packer.survey();
+  await chat.rowMerger.round();
+  await ann.answer(5, 'late, @ben');
+  const other = await startChat({ store, ...packing(new MemoryContents()) });
+  expect(await new ThreadCalls(other.chat, ben.caller, id).news()).toEqual({ threadCount: 7, mentionCount: 1 });
 });
 
 it('keeps a position that moves during its merge', async () => {

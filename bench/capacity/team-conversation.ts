@@ -2,12 +2,12 @@ import { deepStrictEqual } from 'node:assert';
 import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { systemRandom } from '../../src/client/async/random.js';
-import { patiently } from '../testbed/fill.js';
 import { turn } from '../testbed/turn.js';
 import { wordAt } from '../testbed/words.js';
+import type { Pace } from './pace.js';
 
 /** Shares of all messages. `late`: of reactions and threads, those that concern a message of any age. */
-export const mix = { replies: 0.2, reacted: 0.2, mentions: 0.1, edits: 0.02, deletions: 0.002, late: 0.01 };
+export const mix = { replies: 0.2, reacted: 0.2, mentions: 0.1, edits: 0.02, deletions: 0.0001, late: 0.001 };
 const emojis = ['👍', '👍', '👍', '🎉', '👀', '😂'];
 
 export type Person = Caller & { readonly username: string };
@@ -22,6 +22,7 @@ export type TeamContext = {
   readonly clock: { now: number };
   readonly random: () => number;
   readonly tally: Tally;
+  readonly pace: Pace;
 };
 
 /** What a message should look like. */
@@ -107,7 +108,7 @@ export class TeamConversation {
   }
 
   private async send(sender: Person, root: Sent | undefined): Promise<Sent> {
-    const { chat, clock, random, tally } = this.context;
+    const { chat, clock, random, tally, pace } = this.context;
     const named = this.chance(mix.mentions)
       ? this.pick(this.members.filter((one) => one !== sender))
       : undefined;
@@ -121,8 +122,10 @@ export class TeamConversation {
       knownSeq: this.length,
       threadSeq: root?.seq ?? 0,
     };
-    clock.now += Math.floor(random() * 2_000);
-    const { seq } = await patiently(async () => chat.messages.send(sender, request));
+    const { seq } = await pace.run(async () => {
+      clock.now += Math.floor(random() * 2 * pace.gap);
+      return chat.messages.send(sender, request);
+    });
     const people = new Set([sender, named ?? sender]);
     if (named) tally.mentions += 1;
     if (root) {
@@ -135,7 +138,7 @@ export class TeamConversation {
   }
 
   private async change(message: Sent): Promise<void> {
-    const { chat, tally } = this.context;
+    const { chat, tally, pace } = this.context;
     const { id: conversationId } = this;
     if (this.chance(mix.edits)) {
       message.text = `${message.text.slice(0, -1)}!`;
@@ -145,7 +148,7 @@ export class TeamConversation {
         text: message.text,
         clientEditId: systemRandom.id(),
       };
-      await patiently(async () => chat.changes.edit(message.sender, request));
+      await pace.run(async () => chat.changes.edit(message.sender, request));
       tally.edits += 1;
     }
     if (!this.chance(mix.reacted)) return;
@@ -156,14 +159,14 @@ export class TeamConversation {
       if (reactors.has(person)) return;
       reactors.add(person);
       const request = { conversationId, seq, emoji: this.pick(emojis), remove: false };
-      await patiently(async () => chat.changes.react(person, request));
+      await pace.run(async () => chat.changes.react(person, request));
       tally.reactions += 1;
     } while (this.chance(1 / 3));
   }
 
   /** All followers read each thread. Every fourth one has a further reader. */
   private async read(roots: readonly Sent[]): Promise<void> {
-    const { chat, tally } = this.context;
+    const { chat, tally, pace } = this.context;
     const visitors = roots.map(() => (this.chance(0.25) ? this.pick(this.members) : undefined));
     await Promise.all(
       this.members.map(async (person) => {
@@ -171,7 +174,7 @@ export class TeamConversation {
           ({ people }, i) => people.has(person) || visitors[i] === person,
         )) {
           const request = { conversationId: this.id, threadSeq: seq, seq: readSeq };
-          await patiently(async () => chat.threads.markRead(person, request));
+          await pace.run(async () => chat.threads.markRead(person, request));
           tally['threads read'] += 1;
         }
       }),
@@ -180,9 +183,9 @@ export class TeamConversation {
 
   private async deleteOld(): Promise<void> {
     if (this.sample.length === 0) return;
-    const { chat, tally } = this.context;
+    const { chat, tally, pace } = this.context;
     const { seq, sender } = this.take(this.sample);
-    await patiently(async () =>
+    await pace.run(async () =>
       chat.messages.delete(sender, { conversationId: this.id, seqs: [seq], forEveryone: true }),
     );
     this.deleted.push(seq);

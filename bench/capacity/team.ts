@@ -4,6 +4,8 @@ import type { Store } from '../../src/storage/kv/store.js';
 import { Filler, patiently } from '../testbed/fill.js';
 import { numbers } from '../testbed/texts.js';
 import { turn } from '../testbed/turn.js';
+import { allAtOnce } from './pace.js';
+import type { Pace } from './pace.js';
 import { mix, TeamConversation } from './team-conversation.js';
 import type { Tally } from './team-conversation.js';
 
@@ -35,6 +37,7 @@ export class Team {
     store: Store,
     contents: BlobStore,
     private readonly shapes: readonly Shape[],
+    private readonly pace: Pace = allAtOnce,
   ) {
     const files = {
       contents,
@@ -80,7 +83,7 @@ export class Team {
       const id = isGroup
         ? await filler.createGroup(first, others)
         : (await chat.messages.send(first, hello)).conversationId;
-      const context = { chat, clock, tally, random: numbers(i + 1) };
+      const context = { chat, clock, tally, pace: this.pace, random: numbers(i + 1) };
       this.conversations.push(new TeamConversation(context, id, members, isGroup ? replyShare : 0));
     }
   }

@@ -11,6 +11,7 @@ import type { BlobStore } from '../../src/storage/blobs/blob-store.js';
 import { DiskBlobs } from '../../src/storage/blobs/disk-blobs.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import type { Store } from '../../src/storage/kv/store.js';
+import { allAtOnce, oneByOne } from '../capacity/pace.js';
 import { noRows, rowCensus } from '../capacity/row-census.js';
 import type { RowCount } from '../capacity/row-census.js';
 import { Team } from '../capacity/team.js';
@@ -20,6 +21,8 @@ import { Row } from '../report/row.js';
 import type { Size } from '../testbed/testbed.js';
 
 const periods = 10;
+/** The rows that stay of old messages: packs, their indexes, merged changes and merged positions. */
+const lastingKinds = ['clp', 'clr', 'cdm', 'utm'];
 const patient = { deadline: 600_000 };
 
 function times(count: number, members: number, steps: number): Shape[] {
@@ -73,7 +76,8 @@ export const capacity: Figure = {
       const blobs = await DiskBlobs.open(join(folder, 'files'));
       team = new Team(store, blobs, shapes[size]);
       await team.start();
-      return await measureGrowth(team, client, store, blobs);
+      const rows = await measureGrowth(team, client, store, blobs);
+      return [...rows, await measureUnbatched(client, blobs, size)];
     } finally {
       await team?.close();
       await member.stop();
@@ -134,6 +138,29 @@ async function measureGrowth(team: Team, client: EtcdClient, store: Store, blobs
     unpacked.note(`${name} in 100 messages`, (100 * count) / last.messages);
   files.note('messages that were read back and compared', await team.check());
   return [old, unpacked, files];
+}
+
+/** How much the shared commits flatter the figure: writes one pack in each of a few groups, with and without them. */
+async function measureUnbatched(client: EtcdClient, blobs: BlobStore, size: Size): Promise<Row> {
+  const groups = size === 'small' ? times(1, 8, 2) : times(4, 20, 9);
+  const bytes: number[] = [];
+  for (const pace of [oneByOne(), allAtOnce]) {
+    const store = await EtcdStore.open({ client, prefix: `${bytes.length}/` });
+    const team = new Team(store, blobs, groups, pace);
+    try {
+      await team.start();
+      await team.writePeriod();
+      await team.pack();
+      const kinds = await rowCensus(store);
+      const packed = team.messages - (kinds.get('cm')?.rows ?? 0);
+      bytes.push(lastingKinds.reduce((sum, kind) => sum + (kinds.get(kind)?.bytes ?? 0), 0) / packed);
+    } finally {
+      await team.close();
+    }
+  }
+  const row = new Row({ name: 'keys and values of an old message, one commit each', unit: 'bytes', floor: 'shared commits', aims: [] });
+  row.add(bytes[0] ?? NaN, bytes[1]);
+  return row;
 }
 
 async function compact(client: EtcdClient): Promise<DatabaseSize> {

@@ -1,4 +1,6 @@
 import { fileURLToPath } from 'node:url';
 
-/** The clone's folder. The benchmark runs compiled, in .setup/bench/js/bench. */
-export const root = fileURLToPath(new URL('../../../../', import.meta.url));
+/** The clone's folder. The benchmark runs from `.setup/bench/js/bench`, and its tests from the source. */
+export const root = fileURLToPath(
+  new URL(import.meta.url.endsWith('.ts') ? '../' : '../../../../', import.meta.url),
+);

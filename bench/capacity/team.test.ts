@@ -20,7 +20,8 @@ it("a team's old messages leave no rows of their own in the store", { timeout: 1
   const [first, last] = [await after(1), await after(2)];
   // The unpacked ends differ by chance. Left in the store, threads add about 270 rows, and reactions over 1,000.
   const grown = [...last].filter(
-    ([kind, { rows }]) => kind !== 'all' && rows - (first.get(kind) ?? noRows).rows > (kind === 'cd' ? 250 : 100),
+    ([kind, { rows }]) =>
+      kind !== 'all' && rows - (first.get(kind) ?? noRows).rows > (kind === 'cd' ? 250 : 100),
   );
   expect(grown).toEqual([]);
   expect(await team.check()).toBeGreaterThan(30);

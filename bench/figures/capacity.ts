@@ -158,7 +158,12 @@ async function measureUnbatched(client: EtcdClient, blobs: BlobStore, size: Size
       await team.close();
     }
   }
-  const row = new Row({ name: 'keys and values of an old message, one commit each', unit: 'bytes', floor: 'shared commits', aims: [] });
+  const row = new Row({
+    name: 'keys and values of an old message, one commit each',
+    unit: 'bytes',
+    floor: 'shared commits',
+    aims: [],
+  });
   row.add(bytes[0] ?? NaN, bytes[1]);
   return row;
 }

@@ -71,7 +71,10 @@ it('merges positions once all nodes can read them, and changes nothing that peop
 it('merges by itself on a started node', async () => {
   const { store, id, ann, ben } = await start(6, packing(new MemoryContents(), { interval: 20, poll: 20 }));
   await readThreads(ann, ben);
-  await eventually('a row is merged', async () => (await store.count(threadKeys.allMergedPositions(ben.caller.accountId, id))) > 0);
+  await eventually(
+    'a row is merged',
+    async () => (await store.count(threadKeys.allMergedPositions(ben.caller.accountId, id))) > 0,
+  );
 });
 
 it('counts the news of packed threads without any pack file', async () => {
@@ -83,7 +86,10 @@ it('counts the news of packed threads without any pack file', async () => {
   await chat.rowMerger.round();
   await ann.answer(5, 'late, @ben');
   const other = await startChat({ store, ...packing(new MemoryContents()) });
-  expect(await new ThreadCalls(other.chat, ben.caller, id).news()).toEqual({ threadCount: 7, mentionCount: 1 });
+  expect(await new ThreadCalls(other.chat, ben.caller, id).news()).toEqual({
+    threadCount: 7,
+    mentionCount: 1,
+  });
 });
 
 it('keeps a position that moves during its merge', async () => {

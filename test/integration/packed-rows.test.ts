@@ -119,7 +119,7 @@ it('a cluster packs during a large import, and responds like a server without pa
 
   const cluster = await TestCluster.start(3, { limits: noLimits, packing });
   await cluster.pagesKnowAll();
-  const store = await openStore(cluster.node(2).node.config);
+  const store = await openStore(readConfig(cluster.node(2).configPath, {}, cluster.node(2).id));
   onTestFinished(() => store.close());
   const allPacked = async (): Promise<unknown> =>
     eventually(

@@ -1,5 +1,4 @@
-// The index of followers by thread is always lost with a pack. The other rows of threads are lost only if the pack had
-// more of them than its index holds.
+// Rows of threads are lost with a pack if it had more of them than its index holds.
 import { readMessage } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { records } from '../../chat/records/records.js';

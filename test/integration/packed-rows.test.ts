@@ -60,7 +60,11 @@ class People {
 
 async function withMoment<T>(server: ServerProcess, use: (moment: Moment) => Promise<T>): Promise<T> {
   const moment = await openMoment(readConfig(server.configPath, {}, undefined));
-  return use(moment).finally(() => moment.close());
+  try {
+    return await use(moment);
+  } finally {
+    await moment.close();
+  }
 }
 
 let sent = 0;

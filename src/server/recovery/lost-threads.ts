@@ -36,7 +36,7 @@ export async function threadWrites(store: Store, id: string): Promise<Write[]> {
   const follows = await readGrouped(store, rangeOf(['c', id, 'tf']), 4);
   const followers = await readGrouped(store, threadKeys.allFollowers(id));
   // Activities are in no file, so none is lost.
-  const activities = (await readRange(store, threadKeys.activities(id, 0))).reverse();
+  const activities = [...(await readRange(store, threadKeys.activities(id, 0)))].reverse();
   const turns = new Map(
     activities.map(({ key, value }) => [
       records.activity.decode(value).root,

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import type { Chat } from '../../../src/chat/chat.js';
 import type { Page, PageRequest } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
@@ -55,8 +56,16 @@ class Reads {
     }
     for (const query of ['pump', 'has:file'])
       await this.pages(`search ${query}`, async ({ pageToken }) => {
-        const { hits, nextPageToken } = await chat.search.find(caller, { pageToken, pageSize: 50, query });
-        return { items: hits, nextPageToken };
+        // On a busy machine, a search responds before it has seen all messages.
+        for (;;) {
+          const { hits, nextPageToken, isCut, missingBefore } = await chat.search.find(caller, {
+            pageToken,
+            pageSize: 50,
+            query,
+          });
+          if (!isCut && missingBefore === 0) return { items: hits, nextPageToken };
+          await setImmediate();
+        }
       });
     await this.pages('own account file', async ({ pageToken }) => {
       const part = await chat.accountFiles.own(caller, pageToken);

@@ -13,8 +13,8 @@ import { startServer } from '../testbed/server.js';
 
 /** `single` and `cluster`: people in the organisation, which bound the search. */
 const plans = {
-  full: { single: 19_200, cluster: 4_800, steps: 4, seconds: 20 },
-  medium: { single: 9_600, cluster: 2_400, steps: 3, seconds: 10 },
+  full: { single: 19_200, cluster: 3_200, steps: 4, seconds: 20 },
+  medium: { single: 9_600, cluster: 1_200, steps: 2, seconds: 10 },
   small: { single: 200, cluster: 200, steps: 1, seconds: 4 },
 };
 

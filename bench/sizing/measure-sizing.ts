@@ -3,7 +3,8 @@ import { heldMemory } from '../../harness/process-tree.js';
 import { Row } from '../report/row.js';
 import type { Aim } from '../report/row.js';
 import { quantile } from '../report/statistics.js';
-import { coresBusy, cpuTimes } from '../testbed/cpu-time.js';
+import { cpuTimes } from '../testbed/cpu-time.js';
+import type { CpuTimes } from '../testbed/cpu-time.js';
 import { PeakMemory } from '../testbed/peak-memory.js';
 import { departmentSize, goal } from './mix.js';
 import { OpenLoad } from './open-load.js';
@@ -27,11 +28,13 @@ export async function measureSizing(
     const { people, notes, lost } = await search(load, members.length, service, plan);
     const name = `people with ${100 * goal.share} % delivered in ${goal.milliseconds} ms`;
     await load.resize(people);
-    const twice = await overload(load, service, plan);
+    const twice = await overload(load, 2, service, plan);
+    // The goal can fail long before the processors are full, and then twice the load shows no refusals.
+    const more = twice.refused ? undefined : await overload(load, 4, service, plan);
     return [
       rowOf(name, 'people', people, notes),
-      ...twice.rows,
-      rowOf('acknowledged and not delivered to all', 'messages', lost + twice.lost, {}, 0),
+      ...twice.rows, ...(more?.rows ?? []),
+      rowOf('acknowledged and not delivered to all', 'messages', lost + twice.lost + (more?.lost ?? 0), {}, 0),
     ];
   } finally {
     await load.resize(0);
@@ -53,7 +56,7 @@ async function search(load: OpenLoad, max: number, { pids }: Service, { steps, s
     await load.run(leadIn);
     const before = cpuTimes(pids);
     const tallies = await load.run(seconds);
-    const cores = coresBusy(before, cpuTimes(pids), 1_000 * seconds);
+    const cores = coresUsed(before, cpuTimes(pids), seconds);
     lost += await load.settle();
     const tally = Tally.sum(tallies);
     const text = `${describe(tally, seconds)}; cores: ${cores}; ${mebibytes(pids.map(heldMemory))} MiB`;
@@ -67,13 +70,14 @@ async function search(load: OpenLoad, max: number, { pids }: Service, { steps, s
   return { people: carried, notes, lost };
 }
 
-async function overload(load: OpenLoad, { pids }: Service, { seconds }: Plan) {
-  progress('twice the load, and back');
+async function overload(load: OpenLoad, factor: number, { pids }: Service, { seconds }: Plan) {
+  const name = `${factor} times the load`;
+  progress(`${name}, and back`);
   await load.run(leadIn);
   const memories = pids.map((pid) => PeakMemory.watch(pid));
   const before = cpuTimes(pids);
-  const during = await load.run(seconds, 2);
-  const cores = coresBusy(before, cpuTimes(pids), 1_000 * seconds);
+  const during = await load.run(seconds, factor);
+  const cores = coresUsed(before, cpuTimes(pids), seconds);
   const growth = mebibytes(memories.map((memory) => memory.end()));
   const after = await load.run(seconds);
   const lost = await load.settle();
@@ -81,15 +85,15 @@ async function overload(load: OpenLoad, { pids }: Service, { seconds }: Plan) {
   const half = Math.floor(seconds / 2);
   const recovery = recoveredAfter(after);
   const rows = [
-    rowOf('twice the load: calls refused', '%', (100 * all.refusals.length) / all.calls, {
+    rowOf(`${name}: calls refused`, '%', (100 * all.refusals.length) / all.calls, {
       'whole step': `${describe(all, seconds)}; cores: ${cores}`,
       'second half': describe(Tally.sum(during.slice(-half)), half),
     }),
-    ...percentileRow('twice the load: 99 % of refusals within', all.refusals),
-    ...percentileRow('twice the load: 99 % of accepted messages delivered within', all.deliveries),
-    rowOf('twice the load: growth of memory', 'MiB', growth, {}),
+    ...percentileRow(`${name}: 99 % of refusals within`, all.refusals),
+    ...percentileRow(`${name}: 99 % of accepted messages delivered within`, all.deliveries),
+    rowOf(`${name}: growth of memory`, 'MiB', growth, {}),
     rowOf(
-      recovery === undefined ? 'not recovered after' : 'recovered after',
+      `${name}: ${recovery === undefined ? 'not ' : ''}recovered after`,
       's',
       recovery ?? seconds,
       {
@@ -99,7 +103,7 @@ async function overload(load: OpenLoad, { pids }: Service, { seconds }: Plan) {
       half,
     ),
   ];
-  return { rows, lost };
+  return { rows, lost, refused: all.refusals.length > 0 };
 }
 
 function describe(tally: Tally, seconds: number): string {
@@ -116,6 +120,11 @@ function describe(tally: Tally, seconds: number): string {
     ...(failures.length > 0 ? [`${failures.length} failed (${[...new Set(failures)].join(', ')})`] : []),
     `generator's lag ${times(tally.lags)}`,
   ].join('; ');
+}
+
+function coresUsed(before: CpuTimes, after: CpuTimes, seconds: number): string {
+  const of = (part: keyof CpuTimes) => ((after[part] - before[part]) / seconds / 1_000).toFixed(2);
+  return `servers ${of('nodes')}, their child processes ${of('etcd')}, generator ${of('load')}`;
 }
 
 function percentileRow(name: string, times: readonly number[]): Row[] {

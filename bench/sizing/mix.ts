@@ -1,7 +1,7 @@
 // The busy hour that docs/admin/sizing.md states.
 
 /** What each connected person does in an hour. */
-export const hourly = { send: 30, typing: 60, markRead: 90, page: 30, presence: 30, reconnect: 2 } as const;
+export const hourly = { send: 60, typing: 120, markRead: 120, page: 60, presence: 30, reconnect: 4 } as const;
 export type Action = keyof typeof hourly;
 
 export const teamSize = 10;

@@ -16,7 +16,7 @@ const weights = Object.values(hourly);
 const perMillisecond = weights.reduce<number>((sum, count) => sum + count, 0) / 3_600_000;
 /** Milliseconds to wait for outstanding responses and deliveries, and for people to connect. */
 const settleTimeout = 30_000;
-const connectTimeout = 180_000;
+const connectTimeout = 120_000;
 
 type Sent = {
   readonly due: number;

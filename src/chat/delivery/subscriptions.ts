@@ -16,8 +16,8 @@ import type { SubscriptionDependencies, SubscriptionRegistry, SubscriptionStart 
 
 const maxCursors = 10_000;
 const maxStreams = 100;
-/** Maximum number of milliseconds between checks for due heartbeats. */
-const longestPause = 100;
+/** Maximum number of milliseconds between checks for due heartbeats. Those of one check share a quorum read. */
+const longestPause = 500;
 
 export class Subscriptions implements Delivery, SubscriptionRegistry {
   /** Open subscriptions with the time since which they are idle, in the order of their next heartbeats. */

@@ -228,7 +228,9 @@ export class PresenceTracker implements LiveSignals {
   ): Promise<void> {
     const isMeant = (id: string) => (to === undefined ? id !== accountId : to === '' || id === to);
     const others = isGroupId(conversationId) ? this.feed.liveMembers(conversationId, accountId) : [];
-    const blocking = await this.blocking(accountId, others.filter(isMeant));
+    const meant = others.filter(isMeant);
+    // Typing is too frequent to read a row for each member.
+    const blocking = await (body.type === 'typing' ? this.blocks.blocking(accountId, meant) : this.blocking(accountId, meant));
     this.feed.whisper(conversationId, (id) => isMeant(id) && !blocking.has(id), body);
   }
 

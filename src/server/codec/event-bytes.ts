@@ -12,6 +12,7 @@ const shared: ReadonlySet<EventBody['type']> = new Set([
   'messageChanged',
   'messageMarked',
   'threadChanged',
+  'typing',
 ]);
 
 /** Encoded events without their resume tokens. */

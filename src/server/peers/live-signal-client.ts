@@ -11,15 +11,17 @@ const mostTyping = 1_000;
 /** The same for signals of calls, and how many of them, each of up to 32 KiB, fit into one call. */
 const mostCalls = 256;
 const callsAtOnce = 4;
+/** Milliseconds in which further signals gather after a request, which costs more than many signals. Calls do not wait. */
+const pause = 500;
 
-type Waiting = { readonly present: Map<string, Present>; typing: Typing[]; calls: CallSignal[] };
+type Waiting = { readonly present: Map<string, Present>; typing: Typing[]; calls: CallSignal[]; endPause?: () => void };
 
 /**
  * Tells the other nodes who is online, typing or calling here. Signals that a node does not accept are lost,
  * which does no harm because they expire quickly.
  */
 export class LiveSignalClient {
-  /** Waiting signals by node id, for each node with a running call. */
+  /** Waiting signals by node id, for each node with a running request or its pause. */
   private readonly waiting = new Map<string, Waiting>();
 
   constructor(
@@ -35,6 +37,7 @@ export class LiveSignalClient {
       for (const one of share.present) waiting.present.set(one.accountId, one);
       waiting.typing = [...waiting.typing, ...share.typing].slice(-mostTyping);
       if (share.calls) waiting.calls = [...waiting.calls, ...share.calls].slice(-mostCalls);
+      if (waiting.calls.length > 0) waiting.endPause?.();
       if (busy) continue;
       this.waiting.set(id, waiting);
       void this.tell(id, node, waiting);
@@ -49,6 +52,11 @@ export class LiveSignalClient {
       waiting.typing = [];
       const calls = waiting.calls.splice(0, callsAtOnce);
       await this.calls.share(node, { present, typing, ...(calls.length > 0 && { calls }) });
+      if (waiting.calls.length > 0 || waiting.present.size >= most) continue;
+      await new Promise<void>((resolve) => {
+        waiting.endPause = resolve;
+        setTimeout(resolve, pause).unref();
+      });
     }
     this.waiting.delete(id);
   }

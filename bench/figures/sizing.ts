@@ -1,18 +1,15 @@
-// How many connected people a single server and five nodes carry, and what they do at twice that load.
+// How many connected people a single server carries, and what it does at twice that load.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import type { Figure } from '../figure.js';
-import { EtcdMembers } from '../floors/etcd-members.js';
 import { measureSizing, progress } from '../sizing/measure-sizing.js';
 import { fillOrganisation } from '../sizing/organisation.js';
-import { MeasuredCluster } from '../testbed/cluster.js';
 import { startServer } from '../testbed/server.js';
 
 /** `single` and `cluster`: people in the organisation, which bound the search. */
-const plans = {
+export const plans = {
   full: { single: 19_200, cluster: 3_200, steps: 4, seconds: 20 },
   medium: { single: 9_600, cluster: 1_200, steps: 2, seconds: 10 },
   small: { single: 200, cluster: 200, steps: 1, seconds: 4 },
@@ -41,24 +38,3 @@ export const sizing: Figure = {
   },
 };
 
-export const clusterSizing: Figure = {
-  id: 'cluster-sizing',
-  title: 'People on five nodes',
-  about: sizing.about,
-  onlyWhenNamed: true,
-
-  async measure({ hosts }, { size }) {
-    const plan = plans[size];
-    const cluster = await MeasuredCluster.start(5, hosts);
-    try {
-      progress(`creating ${plan.cluster} people`);
-      const etcd = await EtcdMembers.open([cluster.node(0).dataFolder]);
-      const store = await EtcdStore.open({ client: etcd.client(0) });
-      const members = await fillOrganisation(store, plan.cluster).finally(() => etcd.close());
-      const webAddresses = cluster.nodes.map(({ webAddress }) => webAddress);
-      return await measureSizing(members, { webAddresses, pids: cluster.pids }, plan);
-    } finally {
-      await cluster.close();
-    }
-  },
-};

@@ -1,0 +1,30 @@
+// The figure `sizing` for five nodes, over which the people are spread evenly.
+import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
+import type { Figure } from '../figure.js';
+import { EtcdMembers } from '../floors/etcd-members.js';
+import { measureSizing, progress } from '../sizing/measure-sizing.js';
+import { fillOrganisation } from '../sizing/organisation.js';
+import { MeasuredCluster } from '../testbed/cluster.js';
+import { plans, sizing } from './sizing.js';
+
+export const clusterSizing: Figure = {
+  id: 'cluster-sizing',
+  title: 'People on five nodes',
+  about: sizing.about,
+  onlyWhenNamed: true,
+
+  async measure({ hosts }, { size }) {
+    const plan = plans[size];
+    const cluster = await MeasuredCluster.start(5, hosts);
+    try {
+      progress(`creating ${plan.cluster} people`);
+      const etcd = await EtcdMembers.open([cluster.node(0).dataFolder]);
+      const store = await EtcdStore.open({ client: etcd.client(0) });
+      const members = await fillOrganisation(store, plan.cluster).finally(() => etcd.close());
+      const webAddresses = cluster.nodes.map(({ webAddress }) => webAddress);
+      return await measureSizing(members, { webAddresses, pids: cluster.pids }, plan);
+    } finally {
+      await cluster.close();
+    }
+  },
+};

@@ -156,6 +156,7 @@ it('has every label and value that they name, from the start, so that growth fro
   expect(sudden).toEqual([
     'sum by (instance, reason) (increase(holdfast_refusals_total{reason=~"FILES_FULL|FILES_UNAVAILABLE"}[10m])) > 0',
     'increase(holdfast_refusals_total{reason="INTERNAL"}[5m]) > 0',
+    'increase(holdfast_refusals_total{reason="SERVER_OVERLOADED"}[2m]) > 0',
   ]);
 });
 

@@ -5,6 +5,7 @@ import { machineClock } from '../../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../../src/server/clock/service-clock.js';
 import { defaultLimits } from '../../../src/server/config/limits-config.js';
 import { GrpcServer } from '../../../src/server/grpc/grpc-server.js';
+import type { Admission } from '../../../src/server/limits/admission.js';
 import { RequestLimits } from '../../../src/server/limits/request-limits.js';
 import { routes } from '../../../src/server/routes/routes.js';
 import { RequestLog } from '../../../src/server/rpc/request-log.js';
@@ -25,11 +26,11 @@ const noCluster = {
 /** Serves the domain over gRPC until the test ends; returns HOST:PORT. `requestTimeout`: as of a cluster's node. */
 export async function serveChat(
   chat: Chat,
-  options: { readonly addresses?: readonly string[]; readonly requestTimeout?: number } = {},
+  options: { readonly addresses?: readonly string[]; readonly requestTimeout?: number; readonly admission?: Admission } = {},
 ): Promise<string> {
-  const { addresses: servers = [], requestTimeout } = options;
+  const { addresses: servers = [], requestTimeout, admission } = options;
   const limits = new RequestLimits(defaultLimits, Date.now);
-  const base = { chat, cluster: noCluster, addresses: { servers, webServers: [] }, limits, requestTimeout };
+  const base = { chat, cluster: noCluster, addresses: { servers, webServers: [] }, limits, requestTimeout, admission };
   const server = new GrpcServer(routes, base, new RequestLog(pino({ level: 'silent' })));
   const address = `127.0.0.1:${await server.listen('127.0.0.1', 0)}`;
   onTestFinished(() => server.close(0));

@@ -33,8 +33,15 @@ export async function measureSizing(
     const more = twice.refused ? undefined : await overload(load, 4, service, plan);
     return [
       rowOf(name, 'people', people, notes),
-      ...twice.rows, ...(more?.rows ?? []),
-      rowOf('acknowledged and not delivered to all', 'messages', lost + twice.lost + (more?.lost ?? 0), {}, 0),
+      ...twice.rows,
+      ...(more?.rows ?? []),
+      rowOf(
+        'acknowledged and not delivered to all',
+        'messages',
+        lost + twice.lost + (more?.lost ?? 0),
+        {},
+        0,
+      ),
     ];
   } finally {
     await load.resize(0);

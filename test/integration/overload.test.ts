@@ -40,7 +40,9 @@ it('refuses alike in unary calls and exchanges, so that clients wait, and goes o
 });
 
 it('never refuses calls between nodes', () => {
-  expect([...nodeRoutes, ...joinRoutes].filter(({ method }) => classOf(method).priority !== 'exempt')).toEqual([]);
+  expect(
+    [...nodeRoutes, ...joinRoutes].filter(({ method }) => classOf(method).priority !== 'exempt'),
+  ).toEqual([]);
 });
 
 it('times only unary calls, whose end the routes report', () => {

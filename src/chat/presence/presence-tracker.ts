@@ -230,7 +230,9 @@ export class PresenceTracker implements LiveSignals {
     const others = isGroupId(conversationId) ? this.feed.liveMembers(conversationId, accountId) : [];
     const meant = others.filter(isMeant);
     // Typing is too frequent to read a row for each member.
-    const blocking = await (body.type === 'typing' ? this.blocks.blocking(accountId, meant) : this.blocking(accountId, meant));
+    const blocking = await (body.type === 'typing'
+      ? this.blocks.blocking(accountId, meant)
+      : this.blocking(accountId, meant));
     this.feed.whisper(conversationId, (id) => isMeant(id) && !blocking.has(id), body);
   }
 

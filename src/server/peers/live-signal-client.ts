@@ -14,7 +14,12 @@ const callsAtOnce = 4;
 /** Milliseconds in which further signals gather after a request, which costs more than many signals. Calls do not wait. */
 const pause = 500;
 
-type Waiting = { readonly present: Map<string, Present>; typing: Typing[]; calls: CallSignal[]; endPause?: () => void };
+type Waiting = {
+  readonly present: Map<string, Present>;
+  typing: Typing[];
+  calls: CallSignal[];
+  endPause?: () => void;
+};
 
 /**
  * Tells the other nodes who is online, typing or calling here. Signals that a node does not accept are lost,

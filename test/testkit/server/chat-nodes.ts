@@ -26,11 +26,22 @@ const noCluster = {
 /** Serves the domain over gRPC until the test ends; returns HOST:PORT. `requestTimeout`: as of a cluster's node. */
 export async function serveChat(
   chat: Chat,
-  options: { readonly addresses?: readonly string[]; readonly requestTimeout?: number; readonly admission?: Admission } = {},
+  options: {
+    readonly addresses?: readonly string[];
+    readonly requestTimeout?: number;
+    readonly admission?: Admission;
+  } = {},
 ): Promise<string> {
   const { addresses: servers = [], requestTimeout, admission } = options;
   const limits = new RequestLimits(defaultLimits, Date.now);
-  const base = { chat, cluster: noCluster, addresses: { servers, webServers: [] }, limits, requestTimeout, admission };
+  const base = {
+    chat,
+    cluster: noCluster,
+    addresses: { servers, webServers: [] },
+    limits,
+    requestTimeout,
+    admission,
+  };
   const server = new GrpcServer(routes, base, new RequestLog(pino({ level: 'silent' })));
   const address = `127.0.0.1:${await server.listen('127.0.0.1', 0)}`;
   onTestFinished(() => server.close(0));

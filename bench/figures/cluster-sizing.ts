@@ -4,6 +4,7 @@ import type { Figure } from '../figure.js';
 import { EtcdMembers } from '../floors/etcd-members.js';
 import { measureSizing, progress } from '../sizing/measure-sizing.js';
 import { fillOrganisation } from '../sizing/organisation.js';
+import type { Member } from '../sizing/organisation.js';
 import { MeasuredCluster } from '../testbed/cluster.js';
 import { plans, sizing } from './sizing.js';
 
@@ -18,9 +19,7 @@ export const clusterSizing: Figure = {
     const cluster = await MeasuredCluster.start(5, hosts);
     try {
       progress(`creating ${plan.cluster} people`);
-      const etcd = await EtcdMembers.open([cluster.node(0).dataFolder]);
-      const store = await EtcdStore.open({ client: etcd.client(0) });
-      const members = await fillOrganisation(store, plan.cluster).finally(() => etcd.close());
+      const members = await fill(cluster, plan.cluster);
       const webAddresses = cluster.nodes.map(({ webAddress }) => webAddress);
       return await measureSizing(members, { webAddresses, pids: cluster.pids }, plan);
     } finally {
@@ -28,3 +27,12 @@ export const clusterSizing: Figure = {
     }
   },
 };
+
+async function fill(cluster: MeasuredCluster, people: number): Promise<Member[]> {
+  const etcd = await EtcdMembers.open([cluster.node(0).dataFolder]);
+  try {
+    return await fillOrganisation(await EtcdStore.open({ client: etcd.client(0) }), people);
+  } finally {
+    await etcd.close();
+  }
+}

@@ -29,9 +29,11 @@ export const sizing: Figure = {
       progress(`creating ${plan.single} people`);
       const members = await fillOrganisation(await LmdbStore.open({ folder: data }), plan.single);
       const { webAddress, program, stop } = await startServer({ data });
-      return await measureSizing(members, { webAddresses: [webAddress], pids: [program.pid] }, plan).finally(
-        stop,
-      );
+      try {
+        return await measureSizing(members, { webAddresses: [webAddress], pids: [program.pid] }, plan);
+      } finally {
+        await stop();
+      }
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

@@ -9,7 +9,7 @@ import { classOf } from './request-class.js';
 
 const { sendMessage, listMessages, searchMessages, signalTyping, subscribe } = MessageService.method;
 const { markRead } = ConversationService.method;
-const mix = [sendMessage, signalTyping, markRead, listMessages];
+const mix: DescMethod[] = [sendMessage, signalTyping, markRead, listMessages];
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -52,7 +52,7 @@ class SimulatedNode {
   run(
     seconds: number,
     arrivals: number,
-    { methods = mix as DescMethod[], logins = 99_991, lag = 0, maxInFlight = Infinity } = {},
+    { methods = mix, logins = 99_991, lag = 0, maxInFlight = Infinity } = {},
   ): this {
     for (const end = this.now + 1_000 * seconds; this.now < end;) {
       this.now += lag;

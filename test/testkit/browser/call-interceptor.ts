@@ -118,5 +118,6 @@ function frameOf(id: number, outcome: Outcome): Buffer {
   return Buffer.from(toBinary(ExchangeResponseSchema, response));
 }
 
-/** A page may close while its call is held. */
-function ignoreClosed(): void {}
+function ignoreClosed(): void {
+  // A page may close while its call is held.
+}

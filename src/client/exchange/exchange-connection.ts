@@ -14,6 +14,8 @@ export const defaultTiming = { pingIntervalMs: 10_000, pingTimeoutMs: 5_000 };
 
 // Timeouts count ticks of a timer, so a sleeping device or a blocked thread gets to read what has arrived meanwhile.
 const pingTicks = 2;
+/** For a ping without cause for doubt, whose answer may queue behind a file on a slow link. */
+const routinePingTicks = 6;
 const openTicks = 4;
 const idleTicks = 12;
 /** Milliseconds after which a busy connection is pinged too, for the server's time. */
@@ -32,6 +34,7 @@ export interface CallReceiver {
 
 type Call = {
   readonly receiver: CallReceiver;
+  readonly signal: AbortSignal | undefined;
   readonly unwatch: () => void;
   /** The number of frames that had arrived when it began. */
   readonly framesBefore: number;
@@ -101,11 +104,11 @@ export class ExchangeConnection implements FrameListener {
     while (this.calls.has(this.lastId));
     const id = this.lastId;
     const unwatch = watchLimits(limits, (error) => this.cancel(id, error));
-    this.calls.set(id, { receiver, unwatch, framesBefore: this.frames });
+    this.calls.set(id, { receiver, signal: limits.signal, unwatch, framesBefore: this.frames });
     this.ticksIdle = 0;
     this.holdProcess();
     const frame = encode({ id, method, body, generation: this.generation });
-    if (this.calls.size > maxCallsInFlight) this.unsent.set(id, frame);
+    if (this.unsent.size > 0 || this.calls.size > maxCallsInFlight) this.unsent.set(id, frame);
     else this.socket.send(frame);
     return id;
   }
@@ -177,10 +180,13 @@ export class ExchangeConnection implements FrameListener {
     call.unwatch();
     this.calls.delete(id);
     this.holdProcess();
-    const [next] = this.unsent.delete(id) ? [] : this.unsent;
-    if (next) {
-      this.unsent.delete(next[0]);
-      this.socket.send(next[1]);
+    this.unsent.delete(id);
+    for (const [next, frame] of this.unsent) {
+      if (this.calls.size - this.unsent.size >= maxCallsInFlight) break;
+      // Calls that share a signal learn of its abort one after the other.
+      if (this.calls.get(next)?.signal?.aborted) break;
+      this.unsent.delete(next);
+      this.socket.send(frame);
     }
     return call.receiver;
   }
@@ -207,7 +213,7 @@ export class ExchangeConnection implements FrameListener {
     if (this.ticksLeft <= 0) this.onClose(new Error('no answer to a ping'));
     else if (this.ticksIdle >= idleTicks) this.close();
     else if (since(this.heardTime) >= this.timing.pingIntervalMs || since(this.pingTime) >= clockInterval)
-      this.ping(pingTicks);
+      this.ping(routinePingTicks);
   }
 
   private ping(ticks: number): void {

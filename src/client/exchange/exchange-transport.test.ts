@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { Code, createClient } from '@connectrpc/connect';
@@ -189,6 +190,17 @@ it('keeps calls beyond the limit back, in order', async () => {
   expect(last().texts.slice(256)).toEqual(['258', '259']);
 });
 
+it('sends no call that was aborted while it was kept back', async () => {
+  const { send, sendMany, last } = setUp();
+  await sendMany();
+  const stop = new AbortController();
+  setMaxListeners(0, stop.signal);
+  for (let i = 0; i < 260; i += 1) void send('aborted', { signal: stop.signal });
+  void send('wanted');
+  stop.abort();
+  expect(last().texts.slice(256)).toEqual(['wanted']);
+});
+
 it('tries a refused exchange again after a pause', async () => {
   const { world, sockets, sendMany } = setUp();
   world.upgrade = 'refused';
@@ -234,7 +246,7 @@ it('ends an exchange that answers no ping', async () => {
   await pass(100_000);
   expect(last().closed).toBe(false);
   last().answersPings = false;
-  await pass(15_000);
+  await pass(25_000);
   expect(await first).toMatchObject({ reason: 'CONNECTION_LOST' });
 });
 

@@ -30,6 +30,7 @@ export class LoginChannel {
   /** Its subscriptions need the flow control of an ordinary request. */
   hasSlowConsumer = false;
   private connection: ExchangeConnection | undefined;
+  private openedAt = 0;
   private calls = 0;
   private countedSince = performance.now();
   private waitingSubscriptions = 0;
@@ -67,7 +68,7 @@ export class LoginChannel {
   async prepareSubscription(signal: AbortSignal | undefined): Promise<void> {
     if (this.usable()) return;
     // An earlier attempt may be stuck on a network that the device has left.
-    if (this.connection?.isIdle && this.waitingSubscriptions === 0) this.connection.close();
+    if (this.connection?.isIdle && performance.now() - this.openedAt > maxWait) this.connection.close();
     const done = new AbortController();
     const stop = (): void => done.abort();
     signal?.addEventListener('abort', stop);
@@ -110,11 +111,11 @@ export class LoginChannel {
 
   private open(): void {
     const { open, timing, support } = this.dependencies;
-    const began = performance.now();
+    this.openedAt = performance.now();
     this.connection = new ExchangeConnection(open, this.headers, timing, (ending) => {
       this.connection = undefined;
       this.calls = 0;
-      support.onExchangeEnd(ending, performance.now() - began);
+      support.onExchangeEnd(ending, performance.now() - this.openedAt);
     });
   }
 }

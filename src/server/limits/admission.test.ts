@@ -127,6 +127,7 @@ test('an overloaded node that loses the majority lets calls find that out', () =
   const node = SimulatedNode.warm().run(8, 40);
   Object.assign(node, { succeeds: false, latency: 4_500 }).run(2.5, 40);
   expect(node.changes).toEqual([true, false]);
+  expect(node.run(10, 40).changes).toEqual([true, false]);
 });
 
 test.each<[string, (node: SimulatedNode) => unknown]>([

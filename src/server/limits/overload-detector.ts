@@ -11,7 +11,7 @@ const lagShare = 1 / 8;
 /** Round trips between nodes that a call may take on top of the target. */
 const targetRoundTrips = 8;
 /** Calls in flight that are never a queue. */
-const minInFlight = 16;
+const minInFlight = 8;
 /** Shares of delayed calls that make a window congested: to begin an overload, and to continue it. */
 const delayedShare = { begin: 0.5, continue: 0.15 };
 /** Overload begins when congested windows lead by this number, and ends when the others have caught up. */

@@ -1,4 +1,4 @@
-import type { IndexResponse, IndexedPart, IndexQuery, IndexWrite } from '../../chat/search/search-index.js';
+import type { IndexResponse, IndexedMessage, IndexedPart, IndexQuery, IndexWrite } from '../../chat/search/search-index.js';
 import { IndexFinder } from './index-finder.js';
 import { IndexRows, endOfLog, placeOf } from './index-rows.js';
 import type { KnownConversation } from './index-rows.js';
@@ -6,6 +6,8 @@ import { wordsOf } from './index-words.js';
 
 /** Written pages of the index per step of `merge`. */
 const pagesPerStep = 200;
+
+type NewRow = { readonly place: number; readonly message: IndexedMessage };
 
 /** The search index in a file. */
 export class IndexDatabase {
@@ -57,8 +59,8 @@ export class IndexDatabase {
         return number === undefined ? [] : [{ number, write, before }];
       });
       // In the order of their rows, because each step backwards makes SQLite begin a new part of the index.
-      for (const { number, write, before } of prepared.sort((a, b) => a.number - b.number))
-        this.put(number, write, before);
+      prepared.sort((a, b) => a.number - b.number);
+      this.insert(prepared.flatMap(({ number, write, before }) => this.makeRoom(number, write, before)));
     });
   }
 
@@ -92,7 +94,19 @@ export class IndexDatabase {
     return this.rows.conversation(id)?.number;
   }
 
-  private put(number: number, { put, remove }: IndexWrite, before: KnownConversation | undefined): void {
+  /** One statement for all, because a call of libsql costs more than a row. */
+  private insert(rows: readonly NewRow[]): void {
+    if (rows.length === 0) return;
+    const from = 'SELECT CAST(key AS INTEGER), value FROM json_each(?)';
+    const json = (valueOf: (message: IndexedMessage) => string | number) =>
+      `{${rows.map(({ place, message }) => `"${place}":${JSON.stringify(valueOf(message))}`).join()}}`;
+    this.rows.run(`INSERT INTO words (rowid, parts) ${from}`, json(wordsOf));
+    this.rows.run(`INSERT INTO message ${from}`, json(({ time }) => time));
+  }
+
+  /** Deletes the rows that a write replaces or removes, and returns the new ones. */
+  private makeRoom(number: number, { put, remove }: IndexWrite, before: KnownConversation | undefined): NewRow[] {
+    const added: NewRow[] = [];
     const changes = [
       ...remove.map((seq) => ({ seq, message: undefined })),
       ...put.map((message) => ({ seq: message.seq, message })),
@@ -104,14 +118,9 @@ export class IndexDatabase {
         this.rows.run('DELETE FROM words WHERE rowid = CAST(? AS INTEGER)', place);
         this.rows.run('DELETE FROM message WHERE place = CAST(? AS INTEGER)', place);
       }
-      if (!message) continue;
-      this.rows.run(
-        'INSERT INTO words (rowid, parts) VALUES (CAST(? AS INTEGER), ?)',
-        place,
-        wordsOf(message),
-      );
-      this.rows.run('INSERT INTO message VALUES (?, ?)', place, message.time);
+      if (message) added.push({ place, message });
     }
+    return added;
   }
 
   /**

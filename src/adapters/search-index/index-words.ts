@@ -4,7 +4,7 @@ import type {
   IndexQuery,
   SearchedConversation,
 } from '../../chat/search/search-index.js';
-import { SearchTerm, foldText, gramsOf, hasLink } from '../../chat/search/words.js';
+import { SearchTerm, foldText, gramsOf, hasLink, wordsIn } from '../../chat/search/words.js';
 
 // The words by which SQLite finds a message: parts of the words of its text, and marks for its sender, files, links
 // and thread. No word of a text begins like a mark.
@@ -12,13 +12,28 @@ import { SearchTerm, foldText, gramsOf, hasLink } from '../../chat/search/words.
 const senderMark = '¶';
 const marks = { file: '§f', link: '§l', thread: '§t' };
 
+const knownParts = new Map<string, string>();
+const maxKnown = 20_000;
+/** In V8, a longer word keeps the whole text in memory that it was cut from. */
+const maxKnownLength = 12;
+
 export function wordsOf({ sender, texts, hasFile, isAnswer }: IndexedMessage): string {
-  const grams = new Set([`${senderMark}${sender}`]);
-  if (hasFile) grams.add(marks.file);
-  if (isAnswer) grams.add(marks.thread);
-  if (texts.some(hasLink)) grams.add(marks.link);
-  for (const text of texts) for (const gram of gramsOf(foldText(text))) grams.add(gram);
-  return [...grams].join(' ');
+  let words = `${senderMark}${sender}`;
+  if (hasFile) words += ` ${marks.file}`;
+  if (isAnswer) words += ` ${marks.thread}`;
+  if (texts.some(hasLink)) words += ` ${marks.link}`;
+  // SQLite stores a repeated word once.
+  for (const text of texts) for (const word of wordsIn(foldText(text))) words += partsOf(word);
+  return words;
+}
+
+function partsOf(word: string): string {
+  const known = knownParts.get(word);
+  if (known !== undefined) return known;
+  const parts = ['', ...gramsOf(word)].join(' ');
+  if (knownParts.size >= maxKnown) knownParts.clear();
+  if (word.length <= maxKnownLength) knownParts.set(word, parts);
+  return parts;
 }
 
 /** A query in SQLite's language; empty: every message may match. */

@@ -133,8 +133,12 @@ export class Indexer {
     return work;
   }
 
+  private get delay(): number {
+    return this.options.delay ?? 5_000;
+  }
+
   private nextDelay(failures: number): number {
-    const { delay = 5_000 } = this.options;
+    const { delay } = this;
     this.isIdle = this.changed.size === 0 && !this.needsSurvey;
     if (this.isIdle) return Infinity;
     return failures > 0 ? 2 * delay : delay;
@@ -146,9 +150,17 @@ export class Indexer {
       this.needsSurvey = false;
       await this.survey();
     }
-    while (!this.job.closed && this.changed.size + this.older.size > 0) {
+    const due = new Set<string>();
+    for (let next = 0; !this.job.closed;) {
+      // Following a busy service without a pause would make the steps small, and each message expensive.
+      if (performance.now() >= next) {
+        for (const id of this.changed) due.add(id);
+        this.changed.clear();
+        next = performance.now() + this.delay;
+      }
+      if (due.size + this.older.size === 0) return;
       // New messages first.
-      const ids = takeSome(this.changed.size > 0 ? this.changed : this.older);
+      const ids = takeSome(due.size > 0 ? due : this.older);
       const { unfinished, added } = await this.completeGently(ids);
       for (const id of unfinished) this.older.add(id);
       this.tell(this.older.size === 0 ? 0 : Math.max(0, this.missing - added));

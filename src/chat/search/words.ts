@@ -28,7 +28,7 @@ export function hasLink(text: string): boolean {
 
 /** A text as it is compared. */
 export function foldText(text: string): string {
-  const folded = foldName(text).replace(/\s+/g, ' ');
+  const folded = foldName(text).replace(/\s{2,}|[^\S ]/g, ' ');
   // None of these signs is part of a word, so the index does not depend on them.
   return isAscii.test(folded) ? folded : withPlainSigns(folded);
 }
@@ -45,11 +45,14 @@ function partOf(letters: Letters, at: number, length: number): string {
   return typeof part === 'string' ? part : part.join('');
 }
 
+export function wordsIn(folded: string): readonly string[] {
+  return folded.match(isAscii.test(folded) ? asciiWords : words) ?? [];
+}
+
 /** The parts of a folded text by which the index finds it. */
 export function gramsOf(folded: string): ReadonlySet<string> {
   const grams = new Set<string>();
-  const found = folded.match(isAscii.test(folded) ? asciiWords : words) ?? [];
-  for (const word of found) {
+  for (const word of wordsIn(folded)) {
     if (word.charCodeAt(0) > 0x7f && isDense.test(word)) {
       let before = '';
       for (const letter of word) {

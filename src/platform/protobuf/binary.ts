@@ -2,6 +2,7 @@
 // rare or invalid is left to the library (docs/development/decisions/send-path.md).
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import type { DescMessage, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import { asBuffer } from '../as-buffer.js';
 import { decoderOf, encoderOf } from './compile-codec.js';
 import { WireReader } from './wire-reader.js';
 import { WireWriter } from './wire-writer.js';
@@ -25,8 +26,4 @@ export function decodeBinary<D extends DescMessage>(type: D, bytes: Uint8Array):
   } catch {
     return fromBinary(type, bytes);
   }
-}
-
-function asBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 }

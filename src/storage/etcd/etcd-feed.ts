@@ -3,6 +3,7 @@ import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import type { WatchResponse } from '../../cluster/etcd-client/watch-response.js';
 import { ChangeRing } from '../kv/change-ring.js';
+import { compareKeys } from '../kv/key-codec.js';
 import { StoreError } from '../kv/store-error.js';
 import type { Change, ChangeBatch, Revision } from '../kv/store.js';
 import { budgets } from './budgets.js';
@@ -175,7 +176,7 @@ export class EtcdFeed {
       if (last?.revision === revision) last.changes.push(change);
       else batches.push({ revision, changes: [change] });
     }
-    for (const { changes } of batches) changes.sort((a, b) => Buffer.compare(a.key, b.key));
+    for (const { changes } of batches) changes.sort((a, b) => compareKeys(a.key, b.key));
     return batches;
   }
 }

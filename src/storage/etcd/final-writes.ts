@@ -1,3 +1,4 @@
+import { asBuffer } from '../../platform/as-buffer.js';
 import type { Key, KeyRange, Write } from '../kv/store.js';
 
 /** The combined effect of a commit's writes. Each key is in only one of the three lists. */
@@ -42,7 +43,7 @@ export function finalWrites(writes: readonly Write[]): FinalWrites {
 
 /** Converts a key to a string that can serve as a key of a Map. */
 export function nameOf(key: Key): string {
-  return Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');
+  return asBuffer(key).toString('latin1');
 }
 
 export function isWithin(key: Key, { start, end }: KeyRange): boolean {

@@ -2,6 +2,7 @@ import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { StoreError } from '../kv/store-error.js';
 import type { Commit, CommitResult, Revision } from '../kv/store.js';
+import { BatchDelay } from './batch-delay.js';
 import { batchLimits, budgets } from './budgets.js';
 import { Effects } from './effects.js';
 import { Footprint, Footprints } from './footprint.js';
@@ -52,6 +53,8 @@ export class GroupCommit {
   /** Batches that delay the next ones. */
   private slots = 0;
   private starting = false;
+  private readonly delay = new BatchDelay();
+  private delayed: NodeJS.Timeout | undefined;
   private submitted = 0;
 
   constructor(private readonly parts: GroupCommitDependencies) {}
@@ -95,11 +98,15 @@ export class GroupCommit {
     this.starting = true;
     setImmediate(() => {
       this.starting = false;
-      this.start();
+      const wait = this.slots === 0 && this.queue.length > 0 ? this.delay.remaining(this.queue.length) : 0;
+      if (wait === 0) this.start();
+      else this.delayed ??= setTimeout(() => this.start(), wait);
     });
   }
 
   private start(): void {
+    clearTimeout(this.delayed);
+    this.delayed = undefined;
     while (
       this.slots === 0 ||
       (this.slots < batchLimits.inFlight && this.queue.length >= batchLimits.worthwhile)
@@ -191,7 +198,8 @@ export class GroupCommit {
       batch.forEach(({ resolve }, i) => resolve(results[i] ?? { ok: false }));
       const ended = (ok: boolean) =>
         batch.filter((_, i) => (results[i]?.ok ?? false) === ok).map(({ commit }) => commit);
-      this.refute(new Effects(ended(true), header.revision, ended(false)), submitted, header.revision);
+      this.delay.note(batch.length + this.queue.length, performance.now() - begun);
+      if (this.queue.some(({ number }) => number <= submitted)) this.refute(new Effects(ended(true), header.revision, ended(false)), submitted, header.revision);
       ok = true;
     } catch (cause) {
       if (cause instanceof EtcdError && cause.code === 'NO_SPACE') space.onFull();

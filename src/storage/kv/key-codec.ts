@@ -1,3 +1,4 @@
+import { asBuffer } from '../../platform/as-buffer.js';
 import { StoreError } from './store-error.js';
 import type { Key, KeyRange } from './store.js';
 
@@ -29,7 +30,7 @@ export function encodeKey(parts: readonly KeyPart[]): Key {
     else at = writeBytes(bytes, at, part);
   }
   const key = Buffer.allocUnsafe(at);
-  bytes.copy(key, 0, 0, at);
+  for (let i = 0; i < at; i += 1) key[i] = bytes[i] ?? 0;
   return key;
 }
 
@@ -47,9 +48,15 @@ export function keyAfter(key: Key): Key {
   return Buffer.concat([key, Buffer.from([0])]);
 }
 
+/** Orders like `Buffer.compare`. Keys are so short that loops beat calls of native code, here and in the whole file. */
+export function compareKeys(a: Key, b: Key): number {
+  for (let i = 0; i < a.length && i < b.length; i += 1) if (a[i] !== b[i]) return (a[i] ?? 0) - (b[i] ?? 0);
+  return a.length - b.length;
+}
+
 /** Returns the parts that were passed to `encodeKey`. Throws `CORRUPT` for other bytes. */
 export function decodeKey(key: Key): KeyPart[] {
-  const bytes = Buffer.from(key.buffer, key.byteOffset, key.length);
+  const bytes = asBuffer(key);
   const parts: KeyPart[] = [];
   let at = 0;
   while (at < bytes.length) {
@@ -60,9 +67,11 @@ export function decodeKey(key: Key): KeyPart[] {
       parts.push(bytes.readUIntBE(at, 1) * 2 ** 48 + bytes.readUIntBE(at + 1, 6));
       at += 7;
     } else if (tag === TEXT) {
-      const end = bytes.indexOf(0, at);
-      if (end < 0) throw corrupt();
-      parts.push(bytes.toString('utf8', at, end));
+      let end = at;
+      while (bytes[end]) end += 1;
+      if (end >= bytes.length) throw corrupt();
+      const first = bytes[at] ?? 0;
+      parts.push(end === at + 1 && first < 0x80 ? String.fromCharCode(first) : bytes.toString('utf8', at, end));
       at = end + 1;
     } else if (tag === BYTES) {
       const out: number[] = [];
@@ -112,7 +121,9 @@ function writeNumber(to: Buffer, at: number, value: number): number {
 function writeText(to: Buffer, at: number, text: string): number {
   if (text.includes('\0')) throw new StoreError('INVALID', 'text in a key has no NUL');
   to[at] = TEXT;
-  const end = at + 1 + to.write(text, at + 1, 'utf8');
+  let ascii = 0;
+  for (; ascii < text.length && text.charCodeAt(ascii) < 0x80; ascii += 1) to[at + 1 + ascii] = text.charCodeAt(ascii);
+  const end = at + 1 + (ascii === text.length ? ascii : to.write(text, at + 1, 'utf8'));
   to[end] = 0;
   return end + 1;
 }

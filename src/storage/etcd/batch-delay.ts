@@ -1,0 +1,30 @@
+/** With fewer commits at a time, a batch never waits. */
+const busyFrom = 8;
+/** A batch waits for this share of the commits that were recently there at once. */
+const awaitedShare = 0.7;
+/** What remains of that number after each batch. */
+const decay = 0.9;
+const maxMilliseconds = 10;
+
+/**
+ * Under load, lets a batch wait for the callers that the last one has just answered. Most of a batch's cost does not depend
+ * on its size (docs/development/decisions/replicated-store.md).
+ */
+export class BatchDelay {
+  private concurrency = 0;
+  private until = 0;
+
+  constructor(private readonly now = () => performance.now()) {}
+
+  /** A batch has ended after this time. `commits`: its own, and those that wait. */
+  note(commits: number, milliseconds: number): void {
+    this.concurrency = Math.max(commits, this.concurrency * decay);
+    this.until = this.now() + Math.min(maxMilliseconds, 2 * milliseconds);
+  }
+
+  /** Milliseconds that this number of commits waits for more. */
+  remaining(commits: number): number {
+    if (this.concurrency < busyFrom || commits >= this.concurrency * awaitedShare) return 0;
+    return Math.max(0, this.until - this.now());
+  }
+}

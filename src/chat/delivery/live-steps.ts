@@ -18,6 +18,17 @@ export type LiveStep = Step & { readonly conversationId: string };
 
 const neverChanged = ' 0';
 
+/** What `LiveSteps.of` would return, if the batch has only messages whose events the feed has prepared. */
+export function preparedMessages({ changes }: FeedBatch, subscriber: Subscriber): LiveStep[] | undefined {
+  const steps: LiveStep[] = [];
+  for (const change of changes) {
+    if (change.type !== 'message' || !change.body || change.head) return undefined;
+    const { body, seq, conversationId } = change;
+    if (wants(subscriber, conversationId)) steps.push({ body, seq, conversationId });
+  }
+  return steps.sort(({ conversationId: a }, { conversationId: b }) => Number(a > b) - Number(a < b));
+}
+
 /**
  * Turns changes from the feed into events for one subscriber. Remembers the last events, to leave out
  * repetitions.

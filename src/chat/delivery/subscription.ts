@@ -18,7 +18,8 @@ import type { SubscribeRequest, TakenStream, Taker } from './delivery.js';
 import type { FeedBatch, FeedChange } from './feed-change.js';
 import { FeedQueue } from './feed-queue.js';
 import type { Feed } from './feed.js';
-import { LiveSteps } from './live-steps.js';
+import { LiveSteps, preparedMessages } from './live-steps.js';
+import type { LiveStep } from './live-steps.js';
 import { ResumePosition } from './resume-position.js';
 import type { Starts } from './resume-position.js';
 import { wants } from './subscriber.js';
@@ -153,7 +154,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
   }
 
   offer(batch: FeedBatch): void {
-    if (this.passOn(batch)) return;
+    if (this.passOn(batch) || this.passMessages(batch)) return;
     if (!this.behind) {
       this.queue ??= new FeedQueue();
       this.queue.push(batch);
@@ -213,6 +214,27 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     this.waiting = undefined;
     waiting.resolve({ done: false, value: this.event(change.body, this.position) });
     return true;
+  }
+
+  /** The same for several messages, which a busy store commits together. What the taker leaves waits for it. */
+  private passMessages(batch: FeedBatch): boolean {
+    const { delivering, looking, caughtUp, expireTime, parts } = this;
+    if (!this.waiting || delivering || looking || !this.isIdle() || batch.revision <= caughtUp) return false;
+    const steps = preparedMessages(batch, this);
+    if (!steps || parts.context.now() >= expireTime) return false;
+    const events = this.eventsOf(batch, steps);
+    for (let taker = this.idleTaker(); taker; taker = this.idleTaker()) {
+      const next = events.next();
+      if (next.done) return true;
+      this.waiting = undefined;
+      taker.resolve(next);
+    }
+    this.delivering = events;
+    return true;
+  }
+
+  private idleTaker(): Taker<Event> | undefined {
+    return this.looking ? undefined : this.waiting;
   }
 
   /** Whether everybody who may read the conversation gets the same event. */
@@ -410,9 +432,12 @@ export class Subscription implements Subscriber, TakenStream<Event> {
   }
 
   private async *live(batch: FeedBatch): AsyncGenerator<Event> {
-    const before = this.position ?? ResumePosition.at(0);
     this.steps ??= new LiveSteps(this.parts, this);
-    const steps = await this.steps.of(batch, this.caughtUp);
+    yield* this.eventsOf(batch, await this.steps.of(batch, this.caughtUp));
+  }
+
+  private *eventsOf(batch: FeedBatch, steps: readonly LiveStep[]): Generator<Event> {
+    const before = this.position ?? ResumePosition.at(0);
     let reached: ResumePosition | undefined = before;
     for (const [i, { body, conversationId, seq }] of steps.entries()) {
       const last = i === steps.length - 1;

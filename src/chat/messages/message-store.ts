@@ -108,27 +108,14 @@ export class MessageStore implements Messages {
     const isPlain = replyTo === 0 && !request.forward && fileIds.length === 0;
     if (!isPlain) await requireSchema(this.context.store, 3);
     const place = await this.placeOf(conversationId, request);
-    const { text, ...forwarded } = await this.contentOf(caller, conversationId, request);
-    const message = {
-      text,
-      clientMessageId,
-      knownSeq,
-      limit,
-      turn,
-      replyTo,
-      quietly,
-      ...forwarded,
-      ...place,
-    };
-    if (isGroupId(conversationId)) {
-      const sender = { accountId, folded: await this.usernames.of(accountId) };
-      // Mentions in a forwarded text don't notify anybody again.
-      const mentioned = request.forward ? [] : await this.mentioned.in(caller, conversationId, text);
-      return this.writers.group(conversationId).append({ ...message, sender, mentioned, opening: undefined });
-    }
-    const opening = await this.openingOf(caller, conversationId, peerId);
-    const sender = { accountId, folded: '' };
-    return this.writers.direct(conversationId).append({ ...message, sender, mentioned: [], opening });
+    const content = await this.contentOf(caller, conversationId, request);
+    const isGroup = isGroupId(conversationId);
+    const sender = { accountId, folded: isGroup ? await this.usernames.of(accountId) : '' };
+    // Mentions in a forwarded text don't notify anybody again.
+    const mentioned = isGroup && !request.forward ? await this.mentioned.in(caller, conversationId, content.text) : [];
+    const opening = isGroup ? undefined : await this.openingOf(caller, conversationId, peerId);
+    const message = { sender, mentioned, opening, clientMessageId, knownSeq, limit, turn, replyTo, quietly, ...content, ...place };
+    return await this.writers.get(conversationId).append(message);
   }
 
   /** Prepares a direct conversation that has no message yet, and returns the info record for the first one. */
@@ -139,7 +126,7 @@ export class MessageStore implements Messages {
   ): Promise<InfoRecord | undefined> {
     const opening = peerId === undefined ? undefined : await this.directory.openIfNew(caller, peerId, id);
     if (opening) return opening;
-    const state = await this.writers.direct(id).state();
+    const state = this.writers.openedDirect(id) ?? (await this.writers.direct(id).state());
     if (!state || isUnopened(state)) {
       // If the conversation has no message yet, the known state may be outdated. The writer checks it again.
       if (!state && peerId === undefined) throw new ChatError('CONVERSATION_NOT_FOUND');

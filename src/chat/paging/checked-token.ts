@@ -1,14 +1,12 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { pack, unpack } from 'msgpackr';
 
 const checksumBytes = 12;
 
 function checksum(purpose: string, payload: Uint8Array): Buffer {
-  return createHash('sha256')
-    .update(`holdfast ${purpose}\0`)
-    .update(payload)
-    .digest()
-    .subarray(0, checksumBytes);
+  // A hash object for each event is slow to create and to collect.
+  const digest = hash('sha256', Buffer.concat([Buffer.from(`holdfast ${purpose}\0`), payload]));
+  return Buffer.from(digest.slice(0, 2 * checksumBytes), 'hex');
 }
 
 /**

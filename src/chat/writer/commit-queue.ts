@@ -81,7 +81,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
     if (this.running) return;
     this.running = true;
     // The loop serves many calls, and must not read by the barrier of the first.
-    void outsideRequest(async () => this.run());
+    void outsideRequest(() => this.run());
   }
 
   /** Only needed beside nodes that cannot ask this one to yield. */
@@ -109,7 +109,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
   private async writeOrReject(operations: readonly Operation[]): Promise<void> {
     const batch: Batch<Operation> = { operations, unknown: undefined };
     try {
-      await this.barrier.run(async () => this.write(batch));
+      await this.barrier.run(() => this.write(batch));
     } catch (error) {
       // After a commit with an unknown outcome, every error means an unknown outcome.
       const cause = batch.unknown;

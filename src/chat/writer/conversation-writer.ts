@@ -4,7 +4,7 @@ import { copyHeld } from '../commits/messages/held-messages.js';
 import { HeldCopyOutdated } from '../commits/messages/log-commit-builder.js';
 import type { LogState } from '../commits/messages/log-commit-builder.js';
 import type { LogKind } from '../commits/messages/log-kind.js';
-import type { Append, ChangedMessage, LogOperation } from '../commits/messages/message-operations.js';
+import type { ChangedMessage, LogOperation } from '../commits/messages/message-operations.js';
 import type { Semaphore } from '../concurrency/semaphore.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Message, TimeLimit } from '../context/types.js';
@@ -14,6 +14,8 @@ import { withAnnotation } from '../message-log/annotations.js';
 import type { Writer } from '../people/usernames.js';
 import type { LegalHoldList } from '../service/legal-hold-list.js';
 import type { ReplicaReader } from '../store-access/replica-reader.js';
+import { sendOperation } from './append-request.js';
+import type { AppendRequest } from './append-request.js';
 import { CachedLog } from './cached-log.js';
 import { CommitQueue, attempts, halves } from './commit-queue.js';
 import type { Queued } from './commit-queue.js';
@@ -26,26 +28,7 @@ import type { WriterCoordinator } from './forwarding/writer-coordinator.js';
 import { MessageAppender } from './message-appender.js';
 import type { AppendOptions } from './message-appender.js';
 import { OperationRouter } from './operation-router.js';
-import type { SendOrder, SendTurn } from './send-order.js';
-
-/** Defaults for what most messages don't have. */
-const plain = {
-  replyTo: 0,
-  quietly: false,
-  forwardedFrom: null,
-  files: [],
-  thread: 0,
-  alsoToGroup: false,
-  title: '',
-  unavailable: undefined,
-} as const;
-
-export type AppendRequest = Pick<Append, 'sender' | 'text' | 'clientMessageId' | 'mentioned' | 'opening'> &
-  Partial<Pick<Append, keyof typeof plain>> & {
-    readonly knownSeq: number | undefined;
-    readonly limit?: TimeLimit | undefined;
-    readonly turn?: SendTurn | undefined;
-  };
+import type { SendOrder } from './send-order.js';
 
 /** `unsure`: an attempt on another path may have applied the operation. */
 export type Attempt = AppendOptions & { readonly unsure: boolean };
@@ -94,14 +77,16 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
     return 20 + (this.log.index?.size ?? 0) + 8 * this.queue.recent.size;
   }
 
+  /** What `state` returns if it needs no read. */
+  get cachedState(): State | undefined {
+    // A node that only forwards does not follow the head. It has to learn of the first message, though.
+    return this.log.loaded?.head.seq ? this.log.loaded : undefined;
+  }
+
   /** The conversation as this node last saw it; undefined when it does not exist. */
   async state(): Promise<State | undefined> {
     const { log } = this;
-    return this.using(async () => {
-      // A node that only forwards does not follow the head. It has to learn of the first message, though.
-      if (log.loaded?.head.seq) return log.loaded;
-      return log.replica.revision > 0 ? log.load() : log.reload();
-    });
+    return this.using(async () => this.cachedState ?? (log.replica.revision > 0 ? log.load() : log.reload()));
   }
 
   /** The conversation with everything that was acknowledged before the call. */
@@ -110,18 +95,19 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
   }
 
   /** Stores the message, or returns the copy that an earlier call stored. */
-  async append({ limit, turn, ...request }: AppendRequest): Promise<Message> {
-    const operation: SendOperation = { type: 'append', ...plain, ...request };
+  append(request: AppendRequest): Promise<Message> {
+    const { limit, turn } = request;
+    const operation = sendOperation(request);
     return this.using(async () => {
       if (!this.router || operation.unavailable) {
         // Without its content it can only be a repetition, which a node that forwards finds in the current state.
         if (this.router) await this.log.reload();
-        return this.appender.append(operation, { limit, turn });
+        return await this.appender.append(operation, { limit, turn });
       }
       if (turn?.ready) await turn.ready;
       const sent = this.submit<Message>(operation, limit);
       turn?.leave();
-      return sent;
+      return await sent;
     });
   }
 
@@ -200,21 +186,21 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
     log.raiseEpoch(epoch);
     const attempt = { unsure, fence: { epoch, isExpired } };
     // The node that gets an unexpected error retries by itself, and logs the error if it comes again.
-    const outcome = await withReadBarrier(async () =>
-      this.using(async () => this.execute(operation, attempt)),
+    const outcome = await withReadBarrier(() =>
+      this.using(() => this.execute(operation, attempt)),
     ).then((result): Outcome => ({ status: 'done', result }), outcomeOf);
     return { ...outcome, epoch: log.epoch, revision: log.replica.revision };
   }
 
   private async submit<Result>(operation: Operation, limit?: TimeLimit): Promise<Result> {
-    const locally = async (unsure: boolean, release?: () => void) =>
+    const locally = (unsure: boolean, release?: () => void) =>
       this.execute(operation, { unsure, release, limit });
     const result = await (this.router?.route(operation, locally) ?? locally(false));
     observeRevision(this.log.replica.revision);
     return result as Result;
   }
 
-  private async execute(operation: Operation, attempt: Attempt): Promise<unknown> {
+  private execute(operation: Operation, attempt: Attempt): Promise<unknown> {
     const { fence } = attempt;
     switch (operation.type) {
       case 'append':
@@ -239,7 +225,7 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
   private async executeSend(operation: SendOperation, attempt: Attempt): Promise<Message> {
     const turn = this.parts.order.enter(`${this.conversationId} ${operation.sender.accountId}`);
     try {
-      return await this.appender.append(operation, { ...attempt, turn });
+      return await this.appender.append(operation, { limit: attempt.limit, fence: attempt.fence, release: attempt.release, turn });
     } catch (error) {
       // The other node will retry it, and the sender's later messages have to wait for that.
       if (attempt.fence && !(error instanceof NotApplied) && outcomeOf(error).status !== 'refused')

@@ -81,6 +81,11 @@ export class ConversationWriters {
     return this.get(conversationId) as DirectWriter;
   }
 
+  /** The cached state of a direct conversation that has messages. */
+  openedDirect(id: string): DirectState | undefined {
+    return ((this.busy.get(id) ?? this.idle.peek(id)) as DirectWriter | undefined)?.cachedState;
+  }
+
   group(groupId: string): GroupWriter {
     return this.get(groupId) as GroupWriter;
   }

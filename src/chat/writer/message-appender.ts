@@ -53,10 +53,11 @@ export class MessageAppender<State extends LogState> {
   }
 
   private async tryAppend(
-    { knownSeq, ...request }: SendOperation,
+    request: SendOperation,
     { limit, turn, fence, release }: AppendOptions,
   ): Promise<Appended> {
     const { log } = this;
+    const { knownSeq } = request;
     if (!fence && this.queue.isFull) throw queueFull();
     // Somebody who begins a conversation has just read that it does not exist. If it exists by now, the
     // commit fails. A node that forwards may have read a head without messages, which a block leaves.
@@ -79,7 +80,7 @@ export class MessageAppender<State extends LogState> {
       const from = Math.max(knownSeq ?? head.seq - recognised, 0) + 1;
       const near = Math.max(from, head.seq - recognised + 1);
       // Search the store before the index changes, so that no message is missed between the two.
-      await index.extendTo(near);
+      if (index.from > near) await index.extendTo(near);
       if (from < near) {
         // The search can outlast a forwarded operation.
         if (fence) throw new NotApplied('declined');
@@ -99,7 +100,7 @@ export class MessageAppender<State extends LogState> {
       unsentBefore = near;
     }
     if (turn?.ready) await turn.ready;
-    return new Promise((resolve, reject) => {
+    return await new Promise((resolve, reject) => {
       this.queue.enqueue({ ...request, unsentBefore, resolve, reject }, fence);
       turn?.leave();
     });

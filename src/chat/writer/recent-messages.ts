@@ -13,6 +13,8 @@ const longestText = 1_000;
 /** Maximum number of reactions to a cached message. */
 const mostReactions = 200;
 
+const noReactions: ReadonlyMap<string, number> = new Map();
+
 type Known = {
   readonly stored: StoredMessage;
   readonly annotation: AnnotationRecord;
@@ -64,7 +66,7 @@ export class RecentMessages {
   adopt({ appended, messages }: Written, before: number | undefined, revision: number): void {
     if (this.revision !== before) this.known.clear();
     this.revision = revision;
-    for (const [seq, known] of this.known) {
+    for (const [seq, known] of messages.changesAny ? this.known : []) {
       const changed = messages.changedTo(seq, known);
       if (changed === known) continue;
       if (changed.reacted.size > mostReactions) this.known.delete(seq);
@@ -73,7 +75,7 @@ export class RecentMessages {
     for (const { seq, record } of appended) {
       if ((record.text?.length ?? 0) > longestText) continue;
       const stored = { seq, record, revision, appended: revision };
-      this.known.set(seq, { stored, annotation: nothingDone, reacted: new Map() });
+      this.known.set(seq, { stored, annotation: nothingDone, reacted: noReactions });
       const [oldest] = this.known.keys();
       if (this.known.size > remembered && oldest !== undefined) this.known.delete(oldest);
     }

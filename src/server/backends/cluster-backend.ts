@@ -316,7 +316,7 @@ export class ClusterBackend implements Backend, Cluster {
   readonly remoteWriter = (): RemoteWriter | undefined => {
     const { store } = this;
     if (!store?.answering || this.engine.maintenance.space?.level === 'full') return undefined;
-    return this.writerLinks.writer(async (request) => store.supervise(request));
+    return this.writerLinks.writer((request) => store.supervise(request));
   };
 
   get forwardingTarget(): ForwardingTarget {

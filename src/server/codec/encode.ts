@@ -44,32 +44,38 @@ export function encodeSession(session: Session): MessageInitShape<typeof Session
 }
 
 export function encodeMessage(message: Message): MessageInitShape<typeof MessageSchema> {
-  const {
-    seq,
-    createTime,
-    mentions,
-    event,
-    replyTo,
-    editTime,
-    reactions,
-    pinned,
-    files,
-    threadSeq,
-    ...rest
-  } = message;
+  const { mentions, event, replyTo = 0, editTime, reactions, files, threadSeq = 0 } = message;
+  // Always the same fields, so that the encoder sees one shape.
   return {
-    ...rest,
-    seq: BigInt(seq),
-    createTime: timestampFromMs(createTime),
-    ...(mentions && { mentions: mentions.map((mention) => ({ ...mention })) }),
-    ...(event && { event: encodeGroupEvent(event) }),
-    ...(replyTo !== undefined && { replyToSeq: BigInt(replyTo) }),
-    ...(threadSeq !== undefined && { threadSeq: BigInt(threadSeq) }),
-    ...(editTime !== undefined && { edited: true, editTime: timestampFromMs(editTime) }),
-    ...(reactions && { reactions: reactions.map((reaction) => ({ ...reaction })) }),
-    ...(pinned && { pinned }),
-    ...(files && { files: files.map(encodeFile) }),
+    conversationId: message.conversationId,
+    seq: BigInt(message.seq),
+    senderId: message.senderId,
+    sender: message.sender,
+    senderDeleted: message.senderDeleted,
+    text: message.text,
+    createTime: timestamp(message.createTime),
+    clientMessageId: message.clientMessageId,
+    deleted: message.deleted,
+    mentions: mentions?.map((mention) => ({ ...mention })) ?? [],
+    event: event && encodeGroupEvent(event),
+    replyToSeq: BigInt(replyTo),
+    forwardedFrom: message.forwardedFrom,
+    edited: editTime !== undefined,
+    editTime: editTime === undefined ? undefined : timestamp(editTime),
+    reactions: reactions?.map((reaction) => ({ ...reaction })) ?? [],
+    pinned: message.pinned ?? false,
+    files: files?.map(encodeFile) ?? [],
+    withoutText: message.withoutText ?? false,
+    threadSeq: BigInt(threadSeq),
+    alsoToGroup: message.alsoToGroup ?? false,
+    title: message.title ?? '',
   };
+}
+
+/** As `timestampFromMs`, without creating a message. */
+function timestamp(time: number): { seconds: bigint; nanos: number } {
+  const seconds = Math.floor(time / 1_000);
+  return { seconds: BigInt(seconds), nanos: (time - seconds * 1_000) * 1_000_000 };
 }
 
 export function encodeConversation(conversation: Conversation): MessageInitShape<typeof ConversationSchema> {

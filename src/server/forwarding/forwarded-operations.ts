@@ -29,7 +29,8 @@ export function encodeOperation(
   expires: number,
   forwarded: ForwardedOperation,
 ): MessageInitShape<typeof ForwardedOperationSchema> {
-  return { ...forwarded, number, expires, operation: JSON.stringify(forwarded.operation) };
+  const { conversationId, epoch, unsure } = forwarded;
+  return { conversationId, epoch, unsure, number, expires, operation: JSON.stringify(forwarded.operation) };
 }
 
 /** The sender is a node with the same version of operations, and may write any key anyway. */

@@ -71,6 +71,10 @@ export class MessageCommitBuilder {
     this.annotations.set(seq, { ...this.annotation(seq), ...change });
   }
 
+  get changesAny(): boolean {
+    return this.messages.size + this.annotations.size > 0;
+  }
+
   /** The message after this commit. Returns `known` itself if the commit does not change it. */
   changedTo<
     Known extends {

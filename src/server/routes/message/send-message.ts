@@ -17,10 +17,9 @@ export const sendMessage = unary(MessageService.method.sendMessage, 'change', as
     const knownSeq = decodeOptionalSeq(request.knownSeq);
     const replyTo = decodeSeq(request.replyToSeq);
     const forward = decodeForward(request);
-    const options = { knownSeq, replyTo, quietly, forward, fileIds, limit: time, turn };
     const { alsoToGroup, title } = request;
-    const place = { threadSeq: decodeSeq(request.threadSeq), alsoToGroup, title };
-    const send = { target, text, clientMessageId, ...options, ...place };
+    const threadSeq = decodeSeq(request.threadSeq);
+    const send = { target, text, clientMessageId, knownSeq, replyTo, quietly, forward, fileIds, limit: time, turn, threadSeq, alsoToGroup, title };
     return { message: encodeMessage(await chat.messages.send(caller, send)) };
   } finally {
     turn.leave();

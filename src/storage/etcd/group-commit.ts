@@ -98,10 +98,17 @@ export class GroupCommit {
     this.starting = true;
     setImmediate(() => {
       this.starting = false;
-      const wait = this.slots === 0 && this.queue.length > 0 ? this.delay.remaining(this.queue.length) : 0;
+      const wait = this.slots === 0 && this.isSmall() ? this.delay.remaining(this.queue.length) : 0;
       if (wait === 0) this.start();
       else this.delayed ??= setTimeout(() => this.start(), wait);
     });
+  }
+
+  /** Whether the next batch would gain from more commits. */
+  private isSmall(): boolean {
+    const { queue } = this;
+    if (queue.length === 0 || queue.length >= batchLimits.worthwhile) return false;
+    return queue.reduce((sum, { bytes }) => sum + bytes, 0) < batchLimits.forwarded;
   }
 
   private start(): void {

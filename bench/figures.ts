@@ -9,6 +9,7 @@ import { clusterBackups } from './figures/cluster-backups.js';
 import { clusterLatency } from './figures/cluster-latency.js';
 import { clusterSends } from './figures/cluster-sends.js';
 import { clusterSizing } from './figures/cluster-sizing.js';
+import { clusterThroughput } from './figures/cluster-throughput.js';
 import { delivery } from './figures/delivery.js';
 import { diskBytes } from './figures/disk-bytes.js';
 import { elections } from './figures/elections.js';
@@ -35,7 +36,7 @@ import { startUp } from './figures/start-up.js';
 import { subscriberCost } from './figures/subscriber-cost.js';
 import { subscriberMemory } from './figures/subscriber-memory.js';
 import { threads } from './figures/threads.js';
-import { clusterThroughput, throughput } from './figures/throughput.js';
+import { throughput } from './figures/throughput.js';
 
 export const figures: readonly Figure[] = [
   sends,

@@ -1,4 +1,10 @@
-import type { IndexResponse, IndexedMessage, IndexedPart, IndexQuery, IndexWrite } from '../../chat/search/search-index.js';
+import type {
+  IndexResponse,
+  IndexedMessage,
+  IndexedPart,
+  IndexQuery,
+  IndexWrite,
+} from '../../chat/search/search-index.js';
 import { IndexFinder } from './index-finder.js';
 import { IndexRows, endOfLog, placeOf } from './index-rows.js';
 import type { KnownConversation } from './index-rows.js';
@@ -101,11 +107,18 @@ export class IndexDatabase {
     const json = (valueOf: (message: IndexedMessage) => string | number) =>
       `{${rows.map(({ place, message }) => `"${place}":${JSON.stringify(valueOf(message))}`).join()}}`;
     this.rows.run(`INSERT INTO words (rowid, parts) ${from}`, json(wordsOf));
-    this.rows.run(`INSERT INTO message ${from}`, json(({ time }) => time));
+    this.rows.run(
+      `INSERT INTO message ${from}`,
+      json(({ time }) => time),
+    );
   }
 
   /** Deletes the rows that a write replaces or removes, and returns the new ones. */
-  private makeRoom(number: number, { put, remove }: IndexWrite, before: KnownConversation | undefined): NewRow[] {
+  private makeRoom(
+    number: number,
+    { put, remove }: IndexWrite,
+    before: KnownConversation | undefined,
+  ): NewRow[] {
     const added: NewRow[] = [];
     const changes = [
       ...remove.map((seq) => ({ seq, message: undefined })),

@@ -112,9 +112,22 @@ export class MessageStore implements Messages {
     const isGroup = isGroupId(conversationId);
     const sender = { accountId, folded: isGroup ? await this.usernames.of(accountId) : '' };
     // Mentions in a forwarded text don't notify anybody again.
-    const mentioned = isGroup && !request.forward ? await this.mentioned.in(caller, conversationId, content.text) : [];
+    const mentioned =
+      isGroup && !request.forward ? await this.mentioned.in(caller, conversationId, content.text) : [];
     const opening = isGroup ? undefined : await this.openingOf(caller, conversationId, peerId);
-    const message = { sender, mentioned, opening, clientMessageId, knownSeq, limit, turn, replyTo, quietly, ...content, ...place };
+    const message = {
+      sender,
+      mentioned,
+      opening,
+      clientMessageId,
+      knownSeq,
+      limit,
+      turn,
+      replyTo,
+      quietly,
+      ...content,
+      ...place,
+    };
     return await this.writers.get(conversationId).append(message);
   }
 

@@ -90,7 +90,8 @@ export function defineRecord<T extends object>(
         record[field] = value;
       }
       // Keep the order of the newest version, so that backups of the same data are identical.
-      if (there.length < names.length) for (const field of names.slice(there.length)) record[field] = added[field]?.before;
+      if (there.length < names.length)
+        for (const field of names.slice(there.length)) record[field] = added[field]?.before;
       return record as T;
     },
   };

@@ -4,7 +4,12 @@ import type { SendOperation } from './forwarding/operation.js';
 import type { SendTurn } from './send-order.js';
 
 export type AppendRequest = Pick<Append, 'sender' | 'text' | 'clientMessageId' | 'mentioned' | 'opening'> &
-  Partial<Pick<Append, 'replyTo' | 'quietly' | 'forwardedFrom' | 'files' | 'thread' | 'alsoToGroup' | 'title' | 'unavailable'>> & {
+  Partial<
+    Pick<
+      Append,
+      'replyTo' | 'quietly' | 'forwardedFrom' | 'files' | 'thread' | 'alsoToGroup' | 'title' | 'unavailable'
+    >
+  > & {
     readonly knownSeq: number | undefined;
     readonly limit?: TimeLimit | undefined;
     readonly turn?: SendTurn | undefined;

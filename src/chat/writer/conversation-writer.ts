@@ -186,9 +186,10 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
     log.raiseEpoch(epoch);
     const attempt = { unsure, fence: { epoch, isExpired } };
     // The node that gets an unexpected error retries by itself, and logs the error if it comes again.
-    const outcome = await withReadBarrier(() =>
-      this.using(() => this.execute(operation, attempt)),
-    ).then((result): Outcome => ({ status: 'done', result }), outcomeOf);
+    const outcome = await withReadBarrier(() => this.using(() => this.execute(operation, attempt))).then(
+      (result): Outcome => ({ status: 'done', result }),
+      outcomeOf,
+    );
     return { ...outcome, epoch: log.epoch, revision: log.replica.revision };
   }
 
@@ -225,7 +226,12 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
   private async executeSend(operation: SendOperation, attempt: Attempt): Promise<Message> {
     const turn = this.parts.order.enter(`${this.conversationId} ${operation.sender.accountId}`);
     try {
-      return await this.appender.append(operation, { limit: attempt.limit, fence: attempt.fence, release: attempt.release, turn });
+      return await this.appender.append(operation, {
+        limit: attempt.limit,
+        fence: attempt.fence,
+        release: attempt.release,
+        turn,
+      });
     } catch (error) {
       // The other node will retry it, and the sender's later messages have to wait for that.
       if (attempt.fence && !(error instanceof NotApplied) && outcomeOf(error).status !== 'refused')

@@ -1,5 +1,7 @@
 /** With fewer commits at a time, a batch never waits. */
 const busyFrom = 8;
+/** With more, batches are large anyway. */
+const busyUpTo = 512;
 /** A batch waits for this share of the commits that were recently there at once. */
 const awaitedShare = 0.7;
 /** What remains of that number after each batch. */
@@ -24,7 +26,12 @@ export class BatchDelay {
 
   /** Milliseconds that this number of commits waits for more. */
   remaining(commits: number): number {
-    if (this.concurrency < busyFrom || commits >= this.concurrency * awaitedShare) return 0;
+    if (
+      this.concurrency < busyFrom ||
+      this.concurrency > busyUpTo ||
+      commits >= this.concurrency * awaitedShare
+    )
+      return 0;
     return Math.max(0, this.until - this.now());
   }
 }

@@ -206,7 +206,8 @@ export class GroupCommit {
       const ended = (ok: boolean) =>
         batch.filter((_, i) => (results[i]?.ok ?? false) === ok).map(({ commit }) => commit);
       this.delay.note(batch.length + this.queue.length, performance.now() - begun);
-      if (this.queue.some(({ number }) => number <= submitted)) this.refute(new Effects(ended(true), header.revision, ended(false)), submitted, header.revision);
+      if (this.queue.some(({ number }) => number <= submitted))
+        this.refute(new Effects(ended(true), header.revision, ended(false)), submitted, header.revision);
       ok = true;
     } catch (cause) {
       if (cause instanceof EtcdError && cause.code === 'NO_SPACE') space.onFull();

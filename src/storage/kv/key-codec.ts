@@ -71,7 +71,9 @@ export function decodeKey(key: Key): KeyPart[] {
       while (bytes[end]) end += 1;
       if (end >= bytes.length) throw corrupt();
       const first = bytes[at] ?? 0;
-      parts.push(end === at + 1 && first < 0x80 ? String.fromCharCode(first) : bytes.toString('utf8', at, end));
+      parts.push(
+        end === at + 1 && first < 0x80 ? String.fromCharCode(first) : bytes.toString('utf8', at, end),
+      );
       at = end + 1;
     } else if (tag === BYTES) {
       const out: number[] = [];
@@ -122,7 +124,8 @@ function writeText(to: Buffer, at: number, text: string): number {
   if (text.includes('\0')) throw new StoreError('INVALID', 'text in a key has no NUL');
   to[at] = TEXT;
   let ascii = 0;
-  for (; ascii < text.length && text.charCodeAt(ascii) < 0x80; ascii += 1) to[at + 1 + ascii] = text.charCodeAt(ascii);
+  for (; ascii < text.length && text.charCodeAt(ascii) < 0x80; ascii += 1)
+    to[at + 1 + ascii] = text.charCodeAt(ascii);
   const end = at + 1 + (ascii === text.length ? ascii : to.write(text, at + 1, 'utf8'));
   to[end] = 0;
   return end + 1;

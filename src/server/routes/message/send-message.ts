@@ -19,7 +19,21 @@ export const sendMessage = unary(MessageService.method.sendMessage, 'change', as
     const forward = decodeForward(request);
     const { alsoToGroup, title } = request;
     const threadSeq = decodeSeq(request.threadSeq);
-    const send = { target, text, clientMessageId, knownSeq, replyTo, quietly, forward, fileIds, limit: time, turn, threadSeq, alsoToGroup, title };
+    const send = {
+      target,
+      text,
+      clientMessageId,
+      knownSeq,
+      replyTo,
+      quietly,
+      forward,
+      fileIds,
+      limit: time,
+      turn,
+      threadSeq,
+      alsoToGroup,
+      title,
+    };
     return { message: encodeMessage(await chat.messages.send(caller, send)) };
   } finally {
     turn.leave();

@@ -12,7 +12,7 @@ import { keys } from '../store-keys/keys.js';
 import type { IndexedMessage, IndexedPart, IndexWrite } from './search-index.js';
 
 /** Maximum number of messages per step. */
-const together = 1_000;
+export const stepMessages = 1_000;
 /** Each of the conversations gets at least this many of them, as long as there are some left. */
 const share = 100;
 
@@ -55,8 +55,8 @@ export async function readNews(
   const writes: IndexWrite[] = [];
   const plans: Plan[] = [];
   const unfinished: string[] = [];
-  let room = together;
-  const perStep = Math.max(share, Math.floor(together / ids.length));
+  let room = stepMessages;
+  const perStep = Math.max(share, Math.floor(stepMessages / ids.length));
   let missing = 0;
   for (const [i, id] of ids.entries()) {
     const end = decodeLogEnd(id, results[2 * i]?.[0], results[2 * i + 1]?.[0]);

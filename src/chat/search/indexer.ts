@@ -4,11 +4,12 @@ import type { ChatContext } from '../context/chat-context.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { keys } from '../store-keys/keys.js';
-import { readNews } from './index-source.js';
+import { readNews, stepMessages } from './index-source.js';
 import type { IndexResponse, IndexQuery, SearchIndex } from './search-index.js';
 
 /** Number of conversations per step. */
 const together = 50;
+const fewest = 4;
 /** Milliseconds that a search waits for what the index misses. */
 const patience = 800;
 /** Building the index takes this many times as long as it would take alone, so that nobody notices it. */
@@ -151,7 +152,7 @@ export class Indexer {
       await this.survey();
     }
     const due = new Set<string>();
-    for (let next = 0; !this.job.closed;) {
+    for (let next = 0, count = together; !this.job.closed;) {
       // Following a busy service without a pause would make the steps small, and each message expensive.
       if (performance.now() >= next) {
         for (const id of this.changed) due.add(id);
@@ -160,8 +161,13 @@ export class Indexer {
       }
       if (due.size + this.older.size === 0) return;
       // New messages first.
-      const ids = takeSome(due.size > 0 ? due : this.older);
-      const { unfinished, added } = await this.completeGently(ids);
+      const ids = takeSome(due.size > 0 ? due : this.older, count);
+      const { unfinished, added, missing } = await this.completeGently(ids);
+      // Take as many as fill a step. The heads of the others would be read in vain.
+      count = Math.min(
+        together,
+        Math.max(fewest, Math.floor((ids.length * stepMessages) / (added + missing + 1))),
+      );
       for (const id of unfinished) this.older.add(id);
       this.tell(this.older.size === 0 ? 0 : Math.max(0, this.missing - added));
     }
@@ -232,10 +238,10 @@ export class Indexer {
   }
 }
 
-function takeSome(ids: Set<string>): readonly string[] {
+function takeSome(ids: Set<string>, count: number): readonly string[] {
   const taken: string[] = [];
   for (const id of ids) {
-    if (taken.length === together) break;
+    if (taken.length >= count) break;
     taken.push(id);
     ids.delete(id);
   }

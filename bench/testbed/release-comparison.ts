@@ -61,10 +61,11 @@ export async function compareWithRelease(
       await unary.run(seconds);
       const results = [];
       for (const one of loads) results.push({ ...one, ...(await one.run(seconds)) });
-      await settle(current, seconds);
+      const lag = await settle(current, seconds);
       await baseline.run(seconds);
       const base = await baseline.run(2 * seconds);
-      await settle(released, seconds);
+      const baseLag = await settle(released, seconds);
+      cold.note(`seconds of indexing after round ${round + 1}`, `${lag}, and ${baseLag} for ${release.version}`);
       for (const { row: of, rate, cost } of results) {
         of.add(rate, base.rate);
         of.note('µs of processor a message, last round', cost);
@@ -86,14 +87,14 @@ async function run({ pids }: Service, all: EverydayPeople, seconds: number) {
   return { rate, cost: perMessage(before, cpuTimes(pids), done) };
 }
 
-/** Waits until indexing has ended, which would otherwise slow down the other side. */
-async function settle({ pids }: Service, seconds: number): Promise<void> {
+/** Waits until indexing has ended, which would otherwise slow down the other side. Returns the seconds. */
+async function settle({ pids }: Service, seconds: number): Promise<number> {
   await delay((seconds - 1) * 1_000);
   for (let waited = 0; waited < 120; waited += 1) {
     const before = cpuTimes(pids);
     await delay(1_000);
     const after = cpuTimes(pids);
-    if (after.nodes + after.etcd - before.nodes - before.etcd < 50 + 20 * pids.length) return;
+    if (after.nodes + after.etcd - before.nodes - before.etcd < 50 + 20 * pids.length) return seconds - 1 + waited;
   }
   throw new Error('the servers stay busy without load');
 }

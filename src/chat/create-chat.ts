@@ -167,6 +167,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       rewindWatcher.take(batch);
       core.listOrders.take(batch);
       packs.take(batch);
+      indexer.take(batch);
       if (batch) coordinator.take(batch);
       chunkFetcher.take(batch);
       notifications.pushJob?.take(batch);

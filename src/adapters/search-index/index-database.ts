@@ -13,7 +13,20 @@ import { wordsOf } from './index-words.js';
 /** Written pages of the index per step of `merge`. */
 const pagesPerStep = 200;
 
+/** Their words take many times as much memory. */
+const lettersPerStatement = 100_000;
+
 type NewRow = { readonly place: number; readonly message: IndexedMessage };
+
+function* statementsOf(rows: readonly NewRow[]): Generator<readonly NewRow[]> {
+  let [start, letters] = [0, 0];
+  for (const [i, { message }] of rows.entries()) {
+    for (const text of message.texts) letters += text.length;
+    if (letters < lettersPerStatement && i + 1 < rows.length) continue;
+    yield rows.slice(start, i + 1);
+    [start, letters] = [i + 1, 0];
+  }
+}
 
 /** The search index in a file. */
 export class IndexDatabase {
@@ -66,7 +79,8 @@ export class IndexDatabase {
       });
       // In the order of their rows, because each step backwards makes SQLite begin a new part of the index.
       prepared.sort((a, b) => a.number - b.number);
-      this.insert(prepared.flatMap(({ number, write, before }) => this.makeRoom(number, write, before)));
+      const rows = prepared.flatMap(({ number, write, before }) => this.makeRoom(number, write, before));
+      for (const some of statementsOf(rows)) this.insert(some);
     });
   }
 
@@ -102,7 +116,6 @@ export class IndexDatabase {
 
   /** One statement for all, because a call of libsql costs more than a row. */
   private insert(rows: readonly NewRow[]): void {
-    if (rows.length === 0) return;
     const from = 'SELECT CAST(key AS INTEGER), value FROM json_each(?)';
     const json = (valueOf: (message: IndexedMessage) => string | number) =>
       `{${rows.map(({ place, message }) => `"${place}":${JSON.stringify(valueOf(message))}`).join()}}`;

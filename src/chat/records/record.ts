@@ -63,6 +63,8 @@ export function defineRecord<T extends object>(
   const versions = Array.from({ length: version }, (_, i) =>
     names.filter((field) => (added[field]?.since ?? 1) <= i + 1),
   );
+  // In the order of the newest version, so that backups of the same data are identical.
+  const defaults = Object.fromEntries(names.map((field) => [field, added[field]?.before])) as Partial<T>;
   return {
     encode: (record, as = version) =>
       pack([as, ...(versions[as - 1] ?? names).map((field) => markSafe(record[field]))]),
@@ -78,7 +80,7 @@ export function defineRecord<T extends object>(
       if (!Array.isArray(values) || !there || values.length !== there.length + 1) {
         throw new StoreError('CORRUPT', `a stored ${name} is not of version ${version}`);
       }
-      const record: Partial<T> = {};
+      const record = { ...defaults };
       for (let i = 0; i < there.length; i += 1) {
         const check = checks[i];
         const raw: unknown = values[i + 1];
@@ -89,9 +91,6 @@ export function defineRecord<T extends object>(
         }
         record[field] = value;
       }
-      // Keep the order of the newest version, so that backups of the same data are identical.
-      if (there.length < names.length)
-        for (const field of names.slice(there.length)) record[field] = added[field]?.before;
       return record as T;
     },
   };

@@ -10,6 +10,7 @@ import type { MessageRecord } from '../records/records.js';
 import { readAll } from '../store-access/read-all.js';
 import { keys } from '../store-keys/keys.js';
 import type { IndexedMessage, IndexedPart, IndexWrite } from './search-index.js';
+import type { UnindexedMessages } from './unindexed-messages.js';
 
 /** Maximum number of messages per step. */
 export const stepMessages = 1_000;
@@ -49,6 +50,7 @@ export async function readNews(
   ids: readonly string[],
   parts: readonly (IndexedPart | undefined)[],
   atLeast?: Revision,
+  unindexed?: UnindexedMessages,
 ): Promise<IndexNews> {
   const options = atLeast === undefined ? {} : { atLeast };
   const { revision, results } = await store.read(ids.flatMap(logEndRequests), options);
@@ -80,10 +82,13 @@ export async function readNews(
   };
   // Read the log before the messages, so that no change between the two reads is missed.
   const changes = await Promise.all(plans.map(async (plan) => changedSince(near, plan)));
-  const messages = await readSound(
-    near,
-    plans.map(({ stretch }) => stretch),
+  // The feed may lack a change that the log has shown beyond the head.
+  const kept = plans.map(({ stretch, head }, i) =>
+    (changes[i]?.next ?? 0) <= head.deletions ? unindexed?.find(stretch, revision) : undefined,
   );
+  const unread = plans.filter((_, i) => !kept[i]).map(({ stretch }) => stretch);
+  const read = unread.length > 0 ? [...(await readSound(near, unread))] : [];
+  const messages = kept.map((found) => found ?? read.shift());
   let added = 0;
   for (const [i, plan] of plans.entries()) {
     const { id, part, head, anew, stretch } = plan;

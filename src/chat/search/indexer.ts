@@ -1,11 +1,12 @@
 import { Job } from '../../platform/jobs/job.js';
-import type { Revision } from '../../storage/kv/store.js';
+import type { ChangeBatch, Revision } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { keys } from '../store-keys/keys.js';
 import { readNews, stepMessages } from './index-source.js';
 import type { IndexResponse, IndexQuery, SearchIndex } from './search-index.js';
+import { UnindexedMessages } from './unindexed-messages.js';
 
 /** Number of conversations per step. */
 const together = 50;
@@ -38,6 +39,7 @@ export class Indexer {
   private changed = new Set<string>();
   /** Conversations of which older messages are missing. */
   private readonly older = new Set<string>();
+  private readonly unindexed = new UnindexedMessages();
   private missing = 0;
   private needsSurvey = true;
   /** No read may be older than what the index has. Undefined: read the current state. */
@@ -85,6 +87,11 @@ export class Indexer {
     await this.index.close();
   }
 
+  /** Takes every change from the feed. Undefined: some were lost. */
+  take(batch: ChangeBatch | undefined): void {
+    if (this.isStarted) this.unindexed.take(batch);
+  }
+
   /** Something has changed in a conversation. Undefined: in any of them. */
   note(conversationId: string | undefined): void {
     if (!this.isStarted) return;
@@ -125,7 +132,7 @@ export class Indexer {
     const work = this.step.then(async () => {
       const parts = await this.index.parts(ids);
       const oldest = this.seen === undefined ? undefined : Math.max(this.seen, atLeast);
-      const news = await readNews(this.context.store, ids, parts, oldest);
+      const news = await readNews(this.context.store, ids, parts, oldest, this.unindexed);
       this.seen = Math.max(this.seen ?? 0, news.revision);
       for (const { put, remove } of news.writes) this.written += Math.max(1, put.length + remove.length);
       return { ...news, written: this.index.write(news.writes) };

@@ -3,10 +3,10 @@ const busyFrom = 8;
 /** With more, batches are large anyway. */
 const busyUpTo = 512;
 /** A batch waits for this share of the commits that were recently there at once. */
-const awaitedShare = 0.7;
-/** What remains of that number after each batch. */
-const decay = 0.9;
-const maxMilliseconds = 10;
+const awaitedShare = 0.9;
+/** What remains of that number after each batch, unless the load has dropped to less than a quarter. */
+const decay = 0.97;
+const maxMilliseconds = 15;
 
 /**
  * Under load, lets a batch wait for the callers that the last one has just answered. Most of a batch's cost does not depend
@@ -20,7 +20,7 @@ export class BatchDelay {
 
   /** A batch has ended after this time. `commits`: its own, and those that wait. */
   note(commits: number, milliseconds: number): void {
-    this.concurrency = Math.max(commits, this.concurrency * decay);
+    this.concurrency = Math.max(commits, Math.min(this.concurrency * decay, 4 * commits));
     this.until = this.now() + Math.min(maxMilliseconds, 2 * milliseconds);
   }
 

@@ -4,7 +4,7 @@ const slot = Symbol('context');
 
 /**
  * A value that follows `await` and `then`, but no timers or other callbacks. `AsyncLocalStorage` also tracks every timer,
- * tick and socket write, which makes it several times as expensive before Node.js 24. Only one may be enabled at a time.
+ * tick and socket write, which makes it expensive before Node.js 24. Only one may be enabled at a time.
  */
 export class PromiseContext<T> {
   current: T | undefined;

@@ -65,7 +65,10 @@ export async function compareWithRelease(
       await baseline.run(seconds);
       const base = await baseline.run(2 * seconds);
       const baseLag = await settle(released, seconds);
-      cold.note(`seconds of indexing after round ${round + 1}`, `${lag}, and ${baseLag} for ${release.version}`);
+      cold.note(
+        `seconds of indexing after round ${round + 1}`,
+        `${lag}, and ${baseLag} for ${release.version}`,
+      );
       for (const { row: of, rate, cost } of results) {
         of.add(rate, base.rate);
         of.note('µs of processor a message, last round', cost);
@@ -94,7 +97,8 @@ async function settle({ pids }: Service, seconds: number): Promise<number> {
     const before = cpuTimes(pids);
     await delay(1_000);
     const after = cpuTimes(pids);
-    if (after.nodes + after.etcd - before.nodes - before.etcd < 50 + 20 * pids.length) return seconds - 1 + waited;
+    if (after.nodes + after.etcd - before.nodes - before.etcd < 50 + 20 * pids.length)
+      return seconds - 1 + waited;
   }
   throw new Error('the servers stay busy without load');
 }

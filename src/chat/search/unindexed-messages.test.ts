@@ -4,8 +4,13 @@ import { keys } from '../store-keys/keys.js';
 import { UnindexedMessages } from './unindexed-messages.js';
 
 let kept;
-const put = (seq, text) => ({ type: 'put', key: keys.message('c', seq), value: pack([1, 0, 1, 1, 'id', text, null]) });
-const texts = (from, to, revision = 0) => kept.find({ id: 'c', from, to }, revision)?.map(({ record }) => record.text);
+const put = (seq, text) => ({
+  type: 'put',
+  key: keys.message('c', seq),
+  value: pack([1, 0, 1, 1, 'id', text, null]),
+});
+const texts = (from, to, revision = 0) =>
+  kept.find({ id: 'c', from, to }, revision)?.map(({ record }) => record.text);
 
 beforeEach(() => {
   kept = new UnindexedMessages();

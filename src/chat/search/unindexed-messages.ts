@@ -42,7 +42,8 @@ export class UnindexedMessages {
   /** The messages as of this revision or later. Undefined if they have to be read. */
   find({ id, from, to }: Required<Stretch>, atLeast: Revision): readonly StoredMessage[] | undefined {
     const run = this.runs.get(id);
-    if (!run || this.revision < atLeast || from < run.from || to > run.from + run.rows.length) return undefined;
+    if (!run || this.revision < atLeast || from < run.from || to > run.from + run.rows.length)
+      return undefined;
     if (to === run.from + run.rows.length) this.runs.delete(id);
     try {
       return run.rows.slice(from - run.from, to - run.from).map(decodeMessage);

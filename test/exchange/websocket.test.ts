@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { get } from 'node:http';
 import type { IncomingMessage } from 'node:http';
 import { get as getSecurely } from 'node:https';
+import { connect } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { RawExchange } from '../testkit/client/raw-exchange.js';
@@ -81,6 +82,24 @@ it('ends a connection without a first frame, even if it pings', async () => {
   await once(socket, 'pong');
   await vi.advanceTimersByTimeAsync(4_000);
   expect(await exchange.ended).toBe('FIRST_FRAME_LATE');
+});
+
+it('queues no pongs behind an unsent one, and answers the latest ping', async () => {
+  const { webAddress, authorization } = await startService('websocket');
+  const { hostname, port } = new URL(webAddress);
+  const connection = connect(Number(port), hostname);
+  const { exchange, socket } = await RawExchange.overWebSocket(webAddress, {
+    createConnection: () => connection,
+  });
+  exchange.send({ authorization });
+  await exchange.ping();
+  const pongs: string[] = [];
+  socket.on('pong', (data) => pongs.push(data.toString()));
+  connection.cork();
+  for (let i = 1; i <= 20; i += 1) socket.ping(`${i}`);
+  connection.uncork();
+  await expect.poll(() => pongs.at(-1)).toBe('20');
+  expect(pongs).toEqual(['1', '20']);
 });
 
 it('pings a silent client, and disconnects it once it no longer responds', async () => {

@@ -29,6 +29,7 @@ const options = {
   noServer: true,
   clientTracking: false,
   perMessageDeflate: false,
+  autoPong: false,
   maxPayload: maxFrameBytes,
   closeTimeout,
 };
@@ -53,7 +54,7 @@ export function acceptWebSocket(
     transports.set(webSocket, transport).set(socket, transport);
     // Before and after the library's own listener.
     socket.prependListener('data', beforeChunk).on('data', afterChunk);
-    webSocket.on('message', onMessage).on('ping', onControl).on('pong', onControl);
+    webSocket.on('message', onMessage).on('ping', onPing).on('pong', onPong);
     webSocket.on('error', onError).on('close', onClose);
   });
 }
@@ -73,7 +74,13 @@ function onMessage(this: object, data: library.RawData, isBinary: boolean): void
   transports.get(this)?.onMessage(data as Buffer, isBinary);
 }
 
-function onControl(this: object, data: Buffer): void {
+function onPing(this: object, data: Buffer): void {
+  const transport = transports.get(this);
+  transport?.onControl(data.length);
+  transport?.pong(data);
+}
+
+function onPong(this: object, data: Buffer): void {
   transports.get(this)?.onControl(data.length);
 }
 
@@ -96,6 +103,8 @@ class WebSocketTransport implements ExchangeTransport {
   /** Of the chunk that is being read. */
   private chunkBytes = 0;
   private chunkHadControl = false;
+  /** Defined while a pong is being written. */
+  private latestPing: Uint8Array | undefined;
 
   constructor(
     private readonly webSocket: library.WebSocket,
@@ -142,6 +151,20 @@ class WebSocketTransport implements ExchangeTransport {
   onControl(length: number): void {
     if (!this.chunkHadControl) this.input.remove(this.wireBytes(length));
     this.chunkHadControl = true;
+  }
+
+  /** One at a time, or pongs would pile up for a client that does not read (RFC 6455, section 5.5.3). */
+  pong(data: Uint8Array): void {
+    const isWriting = this.latestPing !== undefined;
+    // The copy frees the larger buffer in which the ping arrived.
+    const ping = new Uint8Array(data);
+    this.latestPing = ping;
+    if (isWriting) return;
+    this.webSocket.pong(ping, false, () => {
+      const { latestPing } = this;
+      this.latestPing = undefined;
+      if (latestPing && latestPing !== ping) this.pong(latestPing);
+    });
   }
 
   onClose(): void {

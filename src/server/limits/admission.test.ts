@@ -85,6 +85,22 @@ test('at twice its capacity, a node keeps the delay short, accepts every send, a
   expect(node.run(4, 16).changes).toEqual([true, false]);
 });
 
+test('a small node with 60 people at twice its capacity refuses within seconds, and recovers', () => {
+  const node = Object.assign(SimulatedNode.warm(), { perStep: 0 });
+  /** The node finishes one call in 160 ms. */
+  const run = (seconds: number, factor: number) => {
+    for (const end = node.now + 1_000 * seconds; node.now < end;)
+      node.run(0.02, factor, { logins: 60 }).run(0.14, 0).finish(1);
+  };
+  run(7, 2);
+  expect(node.changes).toEqual([true]);
+  expect(node.refused).toContain(signalTyping);
+  run(20, 2);
+  expect(node.queue.length).toBeLessThan(20);
+  Object.assign(node, { perStep: 1 }).run(4, 0);
+  expect(node.changes).toEqual([true, false]);
+});
+
 test('sends alone are bounded too', () => {
   const node = SimulatedNode.warm().run(20, 40, { methods: [sendMessage] });
   expect(node.lastDuration).toBeLessThan(650);
@@ -142,6 +158,10 @@ test.each<[string, (node: SimulatedNode) => unknown]>([
   [
     '256 senders who wait',
     (node) => node.run(20, 256, { lag: 400, methods: [sendMessage], maxInFlight: 256 }),
+  ],
+  [
+    'a slow store with 64 people who wait',
+    (node) => Object.assign(node, { latency: 2_000, perStep: 1 }).run(30, 1, { logins: 64, maxInFlight: 64 }),
   ],
   ['the burst of one login', (node) => node.run(5, 1_000, { logins: 1, maxInFlight: 1_000 })],
 ])('%s is no overload', (_, disturb) => {

@@ -1,6 +1,6 @@
 // Calls queue in two places: in the sockets while the event loop is busy, and in flight while the store is. The
 // detector watches both, window by window. Only a delay that stands, among many callers, is overload.
-import { outsideRequest } from '../../storage/kv/read-barrier.js';
+import { Crowd } from './crowd.js';
 
 /** Milliseconds between the ticks whose lateness is the event loop's lag. */
 const tickInterval = 20;
@@ -18,11 +18,6 @@ const delayedShare = { begin: 0.5, continue: 0.15 };
 const standingWindows = 4;
 /** Milliseconds after the first success in which code and caches are cold. */
 const warmUp = 10_000;
-/**
- * Callers who wait for their responses slow down by themselves, and refusing them gains nothing. So overload needs
- * many logins that do more than send or subscribe, or several logins with very many calls in flight.
- */
-const crowd = { interactive: 80, logins: 8, inFlight: 512 };
 
 export type OverloadDependencies = {
   /** Milliseconds that a call may take. */
@@ -45,8 +40,7 @@ export class OverloadDetector {
   private counts = { arrived: 0, lagged: 0, succeeded: 0, slow: 0 };
   private score = 0;
   /** Who has called since the congestion began. */
-  private readonly logins = new Set<string>();
-  private readonly interactive = new Set<string>();
+  private crowd: Crowd | undefined;
   private warmAt: number | undefined;
   private windowStart = 0;
   private lastTick = 0;
@@ -62,10 +56,8 @@ export class OverloadDetector {
     this.counts.arrived += 1;
     if (lag > 1) this.counts.lagged += 1;
     if (this.overloaded) return Math.max(lag, this.inFlight / this.capacity);
-    if (this.score > 0) {
-      if (this.logins.size < crowd.logins) this.logins.add(login);
-      if (isInteractive && this.interactive.size < crowd.interactive) this.interactive.add(login);
-    }
+    this.crowd?.noteWait(now - this.lastTick);
+    this.crowd?.arrive(now, login, isInteractive);
     return 0;
   }
 
@@ -77,8 +69,9 @@ export class OverloadDetector {
   /** Failures do not count: a node without a majority has to say that, so that its clients leave. */
   end(began: number, succeeded: boolean): void {
     this.inFlight -= 1;
-    if (!succeeded) return;
     const now = this.dependencies.elapsed();
+    this.crowd?.noteWait(now - began);
+    if (!succeeded) return;
     this.warmAt ??= now + warmUp;
     this.counts.succeeded += 1;
     if (now - began > this.maxDuration) this.counts.slow += 1;
@@ -87,11 +80,12 @@ export class OverloadDetector {
   private startTicks(now: number): void {
     this.lastTick = now;
     this.windowStart = now;
-    this.timer = outsideRequest(() => setInterval(() => this.tick(), tickInterval).unref());
+    this.timer = setInterval(() => this.tick(), tickInterval).unref();
   }
 
   private tick(): void {
     const now = this.dependencies.elapsed();
+    this.crowd?.noteWait(now - this.lastTick);
     this.lastTick = now;
     if (now - this.windowStart < windowLength) return;
     const { arrived, succeeded } = this.counts;
@@ -113,18 +107,12 @@ export class OverloadDetector {
     const isWarm = now >= (this.warmAt ?? Infinity);
     const isCongested = isWarm && (lagged > share * arrived || slow > share * succeeded);
     this.score = Math.max(0, Math.min(standingWindows, this.score + (isCongested ? 1 : -1)));
-    if (this.score === 0) {
-      this.logins.clear();
-      this.interactive.clear();
-    }
-    const overloaded = this.overloaded ? this.score > 0 : this.score === standingWindows && this.isCrowded();
+    this.crowd = this.score === 0 ? undefined : (this.crowd ?? new Crowd(now));
+    this.crowd?.beginWindow();
+    const isCrowded = this.crowd?.keepsComing(this.inFlight) ?? false;
+    const overloaded = this.overloaded ? this.score > 0 : this.score === standingWindows && isCrowded;
     if (overloaded === this.overloaded) return;
     this.overloaded = overloaded;
     this.dependencies.onChange(overloaded);
-  }
-
-  private isCrowded(): boolean {
-    if (this.interactive.size >= crowd.interactive) return true;
-    return this.logins.size >= crowd.logins && this.inFlight > crowd.inFlight;
   }
 }

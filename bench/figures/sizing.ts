@@ -10,7 +10,7 @@ import { startServer } from '../testbed/server.js';
 
 /** `single` and `cluster`: people in the organisation, which bound the search. */
 export const plans = {
-  full: { single: 19_200, cluster: 2_400, steps: 4, seconds: 20 },
+  full: { single: 19_200, cluster: 2_400, steps: 4, seconds: 15 },
   medium: { single: 9_600, cluster: 1_200, steps: 2, seconds: 10 },
   small: { single: 200, cluster: 200, steps: 1, seconds: 4 },
 };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeKey, encodeKey, rangeOf, type KeyPart } from './key-codec.js';
+import { compareKeys, decodeKey, encodeKey, rangeOf, type KeyPart } from './key-codec.js';
 
 const text = fc.string({ unit: 'binary' }).filter((s) => !s.includes('\0'));
 const part: fc.Arbitrary<KeyPart> = fc.oneof(
@@ -75,4 +75,9 @@ describe('key codec', () => {
     }
     expect(() => encodeKey(['a\0b'])).toThrow('NUL');
   });
+});
+
+it('compareKeys orders like Buffer.compare', () => {
+  const keys = [[], [0], [0, 0], [0, 255], [1], [127], [128], [255], [255, 0]].map((key) => Buffer.from(key));
+  for (const a of keys) for (const b of keys) expect(Math.sign(compareKeys(a, b))).toBe(Buffer.compare(a, b));
 });

@@ -67,7 +67,7 @@ export type ChatClientOptions = {
   readonly addresses: AddressKind;
   /** Whether a login's calls and events share one connection. If false, each is a request of the transport. Default: true. */
   readonly exchange?: boolean | undefined;
-  /** For that connection to URLs. Default: the browser's class. In Node.js, pass that of the package `ws`. */
+  /** That connection to URLs needs the browser's class, or that of `ws`. It bypasses the transport's interceptors. */
   readonly WebSocket?: WebSocketClass | undefined;
   /** Called with all known servers, the one in use first, so that they can be stored with the session. */
   readonly onServers?: ((servers: readonly string[]) => void) | undefined;

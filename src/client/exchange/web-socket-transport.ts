@@ -30,13 +30,12 @@ const nodeOptions = {
 };
 
 type BrowserScope = {
-  readonly WebSocket?: WebSocketClass;
   readonly location?: { readonly href: string };
   readonly navigator?: { readonly onLine?: boolean };
   addEventListener?(type: string, listener: () => void, capture: boolean): void;
 };
 
-/** Empty in Node.js, whose own WebSocket would keep the process alive. */
+/** Empty in Node.js. */
 const browser = ('process' in globalThis ? {} : globalThis) as BrowserScope;
 
 let leaving = false;
@@ -52,7 +51,7 @@ function bypass(): boolean {
 export function webSocketTransport(
   baseUrl: string,
   fallback: Transport,
-  Socket: WebSocketClass | undefined = browser.WebSocket,
+  Socket: WebSocketClass | undefined,
 ): Transport {
   if (!Socket) return fallback;
   return new ExchangeTransport(fallback, (_, listener) => open(Socket, baseUrl, listener), { bypass });

@@ -49,6 +49,7 @@ export function createApp(): App {
       const client = ChatClient.create({
         servers,
         createTransport,
+        WebSocket,
         addresses: 'web',
         rewind: loadRewind(),
         onRewind: saveRewind,

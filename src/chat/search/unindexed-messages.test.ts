@@ -3,13 +3,13 @@ import { beforeEach, expect, it } from 'vitest';
 import { keys } from '../store-keys/keys.js';
 import { UnindexedMessages } from './unindexed-messages.js';
 
-let kept;
-const put = (seq, text) => ({
-  type: 'put',
+let kept: UnindexedMessages;
+const put = (seq: number, text: string | null) => ({
+  type: 'put' as const,
   key: keys.message('c', seq),
   value: pack([1, 0, 1, 1, 'id', text, null]),
 });
-const texts = (from, to, revision = 0) =>
+const texts = (from: number, to: number, revision = 0) =>
   kept.find({ id: 'c', from, to }, revision)?.map(({ record }) => record.text);
 
 beforeEach(() => {
@@ -31,9 +31,9 @@ it('has nothing that the feed has not brought', () => {
 it.each([
   ['a gap in the feed', undefined],
   ['a gap in the numbers', [put(6, 'x')]],
-  ['a removed row', [{ type: 'delete', key: keys.message('c', 3) }]],
+  ['a removed row', [{ type: 'delete' as const, key: keys.message('c', 3) }]],
   ['damage', [{ ...put(3, ''), value: Buffer.of(1) }]],
-  ['many other changes', [{ type: 'put', key: keys.schema(), value: Buffer.alloc(17_000_000) }]],
+  ['many other changes', [{ type: 'put' as const, key: keys.schema(), value: Buffer.alloc(17_000_000) }]],
 ])('leaves messages to a read after %s', (_, changes) => {
   kept.take(changes && { revision: 6, changes });
   expect(texts(3, 5)).toBeUndefined();

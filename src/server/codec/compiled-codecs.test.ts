@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { ScalarType, create, fromBinary, toBinary } from '@bufbuild/protobuf';
+import type { DescField, DescFile, DescMessage } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SendMessageRequestSchema, SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
@@ -17,10 +18,14 @@ import { requireValidUtf8 } from '../rpc/strict-utf8.js';
 requireValidUtf8();
 
 const api = new URL('../../api/', import.meta.url);
-const files = readdirSync(api, { recursive: true }).filter((name) => name.endsWith('_pb.ts'));
-const modules = await Promise.all(files.map((name) => import(new URL(name, api).href)));
+const files = readdirSync(api, { recursive: true, encoding: 'utf8' }).filter((name) =>
+  name.endsWith('_pb.ts'),
+);
+const modules = await Promise.all(
+  files.map((name) => import(new URL(name, api).href) as Promise<Record<string, DescFile | DescMessage>>),
+);
 const types = [
-  ...modules.flatMap(Object.values).filter(({ kind }) => kind === 'message'),
+  ...modules.flatMap((one) => Object.values(one)).filter((one) => one.kind === 'message'),
   TxnRequestSchema,
   TxnResponseSchema,
   WatchResponseSchema,
@@ -30,7 +35,7 @@ const text = fc.oneof(
   fc.string({ unit: 'binary' }),
   fc.constantFrom('', '\ufeffa', '\ufffd', '\ud800', 'a'.repeat(127), 'ä'.repeat(64)),
 );
-const scalars = {
+const scalars: Record<number, fc.Arbitrary<unknown>> = {
   [ScalarType.BOOL]: fc.boolean(),
   [ScalarType.STRING]: text,
   [ScalarType.BYTES]: fc.uint8Array(),
@@ -41,22 +46,25 @@ const scalars = {
   [ScalarType.UINT64]: fc.bigInt(0n, 2n ** 64n - 1n),
 };
 
-function anyValue(field, depth) {
-  const one = field.message ? anyMessage(field.message, depth + 1) : (scalars[field.scalar] ?? fc.nat(3));
+function anyValue(field: DescField, depth: number): fc.Arbitrary<unknown> {
+  const one = field.message
+    ? anyMessage(field.message, depth + 1)
+    : (scalars[field.scalar ?? 0] ?? fc.nat(3));
   if (field.fieldKind === 'map') return fc.dictionary(fc.constant('1'), one, { maxKeys: 1 });
   return field.fieldKind === 'list' ? fc.array(one, { maxLength: 2 }) : one;
 }
 
-function anyMessage(type, depth = 0) {
-  const choice = (field) => fc.record({ case: fc.constant(field.localName), value: anyValue(field, depth) });
-  const members = (depth > 3 ? [] : type.members).map((member) => [
+function anyMessage(type: DescMessage, depth = 0): fc.Arbitrary<Record<string, unknown>> {
+  const choice = (field: DescField) =>
+    fc.record({ case: fc.constant(field.localName), value: anyValue(field, depth) });
+  const members = (depth > 3 ? [] : type.members).map((member): [string, fc.Arbitrary<unknown>] => [
     member.localName,
     member.kind === 'oneof' ? fc.oneof(...member.fields.map(choice)) : anyValue(member, depth),
   ]);
   return fc.record(Object.fromEntries(members), { requiredKeys: [], noNullPrototype: true });
 }
 
-function outcome(decode, type, bytes) {
+function outcome(decode: typeof decodeBinary, type: DescMessage, bytes: Buffer) {
   try {
     return decode(type, bytes);
   } catch (error) {

@@ -9,6 +9,7 @@ import type { WireWriter } from './wire-writer.js';
 
 export type Encoder = (writer: WireWriter, message: object) => void;
 export type Decoder = (reader: WireReader, end: number, depth: number) => object;
+type Compiled<T> = (type: DescMessage) => T;
 
 type Scalar = {
   readonly method: keyof WireReader & keyof WireWriter;
@@ -33,12 +34,12 @@ const scalars: Partial<Record<ScalarType, Scalar>> = {
 const giveUp = 'throw new RangeError("left to the library");';
 const maxDepth = 32;
 
-export const encoderOf: (type: DescMessage) => Encoder = compiler((type) => {
+export const encoderOf: Compiled<Encoder> = compiler((type) => {
   const fields = type.fields.toSorted((a, b) => a.number - b.number);
   return `(w, m) => { let v; if (m.$unknown) ${giveUp}\n${fields.map(encodeField).join('\n')} }`;
 });
 
-export const decoderOf: (type: DescMessage) => Decoder = compiler((type) => {
+export const decoderOf: Compiled<Decoder> = compiler((type) => {
   const defaults = type.members.flatMap((member) => {
     const zero = member.kind === 'oneof' ? '{ case: undefined }' : zeroOf(member);
     return zero === undefined ? [] : [`${member.localName}: ${zero}`];
@@ -53,7 +54,7 @@ export const decoderOf: (type: DescMessage) => Decoder = compiler((type) => {
 });
 
 /** In the source, `nested5` is the function for the message in field 5. It is compiled at its first use. */
-function compiler<T>(sourceOf: (type: DescMessage) => string): (type: DescMessage) => T {
+function compiler<T>(sourceOf: (type: DescMessage) => string): Compiled<T> {
   const compiled = new Map<DescMessage, T>();
   const compile = (type: DescMessage): T => {
     const nested = type.fields.flatMap(({ message, number }, i) =>

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { groupRange } from '../../src/chat/store-keys/keys.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { allPages, say } from '../testkit/domain/test-chat.js';
@@ -29,4 +30,18 @@ it('shows administrators every group, by words of its title or handle', async ()
     { ...{ id: shift.id, handle: '', memberCount: 2 }, retentionDays: 30, retentionFixed: true, held: true },
   ]);
   expect(await reasonOf(chat.allGroups.list(actorOf(ben), page))).toBe('ADMINISTRATORS_ONLY');
+});
+
+it('pages through the groups in order, and reads no range that has all of them', async () => {
+  const { first } = await startService();
+  const { chat, store } = first;
+  const root = actorOf(await joinAs(first, 'root', 'administrator'));
+  const ann = await first.join('ann');
+  const ids: string[] = [];
+  for (let i = 0; i < 30; i += 1) ids.push((await chat.groups.create(ann, groupOf({ title: `Group ${i}` }))).id);
+  const read = vi.spyOn(store, 'read');
+  const found = await allPages((pageToken) => chat.allGroups.list(root, { text: '', pageSize: 7, pageToken }));
+  expect(found.map(({ id }) => id)).toEqual(ids.sort());
+  expect(read).toHaveBeenCalled();
+  expect(read.mock.calls.flatMap(([requests]) => requests)).not.toContainEqual({ ...groupRange(), limit: 1 });
 });

@@ -12,6 +12,7 @@ import { records } from '../records/records.js';
 import { adminReader } from '../service/admin-reader.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
 import type { Actor } from '../service/staff.js';
+import { smallRanges } from '../store-access/conversation-ids.js';
 import { groupRange, keys } from '../store-keys/keys.js';
 
 /** Maximum number of groups to examine for one page: each takes a read. */
@@ -41,19 +42,20 @@ export class GroupList {
       const items: ManagedGroup[] = [];
       const after = paging.position?.[0];
       let last = after ?? '';
-      let id = await firstFrom(
-        store,
-        after === undefined ? groupRange().start : keys.conversation(after).end,
-      );
-      for (let scanned = 0; id !== undefined; scanned += 1) {
-        if (items.length === paging.size || scanned === scanLimit) {
-          return { items, nextPageToken: paging.tokenAt([last]) };
+      let scanned = 0;
+      const start = after === undefined ? groupRange().start : keys.conversation(after).end;
+      for (const range of smallRanges({ start, end: groupRange().end })) {
+        let id = idIn((await store.read([{ ...range, limit: 1 }])).results[0]);
+        for (; id !== undefined; scanned += 1) {
+          if (items.length === paging.size || scanned === scanLimit) {
+            return { items, nextPageToken: paging.tokenAt([last]) };
+          }
+          const { group, next }: Step = await readStep(store, id, range.end, holds);
+          if (group && matches({ username: group.handle, displayName: group.title })) items.push(group);
+          last = id;
+          id = next;
+          if (scanned % 100 === 99) await yieldToEventLoop();
         }
-        const { group, next }: Step = await readStep(store, id, holds);
-        if (group && matches({ username: group.handle, displayName: group.title })) items.push(group);
-        last = id;
-        id = next;
-        if (scanned % 100 === 99) await yieldToEventLoop();
       }
       return { items, nextPageToken: '' };
     });
@@ -63,18 +65,13 @@ export class GroupList {
 type Step = {
   /** Undefined if the conversation is no group, or was deleted. */
   readonly group: ManagedGroup | undefined;
-  /** Id of the conversation after it. */
+  /** Id of the conversation after it in its range. */
   readonly next: string | undefined;
 };
 
-async function firstFrom(store: Pick<Store, 'read'>, start: Key): Promise<string | undefined> {
-  const { results } = await store.read([{ start, end: groupRange().end, limit: 1 }]);
-  return idIn(results[0]);
-}
-
-async function readStep(store: Pick<Store, 'read'>, id: string, holds: LegalHoldList): Promise<Step> {
+async function readStep(store: Pick<Store, 'read'>, id: string, end: Key, holds: LegalHoldList): Promise<Step> {
   const { results } = await store.read([
-    { start: keys.conversation(id).end, end: groupRange().end, limit: 1 },
+    { start: keys.conversation(id).end, end, limit: 1 },
     { key: keys.group(id) },
     { key: keys.groupHead(id) },
   ]);

@@ -11,21 +11,25 @@ const prefixes = [...letters, ...letters.map((letter) => `g${letter}`)]
 const together = 8;
 
 /**
- * The ids of the conversations that have any row in `within`, in no order. etcd walks through all keys of a range to return
- * the first one, and applies no write meanwhile. So this asks for small ranges: one for each first letter of an id, and
- * for the second letter of a group's.
+ * Splits a range of conversations, in order: at each first letter of an id, and at the second letter of a group's. etcd walks
+ * through all keys of a range to return the first one, and applies no write meanwhile.
  */
+export function smallRanges(within: KeyRange): KeyRange[] {
+  if (Buffer.compare(within.start, within.end) >= 0) return [];
+  const inside = prefixes.filter(
+    (key) => Buffer.compare(within.start, key) < 0 && Buffer.compare(key, within.end) < 0,
+  );
+  const bounds: Key[] = [within.start, ...inside, within.end];
+  return bounds.slice(1).map((end, i) => ({ start: bounds[i] ?? end, end }));
+}
+
+/** The ids of the conversations that have any row in `within`, in no order. */
 export async function* conversationIds(
   store: Pick<Store, 'read'>,
   within: KeyRange = keys.conversations(),
   options?: ReadOptions,
 ): AsyncGenerator<string, undefined> {
-  if (Buffer.compare(within.start, within.end) >= 0) return;
-  const inside = prefixes.filter(
-    (key) => Buffer.compare(within.start, key) < 0 && Buffer.compare(key, within.end) < 0,
-  );
-  const bounds: Key[] = [within.start, ...inside, within.end];
-  const left = bounds.slice(1).map((end, i) => ({ start: bounds[i] ?? end, end, limit: 1 }));
+  const left = smallRanges(within).map((range) => ({ ...range, limit: 1 }));
   while (left.length > 0) {
     const ranges = left.splice(-together);
     const { results } = await store.read(ranges, options);

@@ -16,6 +16,8 @@ import { noHookClient } from '../chat/bots/outgoing-hooks/hook-client.js';
 import type { Chat } from '../chat/chat.js';
 import { createChat } from '../chat/create-chat.js';
 import type { Pictures } from '../chat/files/pictures.js';
+import { PackFiles } from '../chat/packs/pack-files.js';
+import { Packer } from '../chat/packs/packer.js';
 import type { PacksOptions } from '../chat/packs/packs.js';
 import type { SearchOptions } from '../chat/search/create-search.js';
 import type { Directory } from '../chat/single-sign-on/identities/directory.js';
@@ -31,6 +33,9 @@ import { linkOrigins } from './http/page-link.js';
 import type { JobMetrics } from './metrics/job-metrics.js';
 import type { StoreMetrics } from './metrics/store-metrics.js';
 import type { Addresses } from './rpc/route.js';
+
+/** Maximum number of milliseconds between the surveys of a packer that has no feed. */
+const importSurveyInterval = 20_000;
 
 export type ChatParts = {
   readonly config: Config;
@@ -69,6 +74,15 @@ export class ChatWiring {
     const directory = await openLdap(this.parts.config.signIn?.ldap);
     if (directory) void reportLdap(directory, logger);
     return this.createChat(store, contents, this.pictures, directory);
+  }
+
+  /** For a node that has no chat yet, because it was started during a large import. */
+  importPacker(store: Store, contents: BlobStore): Packer {
+    const { logger, backend } = this.parts;
+    const { now, confirmedNow } = backend.cluster.clock;
+    const context = { store, now, confirmedNow, logger, random: (count: number) => randomBytes(count) };
+    const interval = Math.min(this.packs.interval ?? Infinity, importSurveyInterval);
+    return new Packer(context, contents, new PackFiles(contents), { ...this.packs, interval });
   }
 
   close(): void {

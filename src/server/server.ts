@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { Chat } from '../chat/chat.js';
 import { ChatError } from '../chat/errors/chat-error.js';
+import type { Packer } from '../chat/packs/packer.js';
 import { requireInvitationsIfNew } from '../chat/service/service-settings.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { BlockScheduler } from '../storage/blobs/block-scheduler.js';
@@ -335,9 +336,9 @@ export class HoldfastServer implements ServerContext {
   private async serve(): Promise<void> {
     const opened = await this.startStore();
     this.acme?.start(opened, this.cluster.clock.now);
-    this.gate = await this.dataStart.awaitData(opened);
+    this.gate = await this.awaitData(opened);
     const store = this.gate ?? opened;
-    const contents = await this.backend.openBlobs(this.turns);
+    const contents = this.contents ?? (await this.backend.openBlobs(this.turns));
     this.contents = contents;
     const chat = await this.wiring.open(store, contents);
     this.created = chat;
@@ -349,6 +350,19 @@ export class HoldfastServer implements ServerContext {
     this.backend.executeForwarded = chat.executeForwarded;
     this.showReady();
     this.showing = setInterval(() => this.showReady(), readyInterval);
+  }
+
+  private async awaitData(store: Store): Promise<RestoreGate | undefined> {
+    let packer: Packer | undefined;
+    try {
+      return await this.dataStart.awaitData(store, async () => {
+        this.contents = await this.backend.openBlobs(this.turns);
+        packer = this.wiring.importPacker(store, this.contents);
+        packer.start();
+      });
+    } finally {
+      await packer?.close();
+    }
   }
 
   /** Repeats the start if the majority is lost meanwhile. */

@@ -38,9 +38,12 @@ it('pages through the groups in order, and reads no range that has all of them',
   const root = actorOf(await joinAs(first, 'root', 'administrator'));
   const ann = await first.join('ann');
   const ids: string[] = [];
-  for (let i = 0; i < 30; i += 1) ids.push((await chat.groups.create(ann, groupOf({ title: `Group ${i}` }))).id);
+  for (let i = 0; i < 30; i += 1)
+    ids.push((await chat.groups.create(ann, groupOf({ title: `Group ${i}` }))).id);
   const read = vi.spyOn(store, 'read');
-  const found = await allPages((pageToken) => chat.allGroups.list(root, { text: '', pageSize: 7, pageToken }));
+  const found = await allPages((pageToken) =>
+    chat.allGroups.list(root, { text: '', pageSize: 7, pageToken }),
+  );
   expect(found.map(({ id }) => id)).toEqual(ids.sort());
   expect(read).toHaveBeenCalled();
   expect(read.mock.calls.flatMap(([requests]) => requests)).not.toContainEqual({ ...groupRange(), limit: 1 });

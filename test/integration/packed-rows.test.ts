@@ -5,6 +5,7 @@ import type { JsonObject, JsonValue } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
+import { readImport } from '../../src/chat/packs/packable-import.js';
 import { readConfig } from '../../src/server/config/config.js';
 import { openMoment, openStore } from '../../src/server/operator/open-store.js';
 import type { Moment } from '../../src/storage/kv/moment.js';
@@ -107,60 +108,77 @@ const reads = users.flatMap((user): Request[] => [
   [user, 'ThreadService.ListAnswers', { threadSeq: 2 }],
 ]);
 
-it('a cluster packs during a large import, and responds like a server without packs, also with a node dead', async () => {
-  const server = await ServerProcess.start(await temporaryFolder(), { config: { limits: noLimits } });
-  const plain = new People(server.address);
-  for (const username of users)
-    await plain.request(['', 'AccountService.CreateAccount', { username, password }]);
-  await plain.logIn(users);
-  const created = await plain.request([
-    'ann',
-    'ConversationService.CreateGroup',
-    { title: 'Ops', usernames: users.slice(1) },
-  ]);
-  const { id } = (created as { conversation: { id: string } }).conversation;
-  await plain.all(id, history);
+it.each(['running', 'restarted'])(
+  'a %s cluster packs during a large import, and responds like a server without packs, also with a node dead',
+  async (kind) => {
+    const server = await ServerProcess.start(await temporaryFolder(), { config: { limits: noLimits } });
+    const plain = new People(server.address);
+    for (const username of users)
+      await plain.request(['', 'AccountService.CreateAccount', { username, password }]);
+    await plain.logIn(users);
+    const created = await plain.request([
+      'ann',
+      'ConversationService.CreateGroup',
+      { title: 'Ops', usernames: users.slice(1) },
+    ]);
+    const { id } = (created as { conversation: { id: string } }).conversation;
+    await plain.all(id, history);
 
-  const cluster = await TestCluster.start(3, { limits: noLimits, packing });
-  await cluster.pagesKnowAll();
-  const store = await openStore(readConfig(cluster.node(2).configPath, {}, cluster.node(2).id));
-  onTestFinished(() => store.close());
-  const allPacked = async (): Promise<unknown> =>
-    eventually(
-      'all side rows are packed',
-      async () => (await countSideRows(store).catch(() => -1)) === 0,
-      long,
-      200,
-    );
-  const unfinishedUntilPacked = storeOver(store, {
-    async commit(commit) {
-      if (
-        commit.writes.some(
-          (write) => write.type === 'put' && Buffer.from(write.value).includes('\xa4done', 0, 'latin1'),
+    const cluster = await TestCluster.start(3, { limits: noLimits, packing });
+    await cluster.pagesKnowAll();
+    const store = await openStore(readConfig(cluster.node(2).configPath, {}, cluster.node(2).id));
+    onTestFinished(() => store.close());
+    const allPacked = async (): Promise<unknown> =>
+      eventually(
+        'all side rows are packed',
+        async () => (await countSideRows(store).catch(() => -1)) === 0,
+        long,
+        200,
+      );
+    let restarted: Promise<void> | undefined;
+    const restart = async (): Promise<void> => {
+      await Promise.all(cluster.nodes.map(async (node) => node.kill()));
+      await Promise.all(cluster.nodes.map(async (node) => node.launch()));
+      const allWait = () =>
+        cluster.nodes.every(({ log }) => log.includes('once the restore or import has finished'));
+      await eventually('all nodes wait for the import', allWait, long);
+    };
+    const unfinishedUntilPacked = storeOver(store, {
+      async commit(commit) {
+        if (kind === 'restarted' && !restarted && (await readImport(store)) === 'packable')
+          restarted ??= restart();
+        await restarted;
+        if (
+          commit.writes.some(
+            (write) => write.type === 'put' && Buffer.from(write.value).includes('\xa4done', 0, 'latin1'),
+          )
         )
-      )
-        await allPacked();
-      return store.commit(commit);
-    },
-  });
-  await importText(unfinishedUntilPacked, await withMoment(server, exportText), { large: 0, wait });
-  expect(await countSideRows(store)).toBe(0);
+          await allPacked();
+        return store.commit(commit);
+      },
+    });
+    await importText(unfinishedUntilPacked, await withMoment(server, exportText), { large: 0, wait });
+    expect(restarted !== undefined).toBe(kind === 'restarted');
+    await Promise.all(cluster.nodes.map(async (node) => node.serving()));
+    expect(await countSideRows(store)).toBe(0);
 
-  const packed = new People(cluster.node(2).address);
-  await packed.logIn(users);
-  const other = new People(cluster.node(1).address, packed.tokens);
-  const compareAfter = async (requests: readonly Request[]): Promise<void> => {
-    for (const people of [plain, packed]) await people.all(id, requests);
-    const expected = await plain.all(id, reads);
-    for (const people of [packed, other]) expect(await people.all(id, reads)).toEqual(expected);
-  };
-  await compareAfter([]);
-  await compareAfter(changes);
-  await cluster.node(0).kill();
-  await compareAfter(filler());
-  await allPacked();
-  await compareAfter([react('ben', 2), react('ann', 2, true)]);
-}, 300_000);
+    const packed = new People(cluster.node(2).address);
+    await packed.logIn(users);
+    const other = new People(cluster.node(1).address, packed.tokens);
+    const compareAfter = async (requests: readonly Request[]): Promise<void> => {
+      for (const people of [plain, packed]) await people.all(id, requests);
+      const expected = await plain.all(id, reads);
+      for (const people of [packed, other]) expect(await people.all(id, reads)).toEqual(expected);
+    };
+    await compareAfter([]);
+    await compareAfter(changes);
+    await cluster.node(0).kill();
+    await compareAfter(filler());
+    await allPacked();
+    await compareAfter([react('ben', 2), react('ann', 2, true)]);
+  },
+  300_000,
+);
 
 it('the rows that 0.3.0 has left beside its packs are packed, and read as they did there', async () => {
   const folder = await temporaryFolder();

@@ -69,7 +69,12 @@ type Step = {
   readonly next: string | undefined;
 };
 
-async function readStep(store: Pick<Store, 'read'>, id: string, end: Key, holds: LegalHoldList): Promise<Step> {
+async function readStep(
+  store: Pick<Store, 'read'>,
+  id: string,
+  end: Key,
+  holds: LegalHoldList,
+): Promise<Step> {
   const { results } = await store.read([
     { start: keys.conversation(id).end, end, limit: 1 },
     { key: keys.group(id) },

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
+import { readImport } from '../../chat/packs/packable-import.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Config } from '../config/config.js';
@@ -15,6 +16,8 @@ export type AwaitOptions = {
   readonly logger: Pick<Logger, 'warn'>;
   /** Also waits while the store is empty, because an empty service would let strangers register. */
   readonly isExpected: boolean;
+  /** Called once if the wait is for an import that fits only if the nodes pack it. */
+  readonly onLargeImport?: (() => Promise<void>) | undefined;
 };
 
 /**
@@ -23,11 +26,12 @@ export type AwaitOptions = {
  */
 export async function awaitRestore(
   store: Pick<Store, 'read'>,
-  { config, logger, isExpected }: AwaitOptions,
+  { config, logger, isExpected, onLargeImport }: AwaitOptions,
 ): Promise<Exclude<DataState, 'partial'>> {
   let warned = false;
+  let isLarge = false;
   for (;;) {
-    const state = await tryReadState(store);
+    const state = (await unlessUnavailable(readDataState(store)))?.state;
     if (state === 'whole' || (state === 'empty' && !isExpected)) return state;
     if (state !== undefined && !warned) {
       if (!config.cluster) {
@@ -44,14 +48,18 @@ export async function awaitRestore(
       );
       warned = true;
     }
+    if (state === 'partial' && !isLarge) {
+      isLarge = (await unlessUnavailable(readImport(store))) === 'packable';
+      if (isLarge) await onLargeImport?.();
+    }
     await sleep(pollInterval);
   }
 }
 
 /** Undefined while the store does not answer. */
-async function tryReadState(store: Pick<Store, 'read'>): Promise<DataState | undefined> {
+async function unlessUnavailable<T>(read: Promise<T>): Promise<T | undefined> {
   try {
-    return (await readDataState(store)).state;
+    return await read;
   } catch (error) {
     if (error instanceof StoreError && error.code === 'UNAVAILABLE') return undefined;
     throw error;

@@ -6,6 +6,7 @@ import { busySites } from './figures/busy-sites.js';
 import { capacity } from './figures/capacity.js';
 import { changeCosts } from './figures/change-costs.js';
 import { clusterBackups } from './figures/cluster-backups.js';
+import { clusterCapacity } from './figures/cluster-capacity.js';
 import { clusterLatency } from './figures/cluster-latency.js';
 import { clusterSends } from './figures/cluster-sends.js';
 import { clusterSizing } from './figures/cluster-sizing.js';
@@ -72,6 +73,7 @@ export const figures: readonly Figure[] = [
   packs,
   packScale,
   capacity,
+  clusterCapacity,
   moveIn,
   backups,
   clusterBackups,

@@ -7,12 +7,13 @@ import type { Store } from '../../src/storage/kv/store.js';
 /** `bytes`: of keys and values. */
 export type RowCount = { readonly rows: number; readonly bytes: number };
 
+export const everything = { start: encodeKey(['a']), end: rangeOf(['z']).end };
+
 export const noRows: RowCount = { rows: 0, bytes: 0 };
 
 /** Counts the rows of a store by their kinds, as backups name them, and under 'all'. */
 export async function rowCensus(store: Pick<Store, 'read'>): Promise<ReadonlyMap<string, RowCount>> {
   const counts = new Map<string, RowCount>();
-  const everything = { start: encodeKey(['a']), end: rangeOf(['z']).end };
   for await (const { entries } of readPages(store, everything, limits.readEntries)) {
     for (const { key, value } of entries) {
       for (const kind of ['all', kindOf(key)?.name ?? 'other']) {

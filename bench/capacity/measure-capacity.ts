@@ -77,9 +77,8 @@ export async function measureCapacity(size: Size, engine: 'etcd' | 'lmdb'): Prom
     const blobs = await DiskBlobs.open(join(folder, 'files'));
     team = new Team(store, blobs, shapes[size]);
     await team.start();
-    const rows = await measureGrowth(team, measure, store, blobs, engine === 'etcd').finally(() =>
-      etcd.close(),
-    );
+    const rows = await measureGrowth(team, measure, store, blobs, engine === 'etcd');
+    if (store !== etcd) await etcd.close();
     return engine === 'lmdb' ? rows : [...rows, await measureUnbatched(client, blobs, size)];
   } finally {
     await team?.close();

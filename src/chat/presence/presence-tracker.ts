@@ -162,7 +162,7 @@ export class PresenceTracker implements LiveSignals {
       });
     }
     // Signals may get lost.
-    for (const one of typing) this.tell(one).catch(() => undefined);
+    this.tellEach(typing, calls.length > 0).catch(() => undefined);
     for (const signal of calls)
       this.whisper(signal, { type: 'call', signal }, signal.toAccountId).catch(() => undefined);
   }
@@ -214,6 +214,14 @@ export class PresenceTracker implements LiveSignals {
       activeUntil: Math.max(activeUntil, before?.activeUntil ?? 0),
       connectedUntil: Math.max(connectedUntil, before?.connectedUntil ?? 0),
     });
+  }
+
+  /** Only an idle subscriber gets typing, so signals that arrive together leave it a turn of the event loop each. */
+  private async tellEach(typing: readonly Typing[], afterCalls: boolean): Promise<void> {
+    for (const [i, one] of typing.entries()) {
+      if (afterCalls || i > 0) await yieldToEventLoop();
+      await this.tell(one);
+    }
   }
 
   private async tell(typing: Typing): Promise<void> {

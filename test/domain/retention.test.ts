@@ -11,7 +11,8 @@ import { keys } from '../../src/chat/store-keys/keys.js';
 import { ConversationWriters } from '../../src/chat/writer/conversation-writers.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
-import { decodeKey } from '../../src/storage/kv/key-codec.js';
+import { isWithin } from '../../src/storage/etcd/final-writes.js';
+import type { KeyRange } from '../../src/storage/kv/store.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
@@ -309,9 +310,9 @@ describe('in a group', () => {
 
 it('puts nothing back of a conversation that is being emptied', async () => {
   const store = await openStore();
-  const isMessage = ({ key }: { readonly key: Uint8Array }) => decodeKey(key)[2] === 'm';
+  const hasMessage = (range: KeyRange) => isWithin(keys.message(conversationId, 1), range);
   const stopping = new FaultyStore(store, (_, { writes }) =>
-    writes.some((write) => write.type === 'delete' && isMessage(write)) ? 'unavailable' : 'done',
+    writes.some((write) => write.type === 'deleteRange' && hasMessage(write)) ? 'unavailable' : 'done',
   );
   const { chat, clock, join } = await startChat({ store: stopping });
   const ann = await join('ann');

@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { testFiles } from './scripts/tests/tiers.js';
+import { FailureList } from './test/testkit/runner/failure-list.js';
 import { FileOrder } from './test/testkit/runner/file-order.js';
 import { NoSkips } from './test/testkit/runner/no-skips.js';
 import { SlowestFiles } from './test/testkit/runner/slowest-files.js';
 
 // scripts/test.js chooses the files. `npx vitest` takes all but the long ones.
 const stage = process.env.HOLDFAST_TEST_STAGE;
+const failureList = process.env.HOLDFAST_TEST_FAILURES;
 const { files, workers } = stage
   ? (JSON.parse(stage) as { readonly files: string[]; readonly workers: number })
   : { files: testFiles().filter((file) => !file.startsWith('test/long/')), workers: 3 };
@@ -47,7 +49,12 @@ export default defineConfig({
     sequence: { sequencer: FileOrder },
     // What was translated for one run is there for the next.
     experimental: { fsModuleCache: true },
-    reporters: [new SlowestFiles(), 'default', ...(process.env.HOLDFAST_NO_SKIPS ? [new NoSkips()] : [])],
+    reporters: [
+      new SlowestFiles(),
+      'default',
+      ...(process.env.HOLDFAST_NO_SKIPS ? [new NoSkips()] : []),
+      ...(failureList ? [new FailureList(failureList)] : []),
+    ],
     projects,
   },
 });

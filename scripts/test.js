@@ -2,6 +2,7 @@
 // more. Leading arguments choose files by a part of their path; options, and all that follows them, go to the test runner.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { isAbsolute, join, normalize, relative } from 'node:path';
 import { compile, fail, install, root } from './setup.js';
 import { needsOf } from './tests/needs.js';
@@ -53,8 +54,13 @@ const skipped = new Set(missing.flatMap(usersOf));
 
 const failures = (await checks) === 0 ? [] : ['the checks'];
 const stages = stagesOf(files.filter((file) => !skipped.has(file)));
+const failureList = join(root, '.setup', `failures-${process.pid}`);
+process.once('exit', () => rmSync(failureList, { force: true }));
 for (const [i, stage] of stages.entries()) {
-  const env = { HOLDFAST_TEST_STAGE: JSON.stringify(tier === 'long' ? { ...stage, workers: 1 } : stage) };
+  const env = {
+    HOLDFAST_TEST_STAGE: JSON.stringify(tier === 'long' ? { ...stage, workers: 1 } : stage),
+    HOLDFAST_TEST_FAILURES: failureList,
+  };
   const status = await start([join('node_modules', 'vitest', 'vitest.mjs'), 'run', ...options], env);
   if (status !== 0) failures.push(`run ${i + 1} of ${stages.length}`);
 }
@@ -67,5 +73,6 @@ for (const tool of missing) {
   ];
   process.stderr.write(`${lines.join('\n  ')}\n`);
 }
+if (existsSync(failureList)) process.stderr.write(readFileSync(failureList));
 if (skipped.size > 0 && process.env.HOLDFAST_NO_SKIPS) failures.push('skipped tests (HOLDFAST_NO_SKIPS)');
 if (failures.length > 0) fail(`failed, as is told above: ${failures.join(', ')}`);

@@ -1,0 +1,26 @@
+import { appendFileSync } from 'node:fs';
+import { relative } from 'node:path';
+import type { Reporter, TestModule } from 'vitest/node';
+
+type Failure = { readonly message: string; readonly stack?: string | undefined };
+
+/** Adds a few lines for each failure to a file, so that the end of a long log names what failed in an earlier run. */
+export class FailureList implements Reporter {
+  constructor(private readonly path: string) {}
+
+  onTestRunEnd(modules: readonly TestModule[], unhandled: readonly Failure[]): void {
+    for (const module of modules) {
+      const file = relative('', module.moduleId);
+      for (const suite of [module, ...module.children.allSuites()]) this.add(file, suite.errors());
+      for (const test of module.children.allTests('failed'))
+        this.add(`${file} > ${test.fullName}`, test.result().errors ?? []);
+    }
+    this.add('outside the tests', unhandled);
+  }
+
+  private add(where: string, [failure]: readonly Failure[]): void {
+    if (!failure) return;
+    const line = /\S+\.test\.ts:\d+/.exec(failure.stack ?? '')?.[0] ?? '';
+    appendFileSync(this.path, `FAILED ${where}\n  ${failure.message.slice(0, 400)} ${line}\n`);
+  }
+}

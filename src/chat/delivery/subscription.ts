@@ -171,8 +171,8 @@ export class Subscription implements Subscriber, TakenStream<Event> {
       this.wake();
       return;
     }
-    const { waiting, delivering, looking, expireTime, parts } = this;
-    if (!waiting || delivering || looking || !this.isIdle() || parts.context.now() >= expireTime) return;
+    const waiting = this.readyTaker();
+    if (!waiting) return;
     this.waiting = undefined;
     waiting.resolve({ done: false, value: { body, resumeToken: '' } });
   }
@@ -205,11 +205,10 @@ export class Subscription implements Subscriber, TakenStream<Event> {
    * large group has many subscribers. Returns false if the event has to be queued.
    */
   private passOn({ revision, changes }: FeedBatch): boolean {
-    const { waiting, delivering, looking, caughtUp, expireTime, parts } = this;
     const [change] = changes;
-    if (!waiting || delivering || looking || !this.isIdle() || changes.length !== 1) return false;
-    if (!change || !this.isForAll(change) || !change.body || revision <= caughtUp) return false;
-    if (!wants(this, change.conversationId) || parts.context.now() >= expireTime) return false;
+    const waiting = changes.length === 1 && this.readyTaker();
+    if (!waiting || !change || !this.isForAll(change) || !change.body) return false;
+    if (revision <= this.caughtUp || !wants(this, change.conversationId)) return false;
     this.position = ResumePosition.at(revision);
     this.waiting = undefined;
     waiting.resolve({ done: false, value: this.event(change.body, this.position) });
@@ -218,10 +217,9 @@ export class Subscription implements Subscriber, TakenStream<Event> {
 
   /** The same for several messages, which a busy store commits together. What the taker leaves waits for it. */
   private passMessages(batch: FeedBatch): boolean {
-    const { delivering, looking, caughtUp, expireTime, parts } = this;
-    if (!this.waiting || delivering || looking || !this.isIdle() || batch.revision <= caughtUp) return false;
+    if (!this.readyTaker() || batch.revision <= this.caughtUp) return false;
     const steps = preparedMessages(batch, this);
-    if (!steps || parts.context.now() >= expireTime) return false;
+    if (!steps) return false;
     const events = this.eventsOf(batch, steps);
     for (let taker = this.idleTaker(); taker; taker = this.idleTaker()) {
       const next = events.next();
@@ -231,6 +229,12 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     }
     this.delivering = events;
     return true;
+  }
+
+  /** The taker, if it may get an event directly: nothing comes before it, and its session has not expired. */
+  private readyTaker(): Taker<Event> | undefined {
+    if (this.delivering || !this.isIdle() || this.parts.context.now() >= this.expireTime) return undefined;
+    return this.idleTaker();
   }
 
   private idleTaker(): Taker<Event> | undefined {

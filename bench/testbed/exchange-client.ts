@@ -1,16 +1,13 @@
 // A client of StreamService.Exchange with minimal work: requests and responses stay encoded.
 import { once } from 'node:events';
-import { fromBinary } from '@bufbuild/protobuf';
-import { BinaryReader } from '@bufbuild/protobuf/wire';
 import { Client, Metadata, credentials } from '@grpc/grpc-js';
 import { WebSocket } from 'ws';
-import { ExchangeErrorSchema, ExchangeRequestSchema } from '../../src/api/holdfast/v1/stream_pb.js';
+import { ExchangeRequestSchema, ExchangeResponseSchema } from '../../src/api/holdfast/v1/stream_pb.js';
 import type { ExchangeError } from '../../src/api/holdfast/v1/stream_pb.js';
-import { encode } from './api.js';
+import { decodeBinary, encodeBinary } from '../../src/platform/protobuf/binary.js';
 
 const path = '/holdfast.v1.StreamService/Exchange';
 const same = (bytes: Buffer) => bytes;
-const empty = Buffer.alloc(0);
 
 type Call = {
   readonly resolve: (body: Uint8Array) => void;
@@ -73,7 +70,7 @@ export class ExchangeClient {
     socket.on('error', (error) => client.fail(error));
     socket.on('close', () => client.fail(new Error('the exchange has ended')));
     await once(socket, 'open');
-    socket.send(encode(ExchangeRequestSchema, { authorization }));
+    socket.send(encodeBinary(ExchangeRequestSchema, { authorization }));
     return client;
   }
 
@@ -83,24 +80,13 @@ export class ExchangeClient {
     return new Promise((resolve, reject) => {
       this.lastId += 1;
       this.calls.set(this.lastId, { resolve, reject, onItem });
-      this.write(encodeRequest(this.lastId, method, body));
+      this.write(encodeBinary(ExchangeRequestSchema, { id: this.lastId, method, body }));
     });
   }
 
   private receive(frame: Buffer): void {
-    const reader = new BinaryReader(frame);
-    let [id, more, closing] = [0, false, false];
-    let body: Uint8Array = empty;
-    let error: Refused | undefined;
-    while (reader.pos < reader.len) {
-      const [field, type] = reader.tag();
-      if (field === 1) id = reader.uint32();
-      else if (field === 2) body = reader.bytes();
-      else if (field === 3) error = new Refused(fromBinary(ExchangeErrorSchema, reader.bytes()));
-      else if (field === 4) more = reader.bool();
-      else if (field === 6) closing = reader.bool();
-      else reader.skip(type);
-    }
+    const { id, body, more, closing, error: refusal } = decodeBinary(ExchangeResponseSchema, frame);
+    const error = refusal && new Refused(refusal);
     const call = this.calls.get(id);
     if (closing && error) this.fail(error);
     else if (more) call?.onItem?.(body);
@@ -116,21 +102,4 @@ export class ExchangeClient {
     for (const { reject } of this.calls.values()) reject(this.failure);
     this.calls.clear();
   }
-}
-
-function encodeRequest(id: number, method: string, body: Uint8Array): Buffer {
-  const frame = Buffer.allocUnsafe(18 + method.length + body.length);
-  let at = 0;
-  const begin = (tag: number, value: number) => {
-    frame[at++] = tag;
-    let rest = value;
-    for (; rest > 0x7f; rest >>>= 7) frame[at++] = rest | 0x80;
-    frame[at++] = rest;
-  };
-  begin(0x08, id);
-  begin(0x12, method.length);
-  at += frame.write(method, at, 'latin1');
-  begin(0x1a, body.length);
-  frame.set(body, at);
-  return frame.subarray(0, at + body.length);
 }

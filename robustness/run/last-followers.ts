@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import type { Login } from '../clients/caller.js';
 import { lastText } from '../clients/follower.js';
@@ -7,6 +8,7 @@ import type { HistoryWriter } from '../history/history-writer.js';
 
 /** Milliseconds for one person's stream. */
 const patience = 60_000;
+const retryPause = 500;
 
 type Parts = { readonly recorder: Recorder; readonly history: HistoryWriter };
 
@@ -40,25 +42,36 @@ async function follow(
   if (any === undefined) return [];
   const { account, session } = login;
   const chain = recorder.nextId();
-  const id = recorder.begin('run', node, { op: 'subscribe', chain, from: 'start', account, session });
   const controller = new AbortController();
   const timer = setTimeout(() => controller.abort(), patience);
-  // A cursor of any conversation makes all others begin with their first message.
-  const request = { cursors: { [any]: 0n } };
-  const failure = await recorder.connection(node).follow(MessageService.method.subscribe, request, {
-    token: login.token,
-    signal: controller.signal,
-    onEvent: (response) => {
-      const event = seenEvent(response);
-      if (!event) return;
-      history.add({ type: 'event', id, event, token: response.resumeToken !== '' });
-      if (event.kind === 'message' && event.message.text.startsWith(lastText))
-        left.delete(event.message.conversation);
-      // A heartbeat shows that no other events are in transit.
-      else if (event.kind === 'heartbeat' && left.size === 0) controller.abort();
-    },
-  });
+  let resumeToken = '';
+  for (;;) {
+    const from = resumeToken === '' ? 'start' : 'token';
+    const id = recorder.begin('run', node, { op: 'subscribe', chain, from, account, session });
+    // A cursor of any conversation makes all others begin with their first message.
+    const request = { cursors: { [any]: 0n }, resumeToken };
+    const failure = await recorder.connection(node).follow(MessageService.method.subscribe, request, {
+      token: login.token,
+      signal: controller.signal,
+      onEvent: (response) => {
+        resumeToken = response.resumeToken || resumeToken;
+        const event = seenEvent(response);
+        if (!event) return;
+        history.add({ type: 'event', id, event, token: response.resumeToken !== '' });
+        if (event.kind === 'message' && event.message.text.startsWith(lastText))
+          left.delete(event.message.conversation);
+        // A heartbeat shows that no other events are in transit.
+        else if (event.kind === 'heartbeat' && left.size === 0) controller.abort();
+      },
+    });
+    recorder.end(
+      id,
+      failure ? { outcome: 'refused', reason: failure.reason } : { outcome: 'ok', reason: '' },
+    );
+    // An election can end the stream, as it can fail the other final reads.
+    if (failure?.reason !== 'STORE_UNAVAILABLE' || controller.signal.aborted) break;
+    await delay(retryPause);
+  }
   clearTimeout(timer);
-  recorder.end(id, failure ? { outcome: 'refused', reason: failure.reason } : { outcome: 'ok', reason: '' });
   return [...left];
 }

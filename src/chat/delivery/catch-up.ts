@@ -35,6 +35,12 @@ type Wanted = {
   readonly threads?: boolean;
 };
 
+/**
+ * Tells the feed that the member had left the group by this revision. A feed that lags would deliver the messages behind
+ * those that are skipped here (G5). True if the feed did not know it, and so will not report it.
+ */
+type Leave = (revision: number) => boolean;
+
 /** Reads from the store what happened in a conversation between two revisions. */
 export class CatchUp {
   constructor(
@@ -53,11 +59,12 @@ export class CatchUp {
     id: string,
     { base, seq }: { readonly base: number; readonly seq: number | undefined },
     { until, changes, personal, threads = false }: Wanted,
+    leave: Leave,
   ): AsyncGenerator<Step> {
     const { accountId } = caller;
     const group = isGroupId(id);
     const about = await this.accesses.requests(accountId, id);
-    const { results } = await this.context.store.read([
+    const { results, revision: readAt } = await this.context.store.read([
       ...about,
       { key: group ? keys.groupEntry(accountId, id) : keys.entry(accountId, id) },
       { ...hiddenRange(accountId, id, 0, Number.MAX_SAFE_INTEGER), limit: maxHidden },
@@ -69,12 +76,14 @@ export class CatchUp {
     // A person who was never a member gets no event.
     const row = group ? results[0]?.[0] : undefined;
     const wasIn = !row || records.member.decode(row.value).since > 0;
-    if (!access && group && wasIn) yield { body: { type: 'left', conversationId: id } };
+    if (!access && group) leave(readAt);
+    if (!access && group && wasIn) yield left(id);
     if (!access || !entry) return;
     // The first message that the member may read. The member may have joined after `until`; then the feed
     // reports it.
     const since = access.kind === 'group' ? access.member.since : 1;
     const opened = access.memberRevision <= until || !(await this.isNew(id, since, until));
+    if (!opened && group && leave(until)) yield left(id);
     if (!opened) return;
     if (access.memberRevision > base) yield* this.membership(caller, access);
     else if (
@@ -112,7 +121,7 @@ export class CatchUp {
     }
     if (threads && access.kind === 'group' && access.head.threadTurn > 0)
       yield* await this.threads(caller, id);
-    yield* this.messages(accountId, access, first, until);
+    yield* this.messages(accountId, access, first, until, leave);
   }
 
   /** An event with the conversation as the caller sees it. Empty if the caller may not see it. */
@@ -235,6 +244,7 @@ export class CatchUp {
     { id, head: { seq: last } }: Access,
     first: number,
     until: number,
+    leave: Leave,
   ): AsyncGenerator<Step> {
     const about = await this.accesses.requests(accountId, id);
     let isResynced = false;
@@ -242,12 +252,13 @@ export class CatchUp {
       await yieldToEventLoop();
       const to = Math.min(from + pageSize, last + 1);
       const requests = annotationRequests(id, accountId, from, to);
-      const { messages, beside } = await readMessages(
+      const { messages, beside, revision } = await readMessages(
         this.context.store,
         [{ id, from, to }],
         [...about, hiddenRange(accountId, id, from, to), ...requests],
       );
       const access = this.accesses.decode(accountId, id, beside);
+      if (!access && isGroupId(id) && leave(revision)) yield left(id);
       if (!access) return;
       const [marks = [], ...changes] = beside.slice(about.length);
       const hidden = new Set(marks.map((mark) => decodeKey(mark.key)[4]));
@@ -269,6 +280,10 @@ export class CatchUp {
       if (end >= 0) return;
     }
   }
+}
+
+function left(conversationId: string): Step {
+  return { body: { type: 'left', conversationId } };
 }
 
 /** Yields one event for every 1,000 deleted messages. */

@@ -379,7 +379,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
 
   /** Delivers everything that the store has up to one revision. Later changes arrive in the queue. */
   private async *catchUp(): AsyncGenerator<Event> {
-    const { catchingUp } = this.parts;
+    const { catchingUp, feed } = this.parts;
     this.behind = false;
     if (this.unsure) {
       this.unsure = false;
@@ -407,12 +407,14 @@ export class Subscription implements Subscriber, TakenStream<Event> {
       const from = this.from(before, id);
       if (from.seq === undefined && newest <= from.base) continue;
       await yieldToEventLoop();
-      for await (const { body, seq } of catchingUp.run(this.caller, id, from, {
+      const wanted = {
         until: revision,
         changes: this.changes,
         personal: this.personal,
         threads: this.threads,
-      })) {
+      };
+      const leave = (at: number): boolean => feed.leave(id, this, at);
+      for await (const { body, seq } of catchingUp.run(this.caller, id, from, wanted, leave)) {
         if (this.over) return;
         if (this.ended) throw this.ended;
         if (seq !== undefined) reached = before.within(id, seq, revision);

@@ -50,5 +50,6 @@ it.each([
     if ((await next).body.type !== 'draft') await subscriber.until(({ body }) => body.type === 'draft');
     expect(subscriber.texts().filter(Boolean)).toEqual(returns ? ['later'] : []);
     expect(subscriber.events.filter(({ body }) => body.type === 'left')).toHaveLength(1);
+    expect(subscriber.events.some(({ body }) => body.type === 'resync')).toBe(returns);
   },
 );

@@ -83,8 +83,13 @@ export class CatchUp {
     // reports it.
     const since = access.kind === 'group' ? access.member.since : 1;
     const opened = access.memberRevision <= until || !(await this.isNew(id, since, until));
-    if (!opened && group && leave(until)) yield left(id);
-    if (!opened) return;
+    const hasReturned = base > 0 && access.kind === 'group' && access.member.turn > 1;
+    if (!opened) {
+      if (group && leave(until)) yield left(id);
+      // A later change of the membership can keep the feed delivering behind what is skipped.
+      if (hasReturned) yield { body: { type: 'resync', conversationId: id } };
+      return;
+    }
     if (access.memberRevision > base) yield* this.membership(caller, access);
     else if (
       reported &&
@@ -99,8 +104,7 @@ export class CatchUp {
     }
     const missed = await this.firstNew(access, base, seq);
     // Somebody who has left and returned meanwhile may have a copy that lacks messages from before the return.
-    if (base > 0 && missed < since && access.kind === 'group' && access.member.turn > 1)
-      yield { body: { type: 'resync', conversationId: id } };
+    if (hasReturned && missed < since) yield { body: { type: 'resync', conversationId: id } };
     const first = Math.max(missed, since);
     if (access.headRevision > base)
       yield* this.changesBefore(accountId, access, first, { base, until, changes, personal });

@@ -1,5 +1,7 @@
 // Data that the server and its clients share. Plain objects, which can be compared and stored as JSON.
 
+import type { Content } from './content/content.js';
+import type { FileKind } from './content/file-kind.js';
 import type { ThreadCounts } from './threads.js';
 
 /** Milliseconds since 1970-01-01 UTC. */
@@ -253,6 +255,8 @@ export type FileInfo = {
   /** Number of bytes that the servers have. Equal to `size` once the file is complete. */
   readonly storedBytes: number;
   readonly complete: boolean;
+  /** Missing for an ordinary file. With a kind, `name` is made up for older clients. */
+  readonly kind?: FileKind;
 };
 
 /** The files of one message. */
@@ -303,6 +307,8 @@ export type Message = {
   readonly alsoToGroup?: true;
   /** The title of the thread that this message begins. */
   readonly title?: string;
+  /** A poll or a call. `text` says the same, and `reactions` includes a poll's votes, for older clients. */
+  readonly content?: Content;
 };
 
 /** `own`: the reader has reacted with this emoji. */
@@ -315,6 +321,8 @@ export type Reacted = {
   /** Empty if the reaction was removed. */
   readonly username: string;
   readonly removed: boolean;
+  /** This is a vote for that option of a poll. */
+  readonly optionId?: number;
 };
 
 /** The current or an earlier text of a message. */

@@ -12,6 +12,8 @@ import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
 import type * as conversation from '../../api/holdfast/v1/conversation_pb.js';
 import type * as api from '../../api/holdfast/v1/message_pb.js';
 import type * as session from '../../api/holdfast/v1/session_pb.js';
+import { legacyContent, legacyFileKind } from '../../model/content/legacy.js';
+import { decodeContent, decodeFileKind } from '../../wire/content.js';
 import { clientKinds, presences, sections } from '../../wire/names.js';
 import type {
   Account,
@@ -164,13 +166,15 @@ function decodeMention({ accountId, username, everyone }: conversation.Mention):
 export function decodeFile(file: conversation.File): FileInfo {
   const { id, name, type, width, height, hasPreview, complete } = file;
   const [size, storedBytes] = [Number(file.size), Number(file.storedBytes)];
-  return { id, name, type, size, width, height, hasPreview, storedBytes, complete };
+  const info = { id, name, type, size, width, height, hasPreview, storedBytes, complete };
+  const kind = file.kind ? decodeFileKind(file.kind) : legacyFileKind(info);
+  return kind ? { ...info, kind } : info;
 }
 
 export function decodeMessage(message: conversation.Message): Message {
   const { mentions, event, replyToSeq, forwardedFrom, edited, editTime, reactions, pinned } = message;
   const { files, withoutText, threadSeq, alsoToGroup, title } = message;
-  return {
+  const decoded: Message = {
     conversationId: message.conversationId,
     seq: Number(message.seq),
     senderId: message.senderId,
@@ -195,6 +199,9 @@ export function decodeMessage(message: conversation.Message): Message {
     ...(alsoToGroup && { alsoToGroup: true as const }),
     ...(title !== '' && { title }),
   };
+  // Nodes of 0.3 send only the text.
+  const content = message.content ? decodeContent(message.content) : legacyContent(decoded);
+  return content ? { ...decoded, content } : decoded;
 }
 
 export function decodeConversation(one: conversation.Conversation): Conversation {

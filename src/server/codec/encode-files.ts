@@ -5,12 +5,23 @@ import { FilePreview } from '../../api/holdfast/v1/file_pb.js';
 import type { FilePlace as ApiPlace, SentFilesSchema } from '../../api/holdfast/v1/file_pb.js';
 import type { FileInfo, SentFiles } from '../../chat/context/types.js';
 import type { FilePlace, PreviewPixels } from '../../chat/files/files.js';
+import { encodeFileKind } from '../../wire/content.js';
 import { decodeSeq } from './decode.js';
 
 // Converts files between the domain's types and the API's.
 
-export function encodeFile({ size, storedBytes, ...file }: FileInfo): MessageInitShape<typeof FileSchema> {
-  return { ...file, size: BigInt(size), storedBytes: BigInt(storedBytes) };
+export function encodeFile({
+  size,
+  storedBytes,
+  kind,
+  ...file
+}: FileInfo): MessageInitShape<typeof FileSchema> {
+  return {
+    ...file,
+    size: BigInt(size),
+    storedBytes: BigInt(storedBytes),
+    kind: kind && encodeFileKind(kind),
+  };
 }
 
 export function encodeSentFiles(sent: SentFiles): MessageInitShape<typeof SentFilesSchema> {

@@ -16,6 +16,7 @@ import type {
   Profile,
   Session,
 } from '../../chat/context/types.js';
+import { encodeContent } from '../../wire/content.js';
 import { clientKinds, presences, sections } from '../../wire/names.js';
 import { encodeFile } from './encode-files.js';
 import { encodeGroup, encodeGroupEvent, encodeMember, encodeNotifications } from './encode-group.js';
@@ -69,6 +70,7 @@ export function encodeMessage(message: Message): MessageInitShape<typeof Message
     threadSeq: BigInt(threadSeq),
     alsoToGroup: message.alsoToGroup ?? false,
     title: message.title ?? '',
+    content: message.content && encodeContent(message.content),
   };
 }
 

@@ -6,6 +6,8 @@ import type { GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegen
 import { fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
 import type { Timestamp } from "@bufbuild/protobuf/wkt";
 import { file_google_protobuf_timestamp } from "@bufbuild/protobuf/wkt";
+import type { Content } from "./content_pb.js";
+import { file_holdfast_v1_content } from "./content_pb.js";
 import type { Conversation, ConversationKind, Member, Mention, Message as Message$1, Reaction } from "./conversation_pb.js";
 import { file_holdfast_v1_conversation } from "./conversation_pb.js";
 import type { PresenceState } from "./people_pb.js";
@@ -18,7 +20,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/message.proto.
  */
 export const file_holdfast_v1_message: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9tZXNzYWdlLnByb3RvEgtob2xkZmFzdC52MSLLAgoSU2VuZE1lc3NhZ2VSZXF1ZXN0EhIKCHVzZXJuYW1lGAEgASgJSAASGQoPY29udmVyc2F0aW9uX2lkGAIgASgJSAASDAoEdGV4dBgDIAEoCRIZChFjbGllbnRfbWVzc2FnZV9pZBgEIAEoCRIWCglrbm93bl9zZXEYBSABKARIAYgBARIUCgxyZXBseV90b19zZXEYBiABKAQSFQoNcmVwbHlfcXVpZXRseRgHIAEoCBIfChdmb3J3YXJkX2NvbnZlcnNhdGlvbl9pZBgIIAEoCRITCgtmb3J3YXJkX3NlcRgJIAEoBBIQCghmaWxlX2lkcxgKIAMoCRISCgp0aHJlYWRfc2VxGBQgASgEEhUKDWFsc29fdG9fZ3JvdXAYFSABKAgSDQoFdGl0bGUYFiABKAlCCAoGdGFyZ2V0QgwKCl9rbm93bl9zZXEiPAoTU2VuZE1lc3NhZ2VSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSLUAQoTTGlzdE1lc3NhZ2VzUmVxdWVzdBISCgh1c2VybmFtZRgBIAEoCUgAEhkKD2NvbnZlcnNhdGlvbl9pZBgCIAEoCUgAEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJEhcKCmJlZm9yZV9zZXEYBSABKARIAYgBARIWCglhZnRlcl9zZXEYBiABKARIAogBARIPCgd0aHJlYWRzGAcgASgIQggKBnRhcmdldEINCgtfYmVmb3JlX3NlcUIMCgpfYWZ0ZXJfc2VxIn0KFExpc3RNZXNzYWdlc1Jlc3BvbnNlEiYKCG1lc3NhZ2VzGAEgAygLMhQuaG9sZGZhc3QudjEuTWVzc2FnZRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSJAoHdGhyZWFkcxgDIAMoCzITLmhvbGRmYXN0LnYxLlRocmVhZCJ5ChFMaXN0VW5yZWFkUmVxdWVzdBIRCglwYWdlX3NpemUYASABKAUSEgoKcGFnZV90b2tlbhgCIAEoCRIsCgVraW5kcxgDIAMoDjIdLmhvbGRmYXN0LnYxLkNvbnZlcnNhdGlvbktpbmQSDwoHdGhyZWFkcxgEIAEoCCJVChJMaXN0VW5yZWFkUmVzcG9uc2USJgoIbWVzc2FnZXMYASADKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJUChVEZWxldGVNZXNzYWdlc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBHNlcXMYAiADKAQSFAoMZm9yX2V2ZXJ5b25lGAMgASgIIhgKFkRlbGV0ZU1lc3NhZ2VzUmVzcG9uc2UiOwoSR2V0TWVzc2FnZXNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgRzZXFzGAIgAygEIj0KE0dldE1lc3NhZ2VzUmVzcG9uc2USJgoIbWVzc2FnZXMYASADKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlItABChVTZWFyY2hNZXNzYWdlc1JlcXVlc3QSDQoFcXVlcnkYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkSFwoPY29udmVyc2F0aW9uX2lkGAQgASgJEikKBXNpbmNlGAUgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIpCgV1bnRpbBgGIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASEgoKYmVzdF9maXJzdBgHIAEoCCKYAQoWU2VhcmNoTWVzc2FnZXNSZXNwb25zZRIkCgRoaXRzGAEgAygLMhYuaG9sZGZhc3QudjEuU2VhcmNoSGl0EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIyCg5taXNzaW5nX2JlZm9yZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASCwoDY3V0GAQgASgIIl0KCVNlYXJjaEhpdBIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZRIpCgdleGNlcnB0GAIgAygLMhguaG9sZGZhc3QudjEuRXhjZXJwdFBhcnQiKgoLRXhjZXJwdFBhcnQSDAoEdGV4dBgBIAEoCRINCgVmb3VuZBgCIAEoCCKFAQoSRWRpdE1lc3NhZ2VSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSDAoEdGV4dBgDIAEoCRIWCg5jbGllbnRfZWRpdF9pZBgEIAEoCRIjCgRiYXNlGAUgASgLMhUuaG9sZGZhc3QudjEuRWRpdEJhc2UiYAoIRWRpdEJhc2USLwoJZWRpdF90aW1lGAEgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcEgAEhgKDmNsaWVudF9lZGl0X2lkGAIgASgJSABCCQoHdmVyc2lvbiI8ChNFZGl0TWVzc2FnZVJlc3BvbnNlEiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlIjsKE0xpc3RWZXJzaW9uc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCJFChRMaXN0VmVyc2lvbnNSZXNwb25zZRItCgh2ZXJzaW9ucxgBIAMoCzIbLmhvbGRmYXN0LnYxLk1lc3NhZ2VWZXJzaW9uIk8KDk1lc3NhZ2VWZXJzaW9uEgwKBHRleHQYASABKAkSLwoLY3JlYXRlX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIlMKDFJlYWN0UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEg0KBWVtb2ppGAMgASgJEg4KBnJlbW92ZRgEIAEoCCIPCg1SZWFjdFJlc3BvbnNlInIKFExpc3RSZWFjdGlvbnNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSDQoFZW1vamkYAyABKAkSEQoJcGFnZV9zaXplGAQgASgFEhIKCnBhZ2VfdG9rZW4YBSABKAkiVgoVTGlzdFJlYWN0aW9uc1Jlc3BvbnNlEiQKB21lbWJlcnMYASADKAsyEy5ob2xkZmFzdC52MS5NZW1iZXISFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIjoKEkxpc3RSZWFkZXJzUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEIm4KE0xpc3RSZWFkZXJzUmVzcG9uc2USJAoHbWVtYmVycxgBIAMoCzITLmhvbGRmYXN0LnYxLk1lbWJlchINCgVjb3VudBgCIAEoDRIQCghyZWFkX3NlcRgDIAEoBBIQCgh3aXRoaGVsZBgEIAEoCCJJChFQaW5NZXNzYWdlUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEg4KBnJlbW92ZRgDIAEoCCIUChJQaW5NZXNzYWdlUmVzcG9uc2UiLAoRTGlzdFBpbm5lZFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJIk8KEkxpc3RQaW5uZWRSZXNwb25zZRImCghtZXNzYWdlcxgBIAMoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USEQoJcGlubmVkX2J5GAIgAygJIksKEkxpc3RDaGFuZ2VzUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSEgoFYWZ0ZXIYAiABKARIAIgBAUIICgZfYWZ0ZXIiWQoTTGlzdENoYW5nZXNSZXNwb25zZRImCghtZXNzYWdlcxgBIAMoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USDAoEbmV4dBgCIAEoBBIMCgRtb3JlGAMgASgIIkwKFFJlcG9ydE1lc3NhZ2VSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSDgoGcmVhc29uGAMgASgJIhcKFVJlcG9ydE1lc3NhZ2VSZXNwb25zZSJCChNTaWduYWxUeXBpbmdSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRISCgp0aHJlYWRfc2VxGAIgASgEIhYKFFNpZ25hbFR5cGluZ1Jlc3BvbnNlIpYCChBTdWJzY3JpYmVSZXF1ZXN0EjsKB2N1cnNvcnMYASADKAsyKi5ob2xkZmFzdC52MS5TdWJzY3JpYmVSZXF1ZXN0LkN1cnNvcnNFbnRyeRIUCgxyZXN1bWVfdG9rZW4YAiABKAkSLAoFa2luZHMYAyADKA4yHS5ob2xkZmFzdC52MS5Db252ZXJzYXRpb25LaW5kEg8KB2NoYW5nZXMYBCABKAgSDAoEbGl2ZRgFIAEoCBIQCghwZXJzb25hbBgGIAEoCBIPCgdyZWFkZXJzGAcgASgIEg8KB3RocmVhZHMYCCABKAgaLgoMQ3Vyc29yc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoBDoCOAEisgcKEVN1YnNjcmliZVJlc3BvbnNlEicKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlSAASNgoPbWVzc2FnZV9kZWxldGVkGAIgASgLMhsuaG9sZGZhc3QudjEuTWVzc2FnZURlbGV0ZWRIABImCgRyZWFkGAMgASgLMhYuaG9sZGZhc3QudjEuUmVhZE1vdmVkSAASMQoMY29udmVyc2F0aW9uGAQgASgLMhkuaG9sZGZhc3QudjEuQ29udmVyc2F0aW9uSAASNgoPYWNjb3VudF9kZWxldGVkGAUgASgLMhsuaG9sZGZhc3QudjEuQWNjb3VudERlbGV0ZWRIABIlCgZyZXN5bmMYBiABKAsyEy5ob2xkZmFzdC52MS5SZXN5bmNIABIrCgloZWFydGJlYXQYByABKAsyFi5ob2xkZmFzdC52MS5IZWFydGJlYXRIABI6ChFjb252ZXJzYXRpb25fbGVmdBgIIAEoCzIdLmhvbGRmYXN0LnYxLkNvbnZlcnNhdGlvbkxlZnRIABI2Cg9tZXNzYWdlX2NoYW5nZWQYCSABKAsyGy5ob2xkZmFzdC52MS5NZXNzYWdlQ2hhbmdlZEgAEjQKDm1lc3NhZ2VfbWFya2VkGAogASgLMhouaG9sZGZhc3QudjEuTWVzc2FnZU1hcmtlZEgAEiUKBnR5cGluZxgLIAEoCzITLmhvbGRmYXN0LnYxLlR5cGluZ0gAEjQKDmJsb2Nrc19jaGFuZ2VkGAwgASgLMhouaG9sZGZhc3QudjEuQmxvY2tzQ2hhbmdlZEgAEjAKCHBlcnNvbmFsGA0gASgLMhwuaG9sZGZhc3QudjEuUGVyc29uYWxDaGFuZ2VkSAASMAoMcmVhZGVyX21vdmVkGA4gASgLMhguaG9sZGZhc3QudjEuUmVhZGVyTW92ZWRIABI4ChBwcmVzZW5jZV9jaGFuZ2VkGBAgASgLMhwuaG9sZGZhc3QudjEuUHJlc2VuY2VDaGFuZ2VkSAASNAoOdGhyZWFkX2NoYW5nZWQYESABKAsyGi5ob2xkZmFzdC52MS5UaHJlYWRDaGFuZ2VkSAASMgoNdGhyZWFkc19zdGFsZRgSIAEoCzIZLmhvbGRmYXN0LnYxLlRocmVhZHNTdGFsZUgAEicKBGNhbGwYEyABKAsyFy5ob2xkZmFzdC52MS5DYWxsU2lnbmFsSAASFAoMcmVzdW1lX3Rva2VuGA8gASgJQgcKBWV2ZW50Ik0KDk1lc3NhZ2VEZWxldGVkEhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgRzZXFzGAIgAygEEhQKDGZvcl9ldmVyeW9uZRgDIAEoCCJgCg5NZXNzYWdlQ2hhbmdlZBIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZRInCgltZW50aW9uZWQYAiADKAsyFC5ob2xkZmFzdC52MS5NZW50aW9uIpYBCg1NZXNzYWdlTWFya2VkEhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSDgoGcGlubmVkGAMgASgIEigKCXJlYWN0aW9ucxgEIAMoCzIVLmhvbGRmYXN0LnYxLlJlYWN0aW9uEiUKB3JlYWN0ZWQYBSADKAsyFC5ob2xkZmFzdC52MS5SZWFjdGVkIk8KB1JlYWN0ZWQSDQoFZW1vamkYASABKAkSEgoKYWNjb3VudF9pZBgCIAEoCRIQCgh1c2VybmFtZRgDIAEoCRIPCgdyZW1vdmVkGAQgASgIIjYKCVJlYWRNb3ZlZBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSEAoIcmVhZF9zZXEYAiABKAQiTAoLUmVhZGVyTW92ZWQSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhIKCmFjY291bnRfaWQYAiABKAkSEAoIcmVhZF9zZXEYAyABKAQiPQoOQWNjb3VudERlbGV0ZWQSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhIKCmFjY291bnRfaWQYAiABKAkiKwoQQ29udmVyc2F0aW9uTGVmdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkiDwoNQmxvY2tzQ2hhbmdlZCKeAQoPUGVyc29uYWxDaGFuZ2VkEiEKBWRyYWZ0GAEgASgLMhIuaG9sZGZhc3QudjEuRHJhZnQSDgoGZHJhZnRzGAIgASgIEg0KBXNhdmVkGAMgASgIEg8KB2RldmljZXMYBCABKAgSEwoLcXVpZXRfaG91cnMYBSABKAgSEAoIc2VjdXJpdHkYBiABKAgSEQoJc2NoZWR1bGVkGAcgASgIIm4KBURyYWZ0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgR0ZXh0GAIgASgJEg8KB3ZlcnNpb24YAyABKAQSLQoJc2F2ZV90aW1lGAQgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCIhCgZSZXN5bmMSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJIlsKBlR5cGluZxIXCg9jb252ZXJzYXRpb25faWQYASABKAkSEgoKYWNjb3VudF9pZBgCIAEoCRIQCgh1c2VybmFtZRgDIAEoCRISCgp0aHJlYWRfc2VxGAQgASgEInMKCkNhbGxTaWduYWwSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhIKCmFjY291bnRfaWQYAiABKAkSEAoIdXNlcm5hbWUYAyABKAkSFQoNdG9fYWNjb3VudF9pZBgEIAEoCRIPCgdjb250ZW50GAUgASgJIlIKD1ByZXNlbmNlQ2hhbmdlZBITCgthY2NvdW50X2lkcxgBIAMoCRIqCgZzdGF0ZXMYAiADKA4yGi5ob2xkZmFzdC52MS5QcmVzZW5jZVN0YXRlIgsKCUhlYXJ0YmVhdDKKCwoOTWVzc2FnZVNlcnZpY2USUAoLU2VuZE1lc3NhZ2USHy5ob2xkZmFzdC52MS5TZW5kTWVzc2FnZVJlcXVlc3QaIC5ob2xkZmFzdC52MS5TZW5kTWVzc2FnZVJlc3BvbnNlElMKDExpc3RNZXNzYWdlcxIgLmhvbGRmYXN0LnYxLkxpc3RNZXNzYWdlc1JlcXVlc3QaIS5ob2xkZmFzdC52MS5MaXN0TWVzc2FnZXNSZXNwb25zZRJNCgpMaXN0VW5yZWFkEh4uaG9sZGZhc3QudjEuTGlzdFVucmVhZFJlcXVlc3QaHy5ob2xkZmFzdC52MS5MaXN0VW5yZWFkUmVzcG9uc2USWQoORGVsZXRlTWVzc2FnZXMSIi5ob2xkZmFzdC52MS5EZWxldGVNZXNzYWdlc1JlcXVlc3QaIy5ob2xkZmFzdC52MS5EZWxldGVNZXNzYWdlc1Jlc3BvbnNlElAKC0dldE1lc3NhZ2VzEh8uaG9sZGZhc3QudjEuR2V0TWVzc2FnZXNSZXF1ZXN0GiAuaG9sZGZhc3QudjEuR2V0TWVzc2FnZXNSZXNwb25zZRJZCg5TZWFyY2hNZXNzYWdlcxIiLmhvbGRmYXN0LnYxLlNlYXJjaE1lc3NhZ2VzUmVxdWVzdBojLmhvbGRmYXN0LnYxLlNlYXJjaE1lc3NhZ2VzUmVzcG9uc2USUAoLRWRpdE1lc3NhZ2USHy5ob2xkZmFzdC52MS5FZGl0TWVzc2FnZVJlcXVlc3QaIC5ob2xkZmFzdC52MS5FZGl0TWVzc2FnZVJlc3BvbnNlElMKDExpc3RWZXJzaW9ucxIgLmhvbGRmYXN0LnYxLkxpc3RWZXJzaW9uc1JlcXVlc3QaIS5ob2xkZmFzdC52MS5MaXN0VmVyc2lvbnNSZXNwb25zZRI+CgVSZWFjdBIZLmhvbGRmYXN0LnYxLlJlYWN0UmVxdWVzdBoaLmhvbGRmYXN0LnYxLlJlYWN0UmVzcG9uc2USVgoNTGlzdFJlYWN0aW9ucxIhLmhvbGRmYXN0LnYxLkxpc3RSZWFjdGlvbnNSZXF1ZXN0GiIuaG9sZGZhc3QudjEuTGlzdFJlYWN0aW9uc1Jlc3BvbnNlElAKC0xpc3RSZWFkZXJzEh8uaG9sZGZhc3QudjEuTGlzdFJlYWRlcnNSZXF1ZXN0GiAuaG9sZGZhc3QudjEuTGlzdFJlYWRlcnNSZXNwb25zZRJNCgpQaW5NZXNzYWdlEh4uaG9sZGZhc3QudjEuUGluTWVzc2FnZVJlcXVlc3QaHy5ob2xkZmFzdC52MS5QaW5NZXNzYWdlUmVzcG9uc2USTQoKTGlzdFBpbm5lZBIeLmhvbGRmYXN0LnYxLkxpc3RQaW5uZWRSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuTGlzdFBpbm5lZFJlc3BvbnNlElAKC0xpc3RDaGFuZ2VzEh8uaG9sZGZhc3QudjEuTGlzdENoYW5nZXNSZXF1ZXN0GiAuaG9sZGZhc3QudjEuTGlzdENoYW5nZXNSZXNwb25zZRJTCgxTaWduYWxUeXBpbmcSIC5ob2xkZmFzdC52MS5TaWduYWxUeXBpbmdSZXF1ZXN0GiEuaG9sZGZhc3QudjEuU2lnbmFsVHlwaW5nUmVzcG9uc2USVgoNUmVwb3J0TWVzc2FnZRIhLmhvbGRmYXN0LnYxLlJlcG9ydE1lc3NhZ2VSZXF1ZXN0GiIuaG9sZGZhc3QudjEuUmVwb3J0TWVzc2FnZVJlc3BvbnNlEkwKCVN1YnNjcmliZRIdLmhvbGRmYXN0LnYxLlN1YnNjcmliZVJlcXVlc3QaHi5ob2xkZmFzdC52MS5TdWJzY3JpYmVSZXNwb25zZTABYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_conversation, file_holdfast_v1_people, file_holdfast_v1_thread]);
+  fileDesc("Chlob2xkZmFzdC92MS9tZXNzYWdlLnByb3RvEgtob2xkZmFzdC52MSLyAgoSU2VuZE1lc3NhZ2VSZXF1ZXN0EhIKCHVzZXJuYW1lGAEgASgJSAASGQoPY29udmVyc2F0aW9uX2lkGAIgASgJSAASDAoEdGV4dBgDIAEoCRIZChFjbGllbnRfbWVzc2FnZV9pZBgEIAEoCRIWCglrbm93bl9zZXEYBSABKARIAYgBARIUCgxyZXBseV90b19zZXEYBiABKAQSFQoNcmVwbHlfcXVpZXRseRgHIAEoCBIfChdmb3J3YXJkX2NvbnZlcnNhdGlvbl9pZBgIIAEoCRITCgtmb3J3YXJkX3NlcRgJIAEoBBIQCghmaWxlX2lkcxgKIAMoCRISCgp0aHJlYWRfc2VxGBQgASgEEhUKDWFsc29fdG9fZ3JvdXAYFSABKAgSDQoFdGl0bGUYFiABKAkSJQoHY29udGVudBgXIAEoCzIULmhvbGRmYXN0LnYxLkNvbnRlbnRCCAoGdGFyZ2V0QgwKCl9rbm93bl9zZXEiPAoTU2VuZE1lc3NhZ2VSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSLUAQoTTGlzdE1lc3NhZ2VzUmVxdWVzdBISCgh1c2VybmFtZRgBIAEoCUgAEhkKD2NvbnZlcnNhdGlvbl9pZBgCIAEoCUgAEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJEhcKCmJlZm9yZV9zZXEYBSABKARIAYgBARIWCglhZnRlcl9zZXEYBiABKARIAogBARIPCgd0aHJlYWRzGAcgASgIQggKBnRhcmdldEINCgtfYmVmb3JlX3NlcUIMCgpfYWZ0ZXJfc2VxIn0KFExpc3RNZXNzYWdlc1Jlc3BvbnNlEiYKCG1lc3NhZ2VzGAEgAygLMhQuaG9sZGZhc3QudjEuTWVzc2FnZRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSJAoHdGhyZWFkcxgDIAMoCzITLmhvbGRmYXN0LnYxLlRocmVhZCJ5ChFMaXN0VW5yZWFkUmVxdWVzdBIRCglwYWdlX3NpemUYASABKAUSEgoKcGFnZV90b2tlbhgCIAEoCRIsCgVraW5kcxgDIAMoDjIdLmhvbGRmYXN0LnYxLkNvbnZlcnNhdGlvbktpbmQSDwoHdGhyZWFkcxgEIAEoCCJVChJMaXN0VW5yZWFkUmVzcG9uc2USJgoIbWVzc2FnZXMYASADKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSJUChVEZWxldGVNZXNzYWdlc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBHNlcXMYAiADKAQSFAoMZm9yX2V2ZXJ5b25lGAMgASgIIhgKFkRlbGV0ZU1lc3NhZ2VzUmVzcG9uc2UiOwoSR2V0TWVzc2FnZXNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgRzZXFzGAIgAygEIj0KE0dldE1lc3NhZ2VzUmVzcG9uc2USJgoIbWVzc2FnZXMYASADKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlItABChVTZWFyY2hNZXNzYWdlc1JlcXVlc3QSDQoFcXVlcnkYASABKAkSEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkSFwoPY29udmVyc2F0aW9uX2lkGAQgASgJEikKBXNpbmNlGAUgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIpCgV1bnRpbBgGIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASEgoKYmVzdF9maXJzdBgHIAEoCCKYAQoWU2VhcmNoTWVzc2FnZXNSZXNwb25zZRIkCgRoaXRzGAEgAygLMhYuaG9sZGZhc3QudjEuU2VhcmNoSGl0EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIyCg5taXNzaW5nX2JlZm9yZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASCwoDY3V0GAQgASgIIl0KCVNlYXJjaEhpdBIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZRIpCgdleGNlcnB0GAIgAygLMhguaG9sZGZhc3QudjEuRXhjZXJwdFBhcnQiKgoLRXhjZXJwdFBhcnQSDAoEdGV4dBgBIAEoCRINCgVmb3VuZBgCIAEoCCKsAQoSRWRpdE1lc3NhZ2VSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSDAoEdGV4dBgDIAEoCRIWCg5jbGllbnRfZWRpdF9pZBgEIAEoCRIjCgRiYXNlGAUgASgLMhUuaG9sZGZhc3QudjEuRWRpdEJhc2USJQoHY29udGVudBgGIAEoCzIULmhvbGRmYXN0LnYxLkNvbnRlbnQiYAoIRWRpdEJhc2USLwoJZWRpdF90aW1lGAEgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcEgAEhgKDmNsaWVudF9lZGl0X2lkGAIgASgJSABCCQoHdmVyc2lvbiI8ChNFZGl0TWVzc2FnZVJlc3BvbnNlEiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlIjsKE0xpc3RWZXJzaW9uc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCJFChRMaXN0VmVyc2lvbnNSZXNwb25zZRItCgh2ZXJzaW9ucxgBIAMoCzIbLmhvbGRmYXN0LnYxLk1lc3NhZ2VWZXJzaW9uIk8KDk1lc3NhZ2VWZXJzaW9uEgwKBHRleHQYASABKAkSLwoLY3JlYXRlX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIlMKDFJlYWN0UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEg0KBWVtb2ppGAMgASgJEg4KBnJlbW92ZRgEIAEoCCIPCg1SZWFjdFJlc3BvbnNlInIKFExpc3RSZWFjdGlvbnNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSDQoFZW1vamkYAyABKAkSEQoJcGFnZV9zaXplGAQgASgFEhIKCnBhZ2VfdG9rZW4YBSABKAkiVgoVTGlzdFJlYWN0aW9uc1Jlc3BvbnNlEiQKB21lbWJlcnMYASADKAsyEy5ob2xkZmFzdC52MS5NZW1iZXISFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIlYKC1ZvdGVSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSEQoJb3B0aW9uX2lkGAMgASgNEg4KBnJlbW92ZRgEIAEoCCIOCgxWb3RlUmVzcG9uc2UicwoRTGlzdFZvdGVyc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIRCglvcHRpb25faWQYAyABKA0SEQoJcGFnZV9zaXplGAQgASgFEhIKCnBhZ2VfdG9rZW4YBSABKAkiUwoSTGlzdFZvdGVyc1Jlc3BvbnNlEiQKB21lbWJlcnMYASADKAsyEy5ob2xkZmFzdC52MS5NZW1iZXISFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIjgKEENsb3NlUG9sbFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCI6ChFDbG9zZVBvbGxSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSI6ChJMaXN0UmVhZGVyc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCJuChNMaXN0UmVhZGVyc1Jlc3BvbnNlEiQKB21lbWJlcnMYASADKAsyEy5ob2xkZmFzdC52MS5NZW1iZXISDQoFY291bnQYAiABKA0SEAoIcmVhZF9zZXEYAyABKAQSEAoId2l0aGhlbGQYBCABKAgiSQoRUGluTWVzc2FnZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIOCgZyZW1vdmUYAyABKAgiFAoSUGluTWVzc2FnZVJlc3BvbnNlIiwKEUxpc3RQaW5uZWRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCSJPChJMaXN0UGlubmVkUmVzcG9uc2USJgoIbWVzc2FnZXMYASADKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlEhEKCXBpbm5lZF9ieRgCIAMoCSJLChJMaXN0Q2hhbmdlc1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhIKBWFmdGVyGAIgASgESACIAQFCCAoGX2FmdGVyIlkKE0xpc3RDaGFuZ2VzUmVzcG9uc2USJgoIbWVzc2FnZXMYASADKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlEgwKBG5leHQYAiABKAQSDAoEbW9yZRgDIAEoCCJMChRSZXBvcnRNZXNzYWdlUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEg4KBnJlYXNvbhgDIAEoCSIXChVSZXBvcnRNZXNzYWdlUmVzcG9uc2UiQgoTU2lnbmFsVHlwaW5nUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSEgoKdGhyZWFkX3NlcRgCIAEoBCIWChRTaWduYWxUeXBpbmdSZXNwb25zZSKWAgoQU3Vic2NyaWJlUmVxdWVzdBI7CgdjdXJzb3JzGAEgAygLMiouaG9sZGZhc3QudjEuU3Vic2NyaWJlUmVxdWVzdC5DdXJzb3JzRW50cnkSFAoMcmVzdW1lX3Rva2VuGAIgASgJEiwKBWtpbmRzGAMgAygOMh0uaG9sZGZhc3QudjEuQ29udmVyc2F0aW9uS2luZBIPCgdjaGFuZ2VzGAQgASgIEgwKBGxpdmUYBSABKAgSEAoIcGVyc29uYWwYBiABKAgSDwoHcmVhZGVycxgHIAEoCBIPCgd0aHJlYWRzGAggASgIGi4KDEN1cnNvcnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAQ6AjgBIrIHChFTdWJzY3JpYmVSZXNwb25zZRInCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZUgAEjYKD21lc3NhZ2VfZGVsZXRlZBgCIAEoCzIbLmhvbGRmYXN0LnYxLk1lc3NhZ2VEZWxldGVkSAASJgoEcmVhZBgDIAEoCzIWLmhvbGRmYXN0LnYxLlJlYWRNb3ZlZEgAEjEKDGNvbnZlcnNhdGlvbhgEIAEoCzIZLmhvbGRmYXN0LnYxLkNvbnZlcnNhdGlvbkgAEjYKD2FjY291bnRfZGVsZXRlZBgFIAEoCzIbLmhvbGRmYXN0LnYxLkFjY291bnREZWxldGVkSAASJQoGcmVzeW5jGAYgASgLMhMuaG9sZGZhc3QudjEuUmVzeW5jSAASKwoJaGVhcnRiZWF0GAcgASgLMhYuaG9sZGZhc3QudjEuSGVhcnRiZWF0SAASOgoRY29udmVyc2F0aW9uX2xlZnQYCCABKAsyHS5ob2xkZmFzdC52MS5Db252ZXJzYXRpb25MZWZ0SAASNgoPbWVzc2FnZV9jaGFuZ2VkGAkgASgLMhsuaG9sZGZhc3QudjEuTWVzc2FnZUNoYW5nZWRIABI0Cg5tZXNzYWdlX21hcmtlZBgKIAEoCzIaLmhvbGRmYXN0LnYxLk1lc3NhZ2VNYXJrZWRIABIlCgZ0eXBpbmcYCyABKAsyEy5ob2xkZmFzdC52MS5UeXBpbmdIABI0Cg5ibG9ja3NfY2hhbmdlZBgMIAEoCzIaLmhvbGRmYXN0LnYxLkJsb2Nrc0NoYW5nZWRIABIwCghwZXJzb25hbBgNIAEoCzIcLmhvbGRmYXN0LnYxLlBlcnNvbmFsQ2hhbmdlZEgAEjAKDHJlYWRlcl9tb3ZlZBgOIAEoCzIYLmhvbGRmYXN0LnYxLlJlYWRlck1vdmVkSAASOAoQcHJlc2VuY2VfY2hhbmdlZBgQIAEoCzIcLmhvbGRmYXN0LnYxLlByZXNlbmNlQ2hhbmdlZEgAEjQKDnRocmVhZF9jaGFuZ2VkGBEgASgLMhouaG9sZGZhc3QudjEuVGhyZWFkQ2hhbmdlZEgAEjIKDXRocmVhZHNfc3RhbGUYEiABKAsyGS5ob2xkZmFzdC52MS5UaHJlYWRzU3RhbGVIABInCgRjYWxsGBMgASgLMhcuaG9sZGZhc3QudjEuQ2FsbFNpZ25hbEgAEhQKDHJlc3VtZV90b2tlbhgPIAEoCUIHCgVldmVudCJNCg5NZXNzYWdlRGVsZXRlZBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDAoEc2VxcxgCIAMoBBIUCgxmb3JfZXZlcnlvbmUYAyABKAgiYAoOTWVzc2FnZUNoYW5nZWQSJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USJwoJbWVudGlvbmVkGAIgAygLMhQuaG9sZGZhc3QudjEuTWVudGlvbiK/AQoNTWVzc2FnZU1hcmtlZBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEg4KBnBpbm5lZBgDIAEoCBIoCglyZWFjdGlvbnMYBCADKAsyFS5ob2xkZmFzdC52MS5SZWFjdGlvbhIlCgdyZWFjdGVkGAUgAygLMhQuaG9sZGZhc3QudjEuUmVhY3RlZBInCgd0YWxsaWVzGAYgAygLMhYuaG9sZGZhc3QudjEuUG9sbFRhbGx5Ii0KCVBvbGxUYWxseRIRCglvcHRpb25faWQYASABKA0SDQoFdm90ZXMYAiABKA0iYgoHUmVhY3RlZBINCgVlbW9qaRgBIAEoCRISCgphY2NvdW50X2lkGAIgASgJEhAKCHVzZXJuYW1lGAMgASgJEg8KB3JlbW92ZWQYBCABKAgSEQoJb3B0aW9uX2lkGAUgASgNIjYKCVJlYWRNb3ZlZBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSEAoIcmVhZF9zZXEYAiABKAQiTAoLUmVhZGVyTW92ZWQSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhIKCmFjY291bnRfaWQYAiABKAkSEAoIcmVhZF9zZXEYAyABKAQiPQoOQWNjb3VudERlbGV0ZWQSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhIKCmFjY291bnRfaWQYAiABKAkiKwoQQ29udmVyc2F0aW9uTGVmdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkiDwoNQmxvY2tzQ2hhbmdlZCKeAQoPUGVyc29uYWxDaGFuZ2VkEiEKBWRyYWZ0GAEgASgLMhIuaG9sZGZhc3QudjEuRHJhZnQSDgoGZHJhZnRzGAIgASgIEg0KBXNhdmVkGAMgASgIEg8KB2RldmljZXMYBCABKAgSEwoLcXVpZXRfaG91cnMYBSABKAgSEAoIc2VjdXJpdHkYBiABKAgSEQoJc2NoZWR1bGVkGAcgASgIIm4KBURyYWZ0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgR0ZXh0GAIgASgJEg8KB3ZlcnNpb24YAyABKAQSLQoJc2F2ZV90aW1lGAQgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcCIhCgZSZXN5bmMSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJIlsKBlR5cGluZxIXCg9jb252ZXJzYXRpb25faWQYASABKAkSEgoKYWNjb3VudF9pZBgCIAEoCRIQCgh1c2VybmFtZRgDIAEoCRISCgp0aHJlYWRfc2VxGAQgASgEInMKCkNhbGxTaWduYWwSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhIKCmFjY291bnRfaWQYAiABKAkSEAoIdXNlcm5hbWUYAyABKAkSFQoNdG9fYWNjb3VudF9pZBgEIAEoCRIPCgdjb250ZW50GAUgASgJIlIKD1ByZXNlbmNlQ2hhbmdlZBITCgthY2NvdW50X2lkcxgBIAMoCRIqCgZzdGF0ZXMYAiADKA4yGi5ob2xkZmFzdC52MS5QcmVzZW5jZVN0YXRlIgsKCUhlYXJ0YmVhdDLiDAoOTWVzc2FnZVNlcnZpY2USUAoLU2VuZE1lc3NhZ2USHy5ob2xkZmFzdC52MS5TZW5kTWVzc2FnZVJlcXVlc3QaIC5ob2xkZmFzdC52MS5TZW5kTWVzc2FnZVJlc3BvbnNlElMKDExpc3RNZXNzYWdlcxIgLmhvbGRmYXN0LnYxLkxpc3RNZXNzYWdlc1JlcXVlc3QaIS5ob2xkZmFzdC52MS5MaXN0TWVzc2FnZXNSZXNwb25zZRJNCgpMaXN0VW5yZWFkEh4uaG9sZGZhc3QudjEuTGlzdFVucmVhZFJlcXVlc3QaHy5ob2xkZmFzdC52MS5MaXN0VW5yZWFkUmVzcG9uc2USWQoORGVsZXRlTWVzc2FnZXMSIi5ob2xkZmFzdC52MS5EZWxldGVNZXNzYWdlc1JlcXVlc3QaIy5ob2xkZmFzdC52MS5EZWxldGVNZXNzYWdlc1Jlc3BvbnNlElAKC0dldE1lc3NhZ2VzEh8uaG9sZGZhc3QudjEuR2V0TWVzc2FnZXNSZXF1ZXN0GiAuaG9sZGZhc3QudjEuR2V0TWVzc2FnZXNSZXNwb25zZRJZCg5TZWFyY2hNZXNzYWdlcxIiLmhvbGRmYXN0LnYxLlNlYXJjaE1lc3NhZ2VzUmVxdWVzdBojLmhvbGRmYXN0LnYxLlNlYXJjaE1lc3NhZ2VzUmVzcG9uc2USUAoLRWRpdE1lc3NhZ2USHy5ob2xkZmFzdC52MS5FZGl0TWVzc2FnZVJlcXVlc3QaIC5ob2xkZmFzdC52MS5FZGl0TWVzc2FnZVJlc3BvbnNlElMKDExpc3RWZXJzaW9ucxIgLmhvbGRmYXN0LnYxLkxpc3RWZXJzaW9uc1JlcXVlc3QaIS5ob2xkZmFzdC52MS5MaXN0VmVyc2lvbnNSZXNwb25zZRI+CgVSZWFjdBIZLmhvbGRmYXN0LnYxLlJlYWN0UmVxdWVzdBoaLmhvbGRmYXN0LnYxLlJlYWN0UmVzcG9uc2USVgoNTGlzdFJlYWN0aW9ucxIhLmhvbGRmYXN0LnYxLkxpc3RSZWFjdGlvbnNSZXF1ZXN0GiIuaG9sZGZhc3QudjEuTGlzdFJlYWN0aW9uc1Jlc3BvbnNlEjsKBFZvdGUSGC5ob2xkZmFzdC52MS5Wb3RlUmVxdWVzdBoZLmhvbGRmYXN0LnYxLlZvdGVSZXNwb25zZRJNCgpMaXN0Vm90ZXJzEh4uaG9sZGZhc3QudjEuTGlzdFZvdGVyc1JlcXVlc3QaHy5ob2xkZmFzdC52MS5MaXN0Vm90ZXJzUmVzcG9uc2USSgoJQ2xvc2VQb2xsEh0uaG9sZGZhc3QudjEuQ2xvc2VQb2xsUmVxdWVzdBoeLmhvbGRmYXN0LnYxLkNsb3NlUG9sbFJlc3BvbnNlElAKC0xpc3RSZWFkZXJzEh8uaG9sZGZhc3QudjEuTGlzdFJlYWRlcnNSZXF1ZXN0GiAuaG9sZGZhc3QudjEuTGlzdFJlYWRlcnNSZXNwb25zZRJNCgpQaW5NZXNzYWdlEh4uaG9sZGZhc3QudjEuUGluTWVzc2FnZVJlcXVlc3QaHy5ob2xkZmFzdC52MS5QaW5NZXNzYWdlUmVzcG9uc2USTQoKTGlzdFBpbm5lZBIeLmhvbGRmYXN0LnYxLkxpc3RQaW5uZWRSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuTGlzdFBpbm5lZFJlc3BvbnNlElAKC0xpc3RDaGFuZ2VzEh8uaG9sZGZhc3QudjEuTGlzdENoYW5nZXNSZXF1ZXN0GiAuaG9sZGZhc3QudjEuTGlzdENoYW5nZXNSZXNwb25zZRJTCgxTaWduYWxUeXBpbmcSIC5ob2xkZmFzdC52MS5TaWduYWxUeXBpbmdSZXF1ZXN0GiEuaG9sZGZhc3QudjEuU2lnbmFsVHlwaW5nUmVzcG9uc2USVgoNUmVwb3J0TWVzc2FnZRIhLmhvbGRmYXN0LnYxLlJlcG9ydE1lc3NhZ2VSZXF1ZXN0GiIuaG9sZGZhc3QudjEuUmVwb3J0TWVzc2FnZVJlc3BvbnNlEkwKCVN1YnNjcmliZRIdLmhvbGRmYXN0LnYxLlN1YnNjcmliZVJlcXVlc3QaHi5ob2xkZmFzdC52MS5TdWJzY3JpYmVSZXNwb25zZTABYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_content, file_holdfast_v1_conversation, file_holdfast_v1_people, file_holdfast_v1_thread]);
 
 /**
  * @generated from message holdfast.v1.SendMessageRequest
@@ -123,6 +125,13 @@ export type SendMessageRequest = Message<"holdfast.v1.SendMessageRequest"> & {
    * @generated from field: string title = 22;
    */
   title: string;
+
+  /**
+   * Sends a poll or a call. The server writes the text, and ignores `text`. Not with files or a forward.
+   *
+   * @generated from field: holdfast.v1.Content content = 23;
+   */
+  content?: Content | undefined;
 };
 
 /**
@@ -575,6 +584,13 @@ export type EditMessageRequest = Message<"holdfast.v1.EditMessageRequest"> & {
    * @generated from field: holdfast.v1.EditBase base = 5;
    */
   base?: EditBase | undefined;
+
+  /**
+   * Changes a poll or a call, in place of `text`. Options keep their votes by their ids; those of removed ones end.
+   *
+   * @generated from field: holdfast.v1.Content content = 6;
+   */
+  content?: Content | undefined;
 };
 
 /**
@@ -810,6 +826,153 @@ export const ListReactionsResponseSchema: GenMessage<ListReactionsResponse> = /*
   messageDesc(file_holdfast_v1_message, 23);
 
 /**
+ * @generated from message holdfast.v1.VoteRequest
+ */
+export type VoteRequest = Message<"holdfast.v1.VoteRequest"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+
+  /**
+   * @generated from field: uint64 seq = 2;
+   */
+  seq: bigint;
+
+  /**
+   * @generated from field: uint32 option_id = 3;
+   */
+  optionId: number;
+
+  /**
+   * @generated from field: bool remove = 4;
+   */
+  remove: boolean;
+};
+
+/**
+ * Describes the message holdfast.v1.VoteRequest.
+ * Use `create(VoteRequestSchema)` to create a new message.
+ */
+export const VoteRequestSchema: GenMessage<VoteRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_message, 24);
+
+/**
+ * @generated from message holdfast.v1.VoteResponse
+ */
+export type VoteResponse = Message<"holdfast.v1.VoteResponse"> & {
+};
+
+/**
+ * Describes the message holdfast.v1.VoteResponse.
+ * Use `create(VoteResponseSchema)` to create a new message.
+ */
+export const VoteResponseSchema: GenMessage<VoteResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_message, 25);
+
+/**
+ * @generated from message holdfast.v1.ListVotersRequest
+ */
+export type ListVotersRequest = Message<"holdfast.v1.ListVotersRequest"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+
+  /**
+   * @generated from field: uint64 seq = 2;
+   */
+  seq: bigint;
+
+  /**
+   * @generated from field: uint32 option_id = 3;
+   */
+  optionId: number;
+
+  /**
+   * @generated from field: int32 page_size = 4;
+   */
+  pageSize: number;
+
+  /**
+   * @generated from field: string page_token = 5;
+   */
+  pageToken: string;
+};
+
+/**
+ * Describes the message holdfast.v1.ListVotersRequest.
+ * Use `create(ListVotersRequestSchema)` to create a new message.
+ */
+export const ListVotersRequestSchema: GenMessage<ListVotersRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_message, 26);
+
+/**
+ * @generated from message holdfast.v1.ListVotersResponse
+ */
+export type ListVotersResponse = Message<"holdfast.v1.ListVotersResponse"> & {
+  /**
+   * @generated from field: repeated holdfast.v1.Member members = 1;
+   */
+  members: Member[];
+
+  /**
+   * Empty on the last page.
+   *
+   * @generated from field: string next_page_token = 2;
+   */
+  nextPageToken: string;
+};
+
+/**
+ * Describes the message holdfast.v1.ListVotersResponse.
+ * Use `create(ListVotersResponseSchema)` to create a new message.
+ */
+export const ListVotersResponseSchema: GenMessage<ListVotersResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_message, 27);
+
+/**
+ * @generated from message holdfast.v1.ClosePollRequest
+ */
+export type ClosePollRequest = Message<"holdfast.v1.ClosePollRequest"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+
+  /**
+   * @generated from field: uint64 seq = 2;
+   */
+  seq: bigint;
+};
+
+/**
+ * Describes the message holdfast.v1.ClosePollRequest.
+ * Use `create(ClosePollRequestSchema)` to create a new message.
+ */
+export const ClosePollRequestSchema: GenMessage<ClosePollRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_message, 28);
+
+/**
+ * @generated from message holdfast.v1.ClosePollResponse
+ */
+export type ClosePollResponse = Message<"holdfast.v1.ClosePollResponse"> & {
+  /**
+   * With the final counts.
+   *
+   * @generated from field: holdfast.v1.Message message = 1;
+   */
+  message?: Message$1 | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.ClosePollResponse.
+ * Use `create(ClosePollResponseSchema)` to create a new message.
+ */
+export const ClosePollResponseSchema: GenMessage<ClosePollResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_message, 29);
+
+/**
  * @generated from message holdfast.v1.ListReadersRequest
  */
 export type ListReadersRequest = Message<"holdfast.v1.ListReadersRequest"> & {
@@ -829,7 +992,7 @@ export type ListReadersRequest = Message<"holdfast.v1.ListReadersRequest"> & {
  * Use `create(ListReadersRequestSchema)` to create a new message.
  */
 export const ListReadersRequestSchema: GenMessage<ListReadersRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 24);
+  messageDesc(file_holdfast_v1_message, 30);
 
 /**
  * @generated from message holdfast.v1.ListReadersResponse
@@ -871,7 +1034,7 @@ export type ListReadersResponse = Message<"holdfast.v1.ListReadersResponse"> & {
  * Use `create(ListReadersResponseSchema)` to create a new message.
  */
 export const ListReadersResponseSchema: GenMessage<ListReadersResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 25);
+  messageDesc(file_holdfast_v1_message, 31);
 
 /**
  * @generated from message holdfast.v1.PinMessageRequest
@@ -898,7 +1061,7 @@ export type PinMessageRequest = Message<"holdfast.v1.PinMessageRequest"> & {
  * Use `create(PinMessageRequestSchema)` to create a new message.
  */
 export const PinMessageRequestSchema: GenMessage<PinMessageRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 26);
+  messageDesc(file_holdfast_v1_message, 32);
 
 /**
  * @generated from message holdfast.v1.PinMessageResponse
@@ -911,7 +1074,7 @@ export type PinMessageResponse = Message<"holdfast.v1.PinMessageResponse"> & {
  * Use `create(PinMessageResponseSchema)` to create a new message.
  */
 export const PinMessageResponseSchema: GenMessage<PinMessageResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 27);
+  messageDesc(file_holdfast_v1_message, 33);
 
 /**
  * @generated from message holdfast.v1.ListPinnedRequest
@@ -928,7 +1091,7 @@ export type ListPinnedRequest = Message<"holdfast.v1.ListPinnedRequest"> & {
  * Use `create(ListPinnedRequestSchema)` to create a new message.
  */
 export const ListPinnedRequestSchema: GenMessage<ListPinnedRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 28);
+  messageDesc(file_holdfast_v1_message, 34);
 
 /**
  * @generated from message holdfast.v1.ListPinnedResponse
@@ -954,7 +1117,7 @@ export type ListPinnedResponse = Message<"holdfast.v1.ListPinnedResponse"> & {
  * Use `create(ListPinnedResponseSchema)` to create a new message.
  */
 export const ListPinnedResponseSchema: GenMessage<ListPinnedResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 29);
+  messageDesc(file_holdfast_v1_message, 35);
 
 /**
  * @generated from message holdfast.v1.ListChangesRequest
@@ -980,7 +1143,7 @@ export type ListChangesRequest = Message<"holdfast.v1.ListChangesRequest"> & {
  * Use `create(ListChangesRequestSchema)` to create a new message.
  */
 export const ListChangesRequestSchema: GenMessage<ListChangesRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 30);
+  messageDesc(file_holdfast_v1_message, 36);
 
 /**
  * @generated from message holdfast.v1.ListChangesResponse
@@ -1011,7 +1174,7 @@ export type ListChangesResponse = Message<"holdfast.v1.ListChangesResponse"> & {
  * Use `create(ListChangesResponseSchema)` to create a new message.
  */
 export const ListChangesResponseSchema: GenMessage<ListChangesResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 31);
+  messageDesc(file_holdfast_v1_message, 37);
 
 /**
  * @generated from message holdfast.v1.ReportMessageRequest
@@ -1040,7 +1203,7 @@ export type ReportMessageRequest = Message<"holdfast.v1.ReportMessageRequest"> &
  * Use `create(ReportMessageRequestSchema)` to create a new message.
  */
 export const ReportMessageRequestSchema: GenMessage<ReportMessageRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 32);
+  messageDesc(file_holdfast_v1_message, 38);
 
 /**
  * @generated from message holdfast.v1.ReportMessageResponse
@@ -1053,7 +1216,7 @@ export type ReportMessageResponse = Message<"holdfast.v1.ReportMessageResponse">
  * Use `create(ReportMessageResponseSchema)` to create a new message.
  */
 export const ReportMessageResponseSchema: GenMessage<ReportMessageResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 33);
+  messageDesc(file_holdfast_v1_message, 39);
 
 /**
  * @generated from message holdfast.v1.SignalTypingRequest
@@ -1077,7 +1240,7 @@ export type SignalTypingRequest = Message<"holdfast.v1.SignalTypingRequest"> & {
  * Use `create(SignalTypingRequestSchema)` to create a new message.
  */
 export const SignalTypingRequestSchema: GenMessage<SignalTypingRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 34);
+  messageDesc(file_holdfast_v1_message, 40);
 
 /**
  * @generated from message holdfast.v1.SignalTypingResponse
@@ -1090,7 +1253,7 @@ export type SignalTypingResponse = Message<"holdfast.v1.SignalTypingResponse"> &
  * Use `create(SignalTypingResponseSchema)` to create a new message.
  */
 export const SignalTypingResponseSchema: GenMessage<SignalTypingResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 35);
+  messageDesc(file_holdfast_v1_message, 41);
 
 /**
  * @generated from message holdfast.v1.SubscribeRequest
@@ -1165,7 +1328,7 @@ export type SubscribeRequest = Message<"holdfast.v1.SubscribeRequest"> & {
  * Use `create(SubscribeRequestSchema)` to create a new message.
  */
 export const SubscribeRequestSchema: GenMessage<SubscribeRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 36);
+  messageDesc(file_holdfast_v1_message, 42);
 
 /**
  * @generated from message holdfast.v1.SubscribeResponse
@@ -1299,7 +1462,7 @@ export type SubscribeResponse = Message<"holdfast.v1.SubscribeResponse"> & {
  * Use `create(SubscribeResponseSchema)` to create a new message.
  */
 export const SubscribeResponseSchema: GenMessage<SubscribeResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 37);
+  messageDesc(file_holdfast_v1_message, 43);
 
 /**
  * @generated from message holdfast.v1.MessageDeleted
@@ -1326,7 +1489,7 @@ export type MessageDeleted = Message<"holdfast.v1.MessageDeleted"> & {
  * Use `create(MessageDeletedSchema)` to create a new message.
  */
 export const MessageDeletedSchema: GenMessage<MessageDeleted> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 38);
+  messageDesc(file_holdfast_v1_message, 44);
 
 /**
  * A message as it is now. Sent after an edit, and after any change that the subscriber has missed. Can be
@@ -1353,7 +1516,7 @@ export type MessageChanged = Message<"holdfast.v1.MessageChanged"> & {
  * Use `create(MessageChangedSchema)` to create a new message.
  */
 export const MessageChangedSchema: GenMessage<MessageChanged> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 39);
+  messageDesc(file_holdfast_v1_message, 45);
 
 /**
  * Reactions to a message have changed, or it was pinned or unpinned. The text is unchanged.
@@ -1387,6 +1550,13 @@ export type MessageMarked = Message<"holdfast.v1.MessageMarked"> & {
    * @generated from field: repeated holdfast.v1.Reacted reacted = 5;
    */
   reacted: Reacted[];
+
+  /**
+   * Of a poll: the votes for each of its options as they are now.
+   *
+   * @generated from field: repeated holdfast.v1.PollTally tallies = 6;
+   */
+  tallies: PollTally[];
 };
 
 /**
@@ -1394,7 +1564,29 @@ export type MessageMarked = Message<"holdfast.v1.MessageMarked"> & {
  * Use `create(MessageMarkedSchema)` to create a new message.
  */
 export const MessageMarkedSchema: GenMessage<MessageMarked> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 40);
+  messageDesc(file_holdfast_v1_message, 46);
+
+/**
+ * @generated from message holdfast.v1.PollTally
+ */
+export type PollTally = Message<"holdfast.v1.PollTally"> & {
+  /**
+   * @generated from field: uint32 option_id = 1;
+   */
+  optionId: number;
+
+  /**
+   * @generated from field: uint32 votes = 2;
+   */
+  votes: number;
+};
+
+/**
+ * Describes the message holdfast.v1.PollTally.
+ * Use `create(PollTallySchema)` to create a new message.
+ */
+export const PollTallySchema: GenMessage<PollTally> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_message, 47);
 
 /**
  * @generated from message holdfast.v1.Reacted
@@ -1421,6 +1613,13 @@ export type Reacted = Message<"holdfast.v1.Reacted"> & {
    * @generated from field: bool removed = 4;
    */
   removed: boolean;
+
+  /**
+   * Set if this is a vote for that option of a poll.
+   *
+   * @generated from field: uint32 option_id = 5;
+   */
+  optionId: number;
 };
 
 /**
@@ -1428,7 +1627,7 @@ export type Reacted = Message<"holdfast.v1.Reacted"> & {
  * Use `create(ReactedSchema)` to create a new message.
  */
 export const ReactedSchema: GenMessage<Reacted> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 41);
+  messageDesc(file_holdfast_v1_message, 48);
 
 /**
  * @generated from message holdfast.v1.ReadMoved
@@ -1450,7 +1649,7 @@ export type ReadMoved = Message<"holdfast.v1.ReadMoved"> & {
  * Use `create(ReadMovedSchema)` to create a new message.
  */
 export const ReadMovedSchema: GenMessage<ReadMoved> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 42);
+  messageDesc(file_holdfast_v1_message, 49);
 
 /**
  * The other person in a direct conversation has read it up to read_seq. Only sent if ListReaders would show
@@ -1480,7 +1679,7 @@ export type ReaderMoved = Message<"holdfast.v1.ReaderMoved"> & {
  * Use `create(ReaderMovedSchema)` to create a new message.
  */
 export const ReaderMovedSchema: GenMessage<ReaderMoved> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 43);
+  messageDesc(file_holdfast_v1_message, 50);
 
 /**
  * The other person in a direct conversation has deleted the account.
@@ -1504,7 +1703,7 @@ export type AccountDeleted = Message<"holdfast.v1.AccountDeleted"> & {
  * Use `create(AccountDeletedSchema)` to create a new message.
  */
 export const AccountDeletedSchema: GenMessage<AccountDeleted> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 44);
+  messageDesc(file_holdfast_v1_message, 51);
 
 /**
  * The subscriber is no longer in this group, or the group was deleted. Clients should stop showing it.
@@ -1523,7 +1722,7 @@ export type ConversationLeft = Message<"holdfast.v1.ConversationLeft"> & {
  * Use `create(ConversationLeftSchema)` to create a new message.
  */
 export const ConversationLeftSchema: GenMessage<ConversationLeft> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 45);
+  messageDesc(file_holdfast_v1_message, 52);
 
 /**
  * The people whom the subscriber blocks have changed, and with them unread counts. ListBlocked returns the
@@ -1539,7 +1738,7 @@ export type BlocksChanged = Message<"holdfast.v1.BlocksChanged"> & {
  * Use `create(BlocksChangedSchema)` to create a new message.
  */
 export const BlocksChangedSchema: GenMessage<BlocksChanged> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 46);
+  messageDesc(file_holdfast_v1_message, 53);
 
 /**
  * Data that only the subscriber sees has changed, on one of its devices. See PersonalService and QuietService.
@@ -1602,7 +1801,7 @@ export type PersonalChanged = Message<"holdfast.v1.PersonalChanged"> & {
  * Use `create(PersonalChangedSchema)` to create a new message.
  */
 export const PersonalChangedSchema: GenMessage<PersonalChanged> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 47);
+  messageDesc(file_holdfast_v1_message, 54);
 
 /**
  * A text that somebody has typed in a conversation but not sent.
@@ -1640,7 +1839,7 @@ export type Draft = Message<"holdfast.v1.Draft"> & {
  * Use `create(DraftSchema)` to create a new message.
  */
 export const DraftSchema: GenMessage<Draft> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 48);
+  messageDesc(file_holdfast_v1_message, 55);
 
 /**
  * The server does not know which changes to older messages the subscriber has missed. New messages are still
@@ -1662,7 +1861,7 @@ export type Resync = Message<"holdfast.v1.Resync"> & {
  * Use `create(ResyncSchema)` to create a new message.
  */
 export const ResyncSchema: GenMessage<Resync> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 49);
+  messageDesc(file_holdfast_v1_message, 56);
 
 /**
  * A person is typing. Expires after 15 s, or when a message from them arrives. Has no resume_token.
@@ -1698,7 +1897,7 @@ export type Typing = Message<"holdfast.v1.Typing"> & {
  * Use `create(TypingSchema)` to create a new message.
  */
 export const TypingSchema: GenMessage<Typing> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 50);
+  messageDesc(file_holdfast_v1_message, 57);
 
 /**
  * What a device tells others about a voice or video call (CallService). Has no resume_token.
@@ -1743,7 +1942,7 @@ export type CallSignal = Message<"holdfast.v1.CallSignal"> & {
  * Use `create(CallSignalSchema)` to create a new message.
  */
 export const CallSignalSchema: GenMessage<CallSignal> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 51);
+  messageDesc(file_holdfast_v1_message, 58);
 
 /**
  * People for whom the caller has called GetPresence have come or gone. Has no resume_token.
@@ -1769,7 +1968,7 @@ export type PresenceChanged = Message<"holdfast.v1.PresenceChanged"> & {
  * Use `create(PresenceChangedSchema)` to create a new message.
  */
 export const PresenceChangedSchema: GenMessage<PresenceChanged> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 52);
+  messageDesc(file_holdfast_v1_message, 59);
 
 /**
  * Sent when the stream starts and then at least every 30 s.
@@ -1784,7 +1983,7 @@ export type Heartbeat = Message<"holdfast.v1.Heartbeat"> & {
  * Use `create(HeartbeatSchema)` to create a new message.
  */
 export const HeartbeatSchema: GenMessage<Heartbeat> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_message, 53);
+  messageDesc(file_holdfast_v1_message, 60);
 
 /**
  * Messages: sending, reading and deleting them, and receiving new ones.
@@ -1896,6 +2095,37 @@ export const MessageService: GenService<{
     methodKind: "unary";
     input: typeof ListReactionsRequestSchema;
     output: typeof ListReactionsResponseSchema;
+  },
+  /**
+   * Chooses an option of a poll, or takes that vote back. With a single choice, it replaces the caller's earlier vote.
+   * Repeating this changes nothing.
+   *
+   * @generated from rpc holdfast.v1.MessageService.Vote
+   */
+  vote: {
+    methodKind: "unary";
+    input: typeof VoteRequestSchema;
+    output: typeof VoteResponseSchema;
+  },
+  /**
+   * Lists the people who have chosen an option, in the order of their votes.
+   *
+   * @generated from rpc holdfast.v1.MessageService.ListVoters
+   */
+  listVoters: {
+    methodKind: "unary";
+    input: typeof ListVotersRequestSchema;
+    output: typeof ListVotersResponseSchema;
+  },
+  /**
+   * Ends the voting for good. For the poll's author, and in groups also for moderators. Repeating this changes nothing.
+   *
+   * @generated from rpc holdfast.v1.MessageService.ClosePoll
+   */
+  closePoll: {
+    methodKind: "unary";
+    input: typeof ClosePollRequestSchema;
+    output: typeof ClosePollResponseSchema;
   },
   /**
    * Lists the people who have read this message or a later one. Leaves out people who hide what they read

@@ -1,0 +1,51 @@
+// Converts typed content between the model's types and the API's, for the server and its clients.
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { CallOutcome } from '../api/holdfast/v1/content_pb.js';
+import type * as api from '../api/holdfast/v1/content_pb.js';
+import type { Call, Content, ContentInput } from '../model/content/content.js';
+import type { FileKind } from '../model/content/file-kind.js';
+import { Names } from './names.js';
+
+const outcomes = new Names<NonNullable<Call['outcome']>, CallOutcome>({
+  completed: CallOutcome.COMPLETED,
+  missed: CallOutcome.MISSED,
+  declined: CallOutcome.DECLINED,
+});
+
+export function encodeContent(content: Content | ContentInput): MessageInitShape<typeof api.ContentSchema> {
+  if (content.type === 'poll') {
+    const { type, options, ...poll } = content;
+    return { type: { case: type, value: { ...poll, options: [...options] } } };
+  }
+  const { video, seconds: durationSeconds = 0 } = content;
+  const outcome = content.outcome ? outcomes.valueOf(content.outcome) : CallOutcome.UNSPECIFIED;
+  return { type: { case: 'call', value: { video, outcome, durationSeconds } } };
+}
+
+/** Undefined for a type that this version does not know. */
+export function decodeContent({ type }: api.Content): Content | undefined {
+  if (type.case === 'poll') {
+    const { question, single, closed } = type.value;
+    const options = type.value.options.map(({ id, text, votes, own }) => ({ id, text, votes, own }));
+    return { type: 'poll', question, options, single, closed };
+  }
+  if (type.case !== 'call') return undefined;
+  const { video, durationSeconds: seconds } = type.value;
+  const outcome = outcomes.nameOf(type.value.outcome);
+  return { type: 'call', video, ...(outcome && { outcome }), ...(outcome === 'completed' && { seconds }) };
+}
+
+export function encodeFileKind(kind: FileKind): MessageInitShape<typeof api.FileKindSchema> {
+  return kind.type === 'voice'
+    ? { type: { case: 'voice', value: { durationSeconds: kind.seconds, waveform: [...kind.waveform] } } }
+    : { type: { case: 'sticker', value: { id: kind.id, mood: kind.mood ?? '' } } };
+}
+
+/** Undefined for an ordinary file. */
+export function decodeFileKind({ type }: api.FileKind): FileKind | undefined {
+  if (type.case === 'voice')
+    return { type: 'voice', seconds: type.value.durationSeconds, waveform: type.value.waveform };
+  if (type.case !== 'sticker') return undefined;
+  const { id, mood } = type.value;
+  return { type: 'sticker', id, ...(mood !== '' && { mood }) };
+}

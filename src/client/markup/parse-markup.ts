@@ -1,6 +1,7 @@
 import { partsOf, partsOfBlock, quoteSign } from '../../model/markup/code-and-quotes.js';
 import { listMarker } from './list-marker.js';
 import type { Item, MarkupNode, Mention } from './markup-node.js';
+import { standsAlone } from './markup-node.js';
 import { nodesOfLine } from './parse-line.js';
 import { tableAt } from './parse-table.js';
 
@@ -17,17 +18,7 @@ export function parseMarkup(text: string, mentions: readonly Mention[] = []): re
   return text.includes('<') ? withoutBrackets(all) : all;
 }
 
-/** The original text of nodes. */
-export function sourceOf(nodes: readonly (MarkupNode | Item)[]): string {
-  let text = '';
-  for (const node of nodes) {
-    if ('text' in node) text += node.text;
-    else if (node.kind === 'table')
-      text += node.parts.map(({ parts }) => parts.map((cell) => sourceOf(cell.parts)).join('')).join('');
-    else text += sourceOf(node.parts);
-  }
-  return text;
-}
+export { childrenOf, shownText, sourceOf, standsAlone, withTask } from './markup-node.js';
 
 function blockOf(text: string): MarkupNode {
   const { opening, language, code, closing } = partsOfBlock(text);
@@ -86,7 +77,7 @@ function itemOf(line: string, mentions: readonly Mention[]): Item {
   const before: readonly MarkupNode[] = isNumbered
     ? [
         { kind: 'mark', text: space },
-        { kind: 'number', text: sign },
+        { kind: 'number', text: sign, shown: sign },
         { kind: 'mark', text: gap },
       ]
     : [{ kind: 'mark', text: whole }];
@@ -103,10 +94,6 @@ function withoutBreaks(nodes: readonly MarkupNode[]): readonly MarkupNode[] {
     const shown = standsAlone(nodes[i + 1]) ? withoutLastBreak([rest]) : [rest];
     return isBehindBlock ? [{ kind: 'mark', text: '\n' }, ...shown] : shown;
   });
-}
-
-export function standsAlone(node: MarkupNode | undefined): boolean {
-  return node !== undefined && ['block', 'quote', 'list', 'table'].includes(node.kind);
 }
 
 function withoutLastBreak(parts: readonly MarkupNode[]): readonly MarkupNode[] {

@@ -182,6 +182,7 @@ export type ChatEvent =
   | { readonly type: 'draftsChanged' }
   | { readonly type: 'savedChanged' }
   | { readonly type: 'scheduledChanged' }
+  | { readonly type: 'stickersChanged' }
   /** The account is used on a new device, or one was confirmed or logged out. */
   | { readonly type: 'devicesChanged' }
   | { readonly type: 'quietChanged' }

@@ -221,6 +221,7 @@ export function eventJson(event: ChatEvent) {
     case 'savedChanged':
       return { event: 'saved_changed' };
     case 'scheduledChanged':
+    case 'stickersChanged':
       return { event: 'scheduled_changed' };
     case 'call':
       return { event: 'call', conversation_id: event.conversationId, username: event.username };

@@ -283,6 +283,7 @@ export function decodeEvent({ event }: api.SubscribeResponse): ChatEvent | undef
       if (quietHours) return { type: 'quietChanged' };
       if (security) return { type: 'securityChanged' };
       if (scheduled) return { type: 'scheduledChanged' };
+      if (event.value.stickers) return { type: 'stickersChanged' };
       return drafts ? { type: 'draftsChanged' } : saved ? { type: 'savedChanged' } : undefined;
     }
     case 'resync': {

@@ -2,6 +2,8 @@ import { createClient } from '@connectrpc/connect';
 import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import type { File } from '../../api/holdfast/v1/conversation_pb.js';
 import { FileService } from '../../api/holdfast/v1/file_pb.js';
+import type { FileKind } from '../../model/content/file-kind.js';
+import { encodeFileKind } from '../../wire/content.js';
 import type { Clock } from '../async/clock.js';
 import { withTimeout } from '../async/timeout.js';
 import { ClientError } from '../client-error.js';
@@ -18,6 +20,11 @@ export type NewFile = {
   readonly clientFileId: string;
   /** Keeps private details in pictures, such as the place where they were taken. Default: false. */
   readonly keepDetails?: boolean | undefined;
+  /**
+   * Makes a voice message or a sticker; `name` should be its `fallbackName`, for nodes of 0.3. Null: an ordinary file,
+   * whatever its name. Default: the name decides, as in 0.3.
+   */
+  readonly kind?: FileKind | null | undefined;
 };
 
 /** Milliseconds that a server has to tell how much of a file it has. */
@@ -159,7 +166,8 @@ export class FileClient<Content extends { readonly size: number }> {
     const { name, clientFileId, keepDetails = false, content } = request;
     const server = this.serverOf(services);
     const { transport, headers } = server;
-    const query = { name, clientFileId, keepDetails, size: BigInt(content.size) };
+    const kind = request.kind === null ? {} : request.kind && encodeFileKind(request.kind);
+    const query = { name, clientFileId, keepDetails, kind, size: BigInt(content.size) };
     const ask = async () => {
       const reply = await withStallTimeout(clock, askDeadline, signal, async (inner) =>
         createClient(FileService, transport).createFile(query, { headers, signal: inner }),

@@ -11,7 +11,8 @@ export type FileServer = {
 
 /**
  * Names a file: one of a message that the user can read; with only `conversationId`, the picture of that group; with
- * `accountId`, the picture of that person. Otherwise it is one of the user's own files that was not sent yet.
+ * `accountId`, the picture of that person. Otherwise it is one of the user's own files that was not sent yet, or
+ * one of the user's stickers.
  */
 export type FilePlace = {
   readonly fileId: string;

@@ -1,9 +1,8 @@
+import { legacyFileKind } from '../../model/content/legacy.js';
 import type { FileInfo } from '../types.js';
-import { bars, voiceOf } from './voice-message.js';
-
-const waveform = new RegExp(` [${bars}]+(?=\\.\\w+$)`);
 
 /** The name of a file for lists and disks: a voice message loses its waveform, which nobody can type. */
-export function plainFileName(file: Pick<FileInfo, 'name' | 'type' | 'size'>): string {
-  return voiceOf(file) ? file.name.replace(waveform, '') : file.name;
+export function plainFileName(file: Pick<FileInfo, 'name' | 'type' | 'size' | 'kind'>): string {
+  const { name, kind = legacyFileKind(file) } = file;
+  return kind?.type === 'voice' ? name.replace(/ \S+(?=\.\w+$)/, '') : name;
 }

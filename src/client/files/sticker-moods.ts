@@ -1,29 +1,13 @@
-/** What the stickers of the page show, in English. New ones go to the end, because the place of a sticker is its id. */
-export const moodNames = {
-  hello: 'Hello',
-  thanks: 'Thanks',
-  yes: 'Yes',
-  no: 'No',
-  love: 'Love',
-  laugh: 'Laughing',
-  sad: 'Sad',
-  thinking: 'Thinking',
-  party: 'Party',
-  sleepy: 'Sleepy',
-  coffee: 'Coffee',
-  fire: 'On fire',
-};
+// A released import path, for outside programs only.
+import { legacyKindOfName } from '../../model/content/legacy.js';
+import { moods } from '../../model/content/moods.js';
+import type { Mood } from '../../model/content/moods.js';
 
-export type Mood = keyof typeof moodNames;
-
-export const moods = Object.keys(moodNames) as readonly Mood[];
-
-/** Hexadecimal digits for the name of the sticker's file, which all its copies share. */
-export function idOfMood(mood: Mood): string {
-  return (0x0c70_0000 + moods.indexOf(mood)).toString(16).padStart(8, '0');
-}
+export { idOfMood, moodNames, moods } from '../../model/content/moods.js';
+export type { Mood } from '../../model/content/moods.js';
 
 /** Undefined for stickers that people have made. */
 export function moodOf(fileName: string): Mood | undefined {
-  return moods.find((mood) => fileName.startsWith(`Sticker ${idOfMood(mood)}.`));
+  const kind = legacyKindOfName(fileName);
+  return moods.find((mood) => kind?.type === 'sticker' && kind.mood === mood);
 }

@@ -3,7 +3,11 @@ import { ClientError } from '../client-error.js';
 import type { FileClient, NewFile } from '../files/file-client.js';
 
 /** A file of a message in the outbox: plain data. Its content is kept beside the outbox. */
-export type WaitingFile = NewFile & { readonly size: number };
+export type WaitingFile = NewFile & {
+  readonly size: number;
+  /** The file of one of the user's stickers. The content is only uploaded if the user no longer has that sticker. */
+  readonly stickerFileId?: string | undefined;
+};
 
 /** Where the outbox has its files. */
 export interface OutboxFiles {
@@ -44,9 +48,10 @@ export class PersistedFiles<Content extends { readonly size: number }> implement
   ) {}
 
   async upload(
-    { size, ...file }: WaitingFile,
+    { size, stickerFileId, ...file }: WaitingFile,
     { signal, onSent }: Parameters<OutboxFiles['upload']>[1],
   ): Promise<string> {
+    if (stickerFileId !== undefined && (await this.isStored(stickerFileId, signal))) return stickerFileId;
     const content = await this.contents.get(file.clientFileId);
     if (content?.size !== size) {
       const message = `${file.name} is no longer kept on this machine: add it again.`;
@@ -76,5 +81,14 @@ export class PersistedFiles<Content extends { readonly size: number }> implement
     // Otherwise it would take some of the user's space for a day.
     const id = this.begun.get(clientFileId);
     if (id !== undefined) await this.calls.delete(id, { patience: this.patience });
+  }
+
+  private async isStored(fileId: string, signal: AbortSignal): Promise<boolean> {
+    try {
+      return (await this.calls.get({ fileId }, { signal, patience: this.patience })).complete;
+    } catch (error) {
+      if (error instanceof ClientError && error.reason === 'FILE_NOT_FOUND') return false;
+      throw error;
+    }
   }
 }

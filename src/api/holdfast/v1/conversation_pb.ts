@@ -566,7 +566,7 @@ export type File = Message$1<"holdfast.v1.File"> & {
   complete: boolean;
 
   /**
-   * Unset for an ordinary file. With a kind, `name` is made up for clients that do not know it.
+   * Unset, or without a type, for an ordinary file. With a kind, `name` is made up for clients that do not know it.
    *
    * @generated from field: holdfast.v1.FileKind kind = 10;
    */

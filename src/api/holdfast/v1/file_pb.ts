@@ -21,7 +21,7 @@ export const file_holdfast_v1_file: GenFile = /*@__PURE__*/
 /**
  * Names a file. With conversation_id and seq, it is a file of that message; with conversation_id alone, the
  * picture of that group; with account_id, the picture of that person. Otherwise it is one of the caller's own
- * files that it has not sent yet.
+ * files that it has not sent yet, or one of its stickers.
  *
  * @generated from message holdfast.v1.FilePlace
  */
@@ -86,6 +86,7 @@ export type CreateFileRequest = Message<"holdfast.v1.CreateFileRequest"> & {
   /**
    * Makes a voice message or a sticker, which the server names. Set it without a type for an ordinary file. Unset: the
    * names that version 0.3 gives to voice messages and stickers are recognised.
+   * Upload is refused with FILE_KIND_INVALID if the content does not fit the kind.
    *
    * @generated from field: holdfast.v1.FileKind kind = 5;
    */

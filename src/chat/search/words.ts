@@ -1,4 +1,5 @@
-import { linksIn } from '../../model/markup/links.js';
+import { locatedNodes } from '../../model/markup/markup-node.js';
+import { parseMarkup } from '../../model/markup/parse-markup.js';
 import { foldName } from '../../model/name-match.js';
 import { denseScripts as dense, withPlainSigns } from '../../model/whole-words.js';
 
@@ -18,12 +19,13 @@ const isAscii = /^[\x20-\x7e]*$/;
 /** Precedes the first letters of a word in the index. */
 const begin = '·';
 
-const link = /\bhttps?:\/\//i;
-
 /** What `has:link` finds, in the index and in the message itself. */
 export function hasLink(text: string): boolean {
   // Most texts have none of these signs, which is much faster to tell.
-  return link.test(text) || (/www\.|@/i.test(text) && linksIn(text).length > 0);
+  return (
+    /:\/\/|www\.|\S@|mailto:/i.test(text) &&
+    locatedNodes(parseMarkup(text)).some(({ node }) => 'href' in node)
+  );
 }
 
 /** A text as it is compared. */

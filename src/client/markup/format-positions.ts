@@ -1,13 +1,14 @@
 import { named } from '../../model/markup/mentions.js';
-import { nonProseIn } from '../../model/markup/prose.js';
-import type { MarkupNode } from './markup-node.js';
-import { parseMarkup, sourceOf } from './parse-markup.js';
+import { locatedNodes, signsOf } from './markup-node.js';
+import type { LocatedNode, Span } from './markup-node.js';
+import { nodesOfLine } from './parse-line.js';
+import { parseMarkup } from './parse-markup.js';
 import { nodesOfWords } from './word-nodes.js';
 
 // Finds where formatting signs can stand: at the edges of words, and not in names, addresses, code blocks or the signs of
 // tables.
 
-export type Span = { readonly from: number; readonly to: number };
+export type { Span };
 
 /** `cells`: the words in each cell of a table. A code block has none. */
 export type Structure = Span & { readonly kind: 'block' | 'table'; readonly cells: readonly Span[] };
@@ -21,17 +22,12 @@ const letter = /[\p{sc=Latn}\p{sc=Grek}\p{sc=Cyrl}\p{sc=Arab}\p{sc=Hebr}\p{sc=De
 const mostEdges = 4;
 
 export function structuresIn(text: string): readonly Structure[] {
-  if (!/```|[|\t]/.test(text)) return [];
-  const found: Structure[] = [];
-  let from = 0;
-  for (const node of parseMarkup(text)) {
-    const source = sourceOf([node]);
-    const { kind } = node;
-    if (kind === 'block' || kind === 'table')
-      found.push({ kind, from, to: from + source.trimEnd().length, cells: cellsOf(node, from) });
-    from += source.length;
-  }
-  return found;
+  return locatedNodes(parseMarkup(text)).flatMap((located) => {
+    const { node, from, to } = located;
+    return node.kind === 'block' || node.kind === 'table'
+      ? [{ kind: node.kind, from, to, cells: cellsOf(located) }]
+      : [];
+  });
 }
 
 /** The places between words from this one to the next space. `step`: 1 or -1. */
@@ -47,7 +43,9 @@ export function edgesFrom({ text, from, words }: Line, place: number, step: numb
 
 /** Addresses, and the names of people and groups. A sign in one of them would make it another. */
 export function namesIn({ text, from: start }: Line): readonly Span[] {
-  const links = nonProseIn(text).filter(({ href }) => href !== undefined);
+  const links = locatedNodes(nodesOfLine(text)).flatMap(({ node, from, to }) =>
+    'href' in node ? [{ at: from, text: text.slice(from, to) }] : [],
+  );
   const people = Array.from(text.matchAll(named), ({ 0: name, index: at }) => ({
     at,
     text: name.replace(/[._-]+$/, ''),
@@ -66,8 +64,8 @@ export function namesIn({ text, from: start }: Line): readonly Span[] {
 
 /** The targets of all links in a line, as one text that can be compared. */
 export function linkTargets(line: string): string {
-  return nonProseIn(line)
-    .flatMap(({ href }) => href ?? [])
+  return locatedNodes(nodesOfLine(line))
+    .flatMap(({ node }) => ('href' in node ? node.href : []))
     .join(' ');
 }
 
@@ -81,15 +79,11 @@ export function overlap(one: Span, other: Span): boolean {
   return one.from < other.to && one.to > other.from;
 }
 
-function cellsOf(node: MarkupNode, start: number): readonly Span[] {
-  if (node.kind !== 'table') return [];
-  let at = start;
-  return node.parts
-    .flatMap((row) => row.parts)
-    .map(({ parts }) => {
-      // The first and the last part are the signs around the words.
-      const from = at + sourceOf(parts.slice(0, 1)).length;
-      at += sourceOf(parts).length;
-      return { from, to: at - sourceOf(parts.slice(-1)).length };
+function cellsOf(table: LocatedNode): readonly Span[] {
+  return locatedNodes([table.node], table.from)
+    .filter(({ node }) => node.kind === 'cell')
+    .map(({ node, from, to }) => {
+      const [opening, closing] = signsOf(node);
+      return { from: from + opening.length, to: to - closing.length };
     });
 }

@@ -51,15 +51,15 @@ describe('parseMarkup', () => {
 
   it.each([
     'snake_case_words, 2*3*4 and 2 * 3 * 4',
-    '# no heading\n## none\n---\n***',
+    '#1 is no heading\n#',
     'src/**/*.ts and lib/**/*.js, *.ts and *.js',
     '__init__.py and __tests__, ~/bin and ~/lib, f**k, /* a */ b */',
     'one *star, * two *\nstars*',
-    '*_* ^_^ ^_^ >_< >:( ¯\\_(ツ)_/¯ \\*o*/ -_- -_-',
+    '*_* ^_^ ^_^ >_< >:( ¯\\_(ツ)_/¯ \\o/ -_- -_-',
     '1. in the middle',
     '- no',
     '-> there\n>:(\n>5 people',
-    '<b>x</b> &amp; [a](javascript:b) ![x](y)',
+    '<b>x</b> &unknown; &#27; [a](javascript:b) ![x](y)',
     'a | b\nc | d',
     '\tif (x) {\n\t\ty();\n\t}',
     '`',
@@ -79,17 +79,17 @@ describe('parseMarkup', () => {
     expect(look('run\n```sh\n> *a*\n```\n> said *so*\n> @ann\nyes')).toBe(
       'run<block sh>> *a*</block><quote>said <bold>so</bold>\n@ann</quote>yes',
     );
-    expect(look('a\n- b\n  * c\nd')).toBe('a<list><item>b</item><item 1>c</item></list>d');
+    expect(look('a\n- b\n  * c\nd')).toBe('a<list><item>b<list><item 1>c</item></list></item></list>d');
     expect(look('3. b\n7) c')).toBe('<list><item>3.b</item><item>7)c</item></list>');
     expect(look('```one``` two')).toBe('<block>one</block> two');
   });
 
   it('shows lists as word processors copy them', () => {
     expect(look('Bring:\n•\ttent\no\tpegs\n•\tstove')).toBe(
-      'Bring:<list><item>tent</item><item 1>pegs</item><item>stove</item></list>',
+      'Bring:<list><item>tent<list><item 1>pegs</item></list></item><item>stove</item></list>',
     );
     expect(look('1.\tGo\na)\tleft\n\t•\tor right')).toBe(
-      '<list><item>1.Go</item><item>a)left</item><item 1>or right</item></list>',
+      '<list><item>1.Go</item><item>a)left<list><item 1>or right</item></list></item></list>',
     );
     expect(look('Nr\tName\n1.\tann\n2.\tben')).toBe('<table>Nr | Name\n1. | ann\n2. | ben</table>');
     expect(look('1.\tann\t9\n2.\tben\t8')).toBe('<table>1. | ann | 9\n2. | ben | 8</table>');

@@ -1,12 +1,13 @@
-import { partsOf, partsOfBlock, quoteSign } from '../../model/markup/code-and-quotes.js';
-import { marksIn } from '../../model/markup/marks.js';
-import { masked, nonProseIn } from '../../model/markup/prose.js';
 import { linkTargets, edgesFrom, namesIn, overlap, structuresIn, widened } from './format-positions.js';
 import type { Line, Span } from './format-positions.js';
 import { listMarker } from './list-marker.js';
+import { locatedNodes, signsOf } from './markup-node.js';
+import type { LocatedNode } from './markup-node.js';
+import { nodesOfLine } from './parse-line.js';
+import { parseMarkup } from './parse-markup.js';
 
-// Tells which formats a selected text has, and adds or removes their signs (docs/user/formatting.md). It asks the parsers
-// that show messages, so a format counts as on exactly if readers will see it.
+// Tells which formats a selected text has, and adds or removes their signs (docs/user/formatting.md). It asks the parser
+// that shows messages, so a format counts as on exactly if readers will see it.
 
 export type { Span };
 export type WordFormat = 'bold' | 'italic' | 'strike' | 'code';
@@ -119,11 +120,13 @@ function withoutSigns({ from, to, sign }: Pair): readonly Edit[] {
 function blockEdits(selected: Selected): readonly Edit[] {
   const { text } = selected;
   const block = blockAround(selected);
-  if (block) return withoutFences(text, block);
+  if (block) return withoutFences(block);
   // Blocks can't be nested, so those that are touched become part of the new one. Tables stay whole.
   const structures = structuresIn(text).filter((one) => overlap(one, selected));
   const words = widened(trimmed(text, selected), structures);
-  const inner = structures.flatMap((one) => (one.kind === 'block' ? withoutFences(text, one) : []));
+  const inner = blocksIn(text)
+    .filter((one) => overlap(one, selected))
+    .flatMap(withoutFences);
   const lineStart = text.slice(0, words.from).lastIndexOf('\n') + 1;
   // The indentation of the first line belongs to the code.
   const isFirst = text.slice(lineStart, words.from).trim() === '';
@@ -135,27 +138,25 @@ function blockEdits(selected: Selected): readonly Edit[] {
   ];
 }
 
-function withoutFences(text: string, block: Span): readonly Edit[] {
-  const { opening, code } = partsOfBlock(text.slice(block.from, block.to));
+function withoutFences({ node, from, to }: LocatedNode): readonly Edit[] {
+  const [opening, closing] = signsOf(node);
   return [
-    { from: block.from, to: block.from + opening.length, text: '' },
-    { from: block.from + opening.length + code.length, to: block.to, text: '' },
-  ].filter(({ from, to }) => from < to);
+    { from, to: from + opening.length, text: '' },
+    { from: to - closing.length, to, text: '' },
+  ].filter((edit) => edit.from < edit.to);
 }
 
 function added(at: number, text: string): Edit {
   return { from: at, to: at, text };
 }
 
-function blockAround(selected: Selected): Selected | undefined {
+function blocksIn(text: string): readonly LocatedNode[] {
+  return locatedNodes(parseMarkup(text)).filter(({ node }) => node.kind === 'block');
+}
+
+function blockAround(selected: Selected): LocatedNode | undefined {
   const words = trimmed(selected.text, selected);
-  let from = 0;
-  for (const { kind, text } of partsOf(selected.text)) {
-    const to = from + text.length;
-    if (kind === 'block' && from <= words.from && words.to <= to) return { from, to, text };
-    from = to;
-  }
-  return undefined;
+  return blocksIn(selected.text).find(({ from, to }) => from <= words.from && words.to <= to);
 }
 
 /**
@@ -179,7 +180,8 @@ function linesOf(format: Format, selected: Selected): readonly Line[] {
     .filter((line) => overlap(line, selected))
     .flatMap((line): readonly Line[] => {
       const touched = structures.filter((one) => overlap(one, line));
-      if (touched.length === 0) return [withLineSigns(part(line))];
+      if (touched.length === 0)
+        return [isOfWords(format) ? withWordsOnly(withLineSigns(part(line))) : withLineSigns(part(line))];
       if (!isOfWords(format)) return [];
       const cells = touched.flatMap((one) => one.cells).filter((cell) => overlap(cell, line));
       const beside = [line.from, ...touched.map(({ to }) => to)]
@@ -195,9 +197,16 @@ function linesOf(format: Format, selected: Selected): readonly Line[] {
 }
 
 function withLineSigns(line: Line): Line {
-  const quote = quoteSign.exec(line.text)?.[0].length ?? 0;
+  const quote = /^[ \t]*> ?/.exec(line.text)?.[0].length ?? 0;
   const item = listMarker.exec(line.text.slice(quote))?.[0].length ?? 0;
   return { ...line, item: line.from + quote, words: line.from + quote + item };
+}
+
+/** The signs of a heading and the box of a task stay outside of formatted words. */
+function withWordsOnly(line: Line): Line {
+  const [sign = ''] =
+    /^(?:#{1,6} +|(?:\+ +)?\[[ xX]\] +|\+ +)/.exec(line.text.slice(line.words - line.from)) ?? [];
+  return { ...line, words: line.words + sign.length };
 }
 
 function lineHas(format: LineFormat, { from, item, words, text }: Line): boolean {
@@ -220,20 +229,9 @@ function pairAround(format: WordFormat, line: Line, selected: Selected): Pair | 
 }
 
 function pairsOf({ text, from: start }: Line): readonly Pair[] {
-  const unspoken = nonProseIn(text);
-  const pairs = unspoken
-    .filter(({ href }) => href === undefined)
-    .map(({ at, text: code }): Pair => {
-      const sign = code.startsWith('``') ? 2 : 1;
-      return { kind: 'code', from: start + at, to: start + at + code.length, sign };
-    });
-  const open: number[] = [];
-  for (const { at, sign, kind, opens } of marksIn(masked(text, unspoken))) {
-    if (opens) open.push(at);
-    else
-      pairs.push({ kind, from: start + (open.pop() ?? 0), to: start + at + sign.length, sign: sign.length });
-  }
-  return pairs;
+  return locatedNodes(nodesOfLine(text), start).flatMap(({ node, from, to }) =>
+    isOfWords(node.kind) ? [{ kind: node.kind, from, to, sign: signsOf(node)[0].length }] : [],
+  );
 }
 
 function wordsIn(line: Line, { text, from, to }: Selected): Span {
@@ -246,6 +244,6 @@ function trimmed(text: string, { from, to }: Span): Span {
   return { from: begin, to: begin + part.trim().length };
 }
 
-function isOfWords(format: Format): format is WordFormat {
+function isOfWords(format: string): format is WordFormat {
   return format in signs;
 }

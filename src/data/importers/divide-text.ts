@@ -1,4 +1,5 @@
-import { partsOf, partsOfBlock } from '../../model/markup/code-and-quotes.js';
+import { locatedNodes, signsOf } from '../../model/markup/markup-node.js';
+import { parseMarkup } from '../../model/markup/parse-markup.js';
 
 /** Bytes that each text leaves for closing a block of code. */
 const fenceBytes = 64;
@@ -27,11 +28,13 @@ function fittingLength(text: string, maxBytes: number): number {
 
 function cut(text: string, at: number): readonly [head: string, tail: string] {
   const plainly = (end: number) => [text.slice(0, end), text.slice(end)] as const;
-  let end = 0;
-  const part = partsOf(text).find((one) => (end += one.text.length) > at);
-  if (part?.kind !== 'block') return plainly(at);
-  const start = end - part.text.length;
-  const { opening, closing } = partsOfBlock(part.text);
+  const block = locatedNodes(parseMarkup(text)).find(
+    ({ node, from, to }) => node.kind === 'block' && from <= at && at < to,
+  );
+  if (!block) return plainly(at);
+  const { node, from: start, to: end } = block;
+  const [opening, closing] = signsOf(node);
+  if (opening.trim() === '') return plainly(at);
   if (Math.max(opening.length, closing.length) > fenceBytes) return plainly(at);
   if (at <= start + opening.length) return plainly(start);
   if (at >= end - closing.length) return plainly(end);

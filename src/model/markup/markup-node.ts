@@ -95,3 +95,27 @@ export function withTask(text: string, at: number, checked: boolean): string {
   if (at < 0 || !/^\[[ xX]\]$/.test(text.slice(at, at + 3))) return text;
   return `${text.slice(0, at)}[${checked ? 'x' : ' '}]${text.slice(at + 3)}`;
 }
+
+export type Span = { readonly from: number; readonly to: number };
+export type LocatedNode = Span & { readonly node: AnyNode };
+
+/** The nodes of all depths with their offsets, each before its children. `start`: the offset of the first one. */
+export function locatedNodes(nodes: readonly AnyNode[], start = 0): readonly LocatedNode[] {
+  const all: LocatedNode[] = [];
+  let at = start;
+  const visit = (node: AnyNode): void => {
+    const located = { node, from: at, to: at };
+    all.push(located);
+    if ('text' in node) at += node.text.length;
+    else for (const part of node.parts) visit(part);
+    located.to = at;
+  };
+  for (const node of nodes) visit(node);
+  return all;
+}
+
+/** The signs around formatted words, code or a cell. Those of a block without fences are empty or spaces. */
+export function signsOf(node: AnyNode): readonly [opening: string, closing: string] {
+  const parts = childrenOf(node);
+  return [sourceOf(parts.slice(0, 1)), sourceOf(parts.slice(-1))];
+}

@@ -1,4 +1,6 @@
-import { proseIn } from './prose.js';
+import { readMarkup } from './block-reader.js';
+import { asText } from './source-cursor.js';
+import type { WordReader } from './source-cursor.js';
 
 /** Maximum number of mentions in a message. */
 export const maxMentions = 50;
@@ -45,7 +47,7 @@ export function bareName(name: string): string {
  * Ignores code, quotes, mail addresses and links. Does not check whether the members exist.
  */
 export function mentionedIn(text: string): readonly string[] {
-  if (!/[@＠]/.test(text)) return [];
+  if (!/[@＠][\w.-]/.test(text)) return [];
   const names = new Set<string>();
   for (const [, name = ''] of proseIn(text).matchAll(named)) {
     const folded = name.toLowerCase();
@@ -55,6 +57,17 @@ export function mentionedIn(text: string): readonly string[] {
     }
   }
   return [...names];
+}
+
+/** The words in which `parseMarkup` looks for mentions, a line for each run of them. */
+function proseIn(text: string): string {
+  let prose = '';
+  const collect: WordReader = (words) => {
+    prose += `${words}\n`;
+    return asText(words);
+  };
+  readMarkup(text, collect, asText);
+  return prose;
 }
 
 /** The word, such as `@channel`, by which names from `mentionedIn` mention everybody unless it is a member's name. */

@@ -1,21 +1,14 @@
-import { partsOf, partsOfBlock, quoteSign } from './code-and-quotes.js';
-import { shownOfLine } from './prose.js';
+import { shownText, standsAlone } from './markup-node.js';
+import type { AnyNode } from './markup-node.js';
+import { parseMarkup } from './parse-markup.js';
 
 /**
  * The words of a text on one line, without formatting. Returns at least the first `length` characters, if
  * there are so many.
  */
 export function plainTextOf(text: string, length: number): string {
-  let words = '';
-  for (const part of partsOf(text)) {
-    if (words.length > length) break;
-    // Only a few characters of a long text are needed.
-    const beginning = part.text.slice(0, length * 4);
-    const shown =
-      part.kind === 'block' ? partsOfBlock(beginning).code : shownOf(beginning, part.kind === 'quote');
-    words += `${shown} `.replace(/\s+/g, ' ').trimStart();
-  }
-  return words.trim();
+  const words = parseMarkup(text).map(wordsOf).join('').replace(/\s+/g, ' ').trim();
+  return words.slice(0, length * 4).replace(/[ \ud800-\udbff]$/, '');
 }
 
 /** The same, with at most `length` characters. */
@@ -23,16 +16,15 @@ export function firstWords(text: string, length: number): string {
   return Array.from(plainTextOf(text, length)).slice(0, length).join('');
 }
 
-function shownOf(lines: string, isQuote: boolean): string {
-  return lines
-    .split('\n')
-    .map((line) => shownOfLine(withoutTable(isQuote ? line.replace(quoteSign, '') : line)))
-    .join(' ');
-}
-
-/** Of a row of a table, its cells. Of the dashes below its head, nothing. */
-function withoutTable(line: string): string {
-  const cells = /^\|(.*\|.*)\|$/.exec(line.trim())?.[1];
-  if (cells === undefined) return line;
-  return /^[-:| ]+$/.test(cells) ? '' : cells.replace(/\\?\|/g, (bar) => (bar === '|' ? ' · ' : '|'));
+function wordsOf(node: AnyNode): string {
+  if (node.kind === 'task') return node.checked ? '☑ ' : '☐ ';
+  if (node.kind === 'number') return `${node.shown} `;
+  if (node.kind === 'rule') return ' — ';
+  if ('text' in node) return shownText([node]);
+  if (node.kind === 'row') return `${node.parts.map(wordsOf).join(' · ')} `;
+  const words = node.parts.map(wordsOf).join('');
+  if (node.kind === 'labelled' && words.trim() === '') return node.href;
+  if (node.kind === 'item')
+    return node.isNumbered || node.parts.some(({ kind }) => kind === 'task') ? `${words} ` : `- ${words} `;
+  return standsAlone(node) ? ` ${words} ` : words;
 }

@@ -1,5 +1,5 @@
-import { marksIn } from '../markup/marks.js';
-import { masked, nonProseIn } from '../markup/prose.js';
+import { locatedNodes } from '../markup/markup-node.js';
+import { nodesOfLine } from '../markup/parse-markup.js';
 
 /** A part of a line. `source`: in mrkdwn. `shown`: what it becomes, or a text with the same kind of edges. */
 export type Span = { readonly source: string; readonly shown: string; readonly signs: readonly string[] };
@@ -17,7 +17,9 @@ export function styledLine(spans: readonly Span[]): string {
   // A sign can be valid only because of another one, so each removal needs a new look.
   for (let round = 0; round < maxRounds && tokens.some(({ pair }) => pair); round += 1) {
     const line = tokens.map(({ shown }) => shown).join('');
-    const valid = new Set(marksIn(masked(line, nonProseIn(line))).map((mark) => mark.at));
+    const valid = new Set(
+      locatedNodes(nodesOfLine(line)).flatMap(({ node, from }) => (node.kind === 'mark' ? [from] : [])),
+    );
     const invalid = new Set<symbol | undefined>();
     const opened = new Set<symbol | undefined>();
     let at = 0;

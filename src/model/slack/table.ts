@@ -1,4 +1,5 @@
-import { partsOfBlock } from '../markup/code-and-quotes.js';
+import { shownText } from '../markup/markup-node.js';
+import { parseMarkup } from '../markup/parse-markup.js';
 import { anyCode, codeBlock, outside } from '../markup/markup-writer.js';
 
 const dashes = new Map([
@@ -30,7 +31,7 @@ export function tableText(rows: readonly (readonly string[])[], sides: readonly 
 function cellText(text: string): string {
   if (!/[\n|`]/.test(text)) return text;
   const line = text
-    .replace(codeBlock, (block) => `\`${partsOfBlock(block).code}\``)
+    .replace(codeBlock, (block) => `\`${shownText(parseMarkup(block))}\``)
     .replace(/\n+/g, ' ')
     .trim();
   return outside(line, anyCode, (words) =>

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { maxTextBytes } from '../../../model/limits.js';
-import { partsOf } from '../../../model/markup/code-and-quotes.js';
+import { parseMarkup } from '../../../model/markup/parse-markup.js';
 
 const cut = '\n… (shortened)';
 
@@ -19,7 +19,7 @@ export function fitText(whole: string): string {
   const closing = `\n${'`'.repeat(Math.max(3, ...new Set(fences)))}`;
   const bytes = new Uint8Array(maxTextBytes - Buffer.byteLength(closing + cut));
   const kept = text.slice(0, new TextEncoder().encodeInto(text, bytes).read);
-  // Without its closing fence a block is no code, and the names in it are mentions.
-  const isInBlock = partsOf(kept + closing).at(-1)?.kind === 'block';
+  // The note belongs below a block, not into its code.
+  const isInBlock = parseMarkup(kept + closing).at(-1)?.kind === 'block';
   return kept + (isInBlock ? closing : '') + cut;
 }

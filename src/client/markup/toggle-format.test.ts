@@ -23,6 +23,8 @@ it.each<[Format, string, string]>([
   ['bold', 'un[believ]able', '*un[believ]able*'],
   ['bold', '- [one\n- two]', '- *[one*\n- *two]*'],
   ['bold', '`a [b] c`', '*`a [b] c`*'],
+  ['bold', '## [Title]', '## *[Title]*'],
+  ['bold', '[a\n## b]', '*[a*\n## *b]*'],
   ['code', 'run [ls] now', 'run `[ls]` now'],
   ['block', 'see\n[a\n  b]', 'see\n```\n[a\n  b]\n```'],
   ['quote', 'o[ne\ntw]o\nthree', '> o[ne\n> tw]o\nthree'],

@@ -14,6 +14,9 @@ const maskedCode = '\ufffc';
 /** Quotes and items that begin on one line, and the last column of their signs. Both bound the depth of the tree. */
 const maxSigns = 8;
 const maxColumn = 40;
+/** Quotes and items that a text can open, and one more for so many characters. They are the most costly nodes. */
+const maxContainers = 1_000;
+const charactersPerContainer = 32;
 /** Lezer reads an unfinished definition of a link again with each line. */
 const maxDefinitionLength = 500;
 
@@ -53,6 +56,7 @@ export function parseBlocks(text: string, code: readonly Span[]): SyntaxNode {
   );
   const lines = copy.split('\n');
   const isAlone = !text.trim().includes('\n');
+  const budget = { containers: maxContainers + text.length / charactersPerContainer };
   let isRow = false;
   const normal = lines.map((line, i) => {
     if (line === '') {
@@ -63,7 +67,7 @@ export function parseBlocks(text: string, code: readonly Span[]): SyntaxNode {
     isRow = line.trim().includes('\t') && (isRow || (!isListItem(line) && /^\S.*\t/.test(below)));
     if (isRow && !/^[ >]/.test(line)) return maskAt(line, 0);
     if (isPlain(line, above, isAlone)) return maskAt(line, line.search(/\S/));
-    return withBoundedDepth(withMarkdownMarker(line, isAlone));
+    return withinBounds(withMarkdownMarker(line, isAlone), above, budget);
   });
   return blockParser.parse(normal.join('\n')).topNode;
 }
@@ -87,12 +91,14 @@ function withMarkdownMarker(line: string, isAlone: boolean): string {
   return `${start} ${line.slice(start.length + 1)}`;
 }
 
-function withBoundedDepth(line: string): string {
+function withinBounds(line: string, above: string, budget: { containers: number }): string {
   for (let at = 0, column = 0, count = 1; ; count += 1) {
     const [sign, space = ''] = matchAt(containerSign, line, at) ?? [];
     if (sign === undefined) return line;
     column += sign.replaceAll('\t', '    ').length;
-    if (count > maxSigns || column > maxColumn)
+    const continuesQuote = sign.endsWith('>') && above.startsWith(line.slice(0, at + sign.length));
+    if (!continuesQuote) budget.containers -= 1;
+    if (count > maxSigns || column > maxColumn || budget.containers < 0)
       return rule.test(line) ? line : maskAt(line, at + space.length);
     at += sign.length;
   }

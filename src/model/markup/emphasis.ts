@@ -31,7 +31,10 @@ export function sidesOf(
   if (followsWord && precedesWord) {
     // un**believ**able is formatted, x**2 + y**2 and a__b__c are not.
     if (text[from] === '_') return [false, false];
-    return [/^\p{L}+(?:\*\*|~~)/u.test(text.slice(to, to + 40)), !/^\d/.test(after)];
+    return [
+      /^\p{L}+(?:\*\*|~~)/u.test(text.slice(to, to + 40)),
+      !/^\d/.test(after) && /\*\*|~~/.test(text.slice(Math.max(0, from - 200), from)),
+    ];
   }
   return [
     /^\S/.test(after) && !followsWord && !(before.endsWith('/') && /^[/.,"']/.test(after)),

@@ -28,10 +28,12 @@ const run = /(.)\1*/y;
 /** From the first backslash on: `C:\_a`, `%TEMP%\_a`, `.\_a`, `a\b\_c`, `\\host\_a` and the shrug. */
 const windowsPath =
   /(?:(?<=\b[A-Z]:|%\w{1,40}%|(?<!\S)\.\.?)|(?<=\w|\b[a-z]:)(?=\\[A-Za-z])|(?<![^\s("'])(?=\\\\(?:[A-Za-z\d]|[.?]\\)))\\\S*(?:(?: [\w()]+){1,2}\\[\w.]\S*)*|(?<=¯)\\(?=_)/y;
-const inAddress = String.raw`[^\s()\\]|\\\S`;
+/** After a space, the backslash continues a shell command and stays. */
+const hardBreak = /(?<=[\p{L}\p{N}.,:!?)*`])\\(?=\r?\n)/uy;
+const inAddress = String.raw`[^ \t\r\n()\\]|\\\S`;
 const destination = new RegExp(
   String.raw`\(\s*(?=<?(?:https?|mailto):)(<(?:[^<>\n\\]|\\.)*>|(?!<)(?:${inAddress}|\((?:${inAddress}|\((?:${inAddress})*\))*\))+)` +
-    String.raw`(?:\s+("(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'|\((?:[^()\\]|\\[^])*\)))?\s*\)`,
+    String.raw`(?:[ \t\r\n]+("(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'|\((?:[^()\\]|\\[^])*\)))?\s*\)`,
   'iy',
 );
 const referenceLabel = /\[((?:[^[\]\\]|\\[^]){0,999})\]/y;
@@ -98,10 +100,7 @@ class InlineRules {
     const { text } = this;
     switch (text.charAt(at)) {
       case '\\':
-        if (at >= this.pathEnd) this.pathEnd = at + (matchAt(windowsPath, text, at)?.[0].length ?? 0);
-        return at >= this.pathEnd && matchAt(escape, text, at)
-          ? cx.addElement(cx.elt('Escape', at, at + 2))
-          : undefined;
+        return this.backslash(cx, at);
       case '&': {
         const [typed] = matchAt(entity, text, at) ?? [];
         return typed && entityValue(typed)
@@ -121,6 +120,14 @@ class InlineRules {
         return (text[at] === '`' ? this.code(cx, at, size) : this.emphasis(cx, at, size)) ?? at + size;
       }
     }
+  }
+
+  private backslash(cx: InlineContext, at: number): number | undefined {
+    const { text } = this;
+    if (at >= this.pathEnd) this.pathEnd = at + (matchAt(windowsPath, text, at)?.[0].length ?? 0);
+    if (at < this.pathEnd) return undefined;
+    const [typed] = matchAt(escape, text, at) ?? matchAt(hardBreak, text, at) ?? [];
+    return typed === undefined ? undefined : cx.addElement(cx.elt('Escape', at, at + typed.length));
   }
 
   private code(cx: InlineContext, at: number, size: number): number | undefined {

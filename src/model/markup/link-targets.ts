@@ -6,7 +6,9 @@ export type LinkTarget = { readonly href: string; readonly title: string };
 const maxExpansion = 64 * 1_024;
 
 /** Undefined for other schemes than http, https and mailto, and with a username, which hides the host. */
-export function safeHref(address: string): string | undefined {
+export function safeHref(typed: string): string | undefined {
+  // Browsers would read a backslash as a slash.
+  const address = typed.replaceAll('\\', '%5C');
   if (!/^(?:https?:\/\/|mailto:)[^\p{Cc}\p{Bidi_C}]+$/iu.test(address) || !URL.canParse(address))
     return undefined;
   const { href, username, password } = new URL(address);

@@ -31,10 +31,10 @@ export function isMisleading(label: string, href: string): boolean {
 function namesAnother(word: string, target: URL): boolean {
   const [, scheme, authority = ''] = /^(?:([^/]*:\/\/)|\p{L}+:(?!\d))?([^/?#]*)/u.exec(word) ?? [];
   const user = authority.slice(0, authority.lastIndexOf('@') + 1);
-  if (scheme !== undefined && user !== '') return true;
+  const isMail = target.protocol === 'mailto:';
+  if (user !== '' && (scheme !== undefined || (!isMail && isHost(user.slice(0, -1))))) return true;
   const [host = ''] = /^[^:]*[^:._-]/.exec(authority.slice(user.length)) ?? [];
   if (host === '' || (scheme === undefined && !isHost(host))) return false;
-  const isMail = target.protocol === 'mailto:';
   const mailbox = target.pathname.toLowerCase();
   if (isMail && user !== '') return encodeURI(user + host).toLowerCase() !== mailbox;
   if (!URL.canParse(`http://${host}`)) return true;
@@ -46,7 +46,7 @@ function namesAnother(word: string, target: URL): boolean {
 function isHost(name: string): boolean {
   if (/^www\.|^\d{1,3}(?:\.\d{1,3}){3}$/.test(name)) return true;
   const dot = name.lastIndexOf('.');
-  if (dot < 0 || name.includes('..')) return false;
+  if (dot < 0 || /\.\.|^(?:asp|ado|vb)\.net$/.test(name)) return false;
   const ending = name
     .slice(dot + 1)
     .normalize('NFD')

@@ -37,6 +37,7 @@ export const layers = {
       'scheduled-messages',
       'search',
     ],
+    ['stickers'],
     ['account-export', 'bots', 'imports', 'moderation', 'packs', 'retention', 'single-sign-on'],
     // Creating an account needs invitations, and deleting one clears the data of other features.
     ['accounts', 'blob-replication', 'row-merging'],

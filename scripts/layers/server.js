@@ -47,6 +47,7 @@ export const layers = {
       'security',
       'session',
       'sign-in',
+      'sticker',
       'stream',
       'thread',
     ],

@@ -43,6 +43,7 @@ import type { SettingsStore } from './service/service-settings.js';
 import type { GroupSync } from './single-sign-on/identities/group-sync.js';
 import type { DirectoryLinking } from './single-sign-on/ldap/directory-linking.js';
 import type { SignIns } from './single-sign-on/oidc/sign-ins.js';
+import type { Stickers } from './stickers/stickers.js';
 import type { Threads } from './threads/threads.js';
 import type { ReadReceiptStore } from './unread/read-receipt-store.js';
 import type { ExecuteForwarded } from './writer/forwarding/remote-writer.js';
@@ -98,6 +99,7 @@ export interface Chat {
   readonly reports: Reports;
   readonly drafts: Drafts;
   readonly saved: SavedMessages;
+  readonly stickers: Stickers;
   readonly scheduled: Pick<ScheduledStore, 'schedule' | 'update' | 'cancel' | 'list'>;
   /** Sends the scheduled messages that are due. A started node does this by itself. */
   readonly scheduler: Pick<ScheduledJob, 'round'>;

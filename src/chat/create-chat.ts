@@ -50,6 +50,7 @@ import type { SignInOptions } from './single-sign-on/create-single-sign-on.js';
 import { PasswordRule } from './single-sign-on/identities/password-rule.js';
 import { passwordsOnly } from './single-sign-on/identities/sign-in-provider.js';
 import type { DirectoryOptions } from './single-sign-on/ldap/create-directory.js';
+import { StickerStore } from './stickers/sticker-store.js';
 import { readIncarnation } from './store-access/incarnation.js';
 import { RewindWatcher } from './store-access/rewind-watcher.js';
 import { UnfinishedTasks } from './tasks/unfinished-tasks.js';
@@ -179,13 +180,14 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
 
   const { orders, decisions, ...admin } = createAdmin(core);
   const { files, collector } = createFiles(core, fileOptions);
+  const stickers = new StickerStore(context, { ...core, files });
   const linkPreviews = new LinkPreviews(context, accesses, options.links);
   const notifications = createNotifications(core, options.push, options.mail);
   const { scheduled, scheduler } = createScheduledMessages(core);
   const { indexer, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots(core, options.hooks);
   const moderation = createModeration(core);
-  const { holds, retention } = createRetention({ ...core, collector }, options.retention);
+  const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
   const sso = createSingleSignOn({ ...core, decisions, passwordRule }, signIn, options.directory);
   const { accounts, taskSteps } = createAccounts({ ...core, ...admin, passwordRule });
 
@@ -211,6 +213,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     changes: core.changes,
     threads: core.threads,
     files,
+    stickers,
     packer: packs.packer,
     rowMerger,
     executeForwarded: async (forwarded, isExpired) =>

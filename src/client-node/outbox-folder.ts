@@ -52,6 +52,13 @@ const recordSchema = z.object({
         size: z.number(),
         clientFileId: z.string(),
         keepDetails: z.boolean().optional(),
+        kind: z
+          .union([
+            z.object({ type: z.literal('voice'), seconds: z.number(), waveform: z.array(z.number()) }),
+            z.object({ type: z.literal('sticker'), id: z.string(), mood: z.string().exactOptional() }),
+          ])
+          .nullish(),
+        stickerFileId: z.string().optional(),
       }),
     )
     .optional(),

@@ -3,7 +3,7 @@ import type { Entry, ReadRequest } from '../../storage/kv/store.js';
 import { blockedPerson } from '../blocking/block-store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
-import type { Message, Time } from '../context/types.js';
+import type { FileInfo, Message, Time } from '../context/types.js';
 import type { Access, Accesses } from '../membership/access.js';
 import { notificationsOf } from '../membership/conversation-entries.js';
 import { decodeAnnotations, annotationRequests, withAnnotation } from '../message-log/annotations.js';
@@ -15,6 +15,7 @@ import { toMessage } from '../message-log/to-message.js';
 import { decodeHours } from '../notifications/quiet-hours/quiet-changes.js';
 import { namesOf } from '../notifications/quiet-hours/quiet-store.js';
 import { foldUsername } from '../people/username.js';
+import { toFile } from '../records/attached-file.js';
 import type { FactorsRecord } from '../records/factor-records.js';
 import type { QuietRecord } from '../records/quiet-records.js';
 import { isReadable, readableFrom } from '../records/readable-ranges.js';
@@ -22,7 +23,7 @@ import { records } from '../records/records.js';
 import type { EntryRecord } from '../records/records.js';
 import { scheduledKeys } from '../records/scheduled-records.js';
 import { Staff } from '../service/staff.js';
-import { readAll } from '../store-access/read-all.js';
+import { readAll, readRange } from '../store-access/read-all.js';
 import { hiddenRange, keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
 import { serviceKeys } from '../store-keys/service-keys.js';
@@ -116,6 +117,8 @@ export class FileLines {
       const { conversationId, text, sendTime } = records.scheduled.decode(value);
       lines.push({ type: 'scheduled', conversation_id: conversationId, text, send_time: iso(sendTime) });
     }
+    for (const { value } of await readRange(store, keys.stickers(accountId)))
+      lines.push({ type: 'sticker', file: fileFields(toFile(records.sticker.decode(value).file)) });
     const people = await blockedPeople(store, blocks);
     for (const { username, createTime } of people)
       lines.push({ type: 'block', username, time: iso(createTime) });
@@ -342,7 +345,7 @@ function messageLine(
     ...(forwardedFrom !== undefined && { forwarded_from: forwardedFrom }),
     ...(editTime !== undefined && { edit_time: iso(editTime) }),
     ...(files && {
-      files: files.map(({ id: fileId, name, type, size }) => ({ id: fileId, name, type, size })),
+      files: files.map(fileFields),
     }),
     ...(reactions && { reactions: reactions.map(({ emoji, count }) => ({ emoji, count })) }),
   };
@@ -368,4 +371,8 @@ async function blockedPeople(store: ChatContext['store'], blocks: readonly Entry
 
 function iso(time: Time): string {
   return new Date(time).toISOString();
+}
+
+function fileFields({ id, name, type, size, kind }: FileInfo): object {
+  return { id, name, type, size, kind };
 }

@@ -1,17 +1,28 @@
 import { maxFiles } from '../../model/file-name.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isId } from '../context/ids.js';
 import type { FileInfo } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { toAttached } from '../records/attached-file.js';
 import type { AttachedFile } from '../records/attached-file.js';
 import type { FileRecord } from '../records/file-records.js';
 import { records } from '../records/records.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { keys } from '../store-keys/keys.js';
 
-/** Stands for a person's picture where a file is said to be used. */
+/** Stands for a person's picture and stickers where a file is said to be used. */
 export function ownPicture(accountId: string): string {
   return `@${accountId}`;
+}
+
+/** Whether a file is one of a person's stickers. */
+export async function hasSticker(
+  store: Pick<Store, 'read'>,
+  accountId: string,
+  fileId: string,
+): Promise<boolean> {
+  return (await readRecord(store, keys.sticker(accountId, fileId), records.sticker)) !== undefined;
 }
 
 /**
@@ -21,7 +32,7 @@ export function ownPicture(accountId: string): string {
 export class Attachments {
   constructor(private readonly context: Pick<ChatContext, 'store' | 'now'>) {}
 
-  /** For the owner of files. Throws FILES_TOO_MANY, FILE_NOT_FOUND or FILE_INCOMPLETE. */
+  /** For a person's own files and stickers. Throws FILES_TOO_MANY, FILE_NOT_FOUND or FILE_INCOMPLETE. */
   async attach(
     accountId: string,
     conversationId: string,
@@ -30,7 +41,13 @@ export class Attachments {
     const wanted = [...new Set(fileIds)];
     if (wanted.length > maxFiles) throw new ChatError('FILES_TOO_MANY');
     return Promise.all(
-      wanted.map(async (id) => this.use(id, conversationId, ({ ownerId }) => ownerId === accountId)),
+      wanted.map(async (id) =>
+        this.use(
+          id,
+          conversationId,
+          async ({ ownerId }) => ownerId === accountId || hasSticker(this.context.store, accountId, id),
+        ),
+      ),
     );
   }
 
@@ -45,7 +62,7 @@ export class Attachments {
     });
   }
 
-  /** For somebody who can read a message with these files, and forwards it. Throws FILE_NOT_FOUND. */
+  /** For somebody who can read these files, and forwards them or adds them as stickers. Throws FILE_NOT_FOUND. */
   async share(conversationId: string, files: readonly FileInfo[]): Promise<readonly AttachedFile[]> {
     return Promise.all(files.map(async ({ id }) => this.use(id, conversationId, () => true)));
   }
@@ -53,15 +70,14 @@ export class Attachments {
   private async use(
     id: string,
     conversationId: string,
-    mayUse: (record: FileRecord) => boolean,
+    mayUse: (record: FileRecord) => boolean | Promise<boolean>,
   ): Promise<AttachedFile> {
     const { store, now } = this.context;
     if (!isId(id)) throw new ChatError('FILE_NOT_FOUND');
     return optimistically(async () => {
       const file = await readRecord(store, keys.file(id), records.file);
-      if (!file || !mayUse(file.record)) throw new ChatError('FILE_NOT_FOUND');
-      const { name, type, size, width, height, preview, state } = file.record;
-      if (state !== 'complete') throw new ChatError('FILE_INCOMPLETE');
+      if (!file || !(await mayUse(file.record))) throw new ChatError('FILE_NOT_FOUND');
+      if (file.record.state !== 'complete') throw new ChatError('FILE_INCOMPLETE');
       const time = now();
       const result = await store.commit({
         checks: [{ key: keys.file(id), revision: file.revision }],
@@ -79,7 +95,7 @@ export class Attachments {
           },
         ],
       });
-      return applied(result) && ([id, name, type, size, width, height, preview ? 1 : 0] as const);
+      return applied(result) && toAttached(id, file.record);
     });
   }
 }

@@ -140,6 +140,7 @@ export type EventBody =
   | { readonly type: 'draftsChanged' }
   | { readonly type: 'savedChanged' }
   | { readonly type: 'scheduledChanged' }
+  | { readonly type: 'stickersChanged' }
   | { readonly type: 'devicesChanged' }
   | { readonly type: 'quietChanged' }
   /** The second factors may have changed, for example because an administrator has removed them. */

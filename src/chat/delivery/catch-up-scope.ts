@@ -30,6 +30,7 @@ export async function changedLists(
     lists.push({ body: { type: 'draftsChanged' }, key: keys.drafting(accountId) });
     lists.push({ body: { type: 'savedChanged' }, key: keys.saving(accountId) });
     lists.push({ body: { type: 'scheduledChanged' }, key: scheduledKeys.count(accountId) });
+    lists.push({ body: { type: 'stickersChanged' }, key: keys.stickerHead(accountId) });
     lists.push({ body: { type: 'devicesChanged' }, key: keys.devices(accountId) });
     lists.push({ body: { type: 'quietChanged' }, key: keys.quiet(accountId) });
     lists.push({ body: { type: 'securityChanged' }, key: keys.factors(accountId) });

@@ -53,6 +53,8 @@ export type FeedChange =
   | { readonly type: 'saved' }
   /** The subscriber's scheduled messages have changed. */
   | { readonly type: 'scheduled' }
+  /** The subscriber's stickers have changed. */
+  | { readonly type: 'stickers' }
   /** The account is used on a new device, or one was confirmed or logged out. */
   | { readonly type: 'devices' }
   /** The subscriber's quiet hours have changed. */
@@ -108,6 +110,7 @@ export function decodeChange(change: Change, partition: Partition): FeedChange |
     if (kind === 'bn') return { type: 'blocks' };
     if (kind === 'sd') return { type: 'devices' };
     if (kind === 'kn') return { type: 'saved' };
+    if (kind === 'jn') return { type: 'stickers' };
     if (kind === 'on') return { type: 'scheduled' };
     if (kind === 'q') return { type: 'quiet' };
     if (kind === 'y') return { type: 'security' };

@@ -131,6 +131,11 @@ export const reasons = {
   ],
   PERSON_BLOCKED: ['FAILED_PRECONDITION', 'You have blocked this person: unblock them to send a message.'],
   BLOCKED_YOURSELF: ['FAILED_PRECONDITION', "This is your own username: give another person's."],
+  FILE_KIND_INVALID: [
+    'INVALID_ARGUMENT',
+    'This file is not a valid sticker or voice message: send it as an ordinary file.',
+  ],
+  STICKERS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have at most 500 stickers: remove some of them first.'],
   SAVED_TOO_MANY: ['FAILED_PRECONDITION', 'You can save at most 1,000 messages: remove some of them first.'],
   BLOCKS_TOO_MANY: ['FAILED_PRECONDITION', 'You can block at most 1,000 people: unblock somebody first.'],
   LOGIN_DELAYED: [

@@ -1,9 +1,9 @@
-import { cleanFileName } from '../../model/file-name.js';
 import { fileSize } from '../../model/file-size.js';
 import { clientIdPattern } from '../../model/limits.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
+import { hasSticker } from '../attachments/attachments.js';
 import type { SessionStore } from '../auth/sessions/session-store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
@@ -22,12 +22,13 @@ import { keys, latestFirst } from '../store-keys/keys.js';
 import { asRefusal } from './blob-errors.js';
 import { FileLinks } from './file-links.js';
 import type { FileQuota } from './file-quota.js';
-import type { FilePlace, Files, OpenedFile, PreviewPixels } from './files.js';
+import type { FilePlace, Files, NewFileRequest, OpenedFile, PreviewPixels } from './files.js';
 import type { Pictures } from './pictures.js';
 import { isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
 import { contentOf, fileView, readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
 import { Transfers } from './transfers.js';
+import { nameAndKind } from './upload-kind.js';
 import { Uploads } from './uploads.js';
 
 export type FileLimits = {
@@ -68,15 +69,7 @@ export class FileStore implements Files {
     this.links = new FileLinks(context);
   }
 
-  async create(
-    caller: Caller,
-    request: {
-      readonly name: string;
-      readonly size: number;
-      readonly clientFileId: string;
-      readonly keepDetails: boolean;
-    },
-  ): Promise<FileInfo> {
+  async create(caller: Caller, request: NewFileRequest): Promise<FileInfo> {
     assertNotSilenced(caller);
     const { store, now } = this.context;
     const { size, clientFileId } = request;
@@ -88,10 +81,11 @@ export class FileStore implements Files {
     const id = fileIdOf(caller.accountId, clientFileId);
     const known = await readFile(store, id);
     if (known) return this.again(known, size);
+    const named = await nameAndKind(store, request);
     await this.takeSpace(caller.accountId, id, size);
     const value = records.file.encode({
       ownerId: caller.accountId,
-      name: cleanFileName(request.name),
+      ...named,
       type: '',
       size,
       width: 0,
@@ -264,9 +258,15 @@ export class FileStore implements Files {
     const isShown = info !== undefined || (await this.isPicture(caller, place));
     const file = await readFile(this.context.store, fileId);
     const isElsewhere = (place.message ?? place.groupId ?? place.accountId) !== undefined;
-    if (!file || !(isShown || (!isElsewhere && isUnsent(file, accountId))))
+    if (!file || !(isShown || (!isElsewhere && (await this.isOwn(file, accountId)))))
       throw new ChatError('FILE_NOT_FOUND');
     return { file, ...(info && { info }) };
+  }
+
+  private async isOwn({ id, record }: StoredFile, accountId: string): Promise<boolean> {
+    return record.useTime === 0
+      ? record.ownerId === accountId
+      : hasSticker(this.context.store, accountId, id);
   }
 
   /** The file, if the caller can read this message and it has the file. */
@@ -313,10 +313,6 @@ export class FileStore implements Files {
     await this.parts.accesses.require(caller, groupId);
     return isGroupsPicture(store, groupId, fileId);
   }
-}
-
-function isUnsent({ record }: StoredFile, accountId: string): boolean {
-  return record.ownerId === accountId && record.useTime === 0;
 }
 
 function requireFileId(id: string): void {

@@ -1,14 +1,24 @@
 import type { Caller, FileInfo, Page, PageRequest, SentFiles, Time } from '../context/types.js';
+import type { StoredKind } from '../records/stored-kind.js';
 
 /**
  * Names a file: one of a message that the caller can read, or the picture of a group or a person. Without any of
- * these, it is one of the caller's own files that was not sent yet.
+ * these, it is one of the caller's own files that was not sent yet, or one of the caller's stickers.
  */
 export type FilePlace = {
   readonly fileId: string;
   readonly message?: { readonly conversationId: string; readonly seq: number } | undefined;
   readonly groupId?: string | undefined;
   readonly accountId?: string | undefined;
+};
+
+export type NewFileRequest = {
+  readonly name: string;
+  readonly size: number;
+  readonly clientFileId: string;
+  readonly keepDetails: boolean;
+  /** Default: the name decides. */
+  readonly kind?: StoredKind | undefined;
 };
 
 /** Longest side of a smaller picture, in pixels. */
@@ -27,15 +37,7 @@ export type OpenedFile = {
 /** Files of messages. Every method throws UPGRADE_UNFINISHED while the store's schema does not support files. */
 export interface Files {
   /** Idempotent for the same `clientFileId`. */
-  create(
-    caller: Caller,
-    request: {
-      readonly name: string;
-      readonly size: number;
-      readonly clientFileId: string;
-      readonly keepDetails: boolean;
-    },
-  ): Promise<FileInfo>;
+  create(caller: Caller, request: NewFileRequest): Promise<FileInfo>;
   /**
    * Stores bytes that begin at `offset` of the content, and completes the file with the last one. Skips what
    * is stored already. If `bytes` end too early, with or without an error, everything up to there is kept.

@@ -1,5 +1,5 @@
 import type { Store } from '../../storage/kv/store.js';
-import { ownPicture } from '../attachments/attachments.js';
+import { hasSticker, ownPicture } from '../attachments/attachments.js';
 import { isGroupId } from '../context/ids.js';
 import { foldUsername } from '../people/username.js';
 import { records } from '../records/records.js';
@@ -29,9 +29,10 @@ export async function isGroupsPicture(
   return group?.record.picture === fileId;
 }
 
-/** The same for either. `user`: as in `Attachments.attachPicture`. */
+/** The same for either, and for a person's stickers. `user`: as in `Attachments.attachPicture`. */
 export async function isPicture(store: Pick<Store, 'read'>, user: string, fileId: string): Promise<boolean> {
   if (isGroupId(user)) return isGroupsPicture(store, user, fileId);
   const accountId = user.slice(1);
-  return user === ownPicture(accountId) && isPersonsPicture(store, accountId, fileId);
+  if (user !== ownPicture(accountId)) return false;
+  return (await hasSticker(store, accountId, fileId)) || isPersonsPicture(store, accountId, fileId);
 }

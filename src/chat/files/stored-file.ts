@@ -3,6 +3,7 @@ import type { Store } from '../../storage/kv/store.js';
 import type { FileInfo } from '../context/types.js';
 import type { FileRecord, ChunkRecord } from '../records/file-records.js';
 import { records } from '../records/records.js';
+import { withKind } from '../records/stored-kind.js';
 import { storedRecord } from '../store-access/optimistic.js';
 import type { Stored } from '../store-access/optimistic.js';
 import { readRange } from '../store-access/read-all.js';
@@ -31,7 +32,7 @@ export async function readFile(store: Pick<Store, 'read'>, id: string): Promise<
 export function fileView({ id, record, storedBytes }: Omit<StoredFile, 'revision' | 'chunks'>): FileInfo {
   const { name, type, size, width, height, preview: hasPreview, state } = record;
   const complete = state === 'complete';
-  return { id, name, type, size, width, height, hasPreview, storedBytes, complete };
+  return withKind({ id, name, type, size, width, height, hasPreview, storedBytes, complete }, record.kind);
 }
 
 /** Reads across the chunks of a file. */

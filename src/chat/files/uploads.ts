@@ -11,6 +11,7 @@ import { asRefusal } from './blob-errors.js';
 import type { Pictures } from './pictures.js';
 import { contentOf, fileView, readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
+import { finalName } from './upload-kind.js';
 import { UploadWatchdog } from './upload-watchdog.js';
 
 /** A chunk whose bytes have all arrived. */
@@ -76,9 +77,10 @@ export class Uploads {
     const read = contentOf(this.contents, file.chunks);
     const { name, size, keepsDetails: keepDetails } = file.record;
     const { cleaned, ...seen } = await this.pictures.examine({ name, size, keepDetails }, read);
+    const examined = { ...seen, name: finalName(file.record, { ...seen, size }) };
     const chunks = cleaned ? await this.replace(file, cleaned) : undefined;
     const stored = chunks ? chunks.reduce((sum, chunk) => sum + chunk.size, 0) : size;
-    const record: FileRecord = { ...file.record, ...seen, size: stored, state: 'complete' };
+    const record: FileRecord = { ...file.record, ...examined, size: stored, state: 'complete' };
     const writes: Write[] = [{ type: 'put', key: keys.file(file.id), value: records.file.encode(record) }];
     if (chunks) {
       writes.push({ type: 'deleteRange', ...keys.pieces(file.id) });

@@ -51,7 +51,7 @@ export class ImportedFiles {
     await this.space.take(owner.accountId, fileId, size, async () => existingProfile(store, owner));
     const value = records.file.encode({
       ...{ ownerId: owner.accountId, name: cleanFileName(name), type: '', size, width: 0, height: 0 },
-      ...{ preview: false, state: 'open', keepsDetails: true, createTime: now(), useTime: 0 },
+      ...{ preview: false, state: 'open', keepsDetails: true, createTime: now(), useTime: 0, kind: null },
     });
     const key = keys.file(fileId);
     await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });

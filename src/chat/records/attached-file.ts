@@ -2,10 +2,13 @@ import type { Entry, Put, Write } from '../../storage/kv/store.js';
 import type { FileInfo } from '../context/types.js';
 import { keys, latestFirst } from '../store-keys/keys.js';
 import { fileRecords } from './file-records.js';
+import type { FileRecord } from './file-records.js';
+import { isStoredKind, withKind } from './stored-kind.js';
+import type { StoredKind } from './stored-kind.js';
 
 /**
  * A file in the record of a message, so that reading messages needs no further reads: id, name, type, size,
- * width, height, and 1 if there are smaller pictures of it.
+ * width, height, 1 if there are smaller pictures of it, and its kind if its record has one.
  */
 export type AttachedFile = readonly [
   id: string,
@@ -15,18 +18,27 @@ export type AttachedFile = readonly [
   width: number,
   height: number,
   preview: 0 | 1,
+  kind?: StoredKind,
 ];
 
 export function isAttachedFile(value: unknown): value is AttachedFile {
-  if (!Array.isArray(value) || value.length !== 7) return false;
-  const [id, name, type, ...numbers] = value as readonly unknown[];
+  if (!Array.isArray(value) || value.length !== (isStoredKind(value[7]) ? 8 : 7)) return false;
+  const [id, name, type, ...numbers] = (value as readonly unknown[]).slice(0, 7);
   const isText = [id, name, type].every((one) => typeof one === 'string');
   return isText && numbers.every((one) => Number.isSafeInteger(one));
 }
 
-export function toFile([id, name, type, size, width, height, preview]: AttachedFile): FileInfo {
+export function toAttached(
+  id: string,
+  { name, type, size, width, height, preview, kind }: FileRecord,
+): AttachedFile {
+  const file = [id, name, type, size, width, height, preview ? 1 : 0] as const;
+  return kind ? [...file, kind] : file;
+}
+
+export function toFile([id, name, type, size, width, height, preview, kind]: AttachedFile): FileInfo {
   const whole = { storedBytes: size, complete: true };
-  return { id, name, type, size, width, height, hasPreview: preview === 1, ...whole };
+  return withKind({ id, name, type, size, width, height, hasPreview: preview === 1, ...whole }, kind);
 }
 
 /** The rows by which the files of a conversation are found. */

@@ -1,7 +1,10 @@
 import type { Time } from '../context/types.js';
 import { defineRecord, kinds } from './record.js';
+import type { RecordType } from './record.js';
+import { isStoredKind } from './stored-kind.js';
+import type { StoredKind } from './stored-kind.js';
 
-const { text, number, flag, bytes, oneOf, listOf } = kinds;
+const { text, number, flag, bytes, oneOf, listOf, maybe } = kinds;
 
 /** Partition file. */
 export type FileRecord = {
@@ -22,6 +25,8 @@ export type FileRecord = {
   readonly createTime: Time;
   /** When it was last put into a message, or was about to be; 0: never. */
   readonly useTime: Time;
+  /** Null: the name decides. */
+  readonly kind: StoredKind | null;
 };
 
 /** Partition file: a part of the content (src/storage/blobs/blob-store.ts). */
@@ -49,8 +54,10 @@ export type FilesOfMessageRecord = { readonly fileIds: readonly string[] };
 /** Partition conversation: a message with the file. The key names both. */
 export type MessageOfFileRecord = { readonly seq: number };
 
-export const fileRecords = {
-  file: defineRecord<FileRecord>('file', 1, {
+const fileVersions = defineRecord<FileRecord>(
+  'file',
+  2,
+  {
     ownerId: text,
     name: text,
     type: text,
@@ -62,7 +69,19 @@ export const fileRecords = {
     keepsDetails: flag,
     createTime: number,
     useTime: number,
-  }),
+    kind: maybe(isStoredKind),
+  },
+  { kind: { since: 2, before: null } },
+);
+
+/** A file without a kind keeps the form that nodes of 0.3 read. */
+const file: RecordType<FileRecord> = {
+  ...fileVersions,
+  encode: (record) => fileVersions.encode(record, record.kind ? 2 : 1),
+};
+
+export const fileRecords = {
+  file,
   piece: defineRecord<ChunkRecord>(
     'piece of a file',
     2,

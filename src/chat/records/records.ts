@@ -28,6 +28,7 @@ import { defineRecord, kinds } from './record.js';
 import { scheduledRecords } from './scheduled-records.js';
 import { serviceRecords } from './service-records.js';
 import { signInRecords } from './sign-in-records.js';
+import { stickerRecords } from './sticker-records.js';
 import { threadRecords } from './thread-records.js';
 
 const { text, number, flag, maybe, listOf, oneOf } = kinds;
@@ -247,6 +248,7 @@ export const records = {
   ...factorRecords,
   ...botRecords,
   ...scheduledRecords,
+  ...stickerRecords,
   account: defineRecord<AccountRecord>(
     'account',
     3,

@@ -4,6 +4,7 @@ import type { FileCollector } from '../files/file-collector.js';
 import type { GroupDeletion } from '../groups/group-deletion.js';
 import type { GroupOwners } from '../groups/group-owners.js';
 import type { ServiceStore } from '../service/service-store.js';
+import type { StickerStore } from '../stickers/sticker-store.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { LegalHolds } from './legal-holds.js';
 import { Retention } from './retention.js';
@@ -16,6 +17,7 @@ type RetentionDependencies = {
   readonly handles: GroupHandles;
   readonly owners: GroupOwners;
   readonly service: ServiceStore;
+  readonly stickers: StickerStore;
   readonly writers: ConversationWriters;
 };
 
@@ -28,9 +30,9 @@ export function createRetention(
   dependencies: RetentionDependencies,
   options: RetentionOptions = {},
 ): RetentionModule {
-  const { context, collector, groupDeletion, handles, owners, service, writers } = dependencies;
+  const { context, collector, groupDeletion, handles, owners, service, stickers, writers } = dependencies;
   const holds = new LegalHolds(context, service, writers, handles, groupDeletion);
-  const retention = new Retention(context, writers, options, async () => {
+  const retention = new Retention(context, writers, stickers, options, async () => {
     await holds.finish();
     await owners.catchUp();
     await collector.collect();

@@ -10,6 +10,7 @@ import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
 import type { LogHead } from '../message-log/log-ends.js';
 import { readMessage, readMessages } from '../message-log/message-log.js';
 import { records } from '../records/records.js';
+import type { StickerStore } from '../stickers/sticker-store.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import { saysUnfinished } from '../store-access/import-state.js';
 import { groupRange, keys } from '../store-keys/keys.js';
@@ -46,6 +47,7 @@ export class Retention {
   constructor(
     private readonly context: ChatContext,
     private readonly writers: ConversationWriters,
+    private readonly stickers: Pick<StickerStore, 'rescue'>,
     private readonly options: RetentionOptions,
     /** Other work of the same node, before each run. */
     private readonly prepare: () => Promise<void> = async () => Promise.resolve(),
@@ -113,20 +115,22 @@ export class Retention {
     const last = await this.lastOver(id, end.head, oldest, maxMessages);
     let done = cursor ? records.retained.decode(cursor.value).seq : 0;
     const fromSeq = done + 1;
+    const spared = done < last ? await this.sparedIn(id, about) : [];
     let messages = 0;
     try {
       while (done < last && !this.job.closed) {
         const to = Math.min(last, done + together);
-        const deleted = await this.deleteTexts(id, done + 1, to);
+        const deleted = await this.deleteTexts(id, done + 1, to, spared);
         if (deleted === undefined) return;
         messages += deleted;
         done = to;
         // Remember the position, so that the next run starts after the expired messages.
-        await store.commit({
-          reserve: true,
-          checks: [],
-          writes: [{ type: 'put', key: keys.retained(id), value: records.retained.encode({ seq: done }) }],
-        });
+        if (spared.every((seq) => seq > to))
+          await store.commit({
+            reserve: true,
+            checks: [],
+            writes: [{ type: 'put', key: keys.retained(id), value: records.retained.encode({ seq: done }) }],
+          });
         await yieldToEventLoop();
       }
     } finally {
@@ -136,11 +140,23 @@ export class Retention {
     }
   }
 
+  /** Notes to oneself that are still the only place of a sticker. */
+  private async sparedIn(id: string, about: Entry | undefined): Promise<readonly number[]> {
+    if (!about || isGroupId(id)) return [];
+    const [accountId, peerId] = records.info.decode(about.value).memberIds;
+    return accountId !== undefined && peerId === undefined ? this.stickers.rescue(accountId) : [];
+  }
+
   /** Returns the number of deleted texts, or undefined if they can't be deleted now. */
-  private async deleteTexts(id: string, from: number, to: number): Promise<number | undefined> {
+  private async deleteTexts(
+    id: string,
+    from: number,
+    to: number,
+    spared: readonly number[],
+  ): Promise<number | undefined> {
     const { messages } = await readMessages(this.context.store, [{ id, from, to: to + 1 }]);
     const seqs = messages.flatMap((found) =>
-      found.filter(({ record }) => record.text !== null).map(({ seq }) => seq),
+      found.filter(({ seq, record }) => record.text !== null && !spared.includes(seq)).map(({ seq }) => seq),
     );
     if (seqs.length === 0) return 0;
     try {

@@ -6,10 +6,10 @@ import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
 import type { LogHead } from '../message-log/log-ends.js';
 import { decodeMessage, readMessages } from '../message-log/message-log.js';
 import type { StoredMessage, Stretch } from '../message-log/message-log.js';
-import type { MessageRecord } from '../records/records.js';
 import { readAll } from '../store-access/read-all.js';
 import { keys } from '../store-keys/keys.js';
 import type { IndexedMessage, IndexedPart, IndexWrite } from './search-index.js';
+import { searchedTexts } from './searched-texts.js';
 import type { UnindexedMessages } from './unindexed-messages.js';
 
 /** Maximum number of messages per step. */
@@ -177,16 +177,10 @@ async function readSingly(store: Pick<Store, 'read'>, id: string, seqs: readonly
   return found.flat().map(decodeMessage);
 }
 
-/** The text and the title of a message, and the names of its files; none if it can't be found. */
-export function searchedTexts({ text, event, files, title }: MessageRecord): readonly string[] {
-  if (text === null || event !== '') return [];
-  return [text, title, ...files.map(([, name]) => name)].filter((one) => one !== '');
-}
-
 function toIndexed({ seq, record }: StoredMessage): IndexedMessage[] {
   const { sender, createTime, files } = record;
+  if (record.text === null || record.event !== '') return [];
   const texts = searchedTexts(record);
-  if (texts.length === 0) return [];
   return [
     {
       seq,

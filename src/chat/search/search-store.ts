@@ -11,13 +11,13 @@ import type { MessageViews } from '../message-views/message-views.js';
 import { Paging } from '../paging/paging.js';
 import { exactnessOf } from './exactness.js';
 import { excerptOf } from './excerpt.js';
-import { searchedTexts } from './index-source.js';
 import type { Indexer } from './indexer.js';
 import { withLiteralDashes, withLiteralNames } from './literal-terms.js';
 import { SearchIndexError } from './search-index.js';
 import type { IndexResponse, IndexQuery, Place } from './search-index.js';
 import type { SearchScope, Wanted } from './search-scope.js';
 import type { Search, SearchRequest } from './search.js';
+import { searchedTexts, textsOf } from './searched-texts.js';
 import type { TextMatcher } from './text-matcher.js';
 import { foldText, hasLink } from './words.js';
 
@@ -244,15 +244,6 @@ function validate(pieces: readonly SearchNode[], isLimited: boolean): void {
   }
 }
 
-/** What of a message is searched: its text, its title, and the names of its files. */
-function textsOf({ text, withoutText, title, files = [] }: Message): readonly string[] {
-  return [
-    ...(withoutText ? [] : [text]),
-    ...(title === undefined ? [] : [title]),
-    ...files.map(({ name }) => name),
-  ];
-}
-
 function matches(message: Message, wanted: Wanted): boolean {
   const { since = 0, until = Infinity } = wanted.query;
   const time = message.createTime;
@@ -274,7 +265,8 @@ function toHits(found: readonly Found[], wanted: Wanted): readonly SearchHit[] {
   const terms = wanted.text.included;
   return found.map(({ message }) => {
     const texts = textsOf(message);
-    const text = texts.find((one) => terms.some((term) => term.findIn(foldText(one)) >= 0)) ?? texts[0] ?? '';
+    const text =
+      texts.find((one) => terms.some((term) => term.findIn(foldText(one)) >= 0)) ?? texts[0] ?? message.text;
     return { message, excerpt: excerptOf(text, terms) };
   });
 }

@@ -28,6 +28,7 @@ export const firstSchemaWith = {
   mergedRows: 6,
   sideRows: 6,
   acme: 6,
+  fileKinds: 6,
   scheduledBackups: 6,
 } as const;
 

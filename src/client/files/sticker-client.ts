@@ -1,4 +1,4 @@
-import { createClient } from '@connectrpc/connect';
+import { Code, createClient } from '@connectrpc/connect';
 import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import { StickerService } from '../../api/holdfast/v1/sticker_pb.js';
 import type { ChatClient } from '../chat-client.js';
@@ -69,7 +69,10 @@ export class StickerClient {
         rules,
       );
     } catch (error) {
-      if (error instanceof ClientError && ['UNIMPLEMENTED', 'UPGRADE_UNFINISHED'].includes(error.reason))
+      if (
+        error instanceof ClientError &&
+        (error.code === Code.Unimplemented || error.reason === 'UPGRADE_UNFINISHED')
+      )
         return undefined;
       throw error;
     }

@@ -48,6 +48,8 @@ const kinds: readonly BackupKind[] = [
   { name: 'udn', part: 'users', record: records.drafting },
   { name: 'uk', part: 'users', record: records.saved },
   { name: 'ukn', part: 'users', record: records.saving },
+  { name: 'uj', part: 'users', record: records.sticker },
+  { name: 'ujn', part: 'users', record: records.stickerHead },
   { name: 'uq', part: 'users', record: records.quiet },
   { name: 'uo', part: 'users', record: records.scheduled },
   { name: 'uon', part: 'users', record: records.scheduling },

@@ -5,6 +5,7 @@ import { FilePreview } from '../../api/holdfast/v1/file_pb.js';
 import type { FilePlace as ApiPlace, SentFilesSchema } from '../../api/holdfast/v1/file_pb.js';
 import type { FileInfo, SentFiles } from '../../chat/context/types.js';
 import type { FilePlace, PreviewPixels } from '../../chat/files/files.js';
+import { legacyFileKind } from '../../model/content/legacy.js';
 import { encodeFileKind } from '../../wire/content.js';
 import { decodeSeq } from './decode.js';
 
@@ -20,7 +21,8 @@ export function encodeFile({
     ...file,
     size: BigInt(size),
     storedBytes: BigInt(storedBytes),
-    kind: kind && encodeFileKind(kind),
+    // Without the empty kind, clients would go by the name, as they must with nodes of 0.3.
+    kind: kind ? encodeFileKind(kind) : legacyFileKind({ ...file, size }) && {},
   };
 }
 

@@ -164,6 +164,8 @@ function encodeBody(body: EventBody) {
       return { case: 'personal', value: { drafts: true } };
     case 'savedChanged':
       return { case: 'personal', value: { saved: true } };
+    case 'stickersChanged':
+      return { case: 'personal', value: { stickers: true } };
     case 'scheduledChanged':
       return { case: 'personal', value: { scheduled: true } };
     case 'devicesChanged':

@@ -23,6 +23,7 @@ import { scheduledRoutes } from './scheduled/routes.js';
 import { securityRoutes } from './security/routes.js';
 import { sessionRoutes } from './session/routes.js';
 import { signInRoutes } from './sign-in/routes.js';
+import { stickerRoutes } from './sticker/routes.js';
 import { streamRoutes } from './stream/routes.js';
 import { threadRoutes } from './thread/routes.js';
 import { joinTokenRoutes } from './join-token/routes.js';
@@ -46,6 +47,7 @@ export const routes: readonly Route[] = [
   ...pushRoutes,
   ...quietRoutes,
   ...scheduledRoutes,
+  ...stickerRoutes,
   ...securityRoutes,
   ...sessionRoutes,
   ...signInRoutes,

@@ -13,6 +13,7 @@ import { QuietService } from '../../../src/api/holdfast/v1/quiet_pb.js';
 import { ScheduledService } from '../../../src/api/holdfast/v1/scheduled_pb.js';
 import { SecurityService } from '../../../src/api/holdfast/v1/security_pb.js';
 import { SessionService } from '../../../src/api/holdfast/v1/session_pb.js';
+import { StickerService } from '../../../src/api/holdfast/v1/sticker_pb.js';
 import { ThreadService } from '../../../src/api/holdfast/v1/thread_pb.js';
 import { lifetime } from '../lifetime.js';
 
@@ -34,6 +35,7 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     files: createClient(FileService, transport),
     push: createClient(PushService, transport),
     quiet: createClient(QuietService, transport),
+    stickers: createClient(StickerService, transport),
     scheduled: createClient(ScheduledService, transport),
     calls: createClient(CallService, transport),
     security: createClient(SecurityService, transport),

@@ -1,5 +1,6 @@
 import { firstWords } from '../../../model/markup/plain-text.js';
 import { isVisible, validateTitle } from '../../people/profile-text.js';
+import { toFile } from '../../records/attached-file.js';
 import type { MessageRecord } from '../../records/records.js';
 
 /** Number of characters of a title that is taken from a text. */
@@ -15,7 +16,8 @@ export function checkedTitle(given = ''): string {
 
 /** A title for a message that has none, in a group with topics. Released clients and bots can't give one. */
 export function titleFrom({ text, files }: Pick<MessageRecord, 'text' | 'files'>): string {
-  const words = Array.from(firstWords((text ?? '') || (files[0]?.[1] ?? ''), takenLength + 1));
+  const name = files.map(toFile).find(({ kind }) => !kind)?.name ?? '';
+  const words = Array.from(firstWords((text ?? '') || name, takenLength + 1));
   const start = words
     .slice(0, takenLength)
     .join('')

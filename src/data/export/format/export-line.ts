@@ -28,6 +28,7 @@ import { personalLines } from './personal-line.js';
 import { quietField } from './quiet-field.js';
 import { scheduledLine } from './scheduled-line.js';
 import { serviceLine } from './service-line.js';
+import { stickerLines } from './sticker-line.js';
 import { suspensionField } from './suspension-field.js';
 import { hasThreads, threadLines } from './thread-line.js';
 
@@ -179,6 +180,7 @@ export const exportLine = z.discriminatedUnion('type', [
   ...blockLines,
   ...personalLines,
   scheduledLine,
+  ...stickerLines,
   ...fileLines,
   importedPersonLine,
   serviceLine,
@@ -198,7 +200,16 @@ export type LineOf<Type extends ExportLine['type']> = Extract<ExportLine, { type
 export type ChangeLine = LineOf<'changed_message' | 'held_message' | 'version' | 'reaction'>;
 /** Lines that follow an `account` line. */
 export type AccountPart = LineOf<
-  'entry' | 'hidden' | 'group_entry' | 'thread_positions' | 'blocked' | 'personal' | 'draft' | 'scheduled'
+  | 'entry'
+  | 'hidden'
+  | 'group_entry'
+  | 'thread_positions'
+  | 'blocked'
+  | 'personal'
+  | 'draft'
+  | 'scheduled'
+  | 'stickers'
+  | 'sticker'
 >;
 /** Lines that follow the first line of a conversation or group. */
 export type ConversationPart = Exclude<Extract<ExportLine, { conversation_id: string }>, AccountPart>;
@@ -220,6 +231,8 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'account' && line.suspension) return 6;
+  if (line.type === 'stickers' || line.type === 'sticker' || (line.type === 'file' && line.kind)) return 6;
+  if ('files' in line && line.files?.some(({ kind }) => kind)) return 6;
   if (line.type === 'scheduled' && isExtendedId(line.id)) return 6;
   if (line.type === 'scheduled' || ('section' in line && line.section)) return 5;
   if (hasThreads(line)) return 4;

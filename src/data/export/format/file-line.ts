@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { isAttachedFile } from '../../../chat/records/attached-file.js';
 import type { AttachedFile } from '../../../chat/records/attached-file.js';
+import { isStoredKind } from '../../../chat/records/stored-kind.js';
+import type { StoredKind } from '../../../chat/records/stored-kind.js';
 import { cleanFileName, maxFiles } from '../../../model/file-name.js';
 import { count, conversationId, id, time } from './line-fields.js';
 
@@ -15,10 +17,14 @@ const about = {
   height: count.optional(),
   /** There are smaller pictures of it. */
   preview: z.literal(true).optional(),
+  /** Since version 6. Missing: the name decides. */
+  kind: z.custom<StoredKind>(isStoredKind).optional(),
 };
 
+export const describedFile = z.strictObject(about);
+
 /** The files of a message. Since version 3. */
-export const filesOfMessage = z.array(z.strictObject(about)).min(1).max(maxFiles).optional();
+export const filesOfMessage = z.array(describedFile).min(1).max(maxFiles).optional();
 
 /** Number of bytes in a `content` line. Only the last one of a file can have fewer. */
 export const contentBytes = 131_072;
@@ -33,7 +39,7 @@ export const fileLines = [
     create_time: time,
     /** Private details of pictures were kept on purpose. */
     keeps_details: z.literal(true).optional(),
-    /** Conversations with messages that have the file. `@` and an account: it is a picture of that person. */
+    /** Conversations with messages that have the file. `@` and an account: it is a picture or sticker of that person. */
     conversation_ids: z.array(conversationId.or(z.string().regex(/^@[A-Za-z0-9_-]{22}$/))).min(1),
   }),
   /** The next part of the file's content. `data` is null, and the content ends, if it could not be read. */
@@ -42,17 +48,18 @@ export const fileLines = [
 
 type About = z.infer<z.ZodObject<typeof about>>;
 
-export function describeFile([id, name, media, size, width, height, preview]: AttachedFile): About {
+export function describeFile([id, name, media, size, width, height, preview, kind]: AttachedFile): About {
   return {
     ...{ id, name, media, size },
     ...(width > 0 && { width }),
     ...(height > 0 && { height }),
     ...(preview === 1 && { preview: true }),
+    ...(kind && { kind }),
   };
 }
 
-export function attachedFile({ id, name, media, size, width, height, preview }: About): AttachedFile {
-  const file = [id, name, media, size, width ?? 0, height ?? 0, preview ? 1 : 0];
+export function attachedFile({ id, name, media, size, width, height, preview, kind }: About): AttachedFile {
+  const file = [id, name, media, size, width ?? 0, height ?? 0, preview ? 1 : 0, ...(kind ? [kind] : [])];
   if (!isAttachedFile(file)) throw new Error('this is no file');
   return file;
 }

@@ -5,11 +5,13 @@ import { ascends } from '../format/line-fields.js';
 import { PersonalOrder } from '../format/personal-line.js';
 import { followsScheduled } from '../format/scheduled-line.js';
 import type { ScheduledLine } from '../format/scheduled-line.js';
+import { stickerProblem } from '../format/sticker-line.js';
+import type { StickerLine } from '../format/sticker-line.js';
 
 /**
  * Checks the order of one account's lines: entries of direct conversations, then messages deleted there for
  * this account only; for each group its entry, then such messages in it, then its threads; then blocked people; then drafts and
- * saved messages; then scheduled messages.
+ * saved messages; then scheduled messages; then stickers.
  */
 export class AccountOrder {
   readonly id: string;
@@ -23,6 +25,7 @@ export class AccountOrder {
   private done = false;
   private readonly personal = new PersonalOrder();
   private scheduled: ScheduledLine | undefined;
+  private sticker: StickerLine | undefined;
 
   constructor({ id, username }: LineOf<'account'>) {
     this.id = id;
@@ -31,6 +34,12 @@ export class AccountOrder {
 
   /** Undefined if the line may come here. Otherwise a problem that completes "line 12 …". */
   accept(line: AccountPart): string | undefined {
+    if (line.type === 'stickers' || line.type === 'sticker') {
+      const problem = this.end() ?? stickerProblem(this.sticker, line);
+      this.sticker = line;
+      return problem;
+    }
+    if (this.sticker) return 'is out of order';
     if (line.type === 'scheduled') {
       const early = this.scheduled ? undefined : this.end();
       const follows = followsScheduled(this.scheduled, line);

@@ -14,6 +14,7 @@ import { factorsRow } from '../format/factors-field.js';
 import { personalRows } from '../format/personal-line.js';
 import { quietRow } from '../format/quiet-field.js';
 import { scheduledRows } from '../format/scheduled-line.js';
+import { stickerRow } from '../format/sticker-line.js';
 import { suspensionRow } from '../format/suspension-field.js';
 import { positionRows } from './import-threads.js';
 
@@ -75,6 +76,7 @@ export function accountPartRows(line: AccountPart): readonly NewEntry[] {
   const { account_id: id } = line;
   if (line.type === 'blocked') return blockedRows(line);
   if (line.type === 'thread_positions') return positionRows(line);
+  if (line.type === 'stickers' || line.type === 'sticker') return [stickerRow(line)];
   if (line.type === 'scheduled') return scheduledRows(line);
   if (line.type === 'personal' || line.type === 'draft') return personalRows(line);
   const { conversation_id: conversationId } = line;

@@ -34,6 +34,7 @@ export class ImportedFiles {
       keepsDetails: line.keeps_details ?? false,
       createTime,
       useTime: createTime,
+      kind: line.kind ?? null,
     });
     const use = records.fileUse.encode({ time: createTime });
     return [

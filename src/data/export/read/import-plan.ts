@@ -91,6 +91,8 @@ export class ImportPlan {
       case 'personal':
       case 'draft':
       case 'scheduled':
+      case 'stickers':
+      case 'sticker':
         return accountPartRows(line);
       case 'conversation':
         this.conversation = new ImportedConversation(line);

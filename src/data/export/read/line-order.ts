@@ -53,7 +53,9 @@ export class LineOrder {
       line.type === 'blocked' ||
       line.type === 'personal' ||
       line.type === 'draft' ||
-      line.type === 'scheduled'
+      line.type === 'scheduled' ||
+      line.type === 'stickers' ||
+      line.type === 'sticker'
     ) {
       const { account } = this;
       const own = !this.accountsDone && account?.id === line.account_id;

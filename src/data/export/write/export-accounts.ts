@@ -16,6 +16,7 @@ import { factorsOf } from '../format/factors-field.js';
 import { exportPersonal } from '../format/personal-line.js';
 import { exportQuiet } from '../format/quiet-field.js';
 import { exportScheduled } from '../format/scheduled-line.js';
+import { exportStickers } from '../format/sticker-line.js';
 import { exportSuspension } from '../format/suspension-field.js';
 import { exportPositions } from './export-threads.js';
 
@@ -76,6 +77,7 @@ export async function* exportAccounts(
       if (blocking?.[0]) yield await blockedLine(reader, id);
       if (version >= 3) yield* exportPersonal(reader, id);
       if (version >= 5) yield* exportScheduled(reader, id);
+      if (version >= 6) yield* exportStickers(reader, id);
     }
   }
 }

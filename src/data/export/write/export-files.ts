@@ -1,4 +1,5 @@
 import { contentOf } from '../../../chat/files/stored-file.js';
+import { toAttached } from '../../../chat/records/attached-file.js';
 import { records } from '../../../chat/records/records.js';
 import { keys } from '../../../chat/store-keys/keys.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
@@ -22,10 +23,10 @@ export async function* exportFiles(
     const uses = of('u').map(({ key }) => String(decodeKey(key)[3]));
     // It is being uploaded, or was never sent.
     if (record?.state !== 'complete' || uses.length === 0) continue;
-    const { name, type, size, width, height, preview, ownerId, createTime, keepsDetails } = record;
+    const { size, ownerId, createTime, keepsDetails } = record;
     yield {
       type: 'file',
-      ...describeFile([id, name, type, size, width, height, preview ? 1 : 0]),
+      ...describeFile(toAttached(id, record)),
       owner_id: ownerId,
       create_time: isoTime(createTime),
       ...(keepsDetails && { keeps_details: true }),

@@ -20,6 +20,7 @@ import { readServiceLine } from '../format/service-line.js';
 /** The version that the store's data needs. */
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
+  if (await hasFileKinds(reader)) return 6;
   const hasMail = (await reader.page(mailKeys.boxes(), 1)).entries.length > 0;
   const hasLinks = (await reader.page(signInKeys.links(), 1)).entries.length > 0;
   let version: FormatVersion = hasMail || hasLinks || (await readServiceLine(reader)) ? 3 : 1;
@@ -51,6 +52,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   if (kind === 'bn' || kind === 'dn' || kind === 'kn' || kind === 'q') return 3;
   if (kind === 'y') return factorsOf({ key, value, revision: 0 }) ? 3 : 1;
   if (kind === 'tp' || kind === 'tm') return 4;
+  if (kind === 'jn') return 6;
   if (kind === 'o') return isExtendedId(String(id)) ? 6 : 5;
   if (kind === 'g') {
     const { marked, answersRead, section } = records.groupEntry.decode(value);
@@ -74,6 +76,12 @@ async function hasChanges(reader: MomentReader, entries: readonly Entry[]): Prom
   if (ids.size === 0) return false;
   const { results } = await reader.read([...ids].map((id) => ({ ...keys.annotations(id), limit: 1 })));
   return results.some((found) => found.length > 0);
+}
+
+async function hasFileKinds(reader: MomentReader): Promise<boolean> {
+  for await (const { key, value } of reader.entries(keys.files()))
+    if (decodeKey(key)[2] === 'i' && records.file.decode(value).kind) return true;
+  return false;
 }
 
 /** Deleted groups count as well, because their ids must not be used again. */

@@ -1,0 +1,25 @@
+import type { Member, Message } from '../context/types.js';
+import { toMessage } from '../message-log/to-message.js';
+import type { MessageRecord } from '../records/records.js';
+
+const anybody: Member = { accountId: '', username: '', deleted: false };
+
+/**
+ * What people have written in a message: its text or poll, its title, and the names of ordinary files. Older indexes
+ * also have the words of fallback texts and names. That does no harm, because each suggestion is compared with these.
+ */
+export function textsOf({ text, withoutText, content, title = '', files = [] }: Message): readonly string[] {
+  return [
+    withoutText || content ? '' : text,
+    ...(content?.type === 'poll'
+      ? [[content.question, ...content.options.map((option) => option.text)].join('\n')]
+      : []),
+    title,
+    ...files.map(({ name, kind }) => (kind ? '' : name)),
+  ].filter((one) => one !== '');
+}
+
+/** The same for a stored message. */
+export function searchedTexts(record: MessageRecord): readonly string[] {
+  return textsOf(toMessage('', 0, record, () => anybody));
+}

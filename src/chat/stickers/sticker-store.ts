@@ -1,0 +1,158 @@
+import type { Check, Write } from '../../storage/kv/store.js';
+import { ownPicture } from '../attachments/attachments.js';
+import type { Attachments } from '../attachments/attachments.js';
+import type { ChatContext } from '../context/chat-context.js';
+import type { Caller, FileInfo } from '../context/types.js';
+import { ChatError } from '../errors/chat-error.js';
+import type { FilePlace, Files } from '../files/files.js';
+import type { MessageViews } from '../message-views/message-views.js';
+import { toFile } from '../records/attached-file.js';
+import { records } from '../records/records.js';
+import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
+import { readRange } from '../store-access/read-all.js';
+import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
+import { keys } from '../store-keys/keys.js';
+import { StickerNotes } from './sticker-notes.js';
+import type { AddedSticker, Stickers } from './stickers.js';
+
+/** Stickers that are taken over from notes can exceed this. */
+export const maxStickers = 500;
+const notesPerCommit = 25;
+
+type Collection = {
+  readonly accountId: string;
+  /** Latest first. */
+  readonly files: readonly FileInfo[];
+  readonly lastOrder: number;
+  readonly notesSeq: number;
+  /** Fail if the stickers have changed, or the account is gone. */
+  readonly checks: readonly Check[];
+};
+
+type StickerDependencies = {
+  readonly attachments: Attachments;
+  readonly files: Pick<Files, 'get'>;
+  readonly views: MessageViews;
+};
+
+/**
+ * A sticker is a row that refers to a file, as a message does, so nothing is copied. Each request first takes over
+ * what clients of 0.3 have added to the person's notes. A cursor passes each note once, so removals last.
+ */
+export class StickerStore implements Stickers {
+  private readonly notes: StickerNotes;
+
+  constructor(
+    private readonly context: ChatContext,
+    private readonly dependencies: StickerDependencies,
+  ) {
+    this.notes = new StickerNotes(context.store, dependencies.views);
+  }
+
+  async add(caller: Caller, place: FilePlace): Promise<AddedSticker> {
+    return optimistically(async (): Promise<AddedSticker | undefined> => {
+      const collection = await this.current(caller.accountId);
+      const file = await this.dependencies.files.get(caller, place);
+      if (file.kind?.type !== 'sticker') throw new ChatError('FILE_KIND_INVALID');
+      const known = collection.files.find((one) => stickerIdOf(one) === stickerIdOf(file));
+      if (known) return { file: known, added: false };
+      if (collection.files.length >= maxStickers) throw new ChatError('STICKERS_TOO_MANY');
+      return (await this.append(collection, [file])) && { file, added: true };
+    });
+  }
+
+  async list({ accountId }: Caller): Promise<readonly FileInfo[]> {
+    return (await this.current(accountId)).files;
+  }
+
+  async remove({ accountId }: Caller, stickerId: string): Promise<void> {
+    await optimistically(async () => {
+      const collection = await this.current(accountId);
+      const file = collection.files.find((one) => stickerIdOf(one) === stickerId);
+      return file
+        ? this.commit(collection, [{ type: 'delete', key: keys.sticker(accountId, file.id) }])
+        : true;
+    });
+  }
+
+  /** For retention: takes over the stickers in a person's notes, and returns the notes that have to stay for now. */
+  async rescue(accountId: string): Promise<readonly number[]> {
+    const { store, logger } = this.context;
+    if (await hasSchema(store, firstSchemaWith.fileKinds)) {
+      // A full store must not stop retention.
+      await this.current(accountId).catch((err: unknown) => {
+        logger.warn({ err, accountId }, 'the stickers in the notes of a person could not be taken over yet');
+      });
+    }
+    const head = await readRecord(store, keys.stickerHead(accountId), records.stickerHead);
+    const seqs = await this.notes.candidates(accountId, head?.record.notesSeq ?? 0);
+    return (await this.notes.among(accountId, seqs)).map(({ seq }) => seq);
+  }
+
+  private async current(accountId: string): Promise<Collection> {
+    await requireSchema(this.context.store, firstSchemaWith.fileKinds);
+    for (;;) {
+      const result = await optimistically(async () => this.takeOver(await this.read(accountId)));
+      if (result !== true) return result;
+    }
+  }
+
+  /** One step. Returns the collection if nothing is left to do, and otherwise what `commit` returns. */
+  private async takeOver(collection: Collection): Promise<Collection | true | undefined> {
+    const { accountId, notesSeq } = collection;
+    const seqs = (await this.notes.candidates(accountId, notesSeq)).slice(0, notesPerCommit);
+    const notes = await this.notes.among(accountId, seqs);
+    if (notes.length === 0 && seqs.length < notesPerCommit) return collection;
+    const missing = new Map(notes.map(({ file }) => [stickerIdOf(file), file]));
+    for (const file of collection.files) missing.delete(stickerIdOf(file));
+    return this.append({ ...collection, notesSeq: Math.max(...seqs) }, [...missing.values()]);
+  }
+
+  private async read(accountId: string): Promise<Collection> {
+    const { store } = this.context;
+    const headKey = keys.stickerHead(accountId);
+    const { results } = await store.read([{ key: keys.profile(accountId) }, { key: headKey }]);
+    const [profile, head] = results.map(([entry]) => entry);
+    if (!profile) throw new ChatError('SESSION_ENDED');
+    const rows = head ? await readRange(store, keys.stickers(accountId)) : [];
+    const stickers = rows.map(({ value }) => records.sticker.decode(value)).sort((a, b) => b.order - a.order);
+    return {
+      accountId,
+      files: stickers.map(({ file }) => toFile(file)),
+      lastOrder: stickers[0]?.order ?? 0,
+      notesSeq: head ? records.stickerHead.decode(head.value).notesSeq : 0,
+      checks: [
+        { key: profile.key, revision: profile.revision },
+        { key: headKey, revision: head?.revision ?? null },
+      ],
+    };
+  }
+
+  private async append(collection: Collection, files: readonly FileInfo[]): Promise<true | undefined> {
+    const { accountId, lastOrder } = collection;
+    const attached = await this.dependencies.attachments.share(ownPicture(accountId), files);
+    const writes = attached.map((file, i): Write => ({
+      type: 'put',
+      key: keys.sticker(accountId, file[0]),
+      value: records.sticker.encode({ file, order: lastOrder + i + 1 }),
+    }));
+    return this.commit(collection, writes);
+  }
+
+  private async commit(
+    { accountId, notesSeq, checks }: Collection,
+    writes: readonly Write[],
+  ): Promise<true | undefined> {
+    const head: Write = {
+      type: 'put',
+      key: keys.stickerHead(accountId),
+      value: records.stickerHead.encode({ notesSeq }),
+    };
+    const reserve = writes.every(({ type }) => type === 'delete');
+    return applied(await this.context.store.commit({ reserve, checks, writes: [...writes, head] }));
+  }
+}
+
+function stickerIdOf({ kind }: FileInfo): string | undefined {
+  return kind?.type === 'sticker' ? kind.id : undefined;
+}

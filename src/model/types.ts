@@ -2,6 +2,7 @@
 
 import type { Content } from './content/content.js';
 import type { FileKind } from './content/file-kind.js';
+import type { Mention } from './markup/markup-node.js';
 import type { ThreadCounts } from './threads.js';
 
 /** Milliseconds since 1970-01-01 UTC. */
@@ -215,8 +216,7 @@ export type Member = {
   readonly role?: MemberRole;
 };
 
-/** A person whom a message mentions. With `everyone`, it mentions all members, and the other fields are empty. */
-export type Mention = { readonly accountId: string; readonly username: string; readonly everyone: boolean };
+export type { Mention };
 
 /** A change in a group, shown between its messages. */
 export type GroupEvent = {

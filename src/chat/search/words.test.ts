@@ -77,5 +77,7 @@ describe('words', () => {
 
 it('has:link finds all that is shown as a link', () => {
   const links = ['https://a.example', 'see www.only.example', 'ann@chat.example'];
-  expect([...links, 'awww.nice', 'www.', '@ann', 'icon@2x.png'].filter(hasLink)).toEqual(links);
+  expect(
+    [...links, 'awww.nice', 'www.', '@ann', 'icon@2x.png', '`https://a.example`'].filter(hasLink),
+  ).toEqual(links);
 });

@@ -71,8 +71,9 @@ class InlineReader {
       const text = source.take(to);
       parts.push({ kind: 'entity', text, value: entityValue(text) ?? text });
     } else if (name === 'InlineCode') parts.push(this.code(element));
-    else if (element.target && nesting.depth < maxDepth) this.link(parts, element, element.target, nesting);
-    else this.show(parts, to, asText);
+    else if (nesting.depth >= maxDepth) this.show(parts, to, asText);
+    else if (element.target) this.link(parts, element, element.target, nesting);
+    else this.enclosed(parts, element, { ...nesting, isInLink: true });
   }
 
   private emphasis(parts: MarkupNode[], element: Inline, nesting: Nesting): void {

@@ -36,6 +36,8 @@ const destination = new RegExp(
     String.raw`(?:[ \t\r\n]+("(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'|\((?:[^()\\]|\\[^])*\)))?\s*\)`,
   'iy',
 );
+/** A message has no anchors, so a link to one is only its label. */
+const anchor = /\(#[\p{L}\p{N}%._-]*\)/uy;
 const referenceLabel = /\[((?:[^[\]\\]|\\[^]){0,999})\]/y;
 
 /** The offsets of the elements count from the beginning of `text`. */
@@ -170,9 +172,10 @@ class InlineRules {
     // A link contains no link, and needs a label that can be seen.
     if (!isImage && (bracket.from < this.lastLink || !/[^\s\p{DI}]/u.test(this.text.slice(bracket.to, at))))
       return undefined;
-    const [target, to] = this.targetAfter(bracket, at + 1);
-    const index = target ? cx.findOpeningDelimiter(bracket) : null;
-    if (!target || index === null) return undefined;
+    const [toAnchor] = isImage ? [] : (matchAt(anchor, this.text, at + 1) ?? []);
+    const [target, to] = toAnchor ? [undefined, at + 1 + toAnchor.length] : this.targetAfter(bracket, at + 1);
+    const index = target || toAnchor ? cx.findOpeningDelimiter(bracket) : null;
+    if (index === null) return undefined;
     if (!isImage) this.lastLink = bracket.from;
     const parts = [
       cx.elt('LinkMark', bracket.from, bracket.to),
@@ -193,6 +196,6 @@ class InlineRules {
   }
 }
 
-function addLink(cx: InlineContext, element: Element, target: LinkTarget): number {
+function addLink(cx: InlineContext, element: Element, target: LinkTarget | undefined): number {
   return cx.addElement(Object.assign(element, { target }));
 }

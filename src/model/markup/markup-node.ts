@@ -1,4 +1,4 @@
-/** Somebody whom a message mentions. */
+/** A person whom a message mentions. With `everyone`, it mentions all members, and the other fields are empty. */
 export type Mention = { readonly accountId: string; readonly username: string; readonly everyone: boolean };
 
 /**

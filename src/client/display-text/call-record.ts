@@ -1,6 +1,7 @@
+// A released import path, for outside programs only.
+import { fallbackText, minutesAndSeconds } from '../../model/content/fallback.js';
+import { legacyContent } from '../../model/content/legacy.js';
 import type { Message } from '../types.js';
-
-// A call is an ordinary message with a fixed English text (docs/api/calls.md), which the page shows in the reader's language.
 
 export type CallRecord = {
   readonly isVideo: boolean;
@@ -9,22 +10,17 @@ export type CallRecord = {
   readonly duration?: string | undefined;
 };
 
-const form = /^(?:📞|📹) (?:(Missed|Declined) )?(video )?call(?: · (\d{1,5}:[0-5]\d))?$/iu;
-
 export function callText({ isVideo, outcome, duration }: CallRecord): string {
-  const words = [outcome, isVideo && 'video', 'call', duration && `· ${duration}`].filter(Boolean).join(' ');
-  return `${isVideo ? '📹' : '📞'} ${words.charAt(0).toUpperCase()}${words.slice(1)}`;
+  const text = fallbackText({ type: 'call', video: isVideo, ...(outcome && { outcome }) });
+  return duration ? `${text} · ${duration}` : text;
 }
 
 /** The call that a message stands for, if any. */
 export function callIn(
-  message: Pick<Message, 'text'> & Partial<Pick<Message, 'files' | 'forwardedFrom' | 'replyTo'>>,
+  message: Pick<Message, 'text'> & Partial<Pick<Message, 'files' | 'forwardedFrom' | 'replyTo' | 'content'>>,
 ): CallRecord | undefined {
-  const { text, files, forwardedFrom, replyTo } = message;
-  const found = form.exec(text);
-  if (!found || (files ?? forwardedFrom ?? replyTo) !== undefined) return undefined;
-  const [, word, video, duration] = found;
-  const outcome = word?.toLowerCase() as CallRecord['outcome'];
-  const call = { isVideo: video !== undefined, outcome, duration: outcome ? undefined : duration };
-  return callText(call) === text ? call : undefined;
+  const content = message.content ?? legacyContent(message);
+  if (content?.type !== 'call') return undefined;
+  const { video: isVideo, outcome, seconds = 0 } = content;
+  return outcome === 'completed' ? { isVideo, duration: minutesAndSeconds(seconds) } : { isVideo, outcome };
 }

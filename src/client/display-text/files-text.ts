@@ -1,20 +1,23 @@
+import { minutesAndSeconds } from '../../model/content/fallback.js';
+import type { FileKind } from '../../model/content/file-kind.js';
+import { moodNames, moods } from '../../model/content/moods.js';
+import type { NewFile } from '../files/file-client.js';
 import { fileSize } from '../files/file-name.js';
-import { moodNames, moodOf } from '../files/sticker-moods.js';
-import { isSticker } from '../files/sticker.js';
-import { voiceOf } from '../files/voice-message.js';
+import { waitingKind } from '../files/waiting-kind.js';
 import type { ExcerptPart, FileInfo, SearchHit } from '../types.js';
 
-/** A file that is not uploaded yet has only a name and a size. */
-type NamedFile = FileInfo | Pick<FileInfo, 'name' | 'size'>;
+/** A file that is not uploaded yet has only a name, a size and a kind. */
+type NamedFile = FileInfo | (Pick<FileInfo, 'name' | 'size'> & Pick<NewFile, 'kind'>);
 
 const english = { voiceMessage: 'Voice message', sticker: 'Sticker' };
 
 /** What people read in place of the name of a voice message or a sticker. Undefined for other files. */
 export function fileTitle(file: NamedFile, words = english): string | undefined {
-  if (!('type' in file)) return undefined;
-  const seconds = voiceOf(file)?.seconds;
-  if (seconds === undefined) return isSticker([file]) ? words.sticker : undefined;
-  return `${words.voiceMessage}, ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+  const kind = kindOf(file);
+  if (!kind) return undefined;
+  return kind.type === 'sticker'
+    ? words.sticker
+    : `${words.voiceMessage}, ${minutesAndSeconds(kind.seconds)}`;
 }
 
 /** The excerpt of a hit, or the title of its file if the excerpt is the name of a voice message or a sticker. */
@@ -31,7 +34,8 @@ export function filesText(files: readonly NamedFile[]): string {
   const textOf = (file: NamedFile): string => {
     const title = fileTitle(file);
     if (title === undefined) return `${file.name}, ${fileSize(file.size)}`;
-    const mood = moodOf(file.name);
+    const kind = kindOf(file);
+    const mood = moods.find((one) => kind?.type === 'sticker' && kind.mood === one);
     return mood ? `${title}: ${moodNames[mood]}` : title;
   };
   return files.map((file) => `[${textOf(file)}]`).join(' ');
@@ -46,4 +50,8 @@ export function textWithFiles(message: {
   const { text, files = [], withoutText } = message;
   if (files.length === 0) return text;
   return [...(withoutText || text === '' ? [] : [text]), filesText(files)].join('\n');
+}
+
+function kindOf(file: NamedFile): FileKind | undefined {
+  return 'clientFileId' in file ? waitingKind(file) : (file.kind ?? undefined);
 }

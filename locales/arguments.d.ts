@@ -282,6 +282,7 @@ export type MessageArguments = {
   'messages.deletedForYou': { count: number };
   'messages.folded': { count: number; name: string };
   'messages.foldedOfSeveral': { count: number };
+  'messages.link.leadsTo': { host: string };
   'messages.mentions': { count: number };
   'messages.reported': { count: number };
   'messages.forwarded': { count: number };

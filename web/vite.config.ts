@@ -16,6 +16,9 @@ const server = process.env.HOLDFAST_WEB ?? 'http://localhost:8080';
 /** The part of the typeface that every text needs. */
 const textFont = '/inter-latin-wght-normal-';
 
+/** The worker that colours code, and its grammars. */
+const syntaxFiles = 'assets/syntax-[name]-[hash].js';
+
 /** `Features.LightDark` of Lightning CSS. */
 const lightDark = 1 << 20;
 
@@ -43,11 +46,12 @@ function pageFiles(): Plugin {
     name: 'page-files',
     enforce: 'post',
     async generateBundle(_, bundle) {
-      // Few people need other scripts than Latin, or all emoji: these are fetched when there is something to show with them.
+      // Few people need other scripts than Latin, all emoji or every grammar: these are fetched on first use.
       const assets = Object.keys(bundle).filter(
         (name) =>
           name.startsWith('assets/') &&
           (!name.endsWith('.woff2') || name.includes(textFont)) &&
+          !name.startsWith('assets/syntax-') &&
           !name.includes('all-emoji'),
       );
       const scripts = ['/appearance.js', '/older-browsers.js'];
@@ -221,6 +225,10 @@ export default defineConfig({
   css: {
     postcss: { plugins: [themeFallbacks(path('src/ui/styles/tokens.css'))] },
     lightningcss: { exclude: lightDark },
+  },
+  worker: {
+    format: 'es',
+    rolldownOptions: { output: { entryFileNames: syntaxFiles, chunkFileNames: syntaxFiles } },
   },
   server: { proxy: { '^/holdfast\\.v1\\.': server, '/files/': server } },
   build: {

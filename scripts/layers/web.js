@@ -51,7 +51,7 @@ export const layers = {
   'web/src/session': [['drafts', 'storage'], ['.']],
   'web/src/sidebar': [['account-menu', 'banners', 'list'], ['.']],
   'web/src/ui': [
-    ['icons', 'input', 'styles', 'text', 'time'],
+    ['icons', 'input', 'styles', 'syntax', 'text', 'time'],
     ['controls', 'feedback'],
     ['layout', 'lazy'],
     ['menus'],

@@ -104,7 +104,7 @@ it('lets the page do nothing but what it is for', async () => {
     "form-action 'none'",
     "frame-ancestors 'none'",
     "require-trusted-types-for 'script'",
-    'trusted-types service-worker',
+    'trusted-types service-worker syntax-worker',
   ]);
   // Everything is in files of its own: nothing stands in the page that the policy would have to allow.
   const html = page.body.toString();

@@ -115,12 +115,12 @@ async function keepIfPossible(request: RequestInfo, response: Response): Promise
   }
 }
 
-/** Further fonts and lists of emoji are kept once the page has needed them. */
+/** Further fonts, grammars and lists of emoji are kept once the page has needed them. */
 async function kept(request: Request): Promise<Response> {
   const known = await found(request);
   if (known) return known;
   const response = await fetch(request);
-  const isExtra = /\/assets\/(.*\.woff2$|all-emoji)/.test(request.url);
+  const isExtra = /\/assets\/(.*\.woff2$|all-emoji|syntax-)/.test(request.url);
   if (isExtra && response.status === 200) await keepIfPossible(request, response.clone());
   return response;
 }

@@ -21,7 +21,7 @@ export function contentSecurityPolicy(webServers: readonly string[]): string {
     "form-action 'none'",
     "frame-ancestors 'none'",
     "require-trusted-types-for 'script'",
-    'trusted-types service-worker',
+    'trusted-types service-worker syntax-worker',
   ].join('; ');
 }
 

@@ -91,6 +91,6 @@ function linksIn(text: string): readonly string[] {
 }
 
 function addressesOf(part: Part): readonly string[] {
-  if ('parts' in part) return part.parts.flatMap(addressesOf);
-  return part.kind === 'link' && part.href.startsWith('http') ? [part.href] : [];
+  if ('href' in part) return part.href.startsWith('http') ? [part.href] : [];
+  return 'parts' in part ? part.parts.flatMap(addressesOf) : [];
 }

@@ -32,12 +32,14 @@ export function HorizontalScroller({ label, className, children }: HorizontalScr
     if (!current) return;
     const observer = new ResizeObserver(look);
     observer.observe(current);
+    for (const child of current.children) observer.observe(child);
     return () => observer.disconnect();
   }, []);
   return (
     <div
       ref={box}
       role="group"
+      data-wide
       aria-label={label}
       className={classes(left && styles.moreLeft, right && styles.moreRight, className)}
       tabIndex={left || right ? 0 : undefined}

@@ -26,6 +26,8 @@ function selectedIn(text: Element, range: Range): string {
   const selected = part.cloneContents();
   // Formatting signs are in the page but hidden. If all visible text is selected, copy them as well.
   if (without(selected, hidden) === without(all, hidden)) return without(all, tools);
+  // Within code, the hidden signs are the indentation of its list or quote.
+  if (part.commonAncestorContainer.parentElement?.closest('pre')) return without(selected, hidden);
   // If only a part of formatted words is selected, leave out their signs, because one of the two would be
   // missing.
   for (const words of selected.querySelectorAll('[data-marked]')) {

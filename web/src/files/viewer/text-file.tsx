@@ -1,5 +1,7 @@
 import { useCallback } from 'react';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
+import { ColouredCode } from '../../ui/syntax/coloured-code.js';
+import { useTokens } from '../../ui/syntax/use-tokens.js';
 import { placeOf } from '../transfer/file-source.js';
 import type { FileInMessage } from '../transfer/file-source.js';
 import { t } from '../../i18n/translate.js';
@@ -9,7 +11,7 @@ import { useFileClient } from '../transfer/use-file-client.js';
 /** Most bytes of a text that are shown. */
 const most = 300_000;
 
-/** The beginning of a text file, as plain text: nothing in it is run or formatted. */
+/** The beginning of a text file, with syntax colours by its ending. Nothing in it is run. */
 export function TextFile({ file: viewed }: { readonly file: FileInMessage }) {
   const calls = useFileClient();
   const { conversationId, seq, file } = viewed;
@@ -29,11 +31,12 @@ export function TextFile({ file: viewed }: { readonly file: FileInMessage }) {
     [calls, file, conversationId, seq],
   );
   const { value, problem } = useLoaded(load);
+  const tokens = useTokens(value ?? '', file.name);
   return (
     <div className={styles.sheet} aria-busy={value === undefined && problem === ''}>
       {problem !== '' && <p role="alert">{problem}</p>}
       <pre className={styles.text} tabIndex={0} dir="auto">
-        {value}
+        <ColouredCode text={value ?? ''} tokens={tokens} />
       </pre>
       {file.size > most && <p className={styles.note}>{t('files.onlyBeginning')}</p>}
     </div>

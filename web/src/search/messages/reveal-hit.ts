@@ -28,7 +28,16 @@ export function revealHit({ message, excerpt }: SearchHit): void {
       scrollToMatch(match, row);
       if (!('highlights' in CSS)) return;
       CSS.highlights.set(markName, new Highlight(match));
-      signal.addEventListener('abort', () => CSS.highlights.delete(markName));
+      // Syntax colours arrive later, and replace the marked text nodes.
+      const observer = new MutationObserver(() => {
+        const moved = bestMatch(row, foundPattern(excerpt));
+        if (moved) CSS.highlights.set(markName, new Highlight(moved));
+      });
+      observer.observe(row, { childList: true, subtree: true });
+      signal.addEventListener('abort', () => {
+        observer.disconnect();
+        CSS.highlights.delete(markName);
+      });
     });
   };
   addEventListener('messageshown', onShown, { signal });

@@ -21,6 +21,14 @@ export function CopyIcon(props: IconProps) {
   );
 }
 
+export function WrapIcon(props: IconProps) {
+  return (
+    <Icon {...props}>
+      <path d="M3 5h14M3 10h11.500a2.500 2.500 0 0 1 0 5H10m2-2-2 2 2 2M3 15h4" />
+    </Icon>
+  );
+}
+
 export function TrashIcon(props: IconProps) {
   return (
     <Icon {...props}>

@@ -9,8 +9,29 @@ import { accountPath } from './state-folder.js';
 
 const messageFields = { conversationId: z.string(), seq: z.number() };
 const baseSchema = z.object({ editTime: z.number().optional(), clientEditId: z.string().optional() });
+const contentSchema = z.discriminatedUnion('type', [
+  z.object({
+    type: z.literal('poll'),
+    question: z.string(),
+    single: z.boolean(),
+    options: z.array(z.object({ id: z.number().exactOptional(), text: z.string() })),
+  }),
+  z.object({
+    type: z.literal('call'),
+    video: z.boolean(),
+    outcome: z.enum(['completed', 'missed', 'declined']).exactOptional(),
+    seconds: z.number().exactOptional(),
+  }),
+]);
 const changeSchema = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('edit'), ...messageFields, text: z.string(), base: baseSchema.optional() }),
+  z.object({
+    kind: z.literal('edit'),
+    ...messageFields,
+    text: z.string(),
+    content: contentSchema.optional(),
+    base: baseSchema.optional(),
+  }),
+  z.object({ kind: z.literal('vote'), ...messageFields, optionId: z.number(), remove: z.boolean() }),
   z.object({ kind: z.literal('react'), ...messageFields, emoji: z.string(), remove: z.boolean() }),
   z.object({
     kind: z.literal('delete'),
@@ -44,6 +65,7 @@ const recordSchema = z.object({
   threadSeq: z.number().optional(),
   alsoToGroup: z.boolean().optional(),
   title: z.string().optional(),
+  content: contentSchema.optional(),
   forward: z.object({ conversationId: z.string(), seq: z.number() }).optional(),
   files: z
     .array(

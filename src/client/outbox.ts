@@ -1,3 +1,4 @@
+import { fallbackText } from '../model/content/fallback.js';
 import type { EditBase } from '../model/edit-base.js';
 import { Listeners } from './async/listeners.js';
 import { affects } from './outbox/outbox-change.js';
@@ -121,7 +122,8 @@ export class Outbox {
       readonly clientMessageId?: string | undefined;
     },
   ): Promise<OutboxEntry> {
-    const { target, text, knownSeq, clientMessageId, forward, files } = message;
+    const { target, content, knownSeq, clientMessageId, forward, files } = message;
+    const text = content ? fallbackText(content) : message.text;
     if (!forward && !(files?.length && text === '')) checkText(text);
     const { clock, random } = this.parts;
     const key = random.id();
@@ -140,13 +142,15 @@ export class Outbox {
   }
 
   /**
-   * Adds an edit, a deletion or a reaction, like `add`, and returns its key. `changes` has it at once. An empty text is left
+   * Adds an edit, a deletion, a reaction or a vote, like `add`, and returns its key. `changes` has it at once. An empty text is left
    * to the server, which accepts it for a message with files. `origin`: for numbers that may come from before a rewind.
    */
   async change(
-    change: MessageChange,
+    given: MessageChange,
     origin: Pick<OutboxRecord, 'generation' | 'referents'> = {},
   ): Promise<string> {
+    const change =
+      given.kind === 'edit' && given.content ? { ...given, text: fallbackText(given.content) } : given;
     if (change.kind === 'edit' && change.text !== '') checkText(change.text);
     const { clock, random } = this.parts;
     const key = random.id();

@@ -23,7 +23,8 @@ import type { OutboxExtras } from './outbox/outbox-storage.js';
 import { peopleInMessage } from './people.js';
 import type { People } from './people.js';
 import { groupNameOf, isSameName, isWith, personIn } from './rules/conversation-names.js';
-import { withMarks, withOwnReaction } from './rules/message-changes.js';
+import { withMarks, withOwnReaction, withOwnVote } from './rules/message-changes.js';
+import { optionIdOf, pollIn } from './rules/poll-changes.js';
 import { checkText } from './rules/text-validation.js';
 import type { ChatEvent, Message, OutboxTarget, Page, Target } from './types.js';
 
@@ -103,7 +104,7 @@ export class Timeline {
   private readonly name: string | undefined;
   /** Changes of `edit` and `react` that are under way. */
   private readonly direct = new Set<Unconfirmed>();
-  /** Keys of unconfirmed reactions that an event has reported. Later events are newer than their responses. */
+  /** Keys of unconfirmed reactions and votes that an event has reported. Later events are newer than their responses. */
   private readonly reported = new Set<string>();
   /** What `keep` has returned for a state of the window. */
   private kept:
@@ -401,9 +402,14 @@ export class Timeline {
       case 'messageMarked':
         if (event.conversationId !== this.id) return;
         for (const { key, change } of this.unconfirmed) {
-          if (change.kind !== 'react' || !affects(change, event)) continue;
+          if (!('remove' in change) || !affects(change, event)) continue;
+          const poll = pollIn(this.window.state.messages.find(({ seq }) => seq === event.seq));
           const own = event.reacted.find(
-            (one) => one.accountId === this.parts.accountId && one.emoji === change.emoji,
+            (one) =>
+              one.accountId === this.parts.accountId &&
+              (change.kind === 'vote'
+                ? optionIdOf(poll, one) === change.optionId
+                : one.emoji === change.emoji),
           );
           if (own?.removed === change.remove) this.reported.add(key);
         }
@@ -462,6 +468,7 @@ export class Timeline {
       this.window.change(change.seq, (shown) => {
         if (shown.deleted) return shown;
         if (change.kind === 'react') return withOwnReaction(shown, change.emoji, change.remove);
+        if (change.kind === 'vote') return withOwnVote(shown, change.optionId, change.remove);
         // An event may have brought this edit already, or a later one.
         return edited && (edited.editTime ?? 0) > (shown.editTime ?? 0) ? edited : shown;
       });

@@ -12,6 +12,7 @@ import type {
   Reaction,
   Typing,
 } from '../model/types.js';
+import type { ContentInput, PollTally } from '../model/content/content.js';
 import type { Rewind } from '../model/rewind.js';
 import type { Thread, ThreadNews } from '../model/threads.js';
 import type { CallSignal } from '../model/calls.js';
@@ -90,6 +91,8 @@ export type OutboxTarget =
 
 /** Optional properties of a message to send. */
 export type MessageExtras = {
+  /** A poll or a call, which replaces the text. Not with files or a forward. */
+  readonly content?: ContentInput | undefined;
   /** Number of the message to which this one replies, in the same conversation. */
   readonly replyTo?: number | undefined;
   /** In a group: does not notify the author of that message. */
@@ -142,6 +145,8 @@ export type ChatEvent =
       /** All current reactions. */
       readonly reactions: readonly Omit<Reaction, 'own'>[];
       readonly reacted: readonly Reacted[];
+      /** The current votes of a poll. Nodes of 0.3 report them only in `reactions`. */
+      readonly tallies?: readonly PollTally[];
     }
   | { readonly type: 'read'; readonly conversationId: string; readonly readSeq: number }
   /**

@@ -3,6 +3,7 @@ import type { WindowState } from '../conversations/message-window.js';
 import type { StreamPosition } from '../event-stream.js';
 import { threadKey } from '../rules/thread-key.js';
 import type { Message, Profile, Thread, Time } from '../types.js';
+import { parseCached } from './parse-cached.js';
 
 // What a device keeps of a session, so that it is there at once the next time, also without a server. Plain data.
 
@@ -118,8 +119,8 @@ export function cacheKey({ conversationId, threadSeq }: CachedTimeline): string 
 /** Undefined if there is nothing that can be used. */
 export function parseCache(texts: ReadonlyMap<string, string>): CachedChat | undefined {
   const text = texts.get(overviewName);
-  const overview = text === undefined ? undefined : (JSON.parse(text) as CachedOverview);
+  const overview = text === undefined ? undefined : (parseCached(text) as CachedOverview);
   if (overview?.format !== cacheFormat) return undefined;
   const timelines = overview.used.flatMap((id) => texts.get(id) ?? []);
-  return { overview, timelines: timelines.map((one) => JSON.parse(one) as CachedTimeline) };
+  return { overview, timelines: timelines.map((one) => parseCached(one) as CachedTimeline) };
 }

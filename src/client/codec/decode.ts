@@ -244,14 +244,16 @@ export function decodeEvent({ event }: api.SubscribeResponse): ChatEvent | undef
       return { type: 'messageChanged', message: changed, mentioned: mentioned.map(decodeMention) };
     }
     case 'messageMarked': {
-      const { conversationId, seq, pinned, reactions, reacted } = event.value;
+      const { conversationId, seq, pinned, reactions, reacted, tallies } = event.value;
       return {
         type: 'messageMarked',
         ...{ conversationId, seq: Number(seq), pinned },
         reactions: reactions.map(({ emoji, count }) => ({ emoji, count })),
-        reacted: reacted.map(({ emoji, accountId, username, removed }) => ({
+        reacted: reacted.map(({ emoji, accountId, username, removed, optionId }) => ({
           ...{ emoji, accountId, username, removed },
+          ...(optionId > 0 && { optionId }),
         })),
+        ...(tallies.length > 0 && { tallies: tallies.map(({ optionId, votes }) => ({ optionId, votes })) }),
       };
     }
     case 'read': {

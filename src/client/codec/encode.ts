@@ -4,6 +4,9 @@ import {
   MemberRole,
   NotificationLevel,
 } from '../../api/holdfast/v1/conversation_pb.js';
+import type { ContentInput } from '../../model/content/content.js';
+import { fallbackText } from '../../model/content/fallback.js';
+import { encodeContent } from '../../wire/content.js';
 import { histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
 import type {
   ConversationKind as Kind,
@@ -34,12 +37,18 @@ export function encodeExtras(extras: MessageExtras) {
     title = '',
   } = extras;
   return {
+    ...(extras.content && encodeWithFallback(extras.content)),
     fileIds: [...fileIds],
     title,
     ...(threadSeq !== undefined && { threadSeq: BigInt(threadSeq), alsoToGroup }),
     ...(replyTo !== undefined && { replyToSeq: BigInt(replyTo), replyQuietly: quietly }),
     ...(forward && { forwardConversationId: forward.conversationId, forwardSeq: BigInt(forward.seq) }),
   };
+}
+
+/** Nodes of 0.3 read only the text. */
+export function encodeWithFallback(content: ContentInput) {
+  return { text: fallbackText(content), content: encodeContent(content) };
 }
 
 export function encodePage({ pageSize = 0, pageToken = '' }: PageRequest) {

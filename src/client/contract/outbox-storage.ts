@@ -41,6 +41,24 @@ export function describeOutboxStorage(
         record('i', {
           change: { kind: 'edit', conversationId: 'c', seq: 1, text: 'x', base: { editTime: 5 } },
         }),
+        record('j1', { change: { kind: 'vote', conversationId: 'c', seq: 1, optionId: 3, remove: false } }),
+        record('j2', {
+          content: {
+            type: 'poll',
+            question: 'When?',
+            single: true,
+            options: [{ id: 2, text: 'Now' }, { text: 'Later' }],
+          },
+        }),
+        record('j3', {
+          change: {
+            kind: 'edit',
+            conversationId: 'c',
+            seq: 1,
+            text: 'x',
+            content: { type: 'call', video: true, outcome: 'completed', seconds: 5 },
+          },
+        }),
         record('j', { change: { kind: 'react', conversationId: 'c', seq: 1, emoji: '👍', remove: true } }),
         record('k', { change: { kind: 'delete', conversationId: 'c', seqs: [1, 2], forEveryone: true } }),
       ];

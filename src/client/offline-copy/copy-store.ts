@@ -1,3 +1,4 @@
+import { parseCached } from '../cache/parse-cached.js';
 import type { StreamPosition } from '../event-stream.js';
 import type { Time } from '../types.js';
 import type { ConversationCopy } from './conversation-copy.js';
@@ -52,5 +53,5 @@ export async function readCopy(store: CopyStore, id: string): Promise<Conversati
 
 async function readJson(store: CopyStore, name: string): Promise<unknown> {
   const text = await store.read(name);
-  return text === undefined ? undefined : JSON.parse(text);
+  return text === undefined ? undefined : parseCached(text);
 }

@@ -32,6 +32,7 @@ export class ClientSender implements OutboxSender {
     const options = { signal, patience: this.patience };
     if (change.kind === 'edit') return client.changes.edit({ ...change, clientEditId: id }, options);
     if (change.kind === 'react') await client.changes.react(change, options);
+    else if (change.kind === 'vote') await client.changes.vote(change, options);
     else {
       for (let from = 0; from < change.seqs.length; from += maxSeqs)
         await client.deleteMessages({ ...change, seqs: change.seqs.slice(from, from + maxSeqs) }, options);

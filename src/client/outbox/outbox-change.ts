@@ -1,6 +1,9 @@
+import type { ContentInput } from '../../model/content/content.js';
 import type { EditBase } from '../../model/edit-base.js';
-import { withOwnReaction } from '../rules/message-changes.js';
+import { withContent, withOwnReaction, withOwnVote } from '../rules/message-changes.js';
+import { pollIn, unconfirmedContent } from '../rules/poll-changes.js';
 import type { Message } from '../types.js';
+import { expectedContent } from './unsent-content.js';
 
 export type { EditBase };
 
@@ -10,9 +13,12 @@ export type MessageChange = { readonly conversationId: string } & (
       readonly kind: 'edit';
       readonly seq: number;
       readonly text: string;
+      /** The outbox replaces `text` with its fallback. */
+      readonly content?: ContentInput | undefined;
       readonly base?: EditBase | undefined;
     }
   | { readonly kind: 'react'; readonly seq: number; readonly emoji: string; readonly remove: boolean }
+  | { readonly kind: 'vote'; readonly seq: number; readonly optionId: number; readonly remove: boolean }
   | { readonly kind: 'delete'; readonly seqs: readonly number[]; readonly forEveryone: boolean }
 );
 
@@ -39,7 +45,12 @@ export function withChanges(
         if (change.kind === 'delete') return change.forEveryone ? message : [];
         if (message.deleted) return message;
         if (change.kind === 'react') return withOwnReaction(message, change.emoji, change.remove);
-        const { withoutText: _, ...rest } = message;
+        if (change.kind === 'vote') return withOwnVote(message, change.optionId, change.remove);
+        const input = expectedContent({ ...message, text: change.text, content: change.content });
+        const { withoutText: _, ...rest } = withContent(
+          message,
+          input && unconfirmedContent(input, pollIn(message)),
+        );
         return { ...rest, text: change.text, ...(change.text === '' && { withoutText: true as const }) };
       }),
     messages,

@@ -15,6 +15,7 @@ import type { OutboxHistory } from './outbox-history.js';
 import { OutboxOrder } from './outbox-order.js';
 import type { OutboxSender } from './outbox-sender.js';
 import type { OutboxRecord, OutboxStorage } from './outbox-storage.js';
+import { currentContent } from './unsent-content.js';
 
 export type OutboxDependencies = {
   readonly storage: OutboxStorage;
@@ -246,7 +247,9 @@ export class OutboxDelivery {
     const texts = [text, ...earlier.toReversed()];
     for (;;) {
       try {
-        const message = await sender.send({ ...request, text: texts[0] ?? text }, signal);
+        const attempt = { ...request, text: texts[0] ?? text };
+        if (!currentContent(attempt)) delete attempt.content;
+        const message = await sender.send(attempt, signal);
         const isOld = earlier.length > 0 && message.text !== text && !message.deleted;
         return isOld && !isEditedElsewhere(message, record)
           ? await sender.edit(message, text, signal)

@@ -1,6 +1,7 @@
 import type { OutboxTarget, Time } from '../types.js';
 import type { MessageChange } from './outbox-change.js';
 import type { OutboxExtras, OutboxRecord } from './outbox-storage.js';
+import { expectedContent } from './unsent-content.js';
 
 export type OutboxEntry = OutboxExtras & {
   /** Identifies the entry. Stays the same when the entry is edited. */
@@ -19,7 +20,7 @@ export type OutboxEntry = OutboxExtras & {
   readonly sentBytes?: number;
 };
 
-/** An edit, a deletion or a reaction in the outbox. The `key` of an edit is also its `clientEditId`. */
+/** An edit, a deletion, a reaction or a vote in the outbox. The `key` of an edit is also its `clientEditId`. */
 export type ChangeEntry = Pick<OutboxEntry, 'key' | 'addTime' | 'state' | 'problem'> & {
   readonly change: MessageChange;
   /** Its numbers come from before a rewind and are not checked yet, so it must not be shown on messages. */
@@ -56,10 +57,11 @@ export function newItem(record: OutboxRecord): OutboxItem {
 export function view({ record, state, problem, sentBytes }: OutboxItem): OutboxEntry {
   const { key, clientMessageId, target, text, addTime, tried, refusal } = record;
   const shown = refusal ? 'refused' : state === 'sending' ? 'sending' : 'waiting';
+  const content = expectedContent({ ...record, forwardedFrom: record.forward && '' });
   const problemNow = refusal ?? problem;
   return {
     ...{ key, clientMessageId, target, text, addTime, state: shown, problem: problemNow, tried },
-    ...extrasOf(record),
+    ...extrasOf({ ...record, content }),
     ...(sentBytes !== undefined && { sentBytes }),
   };
 }
@@ -76,7 +78,7 @@ export function changeRecord(change: MessageChange, key: string, order: number, 
 
 /** Those that there are. */
 export function extrasOf(extras: OutboxExtras): OutboxExtras {
-  const { replyTo, quietly, forward, files, threadSeq, alsoToGroup, title } = extras;
+  const { replyTo, quietly, forward, files, threadSeq, alsoToGroup, title, content } = extras;
   return {
     ...(replyTo !== undefined && { replyTo, quietly }),
     ...(forward && { forward }),
@@ -84,6 +86,7 @@ export function extrasOf(extras: OutboxExtras): OutboxExtras {
     ...(threadSeq !== undefined && { threadSeq }),
     ...(alsoToGroup && { alsoToGroup }),
     ...(title && { title }),
+    ...(content && { content }),
   };
 }
 

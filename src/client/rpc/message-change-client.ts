@@ -1,9 +1,14 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import type { ContentInput } from '../../model/content/content.js';
+import { voteEmoji } from '../../model/content/fallback.js';
 import type { EditBase } from '../../model/edit-base.js';
+import { ClientError } from '../client-error.js';
 import { decodeMember } from '../codec/decode-group.js';
 import { decodeTime } from '../codec/decode-time.js';
 import { decodeMessage } from '../codec/decode.js';
-import { encodePage } from '../codec/encode.js';
+import { encodePage, encodeWithFallback } from '../codec/encode.js';
+import { requiredField } from '../codec/required-field.js';
+import { pollIn } from '../rules/poll-changes.js';
 import type { Failover, RequestOptions } from '../transport/failover.js';
 import type { Member, Message, MessageVersion, Page, PageRequest } from '../types.js';
 
@@ -41,6 +46,8 @@ export class MessageChangeClient {
   async edit(
     request: MessageName & {
       readonly text: string;
+      /** Changes a poll or a call, and replaces `text`. Options keep their votes by their ids. */
+      readonly content?: ContentInput | undefined;
       readonly clientEditId?: string;
       readonly base?: EditBase | undefined;
     },
@@ -52,6 +59,7 @@ export class MessageChangeClient {
       seq: BigInt(seq),
       text,
       clientEditId,
+      ...(request.content && encodeWithFallback(request.content)),
       ...(base && { base: encodeBase(base) }),
     };
     const { message } = await this.#calls.repeat(
@@ -99,6 +107,53 @@ export class MessageChangeClient {
     return { items: reply.members.map(decodeMember), nextPageToken: reply.nextPageToken };
   }
 
+  /** Chooses an option of a poll, or takes that vote back with `remove`. A single choice replaces the earlier one. */
+  async vote(
+    request: MessageName & { readonly optionId: number; readonly remove?: boolean },
+    options: RequestOptions = {},
+  ): Promise<void> {
+    const { conversationId, seq, optionId, remove = false } = request;
+    const query = { conversationId, seq: BigInt(seq), optionId, remove };
+    try {
+      await this.#calls.repeat(({ messages }, call) => messages.vote(query, call), options);
+    } catch (error) {
+      const emoji = legacyVote(error, optionId);
+      // Nodes of 0.3 leave the single choice to their clients.
+      const [message] = remove ? [] : await this.get({ conversationId, seqs: [seq] }, options);
+      const poll = pollIn(message);
+      await this.react({ conversationId, seq, emoji, remove }, options);
+      for (const [at, other] of voteEmoji.entries()) {
+        if (poll?.single && poll.options[at]?.own && other !== emoji)
+          await this.react({ conversationId, seq, emoji: other, remove: true }, options);
+      }
+    }
+  }
+
+  /** The people who have chosen an option, earliest first. */
+  async listVoters(
+    request: MessageName & PageRequest & { readonly optionId: number },
+    options: RequestOptions = {},
+  ): Promise<Page<Member>> {
+    const { conversationId, seq, optionId } = request;
+    const query = { conversationId, seq: BigInt(seq), optionId, ...encodePage(request) };
+    try {
+      const reply = await this.#calls.repeat(
+        ({ messages }, call) => messages.listVoters(query, call),
+        options,
+      );
+      return { items: reply.members.map(decodeMember), nextPageToken: reply.nextPageToken };
+    } catch (error) {
+      return this.listReactions({ ...request, emoji: legacyVote(error, optionId) }, options);
+    }
+  }
+
+  /** Ends the voting for good, and returns the poll with its final counts. For its author and for moderators. */
+  async closePoll({ conversationId, seq }: MessageName, options: RequestOptions = {}): Promise<Message> {
+    const query = { conversationId, seq: BigInt(seq) };
+    const reply = await this.#calls.repeat(({ messages }, call) => messages.closePoll(query, call), options);
+    return decodeMessage(requiredField(reply.message));
+  }
+
   /** Pins a message, or unpins it with `remove`. */
   async pin(
     request: MessageName & { readonly remove?: boolean },
@@ -123,6 +178,19 @@ export class MessageChangeClient {
       pinnedBy: reply.pinnedBy[i] ?? '',
     }));
   }
+}
+
+/**
+ * The reaction for an option if a node of 0.3 has refused the method, since ids are positions while such a node runs.
+ * Throws any other error again.
+ */
+function legacyVote(error: unknown, optionId: number): string {
+  const emoji = voteEmoji[optionId - 1];
+  // UNIMPLEMENTED is not enough: a proxy's 404 causes it too.
+  const isOld =
+    error instanceof ClientError && ['METHOD_UNKNOWN', 'UPGRADE_UNFINISHED'].includes(error.reason);
+  if (!isOld || emoji === undefined) throw error;
+  return emoji;
 }
 
 function encodeBase({ clientEditId, editTime }: EditBase) {

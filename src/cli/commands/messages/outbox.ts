@@ -93,7 +93,9 @@ function changeJson({ key, addTime, state, problem, change }: ChangeEntry): Reco
       ? { seq: change.seq, text: change.text }
       : change.kind === 'react'
         ? { seq: change.seq, emoji: change.emoji, remove: change.remove }
-        : { seqs: change.seqs, for_everyone: change.forEveryone };
+        : change.kind === 'vote'
+          ? { seq: change.seq, option_id: change.optionId, remove: change.remove }
+          : { seqs: change.seqs, for_everyone: change.forEveryone };
   return {
     key,
     add_time: new Date(addTime).toISOString(),

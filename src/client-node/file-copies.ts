@@ -3,6 +3,7 @@ import { chmod, copyFile, open, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { systemRandom } from '../client/async/random.js';
 import type { PersistedBlobs, WaitingFile } from '../client/outbox/outbox-files.js';
+import { legacyKindOfName } from '../model/content/legacy.js';
 import { makeFolder } from '../platform/folder/make-folder.js';
 import { FileOnDisk } from './file-on-disk.js';
 import { isMissing, namesIn } from './private-file.js';
@@ -109,7 +110,8 @@ export class FileCopies implements PersistedBlobs<FileOnDisk> {
     try {
       await makeFolder(this.folder);
       await write(copy);
-      return { ...file, clientFileId, size: (await stat(copy)).size };
+      const ordinary = legacyKindOfName(file.name) && { kind: null };
+      return { ...file, ...ordinary, clientFileId, size: (await stat(copy)).size };
     } catch (cause) {
       await this.remove(clientFileId);
       throw unusableFile(shown, cause);

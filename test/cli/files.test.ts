@@ -3,6 +3,8 @@ import { mkdir, readFile, readdir, rm, truncate, writeFile } from 'node:fs/promi
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { FileOnDisk } from '../../src/client-node/file-on-disk.js';
+import { grpcFiles } from '../../src/client/files/grpc-file-transfer.js';
 import { objects, startPeople } from '../testkit/cli/cli-people.js';
 import type { Person } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
@@ -29,11 +31,22 @@ const read = async ({ run }: Person) => objects((await run(['--json', 'read', 'a
 it('lists and downloads a voice message without its waveform', async () => {
   const { ann, ben, folder, make } = await start();
   const sound = Buffer.concat([Buffer.from('OggS'), Buffer.alloc(60)]);
-  await ann.run(['send', 'ben', '--file', await make('Voice message 0m03s ▁█▃.ogg', sound)]);
+  const oldName = 'Voice message 0m03s ▁█▃.ogg';
+  const content = new FileOnDisk(await make(oldName, sound), sound.length);
+  const { id } = await grpcFiles(ann.client).upload({ name: oldName, clientFileId: 'v', content });
+  await ann.client.sendMessage({
+    target: { username: 'ben' },
+    text: '',
+    clientMessageId: 'v',
+    fileIds: [id],
+  });
   const name = 'Voice message 0m03s.ogg';
   expect((await ben.run(['files', 'ann'])).out).toContain(name);
   await ben.run(['download', 'ann', '1', name, '--to', folder]);
   expect(await readFile(join(folder, name))).toEqual(sound);
+  // An ordinary file keeps such a name.
+  await ann.run(['send', 'ben', '--file', content.path]);
+  expect((await ben.run(['files', 'ann'])).out).toContain(oldName);
 });
 
 it('sends files with and without a text, and saves them', async () => {

@@ -557,6 +557,13 @@ const rules: Record<string, Rule> = {
     may: members,
     request: (_, conversationId) => ({ conversationId }),
   },
+  'holdfast.v1.StickerService.AddSticker': {
+    // Only a reader learns that the file is no sticker.
+    may: { ...fileReaders, member: 'INVALID_ARGUMENT FILE_KIND_INVALID' },
+    request: fileIn,
+  },
+  'holdfast.v1.StickerService.ListStickers': { may: loggedIn },
+  'holdfast.v1.StickerService.RemoveSticker': { may: loggedIn, request: () => ({ stickerId: '00000001' }) },
   'holdfast.v1.ClusterService.GetStatus': { may: loggedIn },
   'holdfast.v1.ClusterService.Ping': { may: everybody },
   'holdfast.internal.v1.NodeService.GetNode': { may: nodes },

@@ -5,7 +5,17 @@ import {
   MemberRole,
   NotificationLevel,
 } from '../../src/api/holdfast/v1/conversation_pb.js';
-import { byId, byName, createFile, data, kinds, message, tomorrow, uploadFile } from './fixture.js';
+import {
+  byId,
+  byName,
+  createFile,
+  data,
+  kinds,
+  message,
+  tomorrow,
+  uploadFile,
+  uploadSticker,
+} from './fixture.js';
 import type { Fixture } from './fixture.js';
 import { reads, writes } from './row.js';
 import type { Row } from './row.js';
@@ -149,6 +159,12 @@ export const conversationRows: readonly Row[] = [
   reads('download', (f) => f.file),
   reads('createFileLink', (f) => f.file),
   reads('listFiles', (f) => f.group),
+  writes('addSticker', [3, 3], async (f) => uploadSticker(f.ann, '00000001')),
+  writes('removeSticker', [2, 2], async (f) => {
+    await f.ann.addSticker(await uploadSticker(f.ann, '00000002'));
+    return { stickerId: '00000002' };
+  }),
+  reads('listStickers'),
   reads('getLinkPreview', (f) => ({ ...f.group, url: 'https://pumps.example/' })),
   reads('getCallSettings'),
   reads('signalCall', (f) => ({ signal: { conversationId: f.ownDirect.conversationId, content: '{}' } })),

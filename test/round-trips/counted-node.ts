@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { createChat } from '../../src/chat/create-chat.js';
 import type { ChatOptions } from '../../src/chat/create-chat.js';
-import { noPictures } from '../../src/chat/files/pictures.js';
 import type { Email } from '../../src/chat/notifications/email/mail-service.js';
 import type { WriterOptions } from '../../src/chat/writer/forwarding/remote-writer.js';
 import { machineClock } from '../../src/server/clock/machine-clock.js';
@@ -12,6 +11,7 @@ import type { ServerContext } from '../../src/server/rpc/route.js';
 import type { BlobStore } from '../../src/storage/blobs/blob-store.js';
 import { BarrierStore } from '../../src/storage/kv/read-barrier.js';
 import type { Store } from '../../src/storage/kv/store.js';
+import { literalPictures } from '../testkit/domain/file-kinds.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { plainHasher, silentLogger } from '../testkit/domain/test-chat.js';
 import { CountingStore } from './counting-store.js';
@@ -50,7 +50,7 @@ export async function startNode(
     {
       ...externalServices(emails),
       writers,
-      files: { contents, pictures: noPictures, limits: { file: 1_000_000, person: 10_000_000 } },
+      files: { contents, pictures: literalPictures, limits: { file: 1_000_000, person: 10_000_000 } },
       search: { index: directIndex() },
       // Another node runs the cluster's jobs.
       retention: { isMyTurn: () => false },

@@ -51,6 +51,19 @@ export async function uploadFile(client: RouteClient): Promise<string> {
   return fileId;
 }
 
+export async function uploadSticker(client: RouteClient, id: string): Promise<{ place: { fileId: string } }> {
+  const picture = Buffer.from('image/png');
+  const kind = { type: { case: 'sticker', value: { id } } } as const;
+  const { file } = await client.createFile({
+    kind,
+    size: BigInt(picture.length),
+    clientFileId: randomUUID(),
+  });
+  const fileId = defined(file).id;
+  await client.upload({ fileId, data: picture });
+  return { place: { fileId } };
+}
+
 /**
  * A service in use. Ann owns it, and a group with Ben, Cat and a bot. She has direct conversations with Ben and Cat,
  * and blocks Eve. Dan has only an account.

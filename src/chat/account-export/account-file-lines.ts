@@ -118,7 +118,7 @@ export class FileLines {
       lines.push({ type: 'scheduled', conversation_id: conversationId, text, send_time: iso(sendTime) });
     }
     for (const { value } of await readRange(store, keys.stickers(accountId)))
-      lines.push({ type: 'sticker', file: fileFields(toFile(records.sticker.decode(value).file)) });
+      lines.push({ type: 'sticker', files: [fileFields(toFile(records.sticker.decode(value).file))] });
     const people = await blockedPeople(store, blocks);
     for (const { username, createTime } of people)
       lines.push({ type: 'block', username, time: iso(createTime) });

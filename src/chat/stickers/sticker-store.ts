@@ -6,6 +6,7 @@ import type { Caller, FileInfo } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { FilePlace, Files } from '../files/files.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { callerProfile, profileCheck } from '../people/account-lookup.js';
 import { toFile } from '../records/attached-file.js';
 import { records } from '../records/records.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
@@ -79,8 +80,9 @@ export class StickerStore implements Stickers {
   async rescue(accountId: string): Promise<readonly number[]> {
     const { store, logger } = this.context;
     if (await hasSchema(store, firstSchemaWith.fileKinds)) {
-      // A full store must not stop retention.
+      // Neither a full store nor a disabled account may stop retention.
       await this.current(accountId).catch((err: unknown) => {
+        if (err instanceof ChatError && err.reason === 'SESSION_ENDED') return;
         logger.warn({ err, accountId }, 'the stickers in the notes of a person could not be taken over yet');
       });
     }
@@ -111,20 +113,16 @@ export class StickerStore implements Stickers {
   private async read(accountId: string): Promise<Collection> {
     const { store } = this.context;
     const headKey = keys.stickerHead(accountId);
-    const { results } = await store.read([{ key: keys.profile(accountId) }, { key: headKey }]);
-    const [profile, head] = results.map(([entry]) => entry);
-    if (!profile) throw new ChatError('SESSION_ENDED');
+    const profile = await callerProfile(store, accountId);
+    const head = await readRecord(store, headKey, records.stickerHead);
     const rows = head ? await readRange(store, keys.stickers(accountId)) : [];
     const stickers = rows.map(({ value }) => records.sticker.decode(value)).sort((a, b) => b.order - a.order);
     return {
       accountId,
       files: stickers.map(({ file }) => toFile(file)),
       lastOrder: stickers[0]?.order ?? 0,
-      notesSeq: head ? records.stickerHead.decode(head.value).notesSeq : 0,
-      checks: [
-        { key: profile.key, revision: profile.revision },
-        { key: headKey, revision: head?.revision ?? null },
-      ],
+      notesSeq: head?.record.notesSeq ?? 0,
+      checks: [profileCheck(accountId, profile), { key: headKey, revision: head?.revision ?? null }],
     };
   }
 

@@ -220,8 +220,9 @@ export function eventJson(event: ChatEvent) {
       return { event: 'drafts_changed' };
     case 'savedChanged':
       return { event: 'saved_changed' };
-    case 'scheduledChanged':
     case 'stickersChanged':
+      return { event: 'stickers_changed' };
+    case 'scheduledChanged':
       return { event: 'scheduled_changed' };
     case 'call':
       return { event: 'call', conversation_id: event.conversationId, username: event.username };

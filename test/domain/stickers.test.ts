@@ -1,0 +1,158 @@
+import { randomBytes } from 'node:crypto';
+import { expect, it } from 'vitest';
+import type { Chat } from '../../src/chat/chat.js';
+import type { Caller, Message } from '../../src/chat/context/types.js';
+import { FileCollector } from '../../src/chat/files/file-collector.js';
+import { FileQuota } from '../../src/chat/files/file-quota.js';
+import { records } from '../../src/chat/records/records.js';
+import { maxStickers } from '../../src/chat/stickers/sticker-store.js';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { keys } from '../../src/chat/store-keys/keys.js';
+import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
+import { exportText, importText, openStore } from '../testkit/data/transfer.js';
+import { startWithKinds } from '../testkit/domain/file-kinds.js';
+import { bytesOf } from '../testkit/domain/files.js';
+import {
+  Subscriber,
+  login,
+  password,
+  plainHasher,
+  silentLogger,
+  startChat,
+} from '../testkit/domain/test-chat.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+import { setSchema } from '../testkit/store/set-schema.js';
+
+const idOf = (number: number) => String(number).padStart(8, '0');
+const notFound = { reason: 'FILE_NOT_FOUND' };
+
+async function start(options?: Parameters<typeof startWithKinds>[0]) {
+  const world = await startWithKinds(options);
+  const { chat, store, clock, files, ann, upload, send } = world;
+  const now = () => clock.now;
+  const context = {
+    store,
+    now,
+    elapsed: now,
+    hasher: plainHasher,
+    random: randomBytes,
+    logger: silentLogger,
+    alone: false,
+  };
+  const collector = new FileCollector(context, files.contents, new FileQuota(store, Infinity));
+  return {
+    ...world,
+    make: async (number: number) => (await upload(ann, '', { type: 'sticker', id: idOf(number) })).id,
+    /** Adds a sticker as the page of 0.3 does. */
+    note: async (number: number, text = '') =>
+      send(ann, 'ann', { text, fileIds: [(await upload(ann, `Sticker ${idOf(number)}.png`)).id] }),
+    isDeleted: async ({ conversationId, seq }: Message) =>
+      (await chat.changes.get(ann, { conversationId, seqs: [seq] }))[0]?.deleted,
+    collect: async () => {
+      await collector.collect();
+      clock.now += 7_200_000;
+      return collector.collect();
+    },
+  };
+}
+
+async function numbers(chat: Chat, caller: Caller) {
+  return (await chat.stickers.list(caller)).map(({ kind }) => kind?.type === 'sticker' && Number(kind.id));
+}
+
+it('keeps the sticker of a deleted message for whoever has added it, until it is removed', async () => {
+  const { chat, ann, ben, join, make, send, collect } = await start();
+  const cat = await join('cat');
+  const device = new Subscriber(chat, ben, { personal: true });
+  await device.caughtUp();
+  const fileId = await make(1);
+  const message = await send(ann, 'ben', { fileIds: [fileId] });
+  await expect(chat.stickers.add(cat, { fileId, message })).rejects.toMatchObject(notFound);
+  for (const added of [true, false])
+    expect(await chat.stickers.add(ben, { fileId, message })).toMatchObject({ added });
+  await device.until(({ body }) => body.type === 'stickersChanged');
+  const again = await send(ben, 'ann', { fileIds: [fileId] });
+  expect(again.files).toEqual(message.files);
+  for (const [sender, { conversationId, seq }] of [
+    [ann, message],
+    [ben, again],
+  ] as const)
+    await chat.messages.delete(sender, { conversationId, seqs: [seq], forEveryone: true });
+  expect(await collect()).toBe(0);
+  expect(String(await bytesOf((await chat.files.open(ben, { fileId })).read(0, 9)))).toBe('image/png');
+  await expect(chat.files.open(cat, { fileId })).rejects.toMatchObject(notFound);
+  await expect(send(cat, 'ann', { fileIds: [fileId] })).rejects.toMatchObject(notFound);
+  await chat.stickers.remove(ben, idOf(1));
+  await expect(chat.files.open(ben, { fileId })).rejects.toMatchObject(notFound);
+  expect(await collect()).toBe(1);
+});
+
+it('erases stickers with their account', async () => {
+  const { chat, store, ann, make, collect } = await start();
+  await chat.stickers.add(ann, { fileId: await make(1) });
+  await chat.accounts.delete(ann, { password });
+  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  expect(await collect()).toBe(1);
+});
+
+it('holds the limit when two nodes add at once, but drops no sticker of 0.3', async () => {
+  const store = new MemoryStore();
+  await raiseSchema(store);
+  const { chat, clock, files, ann, make, note } = await start({ store });
+  await chat.stickers.add(ann, { fileId: await make(1) });
+  for (let order = 2; order < maxStickers; order += 1) {
+    const file = [idOf(order), `Sticker ${idOf(order)}.png`, 'image/png', 9, 0, 0, 0] as const;
+    const [key, value] = [keys.sticker(ann.accountId, file[0]), records.sticker.encode({ file, order })];
+    await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
+  }
+  const other = await startChat({ store, clock, files });
+  const [one, two] = [await make(901), await make(902)];
+  const results = await Promise.allSettled([
+    chat.stickers.add(ann, { fileId: one }),
+    other.chat.stickers.add(ann, { fileId: two }),
+  ]);
+  expect(results.filter(({ status }) => status === 'rejected')).toMatchObject([
+    { reason: { reason: 'STICKERS_TOO_MANY' } },
+  ]);
+  await note(903);
+  expect(await numbers(chat, ann)).toHaveLength(maxStickers + 1);
+});
+
+it('lets retention delete a sticker among the notes only once it is taken over', async () => {
+  const store = new MemoryStore();
+  await setSchema(store, 5);
+  const { chat, ann, note, send, isDeleted } = await start({
+    store,
+    retention: { first: 1, interval: 5, maxMessages: 1 },
+  });
+  const [sticker, captioned] = [await note(1), await note(2, 'look')];
+  await send(ann, 'ann', { text: 'last' });
+  await expect.poll(async () => isDeleted(captioned)).toBe(true);
+  expect(await isDeleted(sticker)).toBe(false);
+  await expect(chat.stickers.list(ann)).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
+  await raiseSchema(store);
+  await expect.poll(async () => isDeleted(sticker)).toBe(true);
+  expect(await numbers(chat, ann)).toEqual([1]);
+});
+
+it('takes over each note once, also across an export and a backup', async () => {
+  const { store, folder } = await storeInFolder();
+  const { chat, ann, make, note, send } = await start({ store });
+  for (let i = 0; i < 27; i += 1) await note(i % 2);
+  const old = await exportText(store);
+  expect(old).toContain('"version":3');
+  await chat.stickers.remove(ann, idOf(0));
+  await note(2);
+  await chat.stickers.add(ann, { fileId: await make(3) });
+  await send(ann, 'ann', { fileIds: [await make(4)] });
+  const [fromOld, imported, restored] = [await openStore(), await openStore(), await openStore()];
+  await importText(fromOld, old);
+  await importText(imported, await exportText(store));
+  await restoreText(restored, await backupOf(folder));
+  for (const copy of [store, fromOld, imported, restored]) {
+    const node = await startChat({ store: copy });
+    expect(await numbers(node.chat, await login(node.chat, 'ann'))).toEqual(
+      copy === fromOld ? [1, 0] : [3, 2, 1],
+    );
+  }
+});

@@ -15,7 +15,7 @@ export const arrows = {
   server: ['adapters', 'api', 'chat', 'cluster', 'data', 'model', 'platform', 'storage', 'wire'],
   client: ['api', 'model', 'platform/text', 'wire'],
   'client-node': ['client', 'platform/folder', 'wire'],
-  terminal: ['client', 'client-node'],
+  terminal: ['client', 'client-node', 'model/content'],
   cli: [
     // The services of the operator's socket, which the client library does not offer.
     'api/holdfast/internal',
@@ -24,6 +24,7 @@ export const arrows = {
     'cluster/certs',
     'cluster/launcher',
     'data',
+    'model/content',
     'platform',
     'server',
     'terminal',

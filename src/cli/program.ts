@@ -1,3 +1,4 @@
+import { addPollCommands } from './commands/messages/poll.js';
 import { Command } from 'commander';
 import type { ParseOptionsResult } from 'commander';
 import { versionText } from '../client/display-text/version-text.js';
@@ -89,6 +90,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addChatCommand(program);
   addMessageCommands(program);
   addChangeCommands(program);
+  addPollCommands(program);
   addReadCommand(program);
   addSearchCommand(program);
   addFileCommands(program);

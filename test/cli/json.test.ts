@@ -60,6 +60,15 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('pin', ['ben', '1'], ['conversation_id', 'seq', 'pinned']);
   await walkHere('pin', ['ben'], [...message, 'reactions', 'pinned', 'pinned_by']);
   await walkHere('forward', ['ben', '1', 'cat'], [...message, 'forwarded_from']);
+  await walk('poll create', ['cat', 'Lunch?', 'Pizza', 'Soup'], [...message, 'content']);
+  await walkHere(
+    'poll vote',
+    ['cat', '2', 'Soup'],
+    ['conversation_id', 'seq', 'option_id', 'text', 'removed'],
+  );
+  await walkHere('poll show', ['cat', '2'], [...message, 'content']);
+  await walkHere('poll show', ['cat', '2', '--voters'], ['option_id', 'text', 'people']);
+  await walkHere('poll close', ['cat', '2'], [...message, 'content']);
   await walk(
     'conversations',
     [],

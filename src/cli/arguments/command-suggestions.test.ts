@@ -16,7 +16,7 @@ it.each([
   ['reply ben 1 hi', 'send --reply-to'],
   ['unpin ben 1', 'pin --remove'],
   ['unarchive ben', 'archive --remove'],
-  ['vote ben 1 2', 'react'],
+  ['vote ben 1 2', 'poll vote'],
   ['settings', 'account'],
   ['quiet off', 'quiet end'],
   ['quiet 2h', 'quiet now 2h'],
@@ -27,7 +27,7 @@ it.each([
   expect(() => requireKnownName(program, typed.split(' '))).toThrow(told);
 });
 
-it.each(['call', 'poll'])('says that a %s needs a browser', (typed) => {
+it.each(['call', 'calls'])('says that the command %s needs a browser', (typed) => {
   const told = expect.objectContaining({ hint: expect.stringContaining('a browser') as string }) as Error;
   expect(() => requireKnownName(program, [typed, 'ben'])).toThrow(told);
 });

@@ -58,7 +58,7 @@ const commonNames = new Map(
     details: 'group show',
     waiting: 'outbox',
     later: 'schedule',
-    vote: 'react',
+    vote: 'poll vote',
     unpin: 'pin --remove',
     'unpin-conversation': 'pin-conversation --remove',
     unarchive: 'archive --remove',
@@ -112,6 +112,8 @@ const commonNames = new Map(
     'group link': 'group invite',
     'group uninvite': 'group revoke',
     'account add': 'account create',
+    'poll new': 'poll create',
+    'poll results': 'poll show',
     'account new': 'account create',
     'account find': 'account list',
     'account search': 'account list',
@@ -122,12 +124,9 @@ const commonNames = new Map(
 );
 
 const callsHint = 'Calls need a browser: open the page of your server there.';
-const pollsHint = 'The form for polls needs a browser. To vote for the first option: react WHO NUMBER 1';
 
 /** What only the page can do. */
-const pageOnly = new Map(
-  Object.entries({ call: callsHint, calls: callsHint, poll: pollsHint, polls: pollsHint }),
-);
+const pageOnly = new Map(Object.entries({ call: callsHint, calls: callsHint }));
 
 /** Arguments before which the second word of a command is missing. */
 const shortCuts: readonly (readonly [first: string, argument: RegExp, command: string])[] = [
@@ -135,6 +134,7 @@ const shortCuts: readonly (readonly [first: string, argument: RegExp, command: s
   ['quiet', /^\d[\d:apm]*-\d/i, 'quiet hours'],
   ['thread', /^#/, 'thread list'],
   ['group', /^#/, 'group show'],
+  ['poll', /^#/, 'poll create'],
   ['bot', /^#/, 'bot list'],
 ];
 

@@ -1,3 +1,4 @@
+import { contentJson } from './content-json.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import type {
   Account,
@@ -123,6 +124,7 @@ export function messageJson(message: Message) {
     ...(message.mentions && { mentions: message.mentions.map(mentionJson) }),
     // In the events of watch, `event` has another meaning.
     ...(message.event && { group_event: groupEventJson(message.event) }),
+    ...(message.content && { content: contentJson(message.content) }),
     ...changesJson(message),
     ...threadFieldsJson(message),
     ...(message.files && { files: message.files.map(fileJson) }),
@@ -276,11 +278,15 @@ function markedJson(event: Extract<ChatEvent, { type: 'messageMarked' }>) {
     seq,
     pinned,
     reactions,
-    reacted: reacted.map(({ emoji, accountId, username, removed }) => ({
+    reacted: reacted.map(({ emoji, accountId, username, removed, optionId }) => ({
       emoji,
       account_id: accountId,
       username,
       removed,
+      ...(optionId !== undefined && { option_id: optionId }),
     })),
+    ...(event.tallies && {
+      tallies: event.tallies.map(({ optionId, votes }) => ({ option_id: optionId, votes })),
+    }),
   };
 }

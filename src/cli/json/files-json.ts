@@ -1,9 +1,19 @@
+import { fileKindJson } from './content-json.js';
 import type { WaitingFile } from '../../client/outbox/outbox-files.js';
 import type { FileInfo, SentFiles } from '../../client/types.js';
 import { iso } from './iso-time.js';
 
-export function fileJson({ id, name, type, size, width, height, hasPreview }: FileInfo) {
-  return { id, name, type, size, width, height, has_preview: hasPreview };
+export function fileJson({ id, name, type, size, width, height, hasPreview, kind }: FileInfo) {
+  return {
+    id,
+    name,
+    type,
+    size,
+    width,
+    height,
+    has_preview: hasPreview,
+    ...(kind && { kind: fileKindJson(kind) }),
+  };
 }
 
 export function waitingFileJson({ name, size }: WaitingFile) {

@@ -1,3 +1,6 @@
+import { plainReactions } from '../../client/rules/poll-changes.js';
+import { fallbackText } from '../../model/content/fallback.js';
+import { pollLines } from './poll-lines.js';
 import { callHint } from '../../client/display-text/call-hint.js';
 import { textWithFiles } from '../../client/display-text/files-text.js';
 import { groupEventText } from '../../client/display-text/group-event-text.js';
@@ -21,9 +24,16 @@ export function messageLine(message: Message, group?: string): string {
   const head = `${number}  ${localTime(message.createTime)}  ${place}`;
   if (message.event) return `${head}${printable(groupEventText(message, message.event))}`;
   const sender = message.senderDeleted ? '(deleted account)' : printable(message.sender);
-  const text = message.deleted ? '(deleted)' : printable(textWithFiles(message), true);
+  const text = message.deleted
+    ? '(deleted)'
+    : printable(textWithFiles({ ...message, text: textOf(message) }), true);
   const [first = '', ...rest] = text.split('\n');
   return [`${head}${sender}: ${first}`, ...rest.map((line) => `       ${line}`)].join('\n');
+}
+
+function textOf({ text, content }: Message): string {
+  if (content?.type === 'poll') return pollLines(content).join('\n');
+  return content ? fallbackText(content) : text;
 }
 
 /** Below a reported message: who has reported it, and why. */
@@ -43,7 +53,7 @@ export function lineBelow(
   message: Message,
   { changes, inThread = false }: { readonly changes: boolean; readonly inThread?: boolean },
 ): string | undefined {
-  const { replyTo, forwardedFrom, editTime, pinned, reactions = [], threadSeq, title } = message;
+  const { replyTo, forwardedFrom, editTime, pinned, threadSeq, title } = message;
   const thread = threadSeq === undefined || inThread ? [] : [`in thread ${threadSeq}`];
   const forwarded =
     forwardedFrom === undefined ? [] : [`forwarded from ${printable(forwardedFrom || '(deleted account)')}`];
@@ -57,7 +67,7 @@ export function lineBelow(
     ...forwarded,
     ...(editTime === undefined ? [] : [`edited ${localTime(editTime)}`]),
     ...(pinned ? ['pinned'] : []),
-    ...reactions.map(({ emoji, count }) => `${printable(emoji)} ${count}`),
+    ...plainReactions(message).map(({ emoji, count }) => `${printable(emoji)} ${count}`),
   ]);
 }
 

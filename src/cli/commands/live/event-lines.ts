@@ -36,7 +36,8 @@ export class EventLines {
         const place = `${seq} in ${this.nameOf(event.conversationId)}`;
         const given = reacted.filter(({ removed }) => !removed);
         const lines = given.map(
-          ({ emoji, username }) => `       ${printable(username)} reacted to ${place}: ${printable(emoji)}`,
+          ({ emoji, username, optionId }) =>
+            `       ${printable(username)} ${optionId === undefined ? 'reacted to' : 'voted in'} ${place}: ${printable(emoji)}`,
         );
         if (reacted.length === 0) lines.push(`       ${pinned ? 'pinned' : 'unpinned'}: ${place}`);
         return lines.length === 0 ? undefined : lines.join('\n');

@@ -4,15 +4,12 @@ import { readersText } from '../../../client/display-text/readers-text.js';
 import { ReadReceiptClient } from '../../../client/rpc/read-receipt-client.js';
 import { collect } from '../../arguments/pages.js';
 import { conversationOf, findTarget, shownName, whoHelp } from '../../arguments/target.js';
-import { wholeNumber } from '../../arguments/whole-number.js';
-import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { numberHelp, seqFrom } from '../../arguments/message-number.js';
 import { messageJson, readersJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, messageLine } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
-
-const numberHelp = 'the number of the message, as shown by read';
 
 /** Commands for messages that were sent already. */
 export function addChangeCommands(program: Command): void {
@@ -146,16 +143,8 @@ export function addChangeCommands(program: Command): void {
     );
 }
 
-/** A vote is a reaction with the keycap of its option, which few keyboards can type. */
+/** Few keyboards can type keycaps. On a poll, such a reaction is a vote. */
 function emojiFrom(typed: string): string {
   if (typed === '10') return '🔟';
   return /^[1-9]$/.test(typed) ? `${typed}\ufe0f\u20e3` : typed;
-}
-
-function seqFrom(number: string): number {
-  try {
-    return wholeNumber(number);
-  } catch {
-    throw new CliError(exitStatus.usage, `${number} is not a message number`);
-  }
 }

@@ -1,3 +1,4 @@
+import { pollState } from '../../../client/display-text/poll-state.js';
 import { InvalidArgumentError, Option } from 'commander';
 import type { Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
@@ -126,6 +127,10 @@ function hitRow({ message, excerpt }: SearchHit, name: string): readonly string[
     left -= part.text.length;
     return part.found && shown !== '' ? bright(shown, isBright) : shown;
   });
+  if (message.content?.type === 'poll') {
+    const votes = message.content.options.map((option) => option.votes);
+    text.push(` (${pollState(message.content)}${votes.some(Boolean) ? `; votes: ${votes.join(', ')}` : ''})`);
+  }
   return [name, String(message.seq), localTime(message.createTime), `${sender}: ${text.join('')}`];
 }
 

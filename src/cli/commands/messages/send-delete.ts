@@ -113,7 +113,7 @@ function append(path: string, previous: readonly string[] = []): readonly string
 }
 
 /** Checks in advance what a server would refuse only after the message is in the outbox. */
-function checkId(id: string | undefined, known: number | undefined): void {
+export function checkId(id: string | undefined, known: number | undefined): void {
   if (id === undefined && known !== undefined) throw new CliError(exitStatus.usage, '--known needs --id');
   if (id === undefined || clientIdPattern.test(id)) return;
   throw new CliError(exitStatus.usage, '--id is 1 to 64 visible ASCII characters, without spaces');

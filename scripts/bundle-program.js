@@ -8,7 +8,7 @@ import { prepareDescriptors } from './prepare-descriptors.js';
 
 /** Packages that become part of the program; all others are loaded from node_modules. */
 const joined =
-  /^(commander|zod|@lezer\/|intl-messageformat|@formatjs\/|@connectrpc\/|@bufbuild\/|@grpc\/grpc-js|@js-sdsl\/|prom-client|tdigest|bintrees|@opentelemetry\/|jsonc-parser|lru-cache|emojilib|emoji-datasource|gemoji|uqr|htmlparser2|domelementtype|domhandler|domutils|dom-serializer|entities|string-width|strip-ansi|ansi-regex|get-east-asian-width)/;
+  /^(commander|zod|@lezer\/|intl-messageformat|@formatjs\/|@connectrpc\/|@bufbuild\/|@grpc\/grpc-js|@js-sdsl\/|prom-client|tdigest|bintrees|@opentelemetry\/|jsonc-parser|lru-cache|emojilib|emoji-datasource|gemoji|uqr|htmlparser2|domelementtype|domhandler|domutils|dom-serializer|entities|lowlight|highlight\.js|devlop|string-width|strip-ansi|ansi-regex|get-east-asian-width)/;
 
 /** Only these can import() packages: bin/load-program.js loads all others. */
 const loadedByNode = ['ink.js', 'decoder.js', 'search-index.js'];

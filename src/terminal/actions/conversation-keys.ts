@@ -32,6 +32,7 @@ const textHints: readonly Hint[] = [
   ['^F', 'find here'],
   ['^N', 'find people'],
   ['^S', 'send later'],
+  ['Alt-P', 'poll'],
 ];
 
 /** What the conversation keys need of the workspace. */
@@ -185,6 +186,9 @@ export class ConversationKeys {
         return true;
       case 'ctrl+s':
         this.parts.completion.afterwards(() => this.workspace.panels.scheduled.showSendLater(open));
+        return true;
+      case 'alt+p':
+        this.parts.actions.polls.create(open);
         return true;
       case 'alt+g':
         open.alsoToGroup = open.thread !== undefined && !open.alsoToGroup;

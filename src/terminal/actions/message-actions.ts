@@ -1,3 +1,5 @@
+import { PollActions } from './poll-actions.js';
+import { TasksPanel, tasksOf } from '../panels/messages/tasks-panel.js';
 import type { ChatSession } from '../../client/chat-session.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
@@ -22,6 +24,7 @@ import { askAboutRefusal } from './refusal-question.js';
 
 /** The actions on the selected message. */
 export class MessageActions {
+  readonly polls: PollActions;
   private readonly changes: MessageChanges;
 
   constructor(
@@ -34,6 +37,7 @@ export class MessageActions {
       readonly say: (text: string, tone?: Look['tone']) => void;
     },
   ) {
+    this.polls = new PollActions(host, parts);
     this.changes = new MessageChanges(host, parts);
   }
 
@@ -47,7 +51,7 @@ export class MessageActions {
     const message = open?.timeline.getSnapshot().messages.find(({ seq }) => String(seq) === selected);
     const isOwn = message?.senderId === this.parts.session.saved.accountId;
     const except = new Set<MessageAction>();
-    if (!isOwn || message.forwardedFrom !== undefined) except.add('edit');
+    if (!message || !this.isAuthor(message) || message.content?.type === 'call') except.add('edit');
     // Moderators pin in a group.
     if (open?.group && !rightsIn(open.group).moderate) except.add('pin');
     if (message?.editTime === undefined) except.add('versions');
@@ -55,7 +59,9 @@ export class MessageActions {
     if (isOwn) except.add('report');
     if (!open?.group || open.thread) except.add('thread');
     if (!open?.group || !(isOwn || rightsIn(open.group).moderate)) except.add('move');
-    return messageHints('sent', except);
+    const hints = messageHints('sent', except);
+    if (message?.content?.type === 'poll' && !message.content.closed) return [['Enter', 'vote'], ...hints];
+    return message && this.mayTick(message) ? [['Enter', 'tick'], ...hints] : hints;
   }
 
   /** Returns true if the text gets the focus. */
@@ -74,8 +80,12 @@ export class MessageActions {
       return false;
     }
     if (message) {
+      const { content } = message;
       if (action === 'delete') this.askDelete(message, open.group);
       else if (action === 'use' && open.isFolded(message)) open.unfold(message);
+      else if (action === 'use' && content?.type === 'poll') this.polls.vote(open, message, content);
+      else if (action === 'use' && this.mayTick(message))
+        this.host.show(new TasksPanel(this.host, this.parts.session.outbox, open, message));
       else if (action === 'use') return true;
       else if (action === 'drop') this.parts.say('This message was sent: delete it with d.');
       else if ((action === 'thread' || action === 'move') && !open.group)
@@ -89,6 +99,9 @@ export class MessageActions {
       else if (action === 'move') this.parts.showMove(open, message);
       else if (action === 'report') this.askReport(message, open.group);
       else if (action === 'files') this.parts.files.showSave(message);
+      else if (action === 'edit' && content?.type === 'call') this.parts.say('A call cannot be edited.');
+      else if (action === 'edit' && content?.type === 'poll' && this.isAuthor(message))
+        this.polls.edit(message, content);
       else return this.changes.act(action, open, message);
       return false;
     }
@@ -96,6 +109,14 @@ export class MessageActions {
     if (action === 'edit' || action === 'use') return this.edit(entry, open);
     this.askDrop(entry);
     return false;
+  }
+
+  private isAuthor({ senderId, forwardedFrom }: Message): boolean {
+    return senderId === this.parts.session.saved.accountId && forwardedFrom === undefined;
+  }
+
+  private mayTick(message: Message): boolean {
+    return this.isAuthor(message) && tasksOf(message).length > 0;
   }
 
   private askDelete(message: Message, group: Group | undefined): void {
@@ -143,6 +164,11 @@ export class MessageActions {
   private edit(entry: OutboxEntry, open: OpenConversation): boolean {
     if (entry.tried && entry.state !== 'refused') {
       this.parts.say('It is being sent: too late to edit it.', 'bad');
+      return false;
+    }
+    if (entry.content?.type === 'poll') {
+      if (entry.state === 'refused') this.polls.create(open, entry);
+      else this.parts.say('Edit the poll once it is sent, or drop it with x.');
       return false;
     }
     if (open.editor.text !== '' && !open.draft.purpose) {

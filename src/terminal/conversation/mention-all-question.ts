@@ -8,9 +8,14 @@ import type { OpenConversation } from './open-conversation.js';
 const few = 10;
 
 /** Runs `send` at once, or after a question if what is written calls many people, or nobody knows yet how many. */
-export function askBeforeMentioningAll(host: PanelOpener, open: OpenConversation, send: () => void): void {
-  const { editor, group, mayBeGroup, title } = open;
-  const names = mentionedIn(editor.text);
+export function askBeforeMentioningAll(
+  host: PanelOpener,
+  open: OpenConversation,
+  send: () => void,
+  text = open.editor.text,
+): void {
+  const { group, mayBeGroup, title } = open;
+  const names = mentionedIn(text);
   const word = mentionOfAll(names);
   const isAll = word !== undefined;
   const isMany = group ? mentionedByAll(group) > few : mayBeGroup;

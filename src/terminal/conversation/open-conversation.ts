@@ -1,3 +1,4 @@
+import { codeColors } from '../render/code-colors.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import { printable } from '../../client/display-text/printable.js';
 import { isInConversation, threadName } from '../../client/display-text/thread-summary.js';
@@ -75,7 +76,9 @@ export class OpenConversation {
     const { model, redraw } = parts;
     const place = { begin: 'unread' } as const;
     this.timeline = thread ? model.openThread(thread, place) : model.open(target, place);
-    const ends = [this.timeline, model.blocked, model.threads].map((part) => part.subscribe(redraw));
+    const ends = [this.timeline, model.blocked, model.threads, codeColors].map((part) =>
+      part.subscribe(redraw),
+    );
     this.unsubscribe = () => ends.forEach((end) => end());
     this.shown = new ShownMessages(parts.account.accountId);
     this.readMark = new ReadReceipt(DirectReceipts.of(parts), parts.account.accountId, redraw);
@@ -196,7 +199,15 @@ export class OpenConversation {
     const selected = marked ? this.scroll.selected : undefined;
     const read = this.readMark.in(snapshot);
     const { words: found } = this.search;
-    const key = [columns, selected, this.fresh?.from, this.unfolded.size, read, ...found].join(' ');
+    const key = [
+      columns,
+      selected,
+      this.fresh?.from,
+      this.unfolded.size,
+      read,
+      codeColors.isLoaded,
+      ...found,
+    ].join(' ');
     const { people, blocked, threads } = this.parts.model;
     const of = [snapshot, people.getSnapshot(), blocked.getSnapshot(), threads.getSnapshot()];
     const kept = this.blocksKept;

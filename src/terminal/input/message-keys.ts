@@ -1,6 +1,6 @@
 import type { Hint } from './shortcut.js';
 
-/** What can be done to the chosen message. `use`: go on to the text, or unfold it. */
+/** What can be done to the chosen message. `use`: unfold it, vote, tick its tasks, or go on to the text. */
 export type MessageAction =
   | 'use'
   | 'reply'

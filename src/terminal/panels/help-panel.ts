@@ -38,6 +38,7 @@ export const helpLines: readonly Line[] = [
   ['↑ ↓', 'choose a message'],
   ['PgUp PgDn Home End', 'scroll; End: the newest message'],
   ['/', 'search them; n: the next older match, N: the next newer one'],
+  ['Enter', 'vote in a poll or close it; tick your own tasks'],
   ...messageHelp,
   ['r', 'mark the whole conversation as read'],
   'A thread',
@@ -49,6 +50,7 @@ export const helpLines: readonly Line[] = [
   ['Alt-Enter, Ctrl-J', 'a new line'],
   ['Ctrl-S', 'send later; without a text: scheduled messages'],
   ['Ctrl-P', 'send files, with what is written'],
+  ['Alt-P', 'create a poll'],
   ['Ctrl-T', 'look at the draft of another device, where there is one'],
   ['Tab after @, #', 'in a group: a member; a group. Again: the next one'],
   ['PgUp PgDn', 'scroll the messages; End at the end of a line: the newest'],
@@ -61,6 +63,8 @@ export const helpLines: readonly Line[] = [
   ['```', 'before and after lines of code'],
   ['>', 'and a space before a line: a quote'],
   ['-  1.', 'and a space before two or more lines: a list'],
+  ['- [ ]  ##', 'and a space before a line: a task, a heading'],
+  ['[label](address)', 'a link'],
   ['| a | b |', 'on two or more lines: a table'],
 ];
 

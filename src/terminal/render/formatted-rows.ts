@@ -1,8 +1,13 @@
-import type { MarkupNode } from '../../client/markup/markup-node.js';
+import { shownText } from '../../client/markup/markup-node.js';
+import { codeColors } from './code-colors.js';
+import type { Item, MarkupNode } from '../../client/markup/markup-node.js';
 import { tableRows } from './formatted-table.js';
-import { columnsOfRow } from './row.js';
+import { columnsOfRow, rule } from './row.js';
 import type { Look, Row, Span } from './row.js';
 import { spansOf, wrapSpans } from './styled-text.js';
+
+/** Deeper levels are not indented if that leaves fewer columns. */
+const minColumns = 8;
 
 /** A formatted text as rows of at most so many columns. `before` stands in front of its first line. */
 export function formattedRows(
@@ -34,19 +39,23 @@ function rowsAlone(piece: MarkupNode, columns: number, look: Look): readonly Row
     case 'block': {
       // The signs stay: they tell code from text without colours.
       const faint = { ...look, dim: true };
-      const code = wrapSpans(spansOf(piece.parts, look), columns);
-      return [[{ text: `\`\`\`${piece.language}`, ...faint }], ...code, [{ text: '```', ...faint }]];
+      const code = codeColors.spans(shownText(piece.parts), piece.language, look);
+      const lines = [[{ text: `\`\`\`${piece.language}`, ...faint }], code, [{ text: '```', ...faint }]];
+      return lines.flatMap((spans) => wrapSpans(spans, columns));
     }
+    case 'heading':
+      return wrapSpans(spansOf(piece.parts, { ...look, bold: true, underline: piece.level <= 2 }), columns);
+    case 'rule':
+      return [rule([], columns)];
     case 'quote':
-      return behind([{ text: '│ ', dim: true }], wrapSpans(spansOf(piece.parts, look), columns - 2), true);
+      return behind(
+        [{ text: '│ ', dim: true }],
+        columns,
+        (room) => formattedRows(piece.parts, room, look),
+        true,
+      );
     case 'list':
-      return piece.parts.flatMap(({ level, parts }) => {
-        const number = parts.find(({ kind }) => kind === 'number');
-        const sign = `${'  '.repeat(level)}${number && 'text' in number ? number.text : '•'} `;
-        const words = parts.filter(({ kind }) => kind !== 'number');
-        const room = Math.max(8, columns - sign.length);
-        return behind([{ text: sign, ...look }], wrapSpans(spansOf(words, look), room), false);
-      });
+      return piece.parts.flatMap((item) => itemRows(item, columns, look));
     case 'table':
       return tableRows(piece.parts, columns, look);
     default:
@@ -54,8 +63,24 @@ function rowsAlone(piece: MarkupNode, columns: number, look: Look): readonly Row
   }
 }
 
+function itemRows({ parts }: Item, columns: number, look: Look): readonly Row[] {
+  const signs = parts.filter(({ kind }) => kind === 'number' || kind === 'task');
+  const sign = signs.map((node) => shownText([node])).join(' ') || '•';
+  const content = parts.filter((node) => !signs.includes(node));
+  return behind([{ text: `${sign} `, ...look }], columns, (room) => formattedRows(content, room, look));
+}
+
 /** Rows behind a sign, which stands before each of them or before the first one only. */
-function behind(sign: Row, rows: readonly Row[], isRepeated: boolean): readonly Row[] {
-  const blank: Row = [{ text: ' '.repeat(columnsOfRow(sign)) }];
-  return rows.map((spans, i) => [...(i === 0 || isRepeated ? sign : blank), ...spans]);
+export function behind(
+  sign: Row,
+  columns: number,
+  rowsIn: (columns: number) => readonly Row[],
+  isRepeated = false,
+): readonly Row[] {
+  const width = columnsOfRow(sign);
+  if (columns - width < minColumns)
+    return [...(isRepeated ? [] : wrapSpans(sign, columns)), ...rowsIn(columns)];
+  const [first = [], ...others] = rowsIn(columns - width);
+  const indent: Row = isRepeated ? sign : [{ text: ' '.repeat(width) }];
+  return [[...sign, ...first], ...others.map((spans) => [...indent, ...spans])];
 }

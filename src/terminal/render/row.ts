@@ -10,8 +10,8 @@ export type Look = {
   readonly strike?: boolean | undefined;
   /** It matches a search. */
   readonly found?: boolean | undefined;
-  /** own: written by the person; bad: a failure; good: as it should be. */
-  readonly tone?: 'own' | 'bad' | 'good' | undefined;
+  /** own: written by the person; bad: a failure; good: as it should be. The others are for code. */
+  readonly tone?: 'own' | 'bad' | 'good' | 'keyword' | 'string' | 'value' | undefined;
 };
 
 export type Span = Look & {

@@ -1,4 +1,6 @@
-import type { MarkupNode } from '../../client/markup/markup-node.js';
+import { printable } from '../../client/display-text/printable.js';
+import { shownText } from '../../client/markup/markup-node.js';
+import type { LabelledLink, MarkupNode } from '../../client/markup/markup-node.js';
 import type { Look, Row, Span } from './row.js';
 import { cellsOf, wrapCells } from './text.js';
 
@@ -20,14 +22,31 @@ export function spansOf(pieces: readonly MarkupNode[], look: Look): readonly Spa
         return [{ text: piece.text, bold: true, inverse: true }];
       case 'link':
         return [{ text: piece.text, ...look, underline: true }];
+      case 'labelled':
+        return linkSpans(piece, look);
+      case 'entity':
+        return [{ text: printable(piece.value), ...look }];
       case 'text':
-      case 'number':
       case 'group':
         return [{ text: piece.text, ...look }];
       default:
         return [];
     }
   });
+}
+
+/** A terminal has no tooltips, so the address follows the label. */
+function linkSpans({ parts, href, misleading }: LabelledLink, look: Look): readonly Span[] {
+  const address = { text: printable(href), ...look, underline: true };
+  if (['', href].includes(shownText(parts).trim())) return [address];
+  const aside: Look = misleading ? { tone: 'bad', bold: true } : { dim: true };
+  const opening = misleading ? ' (warning: leads to ' : ' (';
+  return [
+    ...spansOf(parts, look),
+    { text: opening, ...aside },
+    { ...address, ...aside },
+    { text: ')', ...aside },
+  ];
 }
 
 /** As `wrap`, for text in several looks. */

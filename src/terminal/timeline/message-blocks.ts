@@ -1,3 +1,5 @@
+import { codeColors } from '../render/code-colors.js';
+import { pollRows } from './poll-rows.js';
 import { withNames } from '../../client/display-text/people-text.js';
 import type { NameOf } from '../../client/display-text/people-text.js';
 import { printable } from '../../client/display-text/printable.js';
@@ -15,7 +17,15 @@ import type { Row, Span } from '../render/row.js';
 import { highlightMatches } from '../render/search-highlights.js';
 import { columnsOf, wrap } from '../render/text.js';
 import { eventsText } from './event-text.js';
-import { fileRows, mentionsOfUser, rowsAfter, rowsBefore, summaryRows, titleRows } from './message-extras.js';
+import {
+  fileRows,
+  mentionsOfUser,
+  rowsAfter,
+  rowsBefore,
+  summaryRows,
+  textOf,
+  titleRows,
+} from './message-extras.js';
 
 export type BlockOptions = {
   readonly columns: number;
@@ -215,8 +225,7 @@ export class MessageBlocks {
     const tone = senderId === accountId ? ('own' as const) : undefined;
     const hidden = message.deleted ? '(deleted)' : isFolded ? '(blocked: Enter shows it)' : undefined;
     const writer = { text: name, bold: hidden === undefined || message.deleted, tone };
-    // Without a text, `text` repeats the names of the files, which have rows of their own.
-    const text = message.withoutText ? '' : message.text;
+    const text = textOf(message);
     const body = this.body(message, writer, hidden ?? text, hidden !== undefined, called);
     const width = Math.max(8, columns - indent);
     const answers = this.options.threadSeq ? [] : summaryRows(this.options.threadOf?.(message), width);
@@ -227,7 +236,8 @@ export class MessageBlocks {
     );
     const after = rowsAfter(message, width, { isRead: message.seq === this.options.read, waiting });
     const before = [...titleRows(message, width), ...rowsBefore(message, this.quoteOptions, width)];
-    const whole = text === '' ? joined(body, files, width) : [...body, ...files];
+    const poll = message.content?.type === 'poll' && !message.deleted ? pollRows(message.content, width) : [];
+    const whole = text === '' ? joined(body, files, width) : [...body, ...poll, ...files];
     // The name of the sender stands before the text.
     const content = highlightMatches(whole, this.options.found ?? [], name.length + 1);
     return [...rows, ...marked(time, [...before, ...content, ...after, ...answers], mark)];
@@ -274,7 +284,7 @@ export class MessageBlocks {
     called: readonly Mention[] = [],
   ): readonly Row[] {
     const columns = Math.max(8, this.options.columns - indent);
-    const key = `${columns}\0${name.text}\0${dim ? text : ''}`;
+    const key = `${columns}\0${codeColors.isLoaded}\0${name.text}\0${dim ? text : ''}`;
     const kept = bodies.get(owner);
     if (kept?.key === key) return kept.rows;
     const head = `${name.text}: `;

@@ -1,3 +1,5 @@
+import { plainReactions } from '../../client/rules/poll-changes.js';
+import { fallbackText } from '../../model/content/fallback.js';
 import type { Quote } from '../../client/conversations/quotes.js';
 import { callHint } from '../../client/display-text/call-hint.js';
 import { filesText } from '../../client/display-text/files-text.js';
@@ -21,6 +23,12 @@ type QuoteOptions = {
   /** Number of the open thread's first message, which its answers do not quote. */
   readonly root: number | undefined;
 };
+
+/** What follows the sender's name. Files and the options of a poll have rows of their own. */
+export function textOf({ text, withoutText, content }: Message): string {
+  if (content?.type === 'poll') return `📊 ${content.question}`;
+  return content ? fallbackText(content) : withoutText ? '' : text;
+}
 
 /** What stands above a text: what it replies to, or whose it was first. */
 export function rowsBefore(
@@ -64,7 +72,12 @@ export function fileRows(
   return wrap(printable(filesText(files)) + done, columns).map((line) => row(line));
 }
 
-const waitingNotes = { edit: 'edit waits', react: 'reaction waits', delete: 'deletion waits' };
+const waitingNotes = {
+  edit: 'edit waits',
+  react: 'reaction waits',
+  vote: 'vote waits',
+  delete: 'deletion waits',
+};
 
 /** What stands below a text: reactions, own ones underlined, and what was done to it. */
 export function rowsAfter(
@@ -72,7 +85,8 @@ export function rowsAfter(
   columns: number,
   { isRead, waiting = [] }: { readonly isRead: boolean; readonly waiting?: readonly MessageChange[] },
 ): readonly Row[] {
-  const { reactions = [], editTime, pinned, alsoToGroup } = message;
+  const reactions = plainReactions(message);
+  const { editTime, pinned, alsoToGroup } = message;
   const call = callHint(message);
   const notes = [
     ...(call === undefined ? [] : [call]),

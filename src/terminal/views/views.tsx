@@ -26,7 +26,14 @@ export type ViewDependencies = {
 };
 
 /** Colours of the terminal's own palette that are readable on light and on dark backgrounds. */
-const colors = { own: 'magenta', bad: 'red', good: 'green' };
+const colors = {
+  own: 'magenta',
+  bad: 'red',
+  good: 'green',
+  keyword: 'magenta',
+  string: 'green',
+  value: 'cyan',
+};
 
 /** The whole screen. */
 export function Root({ app, hasColors, placeCursor }: ViewDependencies): ReactNode {

@@ -15,6 +15,8 @@ export type FieldOptions = {
   readonly secret?: boolean;
   /** The text at the beginning. */
   readonly value?: string;
+  /** Enter in this field submits the form while the field is empty. */
+  readonly submitsIfEmpty?: boolean;
 };
 
 class Field {
@@ -96,7 +98,8 @@ export class Form {
       case 'enter':
       // Terminals send this for an Enter that was typed before the form was shown.
       case 'ctrl+j':
-        if (this.at < this.fields.length - 1) this.at += 1;
+        if (this.at < this.fields.length - 1 && !(field.options.submitsIfEmpty && field.editor.text === ''))
+          this.at += 1;
         else void this.submit();
         return true;
       case 'tab':

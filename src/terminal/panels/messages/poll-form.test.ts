@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { pollFrom } from './poll-form.js';
+
+const options = ['Pizza', 'Sushi', 'Soup'].map((text, at) => ({ id: at + 4, text }));
+const before = { type: 'poll', question: 'Lunch?', single: false, options } as const;
+
+it.each([
+  ['Sushi,Pizza,Soup', '5,4,6'],
+  [',Sushi,Hot soup,Salad', '5,6,0'],
+  ['Salad,Pizza,Soup', '0,4,6'],
+])('keeps votes with their options after an edit to %s', (texts, ids) => {
+  const edited = pollFrom(['Lunch?', '', ...texts.split(',')], before);
+  expect(edited.options.map(({ id }) => id).join()).toBe(ids);
+});
+
+it.each([
+  [' ,,a,b', 'question'],
+  ['q,maybe,a,b', 'Type y'],
+  ['q,,a,', 'at least 2'],
+  ['q,,a,a', 'the same'],
+])('refuses the fields %s', (values, problem) => {
+  expect(() => pollFrom(values.split(','), undefined)).toThrow(problem);
+});

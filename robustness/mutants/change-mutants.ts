@@ -24,7 +24,7 @@ export const changeMutants: readonly Mutant[] = [
     faults,
     edits: [
       {
-        file: 'chat/commits/messages/log-commit-builder.js',
+        file: 'chat/commits/messages/reaction-change.js',
         find: 'if ((before === undefined) !== remove) {',
         replace: 'if (!remove || before !== undefined) {',
       },

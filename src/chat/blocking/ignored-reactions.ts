@@ -2,6 +2,7 @@ import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import type { EventBody, Message } from '../context/types.js';
+import { keyOfEmoji, optionIdsOf, talliesOf, withReactions } from '../message-log/votes.js';
 import { readRange } from '../store-access/read-all.js';
 import { reactedRange } from '../store-keys/keys.js';
 import type { BlockCache } from './block-cache.js';
@@ -26,9 +27,9 @@ export class IgnoredReactions {
       messages.flatMap(({ seq, reactions }) => (reactions ? [seq] : [])),
     );
     if (ignored.size === 0) return [...messages];
-    return messages.map(({ reactions = [], ...message }) => {
-      const shown = subtract(message.seq, reactions, ignored);
-      return shown.length === 0 ? message : { ...message, reactions: shown };
+    return messages.map((message) => {
+      const { seq, reactions = [], content } = message;
+      return withReactions(message, subtract(seq, reactions, ignored, optionIdsOf(content)));
     });
   }
 
@@ -45,9 +46,12 @@ export class IgnoredReactions {
     const blocked = await this.blocks.by(accountId);
     if (blocked.size === 0) return body;
     const ignored = await this.count(accountId, conversationId, [seq]);
+    const optionIds = body.tallies?.map(({ optionId }) => optionId);
+    const shown = subtract(seq, reactions, ignored, optionIds);
     return {
       ...body,
-      reactions: subtract(seq, reactions, ignored),
+      reactions: shown,
+      ...(optionIds && { tallies: talliesOf(optionIds, shown) }),
       reacted: reacted.filter((one) => !blocked.has(one.accountId)),
     };
   }
@@ -76,9 +80,10 @@ function subtract<T extends Counted>(
   seq: number,
   reactions: readonly T[],
   ignored: ReadonlyMap<string, number>,
+  optionIds: readonly number[] | undefined,
 ): T[] {
   return reactions.flatMap((one) => {
-    const count = one.count - (ignored.get(`${seq} ${one.emoji}`) ?? 0);
+    const count = one.count - (ignored.get(`${seq} ${keyOfEmoji(one.emoji, optionIds)}`) ?? 0);
     return count > 0 ? [{ ...one, count }] : [];
   });
 }

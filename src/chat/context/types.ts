@@ -1,5 +1,6 @@
 import type { BotScope } from '../../model/bots.js';
 import type { CallSignal } from '../../model/calls.js';
+import type { PollTally } from '../../model/content/content.js';
 import type { Thread, ThreadNews } from '../../model/threads.js';
 import type {
   Conversation,
@@ -115,6 +116,8 @@ export type EventBody =
       readonly reactions: readonly Omit<Reaction, 'own'>[];
       /** The reactions that were added or removed. */
       readonly reacted: readonly Reacted[];
+      /** Of a poll. */
+      readonly tallies?: readonly PollTally[];
     }
   /** `news`: undefined if the subscriber does not follow the thread, and only its answers have changed. */
   | { readonly type: 'threadChanged'; readonly thread: Thread; readonly news: ThreadNews | undefined }

@@ -37,6 +37,25 @@ export const changeReasons = {
     'FAILED_PRECONDITION',
     'A message can have at most 50 different emoji: choose one that it already has.',
   ],
+  CONTENT_INVALID: [
+    'INVALID_ARGUMENT',
+    'Send a poll or a call without files or a forward, and give a call less than 100,000 minutes.',
+  ],
+  POLL_INVALID: [
+    'INVALID_ARGUMENT',
+    'Give a poll a question and 2 to 10 options, each in one line, and use no option id twice.',
+  ],
+  NOT_A_POLL: ['FAILED_PRECONDITION', 'This message is not a poll: check its number.'],
+  POLL_OPTION_NOT_FOUND: ['NOT_FOUND', 'The poll has no such option: choose one of its current options.'],
+  POLL_CLOSED: [
+    'FAILED_PRECONDITION',
+    'This poll is closed, so its votes and options cannot be changed any more.',
+  ],
+  POLL_HAS_VOTES: [
+    'FAILED_PRECONDITION',
+    'People have voted, so this poll cannot become a single choice or an ordinary message: send a new one.',
+  ],
+  POLL_NOT_YOURS: ['PERMISSION_DENIED', 'Only its author or a moderator can close a poll: ask one of them.'],
   PINS_TOO_MANY: [
     'FAILED_PRECONDITION',
     'A conversation can have at most 100 pinned messages: unpin another one first.',

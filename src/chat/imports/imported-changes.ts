@@ -5,8 +5,9 @@ import { maxTextBytes } from '../../model/limits.js';
 import type { Put } from '../../storage/kv/store.js';
 import type { Attachments } from '../attachments/attachments.js';
 import { encodeGroupHead, readGroup, readMembers } from '../commits/groups/group-state.js';
-import { maxEdits, maxEmojis } from '../commits/messages/log-commit-builder.js';
+import { maxEdits } from '../commits/messages/log-commit-builder.js';
 import { MessageCommitBuilder } from '../commits/messages/message-commit-builder.js';
+import { maxEmojis } from '../commits/messages/reaction-change.js';
 import { nothingReferenced } from '../commits/messages/referenced-messages.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
@@ -14,6 +15,7 @@ import { ChatError } from '../errors/chat-error.js';
 import { encodeHead } from '../membership/direct-heads.js';
 import { readDirect } from '../membership/direct-records.js';
 import { readMessages } from '../message-log/message-log.js';
+import { isVoteKey } from '../message-log/votes.js';
 import { foldUsername } from '../people/username.js';
 import { fileWrites } from '../records/attached-file.js';
 import { isImported } from '../records/imported-id.js';
@@ -94,9 +96,10 @@ export class ImportedChanges {
     const outcome = { added: 0, there: 0, edited: false };
     const { text: old, editTime: lastEdit, createTime } = message.record;
     if (old === null) return { draft, outcome };
-    const { emojis, counts: stood, versions } = draft.annotation(seq);
+    const { emojis, counts: stood, versions, optionIds } = draft.annotation(seq);
     const counts = new Map(emojis.map((emoji, i) => [emoji, stood[i] ?? 0]));
     for (const [i, { emoji, accountId, number }] of wanted.entries()) {
+      if (message.record.content?.type === 'poll' && isVoteKey(emoji)) continue;
       if (reacted[i]?.[0]) outcome.there += 1;
       else if (counts.has(emoji) || counts.size < maxEmojis) {
         const order = (counts.get(emoji) ?? 0) + 1;
@@ -114,6 +117,8 @@ export class ImportedChanges {
     ].join('\n');
     outcome.edited =
       text !== '' &&
+      // Another text would move the votes that people have given here.
+      !optionIds &&
       editTime > lastEdit &&
       time > lastEdit &&
       whole !== old &&

@@ -6,6 +6,7 @@ import type { AnnotationRecord } from '../records/change-records.js';
 import { records } from '../records/records.js';
 import { readRange } from '../store-access/read-all.js';
 import { reactedRange, annotationRange } from '../store-keys/keys.js';
+import { emojiOfKey, keyOfEmoji, withReactions } from './votes.js';
 
 /** The annotations of some messages, as one reader sees them. */
 export type Annotations = {
@@ -39,7 +40,7 @@ export async function decodeAnnotations(
   return toAnnotations(annotations, [...reacted, ...more]);
 }
 
-/** Adds reactions and pins to a message. */
+/** Adds reactions, votes and pins to a message. */
 export function withAnnotation(
   message: Message,
   annotation: AnnotationRecord | undefined,
@@ -50,17 +51,23 @@ export function withAnnotation(
   const reactions = reactionsOf(annotation).map(({ emoji, count }): Reaction => ({
     emoji,
     count,
-    own: own.has(`${message.seq} ${emoji}`),
+    own: own.has(`${message.seq} ${keyOfEmoji(emoji, annotation.optionIds)}`),
   }));
   return {
-    ...message,
-    ...(reactions.length > 0 && { reactions }),
+    ...withReactions(message, reactions),
     ...(annotation.pinned && { pinned: true as const }),
   };
 }
 
-export function reactionsOf({ emojis, counts }: AnnotationRecord): readonly Omit<Reaction, 'own'>[] {
-  return emojis.map((emoji, i) => ({ emoji, count: counts[i] ?? 0 }));
+export function reactionsOf({
+  emojis,
+  counts,
+  optionIds,
+}: AnnotationRecord): readonly Omit<Reaction, 'own'>[] {
+  return emojis.flatMap((key, i) => {
+    const emoji = emojiOfKey(key, optionIds);
+    return emoji === undefined ? [] : [{ emoji, count: counts[i] ?? 0 }];
+  });
 }
 
 export function toAnnotations(annotations: readonly Entry[], own: readonly Entry[]): Annotations {

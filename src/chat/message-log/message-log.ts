@@ -15,6 +15,7 @@ export const plainMessage = {
   thread: 0,
   alsoToGroup: false,
   title: '',
+  content: undefined,
 } as const;
 
 /** A message with its record and revisions. */
@@ -76,9 +77,7 @@ export function putMessage(id: string, seq: number, record: MessageRecord): Put 
   const { replyTo, forwardedFrom, editTime, files } = record;
   const isPlain = replyTo === 0 && forwardedFrom === null && editTime === 0 && files.length === 0;
   // Use the oldest version that can hold the message, because older programs may read it.
-  const value = records.message.encode(
-    record,
-    record.thread > 0 || record.title !== '' ? 4 : isPlain ? (isGroupId(id) ? 2 : 1) : 3,
-  );
+  const untyped = record.thread > 0 || record.title !== '' ? 4 : isPlain ? (isGroupId(id) ? 2 : 1) : 3;
+  const value = records.message.encode(record, record.content ? 5 : untyped);
   return { type: 'put', key: keys.message(id, seq), value };
 }

@@ -2,6 +2,7 @@ import type { GroupEvent, Member, MemberRole, Mention, Message } from '../contex
 import { toFile } from '../records/attached-file.js';
 import type { MessageRecord } from '../records/records.js';
 import type { MemberLookup } from './member-lookup.js';
+import { contentIn, toContent } from './message-content.js';
 
 export function toMessage(
   conversationId: string,
@@ -27,7 +28,8 @@ export function toMessage(
   if (text === null) return thread > 0 ? { ...shown, threadSeq: thread } : shown;
   if (event !== '') return { ...shown, text: '', event: toEvent(event, text, message.subjects.map(people)) };
   const isPlain = mentions.length === 0 && replyTo === 0 && forwardedFrom === null && editTime === 0;
-  if (isPlain && files.length === 0 && thread === 0 && title === '') return shown;
+  const content = contentIn(message);
+  if (isPlain && !content && files.length === 0 && thread === 0 && title === '') return shown;
   return {
     ...shown,
     ...(mentions.length > 0 && { mentions: mentions.map((one) => toMention(one, people)) }),
@@ -38,6 +40,7 @@ export function toMessage(
     ...(title !== '' && { title }),
     ...(forwardedFrom !== null && { forwardedFrom }),
     ...(editTime > 0 && { editTime }),
+    ...(content && { content: toContent(content) }),
     ...(files.length > 0 && { files: files.map(toFile) }),
     // For clients that can't show files.
     ...(text === '' && { text: files.map(([, name]) => name).join(', '), withoutText: true as const }),

@@ -4,6 +4,14 @@ import type { EventBody } from '../context/types.js';
 import { reactionsOf, withAnnotation } from '../message-log/annotations.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
 import { toMention, toMessage } from '../message-log/to-message.js';
+import {
+  emojiOfKey,
+  keyOfEmoji,
+  optionIdsOf,
+  talliesOf,
+  voteKey,
+  withReactions,
+} from '../message-log/votes.js';
 import type { AnnotationRecord } from '../records/change-records.js';
 import { records } from '../records/records.js';
 import type { HeadRecord, MessageRecord } from '../records/records.js';
@@ -100,20 +108,25 @@ export function updateBody(update: MessageUpdate, people: MemberLookup): EventBo
       mentioned: mentioned.map((number) => toMention(number, people)),
     };
   }
+  const reactions = annotation ? reactionsOf(annotation) : [];
+  const { optionIds = [], pinned = false } = annotation ?? {};
   return {
     type: 'messageMarked',
-    ...{
-      conversationId,
-      seq,
-      pinned: annotation?.pinned ?? false,
-      reactions: annotation ? reactionsOf(annotation) : [],
-    },
-    reacted: reacted.map(({ emoji, accountId, number }) => ({
-      emoji,
-      accountId,
-      username: number === undefined ? '' : people(number).username,
-      removed: number === undefined,
-    })),
+    conversationId,
+    seq,
+    pinned,
+    reactions,
+    ...(optionIds.length > 0 && { tallies: talliesOf(optionIds, reactions) }),
+    reacted: reacted.map(({ emoji: key, accountId, number }) => {
+      const optionId = optionIds.find((id) => voteKey(id) === key);
+      return {
+        emoji: emojiOfKey(key, optionIds) ?? key,
+        accountId,
+        username: number === undefined ? '' : people(number).username,
+        removed: number === undefined,
+        ...(optionId !== undefined && { optionId }),
+      };
+    }),
   };
 }
 
@@ -136,6 +149,10 @@ export async function readReactors(
 export function withOwn(body: EventBody, emojis: ReadonlySet<string> | undefined): EventBody {
   if (!emojis || body.type !== 'messageChanged') return body;
   const { message } = body;
-  const reactions = message.reactions?.map((one) => ({ ...one, own: emojis.has(one.emoji) }));
-  return reactions ? { ...body, message: { ...message, reactions } } : body;
+  const optionIds = optionIdsOf(message.content);
+  const reactions = message.reactions?.map((one) => ({
+    ...one,
+    own: emojis.has(keyOfEmoji(one.emoji, optionIds)),
+  }));
+  return reactions ? { ...body, message: withReactions(message, reactions) } : body;
 }

@@ -8,6 +8,7 @@ import { withAnnotation, toAnnotations } from '../message-log/annotations.js';
 import { decodeMessage } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
+import { withReactions } from '../message-log/votes.js';
 import { isReadable } from '../records/readable-ranges.js';
 import { keys, reactedRange } from '../store-keys/keys.js';
 
@@ -15,9 +16,10 @@ import { keys, reactedRange } from '../store-keys/keys.js';
 const together = 100;
 
 /** Without the reactions of the other person, whom the reader blocks. */
-function withOwnReactions({ reactions = [], ...message }: Message): Message {
+function withOwnReactions(message: Message): Message {
+  const { reactions = [] } = message;
   const own = reactions.flatMap((one) => (one.own ? [{ ...one, count: 1 }] : []));
-  return own.length === 0 ? message : { ...message, reactions: own };
+  return withReactions(message, own);
 }
 
 /** Builds the `Message`s that clients see. */

@@ -1,3 +1,4 @@
+import { fallbackText } from '../../model/content/fallback.js';
 import { parseEmoji } from '../../model/emoji.js';
 import { clientIdPattern } from '../../model/limits.js';
 import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
@@ -18,16 +19,20 @@ import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { Accesses } from '../membership/access.js';
 import { isLogged, readLog } from '../message-log/change-log.js';
+import { checkContent, pollIn } from '../message-log/message-content.js';
 import { checkText } from '../message-log/message-text.js';
+import { emojiOfKey, isVoteKey, keyOfEmoji, optionIdsOf, voteKey } from '../message-log/votes.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { Paging } from '../paging/paging.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames, Writer } from '../people/usernames.js';
 import { isReadable } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
-import { requireSchema } from '../store-access/schema.js';
+import type { MessageRecord } from '../records/records.js';
+import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
 import { keys, reactorRange } from '../store-keys/keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
+import type { EditOperation } from '../writer/forwarding/operation.js';
 import type { MentionResolver } from './mention-resolver.js';
 import type { MessageChanges, ListedChanges, PinnedMessage } from './message-changes.js';
 
@@ -48,16 +53,38 @@ export class MessageChangeStore implements MessageChanges {
 
   async edit(caller: Caller, request: Parameters<MessageChanges['edit']>[1]): Promise<Message> {
     assertNotSilenced(caller);
-    const { conversationId: id, seq, text, clientEditId, base } = request;
+    const { conversationId: id, seq, content, clientEditId, base } = request;
+    if (content) checkContent(content);
+    const text = content ? fallbackText(content) : request.text;
     // The files of a message never change, so they can be looked at before the commit.
     if (text !== '' || !(await this.hasFiles(caller, id, seq))) checkText(text);
     const ids = [clientEditId, base?.clientEditId ?? clientEditId];
     if (!ids.every((one) => clientIdPattern.test(one))) throw new ChatError('CLIENT_EDIT_ID_INVALID');
     const sender = await this.writerIn(caller, id);
-    const writer = this.writers.get(id);
     const mentioned = isGroupId(id) ? await this.mentioned.in(caller, id, text, seq) : [];
     const mark = markOf(clientEditId, text);
-    const message = await writer.edit({ type: 'edit', sender, seq, text, mark, base, mentioned });
+    const typed = await this.storesContent();
+    return this.rewrite(caller, id, {
+      type: 'edit',
+      sender,
+      seq,
+      text,
+      content,
+      typed,
+      mark,
+      base,
+      mentioned,
+    });
+  }
+
+  async closePoll(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<Message> {
+    const sender = await this.writerIn(caller, id);
+    await requireSchema(this.context.store, firstSchemaWith.content);
+    return this.rewrite(caller, id, { type: 'closePoll', sender, seq });
+  }
+
+  private async rewrite(caller: Caller, id: string, operation: EditOperation): Promise<Message> {
+    const message = await this.writers.get(id).edit(operation);
     return afterCommit(
       async () => (await this.ignored.without(caller.accountId, id, [message]))[0] ?? message,
     );
@@ -87,7 +114,16 @@ export class MessageChangeStore implements MessageChanges {
     const emoji = parseEmoji(request.emoji);
     if (emoji === undefined) throw new ChatError('EMOJI_INVALID');
     const sender = await this.writerIn(caller, id);
-    await this.writers.get(id).toggle({ type: 'react', sender, seq, emoji, remove });
+    const typed = isVoteKey(emoji) && (await this.storesContent());
+    await this.writers.get(id).toggle({ type: 'react', sender, seq, emoji, remove, typed });
+  }
+
+  async vote(caller: Caller, request: Parameters<MessageChanges['vote']>[1]): Promise<void> {
+    const { conversationId: id, seq, optionId, remove } = request;
+    if (!remove) assertNotSilenced(caller);
+    const sender = await this.writerIn(caller, id);
+    const typed = await this.storesContent();
+    await this.writers.get(id).toggle({ type: 'vote', sender, seq, optionId, remove, typed });
   }
 
   async listReactions(
@@ -98,12 +134,42 @@ export class MessageChangeStore implements MessageChanges {
     checkConversationId(id);
     const emoji = parseEmoji(request.emoji);
     if (emoji === undefined) throw new ChatError('EMOJI_INVALID');
-    const paging = new Paging(['reactions', id, seq, emoji], request, ['number', 'text']);
-    const { start, end } = reactorRange(id, seq, emoji);
+    if (!isVoteKey(emoji)) return this.listByKey(caller, request, emoji);
+    const { results } = await this.accesses.read(caller, id, [{ key: keys.annotation(id, seq) }]);
+    const [[stored] = []] = results;
+    const optionIds = stored && records.annotation.decode(stored.value).optionIds;
+    const key = keyOfEmoji(emoji, optionIds);
+    const page = await this.listByKey(caller, request, key);
+    return emojiOfKey(key, optionIds) === emoji ? page : { items: [], nextPageToken: '' };
+  }
+
+  async listVoters(
+    caller: Caller,
+    request: Parameters<MessageChanges['listVoters']>[1],
+  ): Promise<Page<Member>> {
+    const { conversationId, optionId } = request;
+    checkConversationId(conversationId);
+    return this.listByKey(caller, request, voteKey(optionId), (record) => {
+      const poll = pollIn(record);
+      if (!poll) throw new ChatError('NOT_A_POLL');
+      if (!optionIdsOf(poll).includes(optionId)) throw new ChatError('POLL_OPTION_NOT_FOUND');
+    });
+  }
+
+  /** `key`: an emoji, or the key of an option. `check` can refuse the message. */
+  private async listByKey(
+    caller: Caller,
+    request: MessageRequest & PageRequest,
+    key: string,
+    check?: (record: MessageRecord) => void,
+  ): Promise<Page<Member>> {
+    const { conversationId: id, seq } = request;
+    const paging = new Paging(['reactions', id, seq, key], request, ['number', 'text']);
+    const { start, end } = reactorRange(id, seq, key);
     const [order, accountId] = paging.position ?? [];
     const after =
       order !== undefined && accountId !== undefined
-        ? keyAfter(keys.reaction(id, seq, emoji, order, accountId))
+        ? keyAfter(keys.reaction(id, seq, key, order, accountId))
         : start;
     const { access, results } = await this.accesses.read(caller, id, [
       { key: keys.message(id, seq) },
@@ -111,8 +177,10 @@ export class MessageChangeStore implements MessageChanges {
     ]);
     const [[message] = [], rows = []] = results;
     if (!message || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
+    const record = records.message.decode(message.value);
     // The reactions of a deleted message may remain for a moment.
-    if (records.message.decode(message.value).text === null) return { items: [], nextPageToken: '' };
+    if (record.text === null) return { items: [], nextPageToken: '' };
+    check?.(record);
     const page = rows.slice(0, paging.size);
     const numbers = page.map(({ value }) => records.reaction.decode(value).number);
     const people = await this.accesses.membersIn(access, [], numbers);
@@ -191,6 +259,10 @@ export class MessageChangeStore implements MessageChanges {
   private async hasFiles(caller: Caller, id: string, seq: number): Promise<boolean> {
     const [message] = await this.get(caller, { conversationId: id, seqs: [seq] });
     return message?.files !== undefined;
+  }
+
+  private async storesContent(): Promise<boolean> {
+    return hasSchema(this.context.store, firstSchemaWith.content);
   }
 
   private async writerIn(caller: Caller, id: string): Promise<Writer> {

@@ -1,3 +1,4 @@
+import type { ContentInput } from '../../model/content/content.js';
 import type { EditBase } from '../../model/edit-base.js';
 import type {
   Caller,
@@ -22,6 +23,8 @@ export interface MessageChanges {
     caller: Caller,
     request: MessageRequest & {
       readonly text: string;
+      /** A poll or a call, in place of `text`. */
+      readonly content?: ContentInput | undefined;
       readonly clientEditId: string;
       readonly base?: EditBase | undefined;
     },
@@ -38,6 +41,18 @@ export interface MessageChanges {
     caller: Caller,
     request: MessageRequest & PageRequest & { readonly emoji: string },
   ): Promise<Page<Member>>;
+  /** Chooses an option of a poll, or takes that back with `remove`. Repeating the call changes nothing. */
+  vote(
+    caller: Caller,
+    request: MessageRequest & { readonly optionId: number; readonly remove: boolean },
+  ): Promise<void>;
+  /** The people who have chosen this option, earliest first. */
+  listVoters(
+    caller: Caller,
+    request: MessageRequest & PageRequest & { readonly optionId: number },
+  ): Promise<Page<Member>>;
+  /** Ends the voting. For the poll's author, and for a group's moderators. */
+  closePoll(caller: Caller, request: MessageRequest): Promise<Message>;
   /**
    * Pins a message, or unpins it with `remove`. For both members of a direct conversation, and for a group's
    * moderators.

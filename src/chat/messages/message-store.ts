@@ -1,3 +1,4 @@
+import { fallbackText } from '../../model/content/fallback.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Attachments } from '../attachments/attachments.js';
 import { isUnopened } from '../commits/direct/direct-log.js';
@@ -12,6 +13,7 @@ import type { Reason } from '../errors/chat-error.js';
 import type { Accesses } from '../membership/access.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
 import { decodeAnnotations, annotationRequests } from '../message-log/annotations.js';
+import { checkContent, newContent } from '../message-log/message-content.js';
 import { readMessages } from '../message-log/message-log.js';
 import { checkText } from '../message-log/message-text.js';
 import type { MessageViews } from '../message-views/message-views.js';
@@ -21,7 +23,7 @@ import type { Usernames } from '../people/usernames.js';
 import { isReadable, readableFrom, readableUpTo } from '../records/readable-ranges.js';
 import type { InfoRecord } from '../records/records.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
 import { hiddenRange } from '../store-keys/keys.js';
 import type { ThreadedPages } from '../threads/threaded-pages.js';
 import { unreadPosition } from '../unread/unread-list.js';
@@ -50,7 +52,9 @@ const staleNameReasons: readonly Reason[] = [
   'KNOWN_SEQ_NOT_FOUND',
 ];
 
-function validateSend({ text, clientMessageId, forward, fileIds = [] }: SendRequest): void {
+function validateSend({ text, content, clientMessageId, forward, fileIds = [] }: SendRequest): void {
+  if (content && (forward || fileIds.length > 0)) throw new ChatError('CONTENT_INVALID');
+  if (content) checkContent(content);
   const isEmpty = text === '' && fileIds.length === 0;
   if (forward && !isEmpty) throw new ChatError('FORWARD_WITH_TEXT');
   if (!forward && (isEmpty || text !== '')) checkText(text);
@@ -81,8 +85,9 @@ export class MessageStore implements Messages {
     return this.order.enter(session);
   }
 
-  async send(caller: Caller, request: SendRequest): Promise<Message> {
+  async send(caller: Caller, given: SendRequest): Promise<Message> {
     assertNotSilenced(caller);
+    const request = given.content ? { ...given, text: fallbackText(given.content) } : given;
     validateSend(request);
     const { target } = request;
     const resolved = await this.directory.resolveForSending(caller, target);
@@ -165,8 +170,10 @@ export class MessageStore implements Messages {
   private async contentOf(
     { accountId }: Caller,
     target: string,
-    { text, forward, fileIds = [] }: SendRequest,
+    { text, content, forward, fileIds = [] }: SendRequest,
   ) {
+    if (content && (await hasSchema(this.context.store, firstSchemaWith.content)))
+      return { text, content: newContent(content) };
     if (!forward && fileIds.length === 0) return { text };
     if (!forward) {
       try {

@@ -1,3 +1,4 @@
+import type { ContentInput } from '../../model/content/content.js';
 import type { Thread } from '../../model/threads.js';
 import type {
   Caller,
@@ -16,6 +17,8 @@ export type SendRequest = {
   /** With the id of a direct conversation: the other person's account, so that this can be its first message. */
   readonly peerId?: string;
   readonly text: string;
+  /** A poll or a call, in place of `text`. */
+  readonly content?: ContentInput | undefined;
   readonly clientMessageId: string;
   readonly knownSeq: number | undefined;
   /** Number of the message that this one replies to, in the same conversation; 0 or missing: none. */

@@ -30,6 +30,11 @@ export type AnnotationRecord = {
   /** The emoji of its reactions in the order of their first use, and how many people have reacted with each. */
   readonly emojis: readonly string[];
   readonly counts: readonly number[];
+  /**
+   * Since schema 6: the ids of a poll's options in their order, so that the event for a vote needs no read. Every message
+   * with stored content has the field, by which an export finds its version.
+   */
+  readonly optionIds?: readonly number[] | undefined;
 };
 
 /** Partition conversation: an earlier text of a message, and when it was written. */
@@ -61,14 +66,20 @@ export const changeRecords = {
     deleted: listOf(maybe(number)),
     seqs: listOf(number),
   }),
-  annotation: defineRecord<AnnotationRecord>('change of a message', 1, {
-    entry: number,
-    versions: number,
-    edits: listOf(text),
-    pinned: flag,
-    emojis: listOf(text),
-    counts: listOf(number),
-  }),
+  annotation: defineRecord<AnnotationRecord>(
+    'change of a message',
+    2,
+    {
+      entry: number,
+      versions: number,
+      edits: listOf(text),
+      pinned: flag,
+      emojis: listOf(text),
+      counts: listOf(number),
+      optionIds: listOf(number),
+    },
+    { optionIds: { since: 2, before: undefined } },
+  ),
   version: defineRecord<VersionRecord>('earlier text', 1, { text, time: number }),
   reaction: defineRecord<ReactionRecord>('reaction', 1, { number }),
   reacted: defineRecord<ReactedRecord>('own reaction', 1, { order: number }),

@@ -38,7 +38,7 @@ function fromMarkSafe(value: unknown): unknown {
 
 /** Encodes and decodes records of one type as MessagePack: `[version, field, field, …]`. */
 export type RecordType<T> = {
-  /** `version`: an older version for programs that don't know the newest. Default: the newest. */
+  /** `version`: an older version for programs that don't know the newest. Default: the newest whose added fields are defined. */
   encode(record: T, version?: number): Uint8Array;
   /** Reads all versions. Throws StoreError `CORRUPT` for invalid bytes. */
   decode(bytes: Uint8Array): T;
@@ -65,8 +65,11 @@ export function defineRecord<T extends object>(
   );
   // In the order of the newest version, so that backups of the same data are identical.
   const defaults = Object.fromEntries(names.map((field) => [field, added[field]?.before])) as Partial<T>;
+  const optional = names.find((field) => added[field]?.since === version && defaults[field] === undefined);
+  const versionOf = (record: T): number =>
+    optional !== undefined && record[optional] === undefined ? version - 1 : version;
   return {
-    encode: (record, as = version) =>
+    encode: (record, as = versionOf(record)) =>
       pack([as, ...(versions[as - 1] ?? names).map((field) => markSafe(record[field]))]),
     decode: (bytes) => {
       let values: unknown;

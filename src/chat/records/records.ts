@@ -29,6 +29,8 @@ import { scheduledRecords } from './scheduled-records.js';
 import { serviceRecords } from './service-records.js';
 import { signInRecords } from './sign-in-records.js';
 import { stickerRecords } from './sticker-records.js';
+import { isStoredContent } from './stored-content.js';
+import type { StoredContent } from './stored-content.js';
 import { threadRecords } from './thread-records.js';
 
 const { text, number, flag, maybe, listOf, oneOf } = kinds;
@@ -199,6 +201,8 @@ export type MessageRecord = {
   readonly alsoToGroup: boolean;
   /** Of the thread that this message begins; '': none. */
   readonly title: string;
+  /** Since schema 6. Use `contentIn`: a poll or a call can also be stored as its text alone. */
+  readonly content?: StoredContent | undefined;
 };
 
 /**
@@ -364,7 +368,7 @@ export const records = {
   ),
   message: defineRecord<MessageRecord>(
     'message',
-    4,
+    5,
     {
       sender: number,
       ordinal: number,
@@ -383,6 +387,7 @@ export const records = {
       thread: number,
       alsoToGroup: flag,
       title: text,
+      content: isStoredContent,
     },
     {
       mentions: { since: 2, before: [] },
@@ -396,6 +401,7 @@ export const records = {
       thread: { since: 4, before: 0 },
       alsoToGroup: { since: 4, before: false },
       title: { since: 4, before: '' },
+      content: { since: 5, before: undefined },
     },
   ),
   task: defineRecord<TaskRecord>(

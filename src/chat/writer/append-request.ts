@@ -7,7 +7,15 @@ export type AppendRequest = Pick<Append, 'sender' | 'text' | 'clientMessageId' |
   Partial<
     Pick<
       Append,
-      'replyTo' | 'quietly' | 'forwardedFrom' | 'files' | 'thread' | 'alsoToGroup' | 'title' | 'unavailable'
+      | 'replyTo'
+      | 'quietly'
+      | 'forwardedFrom'
+      | 'files'
+      | 'thread'
+      | 'alsoToGroup'
+      | 'title'
+      | 'content'
+      | 'unavailable'
     >
   > & {
     readonly knownSeq: number | undefined;
@@ -32,6 +40,7 @@ export function sendOperation(request: AppendRequest): SendOperation {
     thread: request.thread ?? 0,
     alsoToGroup: request.alsoToGroup ?? false,
     title: request.title ?? '',
+    content: request.content,
     unavailable: request.unavailable,
   };
 }

@@ -282,5 +282,5 @@ function isAppend<T extends Queued>(operation: T): operation is T & Append {
 
 /** Operations that every kind of conversation supports. */
 function isOfMessages<T extends Queued>(operation: T): operation is T & LogOperation {
-  return ['append', 'delete', 'edit', 'react', 'pin'].includes(operation.type);
+  return ['append', 'delete', 'edit', 'react', 'vote', 'closePoll', 'pin'].includes(operation.type);
 }

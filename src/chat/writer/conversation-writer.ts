@@ -146,12 +146,12 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
     }
   }
 
-  /** Returns the message after the edit. */
+  /** Edits a message or closes its poll. Returns the message after that. */
   async edit(operation: EditOperation): Promise<Message> {
     return this.using(async () => this.submit(operation));
   }
 
-  /** Adds or removes a reaction or a pin. */
+  /** Adds or removes a reaction, a vote or a pin. */
   async toggle(operation: ToggleOperation): Promise<void> {
     await this.using(async () => this.submit(operation));
   }
@@ -207,12 +207,14 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
       case 'append':
         return this.executeSend(operation, attempt);
       case 'edit':
+      case 'closePoll':
         return this.executeEdit(operation, fence);
       case 'delete': {
         const kept = new Map(operation.kept);
         return this.change((resolve, reject) => ({ ...operation, kept, resolve, reject }), fence);
       }
       case 'react':
+      case 'vote':
       case 'pin':
         return this.change(
           (done, reject) => ({ ...operation, resolve: () => done(undefined), reject }),

@@ -1,4 +1,4 @@
-import { nothingDone } from '../commits/messages/message-commit-builder.js';
+import { firstAnnotation } from '../commits/messages/message-commit-builder.js';
 import type { MessageCommitBuilder } from '../commits/messages/message-commit-builder.js';
 import type { LogOperation } from '../commits/messages/message-operations.js';
 import { nothingReferenced } from '../commits/messages/referenced-messages.js';
@@ -75,7 +75,7 @@ export class RecentMessages {
     for (const { seq, record } of appended) {
       if ((record.text?.length ?? 0) > longestText) continue;
       const stored = { seq, record, revision, appended: revision };
-      this.known.set(seq, { stored, annotation: nothingDone, reacted: noReactions });
+      this.known.set(seq, { stored, annotation: firstAnnotation(record), reacted: noReactions });
       const [oldest] = this.known.keys();
       if (this.known.size > remembered && oldest !== undefined) this.known.delete(oldest);
     }

@@ -17,7 +17,7 @@ const reading = [
     'GetProfiles',
   ],
   ...['Subscribe', 'ListMessages', 'ListUnread', 'GetMessages', 'SearchMessages', 'ListChanges', 'MarkRead'],
-  ...['ListVersions', 'ListReactions', 'ListReaders', 'ListPinned', 'GetPresence'],
+  ...['ListVersions', 'ListReactions', 'ListVoters', 'ListReaders', 'ListPinned', 'GetPresence'],
   ...['GetFile', 'Download', 'CreateFileLink', 'ListFiles'],
   ...['ListAnswers', 'ListThreads', 'GetThreads', 'MarkThreadRead', 'FollowThread'],
 ];
@@ -26,6 +26,7 @@ const accompanying = ['Upload', 'SignalTyping', 'SignalPresence'];
 const writing = [
   ...['SendMessage', 'EditMessage', 'DeleteMessages', 'React', 'PinMessage', 'ReportMessage'],
   ...['CreateFile', 'DeleteFile'],
+  ...['Vote', 'ClosePoll'],
   ...['MoveMessage', 'SetThreadTitle'],
 ];
 const managing = [

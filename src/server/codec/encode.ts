@@ -135,6 +135,7 @@ function encodeBody(body: EventBody) {
         ...{ conversationId, seq: BigInt(seq), pinned },
         reactions: reactions.map((reaction) => ({ ...reaction })),
         reacted: reacted.map((one) => ({ ...one })),
+        tallies: [...(body.tallies ?? [])],
       };
       return { case: 'messageMarked', value };
     }

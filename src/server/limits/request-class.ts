@@ -43,6 +43,7 @@ const classes: Readonly<Record<string, RequestClass>> = {
   GetProfiles: { priority: 'ordinary', timed: true },
   EditMessage: { priority: 'ordinary', timed: true },
   React: { priority: 'ordinary', timed: true },
+  Vote: { priority: 'ordinary', timed: true },
   SendMessage: { priority: 'send', timed: true },
   // The block scheduler already makes the contents of files give way.
   Download: { priority: 'exempt', timed: false },

@@ -1,6 +1,6 @@
 // A lost pack takes the rows beside its messages with it, except for those that the store has. What is left must agree
 // with itself again: counts would be wrong otherwise, and no import would accept an export.
-import { nothingDone } from '../../chat/commits/messages/message-commit-builder.js';
+import { firstAnnotation } from '../../chat/commits/messages/message-commit-builder.js';
 import { decodeMessage, putMessage } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
@@ -71,7 +71,7 @@ async function changeWrites(
   const pins = (await readRecord(store, keys.pins(id), records.pins))?.record.seqs ?? [];
   return messages.flatMap(({ seq, record }) => {
     const stored = annotations.get(seq) ?? [];
-    const before = stored[0] ? records.annotation.decode(stored[0].value) : nothingDone;
+    const before = stored[0] ? records.annotation.decode(stored[0].value) : firstAnnotation(record);
     const given = (reactions.get(seq) ?? []).map(({ key }) => String(decodeKey(key)[4]));
     const numbers = (texts.get(seq) ?? []).map(({ key }) => Number(decodeKey(key)[4]));
     const versions = stored[0] ? before.versions : Math.max(...numbers, Number(record.editTime > 0));
@@ -79,7 +79,7 @@ async function changeWrites(
     const fileIds = record.files.map(([fileId]) => fileId);
     const pinned = pins.includes(seq);
     const hasExtras = record.replyTo > 0 || record.forwardedFrom !== null || fileIds.length > 0;
-    if (stored.length + given.length + versions === 0 && !pinned && !hasExtras) return [];
+    if (stored.length + given.length + versions === 0 && !pinned && !hasExtras && !record.content) return [];
     const emojis = [...new Set([...before.emojis, ...given])].filter((emoji) => given.includes(emoji));
     const counts = emojis.map((emoji) => given.filter((one) => one === emoji).length);
     const annotation = records.annotation.encode({ ...before, versions, edits, pinned, emojis, counts });

@@ -177,6 +177,7 @@ class DirectDraft extends LogCommitBuilder<DirectOperation, DirectState> {
       replyTo,
       forwardedFrom,
       files,
+      content: operation.content,
     };
     this.head = {
       ...head,
@@ -228,7 +229,7 @@ class DirectDraft extends LogCommitBuilder<DirectOperation, DirectState> {
     if (!head || number < 0) throw new ChatError('CONVERSATION_NOT_FOUND');
     if (!isReadable(readableBy(head, operation.sender.accountId), operation.seq))
       throw new ChatError('MESSAGE_NOT_FOUND');
-    const takesBack = operation.type !== 'edit' && operation.remove;
+    const takesBack = 'remove' in operation && operation.remove;
     if (head.closed && !takesBack) throw new ChatError('CONVERSATION_CLOSED');
     return number;
   }

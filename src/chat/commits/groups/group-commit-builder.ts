@@ -309,6 +309,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       answered,
       forwardedFrom,
       files,
+      content: operation.content,
       ...place,
     });
     this.threads.add(seq, record);
@@ -322,6 +323,10 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     const { number, readable } = this.actor(sender, action);
     if (!isReadable(readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
     return number;
+  }
+
+  protected override moderates(sender: Writer): boolean {
+    return this.actor(sender).role !== 'member';
   }
 
   protected editMentions({ sender, mentioned }: Edit, { seq, record }: StoredMessage): readonly number[] {

@@ -162,6 +162,6 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
 function namesIn(operation: GroupOperation): readonly string[] {
   if (operation.type === 'change') return operation.names;
   if (operation.type === 'delete') return operation.sender ? [operation.sender.folded] : [];
-  if (operation.type === 'react' || operation.type === 'pin') return [operation.sender.folded];
+  if (operation.type !== 'append' && operation.type !== 'edit') return [operation.sender.folded];
   return [operation.sender.folded, ...operation.mentioned.filter((name) => name !== '')];
 }

@@ -4,21 +4,33 @@ import type { Write } from '../../../storage/kv/store.js';
 import type { Message, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import type { LogHead } from '../../message-log/log-ends.js';
+import { pollIn } from '../../message-log/message-content.js';
 import { putMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
+import { optionIdsOf } from '../../message-log/votes.js';
+import type { Writer } from '../../people/usernames.js';
 import { fileWrites } from '../../records/attached-file.js';
 import { isImported } from '../../records/imported-id.js';
 import { records } from '../../records/records.js';
 import type { MessageRecord } from '../../records/records.js';
 import { keys } from '../../store-keys/keys.js';
 import { isCurrentVersion, isSameEdit } from './edit-marks.js';
-import { MessageCommitBuilder, nothingDone } from './message-commit-builder.js';
-import type { Appended, Append, Delete, Edit, MessageOperation, Pin, React } from './message-operations.js';
+import { editedContent } from './edited-content.js';
+import { MessageCommitBuilder, firstAnnotation } from './message-commit-builder.js';
+import type {
+  Appended,
+  Append,
+  ClosePoll,
+  Delete,
+  Edit,
+  MessageOperation,
+  Pin,
+} from './message-operations.js';
+import { ReactionChange } from './reaction-change.js';
 import type { ReferencedMessages } from './referenced-messages.js';
 import type { SentIndex } from './sent-index.js';
 
 export const maxEdits = 100;
-export const maxEmojis = 50;
 export const maxPins = 100;
 
 /** A conversation as stored at one revision of its head. */
@@ -153,10 +165,10 @@ export abstract class LogCommitBuilder<
     }
     // An import writes the annotations of its messages itself, so the writer must not remember them as having none.
     if (isImported(record)) return;
-    if (record.replyTo > 0 || record.forwardedFrom !== null || record.files.length > 0) {
+    if (record.replyTo > 0 || record.forwardedFrom !== null || record.files.length > 0 || record.content) {
       // Marks messages that older programs can't read, so that they can be found without reading all
       // messages.
-      const value = records.annotation.encode(nothingDone);
+      const value = records.annotation.encode(firstAnnotation(record));
       this.writes.push({ type: 'put', key: keys.annotation(conversationId, seq), value });
     }
     this.appended.push({ seq, record });
@@ -202,7 +214,12 @@ export abstract class LogCommitBuilder<
     return title;
   }
 
-  /** Edits, pins or reacts to a message. */
+  /** Whether the person can close the polls of others. */
+  protected moderates(_sender: Writer): boolean {
+    return false;
+  }
+
+  /** Changes a stored message, or its reactions, votes or pin. */
   protected change(operation: MessageOperation): void {
     try {
       const changer = this.changerOf(operation);
@@ -210,11 +227,15 @@ export abstract class LogCommitBuilder<
       const { text, event } = message.record;
       if (event !== '') throw new ChatError('EVENT_NOT_CHANGEABLE');
       if (text === null) {
-        if (operation.type === 'edit' || !operation.remove) throw new ChatError('MESSAGE_DELETED');
+        if (!('remove' in operation) || !operation.remove) throw new ChatError('MESSAGE_DELETED');
         this.tell(operation.resolve);
       } else if (operation.type === 'edit') this.edit(operation, message, changer);
-      else if (operation.type === 'react') this.react(operation, changer);
-      else this.pin(operation, changer);
+      else if (operation.type === 'closePoll') this.closePoll(operation, message, changer);
+      else if (operation.type === 'pin') this.pin(operation, changer);
+      else {
+        new ReactionChange(this.messages, operation, changer, () => this.log(operation.seq)).apply();
+        this.tell(operation.resolve);
+      }
     } catch (cause) {
       // The refusal may only be due to an earlier attempt that was applied.
       throw this.base.unsure ? new ChatError('OUTCOME_UNKNOWN', { cause }) : cause;
@@ -233,20 +254,47 @@ export abstract class LogCommitBuilder<
       const isLate = base.now - record.createTime > editableFor && !isBot(operation.sender.folded);
       if (isLate) throw new ChatError('EDIT_TOO_LATE');
       if (edits.length >= maxEdits) throw new ChatError('EDITS_TOO_MANY');
-      if (text !== record.text) {
-        if (operation.base && !isCurrentVersion(operation.base, record, edits))
-          throw new ChatError('EDIT_CONFLICT');
+      const isStale = operation.base && !isCurrentVersion(operation.base, record, edits);
+      if (isStale && text !== record.text) throw new ChatError('EDIT_CONFLICT');
+      const content = isStale ? undefined : editedContent(operation, record, messages.annotation(seq));
+      // An option can be replaced by one with the same words.
+      const hasOtherOptions = content && optionIdsOf(content).join() !== optionIdsOf(pollIn(record)).join();
+      if (text !== record.text || hasOtherOptions) {
         const mentions = this.editMentions(operation, message);
         // Always later than the previous edit, whatever the clock says, because clients find the latest text
         // by this time.
         const time = Math.max(base.now, record.createTime, record.editTime + 1);
-        messages.edit(message, { text, mentions, editTime: time, title: this.editedTitle(record, text) });
+        messages.edit(message, {
+          text,
+          content,
+          mentions,
+          editTime: time,
+          title: this.editedTitle(record, text),
+        });
         this.log(seq);
       }
       // Remember the edit even if the text is the same. Repeating it after a later edit must not undo that
       // one.
       messages.setAnnotation(seq, { edits: [...edits, mark] });
     } else if (done !== mark) throw new ChatError('CLIENT_EDIT_ID_REUSED');
+    this.tellChanged(operation);
+  }
+
+  private closePoll(operation: ClosePoll, message: StoredMessage, closer: number): void {
+    const poll = pollIn(message.record);
+    if (!poll) throw new ChatError('NOT_A_POLL');
+    if (message.record.sender !== closer && !this.moderates(operation.sender))
+      throw new ChatError('POLL_NOT_YOURS');
+    if (!poll.closed) {
+      this.messages.rewrite(message, { content: { ...poll, closed: true } });
+      this.log(message.seq);
+    }
+    this.tellChanged(operation);
+  }
+
+  private tellChanged(operation: Edit | ClosePoll): void {
+    const { messages } = this;
+    const { seq } = operation;
     const annotation = messages.annotation(seq);
     const { accountId } = operation.sender;
     const own = annotation.emojis.filter((emoji) => messages.reactionOf(accountId, seq, emoji) !== undefined);
@@ -254,27 +302,6 @@ export abstract class LogCommitBuilder<
     this.tell(() => {
       operation.resolve(outcome);
     });
-  }
-
-  private react({ seq, emoji, remove, sender, resolve }: React, reactor: number): void {
-    const { messages } = this;
-    const { accountId } = sender;
-    const before = messages.reactionOf(accountId, seq, emoji);
-    if ((before === undefined) !== remove) {
-      const { emojis, counts } = messages.annotation(seq);
-      const at = emojis.indexOf(emoji);
-      if (at < 0 && emojis.length >= maxEmojis) throw new ChatError('REACTIONS_TOO_MANY');
-      const order = this.log(seq);
-      if (before === undefined) messages.setReaction(accountId, seq, emoji, { order, number: reactor });
-      else messages.setReaction(accountId, seq, emoji, { order: before });
-      const all = at < 0 ? [...emojis, emoji] : emojis;
-      const counted = all.map((one, i) => (counts[i] ?? 0) + (one === emoji ? (remove ? -1 : 1) : 0));
-      messages.setAnnotation(seq, {
-        emojis: all.filter((_, i) => (counted[i] ?? 0) > 0),
-        counts: counted.filter((count) => count > 0),
-      });
-    }
-    this.tell(resolve);
   }
 
   private pin({ seq, remove, resolve }: Pin, number: number): void {

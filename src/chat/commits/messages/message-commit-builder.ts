@@ -3,6 +3,7 @@ import { ChatError } from '../../errors/chat-error.js';
 import { logWrites } from '../../message-log/change-log.js';
 import { plainMessage, putMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
+import { optionIdsOf } from '../../message-log/votes.js';
 import { fileErasures } from '../../records/attached-file.js';
 import type { PinsRecord, AnnotationRecord, VersionRecord } from '../../records/change-records.js';
 import { records } from '../../records/records.js';
@@ -19,6 +20,11 @@ export const nothingDone: AnnotationRecord = {
   emojis: [],
   counts: [],
 };
+
+/** The annotation of a message that nobody has changed or reacted to. */
+export function firstAnnotation({ content }: MessageRecord): AnnotationRecord {
+  return content ? { ...nothingDone, optionIds: optionIdsOf(content) } : nothingDone;
+}
 
 /**
  * Collects the changes that one commit makes to stored messages. Each operation sees those of the operations
@@ -140,6 +146,8 @@ export class MessageCommitBuilder {
   rewrite({ seq, record, revision, appended }: StoredMessage, change: Partial<MessageRecord>): StoredMessage {
     const edited = { seq, record: { ...record, ...change, appended }, revision, appended };
     this.messages.set(seq, edited);
+    if ('content' in change)
+      this.setAnnotation(seq, { optionIds: change.content && optionIdsOf(change.content) });
     this.set(putMessage(this.id, seq, edited.record));
     return edited;
   }

@@ -1,3 +1,4 @@
+import type { ContentInput } from '../../../model/content/content.js';
 import type { EditBase } from '../../../model/edit-base.js';
 import type { Message } from '../../context/types.js';
 import type { ChatError } from '../../errors/chat-error.js';
@@ -6,6 +7,7 @@ import type { Writer } from '../../people/usernames.js';
 import type { AttachedFile } from '../../records/attached-file.js';
 import type { AnnotationRecord } from '../../records/change-records.js';
 import type { InfoRecord } from '../../records/records.js';
+import type { StoredContent } from '../../records/stored-content.js';
 import type { HeldCopies } from './held-messages.js';
 
 /**
@@ -33,6 +35,7 @@ export type Append = {
   /** As in `MessageRecord`. */
   readonly alsoToGroup: boolean;
   readonly title: string;
+  readonly content?: StoredContent | undefined;
   /**
    * Set if there is nothing to forward any more. The message is then only compared with earlier copies, not
    * stored.
@@ -71,6 +74,10 @@ export type Edit = {
   readonly sender: Writer;
   readonly seq: number;
   readonly text: string;
+  /** Undefined: the text says what the message is. */
+  readonly content?: ContentInput | undefined;
+  /** The store's schema permits typed content. */
+  readonly typed: boolean;
   /** Identifies the edit, so that a repeated call is recognised (edit-marks.ts). */
   readonly mark: string;
   /** Undefined: it replaces any version. */
@@ -86,10 +93,16 @@ export type React = {
   readonly sender: Writer;
   readonly seq: number;
   readonly emoji: string;
+  /** As in `Edit`. Only needed for an emoji that can be a vote. */
+  readonly typed?: boolean;
   readonly remove: boolean;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 };
+
+export type Vote = Omit<React, 'type' | 'emoji'> & { readonly type: 'vote'; readonly optionId: number };
+
+export type ClosePoll = Pick<Edit, 'sender' | 'seq' | 'resolve' | 'reject'> & { readonly type: 'closePoll' };
 
 export type Pin = {
   readonly type: 'pin';
@@ -101,13 +114,16 @@ export type Pin = {
 };
 
 /** A change to a stored message, other than its deletion. */
-export type MessageOperation = Edit | React | Pin;
+export type MessageOperation = Edit | React | Vote | ClosePoll | Pin;
 
 export type LogOperation = Append | Delete | MessageOperation;
 
 /** Approximate size of a new message in a commit. */
-export function appendWeight({ text, files }: Append) {
-  return { operations: 1 + 2 * files.length, bytes: text.length * 3 + 300 + 700 * files.length };
+export function appendWeight({ text, files, content }: Append) {
+  return {
+    operations: 1 + 2 * files.length,
+    bytes: text.length * (content ? 6 : 3) + 300 + 700 * files.length,
+  };
 }
 
 /** Approximate number of writes that a change adds to a commit. */

@@ -2,6 +2,7 @@ import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ReadRequest, Revision, Store } from '../../../storage/kv/store.js';
 import { decodeMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
+import { isVoteKey } from '../../message-log/votes.js';
 import type { PinsRecord, AnnotationRecord } from '../../records/change-records.js';
 import { records } from '../../records/records.js';
 import { readAll } from '../../store-access/read-all.js';
@@ -44,7 +45,8 @@ export async function readReferenced(
   const changed = new Set<number>();
   const quoted = new Set<number>();
   const reactions = new Map<string, ReadRequest>();
-  const editors = new Map<string, readonly [string, number]>();
+  // Those of whom all reactions and votes on a message are needed.
+  const changers = new Map<string, readonly [string, number]>();
   let pins = false;
   for (const operation of operations) {
     if (operation.type === 'append') {
@@ -57,11 +59,10 @@ export async function readReferenced(
       const { seq, sender } = operation;
       const { accountId } = sender;
       changed.add(seq);
-      if (operation.type === 'edit') editors.set(`${accountId} ${seq}`, [accountId, seq]);
-      if (operation.type === 'react') {
+      if (operation.type === 'react' && !isVoteKey(operation.emoji)) {
         const { emoji } = operation;
         reactions.set(reactionName(accountId, seq, emoji), { key: keys.reacted(id, accountId, seq, emoji) });
-      }
+      } else if (operation.type !== 'pin') changers.set(`${accountId} ${seq}`, [accountId, seq]);
     }
     if (operation.type === 'delete' || operation.type === 'pin') pins = true;
   }
@@ -85,7 +86,7 @@ export async function readReferenced(
       .map(({ key, value }) => [decodeKey(key)[3] as number, records.annotation.decode(value)]),
   );
   // Reading a range is the most expensive part, and most edited messages have no reactions.
-  const own = [...editors.values()]
+  const own = [...changers.values()]
     .filter(([, seq]) => (annotations.get(seq)?.emojis.length ?? 0) > 0)
     .map(([accountId, seq]) => reactedRange(id, accountId, seq, seq + 1));
   const reacted = [...rest, ...(await readAll(store, own, options))].flat();

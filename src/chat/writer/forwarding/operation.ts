@@ -1,5 +1,5 @@
 import type { GroupRequest } from '../../commits/groups/group-requests.js';
-import type { Append, Edit, Pin, React } from '../../commits/messages/message-operations.js';
+import type { Append, ClosePoll, Edit, Pin, React, Vote } from '../../commits/messages/message-operations.js';
 import type { Time } from '../../context/types.js';
 import type { Writer } from '../../people/usernames.js';
 
@@ -7,15 +7,15 @@ import type { Writer } from '../../people/usernames.js';
  * Nodes forward operations only to a node with the same version. Raise it when an operation or its result changes:
  * another program would ignore the fields that it does not know.
  */
-export const operationsVersion = 1;
+export const operationsVersion = 2;
 
 type Data<T> = Omit<T, 'resolve' | 'reject'>;
 
 export type SendOperation = Omit<Data<Append>, 'unsentBefore'> & { readonly knownSeq: number | undefined };
 
-export type EditOperation = Data<Edit>;
+export type EditOperation = Data<Edit> | Data<ClosePoll>;
 
-export type ToggleOperation = Data<React> | Data<Pin>;
+export type ToggleOperation = Data<React> | Data<Vote> | Data<Pin>;
 
 /** A change to a conversation in a form that can go to another node. It and its result must survive JSON. */
 export type Operation =

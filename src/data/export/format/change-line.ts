@@ -1,10 +1,16 @@
 import { z } from 'zod';
-import { maxEdits, maxEmojis } from '../../../chat/commits/messages/log-commit-builder.js';
+import { maxEdits } from '../../../chat/commits/messages/log-commit-builder.js';
+import { maxEmojis } from '../../../chat/commits/messages/reaction-change.js';
+import { isVoteKey } from '../../../chat/message-log/votes.js';
+import { pollLimits } from '../../../model/content/content.js';
 import { parseEmoji } from '../../../model/emoji.js';
+import { contentField, optionId } from './content-field.js';
 import { filesOfMessage } from './file-line.js';
 import { conversationId, count, id, seq, text, time, username } from './line-fields.js';
 
-const emoji = z.string().refine((given) => parseEmoji(given) === given);
+const emoji = z.string().refine((given) => parseEmoji(given) === given || isVoteKey(given));
+/** Each edit of a poll can replace all of its options. */
+const maxKeys = maxEmojis + (maxEdits + 1) * pollLimits.maxOptions;
 
 /** Fields that only some messages have. Since version 3. */
 export const messageExtras = {
@@ -13,6 +19,7 @@ export const messageExtras = {
   forwarded_from: username.or(z.literal('')).optional(),
   edit_time: time.optional(),
   files: filesOfMessage,
+  content: contentField.optional(),
 };
 
 /**
@@ -32,7 +39,9 @@ export const changeLines = [
      * In the order of their first use. `count` is also the number of `reaction` lines that follow for the
      * emoji.
      */
-    reactions: z.array(z.strictObject({ emoji, count: count.min(1) })).max(maxEmojis),
+    reactions: z.array(z.strictObject({ emoji, count: count.min(1) })).max(maxKeys),
+    /** Since version 6: the ids of a poll's options in their order; empty for a call. */
+    option_ids: z.array(optionId).max(pollLimits.maxOptions).optional(),
     pinned: z.strictObject({ by: count, time }).optional(),
   }),
   /** The text of a deleted message that a legal hold keeps. */

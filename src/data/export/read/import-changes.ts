@@ -4,6 +4,8 @@ import type { PinsRecord } from '../../../chat/records/change-records.js';
 import { records } from '../../../chat/records/records.js';
 import { keys } from '../../../chat/store-keys/keys.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
+import { storedContent } from '../format/content-field.js';
+import type { ContentField } from '../format/content-field.js';
 import type { ChangeLine } from '../format/export-line.js';
 import { attachedFile } from '../format/file-line.js';
 
@@ -51,6 +53,7 @@ export class ImportedChanges {
       pinned: pinned !== undefined,
       emojis: reactions.map(({ emoji }) => emoji),
       counts: reactions.map(({ count }) => count),
+      optionIds: line.option_ids,
     });
     return [{ key: keys.annotation(id, seq), value }];
   }
@@ -72,10 +75,12 @@ export function importedExtras(line: {
   readonly reply_to?: number | undefined;
   readonly forwarded_from?: string | undefined;
   readonly edit_time?: string | undefined;
+  readonly content?: ContentField | undefined;
   readonly files?: readonly Parameters<typeof attachedFile>[0][] | undefined;
 }) {
   return {
     ...plainMessage,
+    content: line.content && storedContent(line.content),
     replyTo: line.reply_to ?? 0,
     forwardedFrom: line.forwarded_from ?? null,
     editTime: line.edit_time === undefined ? 0 : Date.parse(line.edit_time),

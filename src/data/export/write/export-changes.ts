@@ -7,6 +7,7 @@ import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
+import { describeContent } from '../format/content-field.js';
 import type { LineOf } from '../format/export-line.js';
 import { describeFile } from '../format/file-line.js';
 
@@ -31,6 +32,7 @@ export async function* exportChanges(
       edits: [...annotation.edits],
       versions: annotation.versions,
       reactions: annotation.emojis.map((emoji, i) => ({ emoji, count: annotation.counts[i] ?? 0 })),
+      ...(annotation.optionIds && { option_ids: [...annotation.optionIds] }),
       ...(annotation.pinned && {
         pinned: { by: pins?.people[at] ?? 0, time: isoTime(pins?.times[at] ?? 0) },
       }),
@@ -84,12 +86,13 @@ export async function* exportHeld(
 }
 
 /** The fields that only some messages have. */
-export function extrasOf({ replyTo, forwardedFrom, editTime, files }: MessageRecord) {
+export function extrasOf({ replyTo, forwardedFrom, editTime, files, content }: MessageRecord) {
   return {
     ...(replyTo > 0 && { reply_to: replyTo }),
     ...(forwardedFrom !== null && { forwarded_from: forwardedFrom }),
     ...(editTime > 0 && { edit_time: isoTime(editTime) }),
     ...(files.length > 0 && { files: files.map(describeFile) }),
+    ...(content && { content: describeContent(content) }),
   };
 }
 

@@ -25,10 +25,11 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   const hasLinks = (await reader.page(signInKeys.links(), 1)).entries.length > 0;
   let version: FormatVersion = hasMail || hasLinks || (await readServiceLine(reader)) ? 3 : 1;
   if ((await reader.page(importKeys.people(), 1)).entries.length > 0) version = 4;
+  const seen = new Set<string>();
   for (const range of [keys.accounts(), keys.users()]) {
     for await (const { entries } of reader.pages(range)) {
       for (const entry of entries) version = later(version, versionOfEntry(entry));
-      if (version < 3 && (await hasChanges(reader, entries))) version = 3;
+      if (version < 6) version = later(version, await versionOfChanges(reader, entries, seen));
       // No entry of these ranges needs more.
       if (version === 6) return version;
       if (version < 4) version = later(version, await versionOfGroups(reader, entries));
@@ -65,23 +66,29 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   return marked === 'unread' ? 3 : notifications !== '' ? 2 : 1;
 }
 
-/** Whether a conversation of these users contains edits, reactions, replies or other features of version 3. */
-async function hasChanges(reader: MomentReader, entries: readonly Entry[]): Promise<boolean> {
-  const ids = new Set(
-    entries.flatMap(({ key }) => {
-      const [partition, , kind, id] = decodeKey(key);
-      return partition === 'u' && (kind === 'c' || kind === 'g') ? [String(id)] : [];
-    }),
-  );
-  if (ids.size === 0) return false;
-  const { results } = await reader.read([...ids].map((id) => ({ ...keys.annotations(id), limit: 1 })));
-  return results.some((found) => found.length > 0);
-}
-
-async function hasFileKinds(reader: MomentReader): Promise<boolean> {
-  for await (const { key, value } of reader.entries(keys.files()))
-    if (decodeKey(key)[2] === 'i' && records.file.decode(value).kind) return true;
-  return false;
+/**
+ * The version for the messages in these users' conversations: 3 for edits, reactions or replies, 6 for typed content.
+ * `seen`: the conversations that were examined; these are added.
+ */
+async function versionOfChanges(
+  reader: MomentReader,
+  entries: readonly Entry[],
+  seen: Set<string>,
+): Promise<FormatVersion> {
+  const ids: string[] = [];
+  for (const { key } of entries) {
+    const [partition, , kind, id = ''] = decodeKey(key).map(String);
+    if (partition !== 'u' || (kind !== 'c' && kind !== 'g') || seen.has(id)) continue;
+    seen.add(id);
+    ids.push(id);
+  }
+  if (ids.length === 0) return 1;
+  const { results } = await reader.read(ids.map((id) => ({ ...keys.annotations(id), limit: 1 })));
+  const changed = ids.filter((_, i) => results[i]?.[0]);
+  for (const id of changed)
+    for await (const { value } of reader.entries(keys.annotations(id)))
+      if (records.annotation.decode(value).optionIds) return 6;
+  return changed.length > 0 ? 3 : 1;
 }
 
 /** Deleted groups count as well, because their ids must not be used again. */

@@ -1,4 +1,5 @@
 import type { Route } from '../../rpc/route.js';
+import { closePoll } from './close-poll.js';
 import { deleteMessages } from './delete-messages.js';
 import { editMessage } from './edit-message.js';
 import { getMessages } from './get-messages.js';
@@ -9,6 +10,7 @@ import { listReactions } from './list-reactions.js';
 import { listReaders } from './list-readers.js';
 import { listUnread } from './list-unread.js';
 import { listVersions } from './list-versions.js';
+import { listVoters } from './list-voters.js';
 import { pinMessage } from './pin-message.js';
 import { react } from './react.js';
 import { reportMessage } from './report-message.js';
@@ -16,9 +18,11 @@ import { searchMessages } from './search-messages.js';
 import { sendMessage } from './send-message.js';
 import { signalTyping } from './signal-typing.js';
 import { subscribe } from './subscribe.js';
+import { vote } from './vote.js';
 
 /** The methods of MessageService. */
 export const messageRoutes: readonly Route[] = [
+  closePoll,
   deleteMessages,
   editMessage,
   getMessages,
@@ -29,6 +33,7 @@ export const messageRoutes: readonly Route[] = [
   listReaders,
   listUnread,
   listVersions,
+  listVoters,
   pinMessage,
   react,
   reportMessage,
@@ -36,4 +41,5 @@ export const messageRoutes: readonly Route[] = [
   sendMessage,
   signalTyping,
   subscribe,
+  vote,
 ];

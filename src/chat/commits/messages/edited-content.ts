@@ -1,0 +1,58 @@
+import type { PollInput } from '../../../model/content/content.js';
+import { ChatError } from '../../errors/chat-error.js';
+import { contentIn, newContent, newPoll, pollIn } from '../../message-log/message-content.js';
+import { isVoteKey, optionIdsOf, voteKey } from '../../message-log/votes.js';
+import type { AnnotationRecord } from '../../records/change-records.js';
+import type { MessageRecord } from '../../records/records.js';
+import type { StoredContent, StoredPoll } from '../../records/stored-content.js';
+import type { Edit } from './message-operations.js';
+
+/** The content to store with an edit; undefined: only the text. Throws ChatError if votes would change their meaning. */
+export function editedContent(
+  edit: Edit,
+  record: MessageRecord,
+  { emojis: used, optionIds }: AnnotationRecord,
+): StoredContent | undefined {
+  const typed = edit.typed || optionIds !== undefined;
+  const input = edit.content ?? contentIn({ ...record, text: edit.text, content: undefined });
+  const before = pollIn(record);
+  if (before?.closed) throw new ChatError('POLL_CLOSED');
+  if (!before || input?.type !== 'poll') {
+    if (before && used.some(isVoteKey)) throw new ChatError('POLL_HAS_VOTES');
+    return typed && input ? newContent(input) : undefined;
+  }
+  const after = editedPoll(before, edit.content ? input : matchedByText(before, input), used);
+  const ids = optionIdsOf(after);
+  const hasVotes = (id: number): boolean => used.includes(voteKey(id));
+  if (after.single && !before.single && ids.some(hasVotes)) throw new ChatError('POLL_HAS_VOTES');
+  if (typed) return after;
+  // In a text, an option's id is its position.
+  for (let id = 1; id <= Math.max(ids.length, before.options.length); id += 1)
+    if (hasVotes(id) && ids[id - 1] !== id) throw new ChatError('UPGRADE_UNFINISHED');
+  return undefined;
+}
+
+/** `used`: the keys that have rows. */
+function editedPoll(before: StoredPoll, input: PollInput, used: readonly string[]): StoredPoll {
+  let { lastId } = before;
+  const options = input.options.map(({ id = 0, text }) => {
+    if (id === 0) {
+      // Version 0.3 takes reactions with numbers that no option has. They must not become votes.
+      do lastId += 1;
+      while (used.includes(voteKey(lastId)));
+    } else if (!optionIdsOf(before).includes(id)) throw new ChatError('POLL_OPTION_NOT_FOUND');
+    return { id: id || lastId, text: text.trim() };
+  });
+  return { ...newPoll(input), options, lastId };
+}
+
+/** Gives each option the id of the earlier one with the same words, if there is one. */
+function matchedByText(before: StoredPoll, input: PollInput): PollInput {
+  const left = [...before.options];
+  const options = input.options.map(({ text }) => {
+    const at = left.findIndex((option) => option.text === text);
+    const [found] = at < 0 ? [] : left.splice(at, 1);
+    return found ?? { text };
+  });
+  return { ...input, options };
+}

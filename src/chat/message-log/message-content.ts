@@ -1,0 +1,68 @@
+import { pollLimits } from '../../model/content/content.js';
+import type { Content, ContentInput, PollInput } from '../../model/content/content.js';
+import { legacyContent } from '../../model/content/legacy.js';
+import { ChatError } from '../errors/chat-error.js';
+import type { MessageRecord } from '../records/records.js';
+import type { StoredContent, StoredPoll } from '../records/stored-content.js';
+
+/** The most that the fallback text can say. */
+const maxCallSeconds = 100_000 * 60 - 1;
+
+/** Throws POLL_INVALID or CONTENT_INVALID. The limit on the fallback text also limits a poll's size. */
+export function checkContent(content: ContentInput): void {
+  if (content.type === 'call') {
+    if ((content.seconds ?? 0) > maxCallSeconds) throw new ChatError('CONTENT_INVALID');
+    return;
+  }
+  const { question, options } = content;
+  const lines = [question, ...options.map(({ text }) => text)];
+  const ids = options.flatMap(({ id = 0 }) => (id > 0 ? [id] : []));
+  const isValid =
+    options.length >= pollLimits.minOptions &&
+    options.length <= pollLimits.maxOptions &&
+    lines.every((line) => /^.+$/.test(line.trim())) &&
+    new Set(ids).size === ids.length;
+  if (!isValid) throw new ChatError('POLL_INVALID');
+}
+
+export function newContent(input: ContentInput): StoredContent {
+  return input.type === 'poll' ? newPoll(input) : input;
+}
+
+/** The ids of its options are their positions, from 1. */
+export function newPoll({ type, question, single, options }: PollInput): StoredPoll {
+  return {
+    type,
+    question: question.trim(),
+    options: options.map(({ text }, at) => ({ id: at + 1, text: text.trim() })),
+    single,
+    closed: false,
+    lastId: options.length,
+  };
+}
+
+/** The content of a message, also if only its text is stored. */
+export function contentIn(record: MessageRecord): StoredContent | undefined {
+  const { content, text, event, files, forwardedFrom, replyTo, thread } = record;
+  if (content || text === null || event !== '') return content;
+  const legacy = legacyContent({
+    text,
+    files,
+    forwardedFrom: forwardedFrom ?? undefined,
+    replyTo: replyTo || thread || undefined,
+  });
+  return legacy && newContent(legacy);
+}
+
+export function pollIn(record: MessageRecord): StoredPoll | undefined {
+  const content = contentIn(record);
+  return content?.type === 'poll' ? content : undefined;
+}
+
+/** Without votes: see `withReactions`. */
+export function toContent(content: StoredContent): Content {
+  if (content.type === 'call') return content;
+  const { type, question, single, closed } = content;
+  const options = content.options.map((option) => ({ ...option, votes: 0, own: false }));
+  return { type, question, options, single, closed };
+}

@@ -1,0 +1,30 @@
+import type { Call, Poll, PollOption } from '../../model/content/content.js';
+import { kinds } from './record.js';
+
+const { text, number, flag, oneOf } = kinds;
+
+/** A poll without its votes, which are rows (message-log/votes.ts). */
+export type StoredPoll = Omit<Poll, 'options'> & {
+  readonly options: readonly Pick<PollOption, 'id' | 'text'>[];
+  /** The highest id that an option of the poll has ever had. */
+  readonly lastId: number;
+};
+
+export type StoredContent = StoredPoll | Call;
+
+export function isStoredContent(value: unknown): value is StoredContent {
+  const { type, video, outcome, seconds = 0, question, options, single, closed, lastId } = fieldsOf(value);
+  if (type === 'call')
+    return (
+      flag(video) &&
+      number(seconds) &&
+      (outcome === undefined || oneOf('completed', 'missed', 'declined')(outcome))
+    );
+  const hasOptions =
+    Array.isArray(options) && options.map(fieldsOf).every((one) => number(one['id']) && text(one['text']));
+  return type === 'poll' && text(question) && hasOptions && flag(single) && flag(closed) && number(lastId);
+}
+
+function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+  return typeof value === 'object' ? { ...value } : {};
+}

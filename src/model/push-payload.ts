@@ -1,3 +1,5 @@
+import type { ContentSummary } from './content/content-summary.js';
+
 /** What a device receives, as JSON. Its service worker (web/worker/push-notes.ts) puts it into words. */
 export type PushPayload = {
   /** Id of the conversation. A device shows one notification for each. */
@@ -20,6 +22,10 @@ export type PushPayload = {
   readonly sender?: string;
   /** One line. Missing if the user wants no texts in notifications. */
   readonly text?: string;
+  /** Is shown in place of `text`, which says the same in English for older workers. Without texts, only for calls. */
+  readonly summary?: ContentSummary;
+  /** The message is a call that can be answered now. */
+  readonly rings?: true;
   /** A message that consists of files: their number, and what all of them are. */
   readonly files?: { readonly count: number; readonly kind: 'picture' | 'video' | 'file' };
   /** Somebody has logged in to the account on this new device. Then `id` is 'device' and `seq` the time. */

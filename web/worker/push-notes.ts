@@ -1,5 +1,6 @@
 // Shows what the servers send while no page is open (docs/development/decisions/push.md). The page shows notifications of its own while
 // it is open (web/src/notifications/system-notifications.ts), with the same tags, so that there is one for each conversation.
+import { summaryText } from '../../src/model/content/content-summary.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { pushMessages } from './push-messages.js';
 
@@ -43,7 +44,8 @@ async function show(payload: PushPayload): Promise<void> {
     // A phone makes a sound for each message, but not for one that it has shown before.
     const silent = !isNew;
     const look = { icon: '/icon-192.png', badge: '/icon-badge.png', silent, renotify: !silent };
-    await worker.registration.showNotification(title, { ...look, body, tag, data });
+    const requireInteraction = later?.requireInteraction ?? payload.rings === true;
+    await worker.registration.showNotification(title, { ...look, requireInteraction, body, tag, data });
   }
   if (unread === undefined || !('setAppBadge' in navigator)) return;
   // It fails if the page is not installed.
@@ -59,16 +61,21 @@ function seqOf(note: Notification): number {
   return (note.data as ShownByPage).seq;
 }
 
-function textOf({ group, thread, sender = '', text, files, device, added }: PushPayload): {
-  title: string;
-  body: string;
-} {
+function textOf(payload: PushPayload): { title: string; body: string } {
+  const { group, thread, sender = '', device, added } = payload;
   if (device)
     return { title: t('push.device'), body: [device.name, device.address].filter(Boolean).join(', ') };
   if (added) return { title: group ?? '', body: t('push.added', { name: apart(sender) }) };
-  const said = files ? t(`push.${files.kind}`, { count: files.count }) : (text ?? t('push.message'));
+  const said = saidIn(payload);
   const title = thread ? t('push.thread', { group: apart(group ?? '') }) : (group ?? sender);
   return { title, body: group === undefined ? said : `${apart(sender)}: ${apart(said)}` };
+}
+
+function saidIn({ text, files, summary, rings }: PushPayload): string {
+  if (rings && summary?.type === 'call')
+    return t(summary.video ? 'push.incomingVideoCall' : 'push.incomingCall');
+  if (files) return t(`push.${files.kind}`, { count: files.count });
+  return (summary && summaryText(summary, (term) => t(`push.${term}`))) ?? text ?? t('push.message');
 }
 
 /** A text in the other direction would change the order of what surrounds it. */

@@ -6,6 +6,7 @@ import type { People } from '../../../src/client/people.js';
 import type { Message, Time } from '../../../src/client/types.js';
 import { unreadText } from '../../../src/client/display-text/unread-text.js';
 import { serverClock } from '../../../src/client/transport/server-clock.js';
+import { isHandledCall, ringingEnd } from '../../../src/model/content/ringing.js';
 import { useBlocked, useChat, useSession } from '../session/session-context.js';
 import { t } from '../i18n/translate.js';
 import { announce } from '../ui/feedback/announcer.js';
@@ -18,6 +19,9 @@ import { routeOf } from '../model/conversations/routes.js';
 import { Notifier } from '../../../src/client/notifications/notifier.js';
 import { useNow } from '../model/conversations/use-now.js';
 import { isAnyTabWatched, useWatchedTabs } from './watched-tabs.js';
+
+/** By conversation: ends the notification of a call whose caller records no outcome. */
+const ringingTimers = new Map<string, ReturnType<typeof setTimeout>>();
 
 /**
  * Reports new messages: to screen readers, and with system notifications while nobody looks at the page.
@@ -61,6 +65,12 @@ export function Notifications() {
     () =>
       model.on((event) => {
         const now = serverClock.time();
+        if (
+          event.type === 'messageChanged' &&
+          event.message.content?.type === 'call' &&
+          event.message.content.outcome
+        )
+          stopRinging(event.message, saved.accountId);
         const tellCall = (call: ReturnType<Notifier['callIn']>) => {
           if (call) tellOf(call.conversation, call.message, saved.accountId, model.people.nameOf);
         };
@@ -88,16 +98,39 @@ function tellOf(
   accountId: string,
   nameOf: People['nameOf'],
 ): void {
+  if (isHandledCall(message)) return;
+  const ringsFor = conversation.group ? 0 : ringingEnd(message) - serverClock.time();
+  if (ringsFor > 0) {
+    tell(conversation, t('calls.incoming'), { seq: message.seq, rings: true }, nameOf);
+    clearTimeout(ringingTimers.get(conversation.id));
+    ringingTimers.set(
+      conversation.id,
+      setTimeout(() => stopRinging(message, accountId), ringsFor),
+    );
+    return;
+  }
   const who = writerOf(message, accountId, conversation.group !== undefined, nameOf);
   const text = previewOf(message, accountId, nameOf);
   tell(conversation, who === undefined ? text : `${isolated(who)}: ${isolated(text)}`, message, nameOf);
+}
+
+function stopRinging(call: Message, accountId: string): void {
+  const { conversationId, seq } = call;
+  clearTimeout(ringingTimers.get(conversationId));
+  ringingTimers.delete(conversationId);
+  const body = isHandledCall(call) ? undefined : previewOf(call, accountId);
+  withNotifications(({ endRinging }) => endRinging(conversationId, seq, body));
 }
 
 /** `about`: the newest message that this is about. A notification of an answer leads into its thread. */
 function tell(
   conversation: ListedConversation,
   body: string,
-  { seq, threadSeq: thread }: Pick<Message, 'seq' | 'threadSeq'>,
+  {
+    seq,
+    threadSeq: thread,
+    rings = false,
+  }: Pick<Message, 'seq' | 'threadSeq'> & { readonly rings?: boolean },
   nameOf: People['nameOf'],
 ): void {
   const { id: tag, group } = conversation;
@@ -105,7 +138,7 @@ function tell(
   const title = thread ? t('threads.threadIn', { group: isolated(name) }) : name;
   announce(`${title}: ${body}`);
   const hash = formatRoute({ ...routeOf(targetOfConversation(conversation)), thread });
-  if (!isAnyTabWatched()) withNotifications(({ show }) => show({ tag, title, body, seq, hash }));
+  if (!isAnyTabWatched()) withNotifications(({ show }) => show({ tag, title, body, seq, hash, rings }));
 }
 
 function unreadIn(conversation: ListedConversation, now: Time): string {

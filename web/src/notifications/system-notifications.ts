@@ -8,6 +8,8 @@ export type SystemNotification = {
   readonly seq: number;
   /** Address of the conversation: the part after #. */
   readonly hash: string;
+  /** It is about a call that can be answered, and stays on the screen. */
+  readonly rings?: boolean;
 };
 
 /** Notifications that the page shows itself because there is no service worker. */
@@ -38,6 +40,18 @@ export function withdraw(tags?: readonly string[]): void {
   });
 }
 
+/** Gives the notification of a call its last text, without a sound, if it is still shown. Without a text, closes it. */
+export function endRinging(tag: string, seq: number, body?: string): void {
+  inTurn(async () => {
+    const shown = (await (await registration())?.getNotifications({ tag })) ?? [];
+    const note = shown[0] ?? own.get(tag);
+    const data = note?.data as Pick<SystemNotification, 'seq' | 'hash'> | undefined;
+    if (!note || data?.seq !== seq || note.body === body) return;
+    if (body === undefined) note.close();
+    else await showNow({ ...data, tag, title: note.title, body }, true);
+  });
+}
+
 /** Whether this tab is the first with a notification. The browser's own list can lack one that was shown a moment ago. */
 async function claim({ tag, seq, body }: SystemNotification): Promise<boolean> {
   if (!('locks' in navigator)) return true;
@@ -50,12 +64,16 @@ async function claim({ tag, seq, body }: SystemNotification): Promise<boolean> {
   });
 }
 
-async function showNow({ tag, title, body, seq, hash }: SystemNotification): Promise<void> {
-  const options = { body, tag, renotify: true, icon: '/icon.svg', data: { seq, hash } };
+async function showNow(
+  { tag, title, body, seq, hash, rings = false }: SystemNotification,
+  silent = false,
+): Promise<void> {
+  const look = { icon: '/icon.svg', renotify: !silent, requireInteraction: rings, ...(silent && { silent }) };
+  const options = { ...look, body, tag, data: { seq, hash } };
   const worker = await registration();
   const shown = (await worker?.getNotifications({ tag })) ?? [];
   // Another tab has already shown it.
-  if (shown.some(({ data }) => (data as SystemNotification).seq >= seq)) return;
+  if (!silent && shown.some(({ data }) => (data as SystemNotification).seq >= seq)) return;
   // On iPhones a tag replaces nothing.
   if (navigator.vendor.startsWith('Apple')) for (const earlier of shown) earlier.close();
   try {
@@ -67,6 +85,7 @@ async function showNow({ tag, title, body, seq, hash }: SystemNotification): Pro
   } catch {
     const note = new Notification(title, options);
     own.set(tag, note);
+    note.onclose = () => own.get(tag) === note && own.delete(tag);
     note.onclick = () => {
       window.focus();
       location.hash = hash;

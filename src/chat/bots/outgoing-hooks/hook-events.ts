@@ -1,5 +1,6 @@
 import { createHash, createHmac } from 'node:crypto';
 import { isBot } from '../../../model/bots.js';
+import type { Content } from '../../../model/content/content.js';
 import type { Message, Time } from '../../context/types.js';
 import type { HookRecord } from '../../records/bot-records.js';
 import { isImported } from '../../records/imported-id.js';
@@ -85,11 +86,27 @@ function messageJson(message: Message): object {
     thread_seq: message.threadSeq,
     mentions: mentions.map(({ username, everyone }) => (everyone ? 'all' : username)),
     reactions: reactions.map(({ emoji, count }) => ({ emoji, count })),
-    files: files.map(({ id, name, type, size }) => ({ id, name, type, size })),
+    content: message.content && contentJson(message.content),
+    files: files.map(({ id, name, type, size, kind }) => ({ id, name, type, size, kind })),
     event: event && {
       members: event.members.map(({ username }) => username),
       text: event.text,
       role: event.role,
     },
+  };
+}
+
+function contentJson(content: Content): object {
+  if (content.type === 'call') {
+    const { type, video, outcome, seconds } = content;
+    return { type, video, outcome, seconds };
+  }
+  const { type, question, single, closed, options } = content;
+  return {
+    type,
+    question,
+    single,
+    closed,
+    options: options.map(({ id, text, votes }) => ({ id, text, votes })),
   };
 }

@@ -19,6 +19,7 @@ import type { Threads } from '../../threads/threads.js';
 import { conversationPages } from '../content/conversation-pages.js';
 import { countedWithThreads, shouldNotify } from '../content/reply-alerts.js';
 import { senderName } from '../content/sender-name.js';
+import { summaryOf } from '../content/summary-of.js';
 import { withTitle } from '../content/with-title.js';
 import { quietRules } from '../quiet-hours/quiet-periods.js';
 import type { Unread } from './email-templates.js';
@@ -184,9 +185,10 @@ export class DigestMaker {
       message.withoutText ? '' : firstWords(message.text, longest),
       longest,
     );
+    const summary = summaryOf(message, (words) => firstWords(words, longest));
     return {
       ...{ name: group ? title : sender, isGroup: group !== undefined, count },
-      ...(withText && { last: { sender, text } }),
+      ...(withText && { last: { sender, text, summary } }),
     };
   }
 }

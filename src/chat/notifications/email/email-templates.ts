@@ -1,3 +1,5 @@
+import { summaryText } from '../../../model/content/content-summary.js';
+import type { ContentSummary } from '../../../model/content/content-summary.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
 import type { Time } from '../../context/types.js';
 import type { MailLanguage } from '../../records/mail-records.js';
@@ -10,7 +12,9 @@ export type Unread = {
   readonly isGroup: boolean;
   readonly count: number;
   /** The newest of these messages, if letters contain texts. */
-  readonly last?: { readonly sender: string; readonly text: string } | undefined;
+  readonly last?:
+    | { readonly sender: string; readonly text: string; readonly summary?: ContentSummary | undefined }
+    | undefined;
 };
 
 export type Digest = {
@@ -76,7 +80,8 @@ export function digestEmail(
   const lines = listed.flatMap(({ name, isGroup, count, last }) => {
     const title = `${isGroup ? '# ' : ''}${oneLine(name)}: ${t('mail.unread', { text: countText(count) })}`;
     if (!last) return [title];
-    const said = oneLine(last.text) || t('mail.file');
+    const summary = last.summary && summaryText(last.summary, (term) => t(`mail.${term}`));
+    const said = oneLine(summary ?? last.text) || t('mail.file');
     return [title, `    ${isGroup ? `${oneLine(last.sender)}: ` : ''}${said}`];
   });
   const [page, ...otherPages] = pages.slice(0, mostPages);

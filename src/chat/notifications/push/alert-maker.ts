@@ -1,4 +1,4 @@
-import { firstWords } from '../../../model/markup/plain-text.js';
+import { isHandledCall } from '../../../model/content/ringing.js';
 import { notificationLevel } from '../../../model/notification-level.js';
 import type { PushPayload } from '../../../model/push-payload.js';
 import { quietEffect } from '../../../model/quiet-hours.js';
@@ -27,14 +27,12 @@ import type { ThreadReaders } from '../../threads/thread-readers.js';
 import { conversationPages } from '../content/conversation-pages.js';
 import { countedWithThreads, shouldNotify } from '../content/reply-alerts.js';
 import { senderName } from '../content/sender-name.js';
-import { withTitle } from '../content/with-title.js';
 import { quietRules } from '../quiet-hours/quiet-periods.js';
 import type { News } from './push-audience.js';
+import { pushContent } from './push-content.js';
 import { adds, mentionedBy } from './push-events.js';
 import type { Device } from './push-events.js';
 
-/** Number of characters of a text that devices show. */
-const longest = 300;
 /** Number of messages before a deleted one among which the device's next notification is looked for. */
 const before = 20;
 /** Milliseconds for which display names are remembered. */
@@ -47,6 +45,8 @@ export type Alert = {
   /** Undefined: nothing. */
   readonly message: Message | undefined;
   readonly payload: PushPayload;
+  /** Without a message: the numbers of unread calls that were answered or declined. */
+  readonly handled?: readonly number[];
 };
 
 type Name = { readonly text: string; readonly until: number };
@@ -91,7 +91,9 @@ export class AlertMaker {
       if (missing.length === 0) {
         // An answer, too, can be read while earlier messages are not.
         const deleted = found.messages
-          .filter(({ record }) => record.text === null || record.thread > 0)
+          .filter(
+            ({ seq, record }) => record.text === null || record.thread > 0 || alert.handled?.includes(seq),
+          )
           .map(({ seq }) => seq);
         if (deleted.length === 0 || isWhole) return alert;
         isWhole = true;
@@ -179,18 +181,19 @@ export class AlertMaker {
     const isSilent = (one: Message) =>
       one.seq > (shown?.seq ?? 0) &&
       quietEffect(quietRules(quiet, one.createTime, now, id), one, { username, now }) === 'silent';
-    const message = heard
-      .map(({ seq, record }) => toMessage(id, seq, record, people))
-      .filter((one) => !blocked.has(one.senderId) && !isSilent(one))
+    const unread = heard.map(({ seq, record }) => toMessage(id, seq, record, people));
+    const message = unread
+      .filter((one) => !blocked.has(one.senderId) && !isSilent(one) && !isHandledCall(one))
       .reduce<Message | undefined>((last, one) => (last && last.seq > one.seq ? last : one), undefined);
-    if (!message || accountId === message.senderId) return nothing;
+    if (!message || accountId === message.senderId)
+      return { ...nothing, handled: unread.filter(isHandledCall).map(({ seq }) => seq) };
     const place =
       access.kind === 'group'
         ? { group: title, ...(message.threadSeq && { thread: message.threadSeq }) }
         : { with: message.sender };
     const sender = await this.nameOf(message);
     const added = message.event && { added: true as const };
-    const content = added ?? (subscription.withText ? contentOf(message) : {});
+    const content = added ?? pushContent(message, subscription.withText);
     const history = found.rewind && { generation: found.rewind.generation };
     return {
       subscription,
@@ -238,21 +241,4 @@ export class AlertMaker {
     this.names.set(message.senderId, { text, until: now + nameTime });
     return text;
   }
-}
-
-/** The same text goes to many devices, one after the other. */
-const last = { text: '', words: '' };
-
-function wordsOf(text: string): string {
-  if (text !== last.text) Object.assign(last, { text, words: firstWords(text, longest) });
-  return last.words;
-}
-
-function contentOf({ title, text, withoutText, files = [] }: Message): Pick<PushPayload, 'text' | 'files'> {
-  if (!withoutText) return { text: withTitle(title, wordsOf(text), longest) };
-  if (title !== undefined) return { text: title };
-  const kinds = new Set(files.map(({ type }) => type.split('/')[0]));
-  const [first] = kinds.size === 1 ? kinds : [];
-  const kind = first === 'image' ? 'picture' : first === 'video' ? 'video' : 'file';
-  return { files: { count: files.length, kind } };
 }

@@ -3,6 +3,7 @@ import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
+import { isGroupId } from '../../context/ids.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { records } from '../../records/records.js';
 import { pushKeys } from '../../store-keys/push-keys.js';
@@ -11,6 +12,7 @@ import type { News } from './push-audience.js';
 import type { Device } from './push-events.js';
 import type { PushKeyPair, PushServices } from './push-service.js';
 import { PushThrottle } from './push-throttle.js';
+import { ringingState } from './ringing-state.js';
 
 /** Maximum number of devices that are told at the same time. */
 const width = 64;
@@ -109,6 +111,7 @@ export class PushSender {
     const known = this.tasks.get(name);
     if (known) {
       add(known.news, news);
+      if (wakesOnChange(known)) known.due = 0;
       if (!known.kept) return;
       // The store has only the earlier part of it.
       this.tasks.set(name, { ...known, revision, since: this.parts.context.elapsed(), kept: false });
@@ -199,7 +202,7 @@ export class PushSender {
   private repeat(name: string, task: Task, pause: number): void {
     const later = this.tasks.get(name);
     const news = add(new Map(task.news), later?.news);
-    const due = this.parts.context.elapsed() + pause;
+    const due = later && wakesOnChange(task) ? 0 : this.parts.context.elapsed() + pause;
     this.tasks.set(name, { ...task, news, due, kept: task.kept && !later, queued: false });
   }
 
@@ -228,13 +231,14 @@ export class PushSender {
       if (shown && outcome !== 'gone') await write([{ type: 'delete', key }]);
       return 0;
     }
-    const editTime = message.editTime ?? 0;
-    if (message.seq === seq && editTime === shown?.editTime) return 0;
+    const { ringsFor, recheck, editTime } = ringingState(message, context.now());
+    if (message.seq === seq && editTime === shown?.editTime) return recheck;
     const waited = context.elapsed() - task.since;
-    if (isNew && waited < courtesy && isActive(device.accountId)) return courtesy - waited;
+    const mayWait = isNew && message.content?.type !== 'call';
+    if (mayWait && waited < courtesy && isActive(device.accountId)) return courtesy - waited;
     const quiet = isNew ? {} : { quiet: true as const };
     // It may replace a message that the device has not received yet.
-    const outcome = await this.send(task, subscription, { ...payload, ...quiet }, true);
+    const outcome = await this.send(task, subscription, { ...payload, ...quiet }, true, ringsFor);
     if (typeof outcome === 'number') return outcome;
     const value = records.alert.encode({ seq: message.seq, editTime, waiting: 0 });
     // Others can be told while this is being stored.
@@ -245,7 +249,8 @@ export class PushSender {
     } finally {
       this.slots -= 1;
     }
-    return 0;
+    task.failures = 0;
+    return recheck;
   }
 
   /** A number: milliseconds after which it has to be tried again. */
@@ -254,16 +259,21 @@ export class PushSender {
     subscription: Parameters<PushServices['send']>[0],
     payload: PushPayload,
     urgent: boolean,
+    ringsFor = 0,
   ): Promise<'done' | 'gone' | 'refused' | number> {
     const { alerts, services, onGone } = this.parts;
     const keys = await this.parts.keys();
     const unread = this.pace.mayCount() ? { unread: await alerts.unread(task.device) } : {};
-    const message = { subject: task.conversationId, urgent, lifetime: lifetime / 1_000 };
+    const message = {
+      subject: task.conversationId,
+      urgent,
+      lifetime: Math.ceil((ringsFor || lifetime) / 1_000),
+    };
     const call = async (content: PushPayload) =>
       this.makingRoom(services.send(subscription, { ...message, text: JSON.stringify(content) }, keys));
-    let outcome = await call({ ...payload, ...unread });
+    let outcome = await call({ ...payload, ...unread, ...(ringsFor > 0 && { rings: true }) });
     if (outcome === 'tooLarge') {
-      const { text: _text, ...short } = payload;
+      const { text: _text, summary: _summary, ...short } = payload;
       outcome = await call(short);
     }
     if (outcome === 'gone') onGone(task.device, subscription.endpoint);
@@ -307,6 +317,11 @@ export class PushSender {
       task.kept = true;
     }
   }
+}
+
+/** A change in a direct conversation can be the start or the end of a call, which must not wait. */
+function wakesOnChange({ conversationId, failures }: Task): boolean {
+  return failures === 0 && !isGroupId(conversationId);
 }
 
 /** Milliseconds until the next attempt, which grow with each failure. */

@@ -1,10 +1,8 @@
+import { ringingTime } from '../../../../src/model/calls.js';
 import type { Caller } from './call-view.js';
 import type { Device, Roster, Sender } from './roster.js';
 import type { Signal } from './signal.js';
 import type { SwitchboardDependencies } from './switchboard-dependencies.js';
-
-/** Milliseconds for which a call rings. */
-export const ringingTime = 45_000;
 
 type Decline = Extract<Signal, { type: 'decline' }>;
 type CallersParts = Pick<SwitchboardDependencies<unknown>, 'accountId' | 'now' | 'isDirect'>;

@@ -1,8 +1,9 @@
 // The protocol of calls, without a browser. Each device in a call says `here` to the conversation every few seconds
 // (`Roster`), and has a `PeerLink` to each of the others. Everything is repeated, so signals may be lost, doubled or late.
 import type { CallSignal } from '../../../../src/client/rpc/call-signal-client.js';
+import { ringingTime } from '../../../../src/model/calls.js';
 import type { CallView, Ending } from './call-view.js';
-import { Callers, ringingTime } from './callers.js';
+import { Callers } from './callers.js';
 import { PeerLink } from './peer-link.js';
 import type { PeerConnection } from './peer-link.js';
 import { Roster, keyOf, maxDevicesPerAccount } from './roster.js';

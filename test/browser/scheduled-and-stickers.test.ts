@@ -152,7 +152,7 @@ it('makes, sends, collects and removes a sticker, and removes the text of a pict
   await input.setInputFiles({ ...picture, buffer: Buffer.from('no picture') });
   await page.getByText('This browser can’t read that picture.').waitFor();
   // A sticker can be sent as soon as it is shown, even before the server has answered.
-  const release = await cleo.hold('SendMessage', { once: true, atResponse: true });
+  const release = await cleo.hold('AddSticker', { once: true, atResponse: true });
   await input.setInputFiles(picture);
   await button(cleo, 'Send sticker 1').locator('img').waitFor();
   expect(await violations(cleo)).toEqual([]);
@@ -190,6 +190,18 @@ it('makes, sends, collects and removes a sticker, and removes the text of a pict
   const bottomOf = async (part: Locator) => part.boundingBox().then((box) => box && box.y + box.height);
   const field = (await dan.field('cleo').boundingBox())?.y ?? 0;
   await expect.poll(() => bottomOf(dan.messages('cleo').nth(2))).toBeLessThan(field);
+
+  // Another device removes a sticker while the picker is open.
+  await openStickers(dan);
+  await button(dan, 'Send sticker 1').locator('img').waitFor();
+  const client = connect(server().address);
+  const elsewhere = await login(client, 'dan');
+  const kind = (await client.stickers.listStickers({}, elsewhere)).files[0]?.kind?.type;
+  await client.stickers.removeSticker(
+    { stickerId: kind?.case === 'sticker' ? kind.value.id : '' },
+    elsewhere,
+  );
+  await button(dan, 'Send sticker 1').waitFor({ state: 'detached' });
 
   await openStickers(cleo);
   await button(cleo, 'Remove…').click();

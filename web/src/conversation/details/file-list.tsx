@@ -53,7 +53,9 @@ function Files({ conversationId, messages, kind }: FileListProps & { readonly ki
   const [viewed, setViewed] = useState<ViewedFile>();
   const current = messages.flatMap(({ seq, files, deleted }) => (files && !deleted ? [seq] : []));
   const { sent, hasMore, problem, loadMore } = useSentFiles(conversationId, current.join(' '));
-  const files = useViewed(conversationId, sent).filter(({ file }) => isSeen(file) === (kind === 'seen'));
+  const files = useViewed(conversationId, sent).filter(
+    ({ file }) => file.kind?.type !== 'sticker' && isSeen(file) === (kind === 'seen'),
+  );
   const months = byMonth(files);
   return (
     <>

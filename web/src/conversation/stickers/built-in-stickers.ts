@@ -1,10 +1,11 @@
-import { idOfMood, moods } from '../../../../src/client/files/sticker-moods.js';
-import type { Mood } from '../../../../src/client/files/sticker-moods.js';
+import { stickerSide } from '../../../../src/model/content/file-kind.js';
+import type { Sticker } from '../../../../src/model/content/file-kind.js';
+import { idOfMood, moods } from '../../../../src/model/content/moods.js';
+import type { Mood } from '../../../../src/model/content/moods.js';
 import { resizePicture } from '../../files/pictures/resize-picture.js';
 import { both, colours, dot, eye, eyes, frontArm, gladEyes, grin, line } from './octopus.js';
 import { octopus, placed, shape, shutEyes, smile } from './octopus.js';
 import type { Pose } from './octopus.js';
-import { stickerName, stickerSide } from '../../model/messages/sticker-name.js';
 
 export type PackSticker = {
   readonly mood: Mood;
@@ -147,11 +148,11 @@ export const builtInStickers = moods.map((mood): PackSticker => ({
 }));
 
 /** The same as an ordinary sticker. Throws if the browser can't draw it. */
-export async function packFile({ mood, url }: PackSticker): Promise<{ name: string; content: Blob }> {
+export async function packFile({ mood, url }: PackSticker): Promise<{ kind: Sticker; content: Blob }> {
   const image = new Image();
   image.src = url;
   await image.decode();
   const content = await resizePicture(image, stickerSide, 0.9);
   if (!content) throw new Error('the sticker could not be drawn');
-  return { name: stickerName(idOfMood(mood), content.type), content };
+  return { kind: { type: 'sticker', id: idOfMood(mood), mood }, content };
 }

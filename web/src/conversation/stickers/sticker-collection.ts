@@ -1,126 +1,86 @@
 import { Observable } from '../../../../src/client/async/observable.js';
+import type { PersonalSticker } from '../../../../src/client/files/personal-sticker.js';
+import { StickerClient } from '../../../../src/client/files/sticker-client.js';
 import type { ChatEvent, Message } from '../../../../src/client/types.js';
-import { loadWhole } from '../../files/transfer/file-source.js';
-import type { FileInMessage } from '../../files/transfer/file-source.js';
+import { fallbackName } from '../../../../src/model/content/fallback.js';
 import { fileClientOf } from '../../files/transfer/file-client.js';
+import { loadWhole } from '../../files/transfer/file-source.js';
 import type { OpenSession } from '../../session/app.js';
-import { SavedStickers } from './saved-stickers.js';
-import type { NotesClient } from './saved-stickers.js';
-import { stickerName } from '../../model/messages/sticker-name.js';
 
 const collections = new WeakMap<OpenSession['model'], StickerCollection>();
-/** Maximum number of messages that one call deletes. */
-const mostDeleted = 100;
 
-/**
- * The user's stickers, which are those among the notes to oneself. Unlike saved messages, these stay when their sender
- * deletes the original or the user leaves its group. Methods throw ClientError.
- */
+/** The user's stickers, which follow the changes of other devices. Methods throw ClientError. */
 export class StickerCollection {
-  /** Latest first, with all copies. Undefined until a server has listed them. */
-  private kept: readonly FileInMessage[] | undefined;
-  private readonly view = new Observable(() => ({
-    stickers: this.kept && [...new Map(this.kept.map((one) => [one.file.name, one])).values()],
-  }));
+  /** Latest first. Undefined until a server has listed them. */
+  private stickers: readonly PersonalSticker[] | undefined;
+  private readonly view = new Observable(() => ({ stickers: this.stickers }));
   readonly subscribe = this.view.subscribe;
   readonly getSnapshot = this.view.getSnapshot;
   /** By the id of the file. They are sent from here, also without a connection. */
   private readonly contents = new Map<string, Promise<Blob>>();
-  private notes: SavedStickers | undefined;
+  /** Numbers of listings, so that a late response does not replace a newer one. */
+  private readonly listings = { begun: 0, shown: 0 };
 
   private constructor(
     private readonly client: OpenSession['session']['client'],
-    private readonly username: string,
+    private readonly service: StickerClient,
   ) {}
 
-  static of({ model, session, saved }: OpenSession): StickerCollection {
+  static of({ model, session: { client }, saved }: OpenSession): StickerCollection {
     const known = collections.get(model);
     if (known) return known;
-    const collection = new StickerCollection(session.client, saved.username);
+    const collection = new StickerCollection(
+      client,
+      StickerClient.of(client, fileClientOf(client), saved.username),
+    );
     collections.set(model, collection);
     model.on((event) => collection.apply(event));
     return collection;
   }
 
-  /** Lists the notes that are not known yet. */
   async load(): Promise<void> {
-    const { client, username } = this;
-    const { id, headSeq } = await client.getConversation({ username }, { unopened: true });
-    const calls: NotesClient = {
-      list: async (request, options) => fileClientOf(client).list(request, options),
-      listMessages: async (request, options) => client.listMessages(request, options),
-    };
-    const notes = (this.notes ??= new SavedStickers(calls, id));
-    await notes.loadTo(headSeq).catch((error: unknown) => {
-      if (notes === this.notes) throw error;
-    });
-    if (notes === this.notes) this.show();
-    else await this.load();
+    const listing = (this.listings.begun += 1);
+    const stickers = await this.service.list();
+    if (listing < this.listings.shown) return;
+    this.listings.shown = listing;
+    this.stickers = stickers;
+    this.view.changed();
   }
 
-  async content(sticker: FileInMessage): Promise<Blob> {
-    const { id } = sticker.file;
+  async content({ file, place: { conversationId = '', seq = 0 } }: PersonalSticker): Promise<Blob> {
     const content =
-      this.contents.get(id) ?? loadWhole(fileClientOf(this.client), sticker, new AbortController().signal);
-    this.contents.set(id, content);
-    content.catch(() => this.contents.delete(id));
+      this.contents.get(file.id) ??
+      loadWhole(fileClientOf(this.client), { file, conversationId, seq }, new AbortController().signal);
+    this.contents.set(file.id, content);
+    content.catch(() => this.contents.delete(file.id));
     return content;
   }
 
   /** `content`: a picture in the size of a sticker. */
   async create(content: Blob): Promise<void> {
-    const id = this.client.random.id();
-    await this.keep(stickerName(id, content.type), content);
+    const clientFileId = this.client.random.id();
+    const kind = { type: 'sticker', id: clientFileId.slice(0, 8) } as const;
+    const name = fallbackName(kind, content.type);
+    const file = await fileClientOf(this.client).upload({ name, kind, content, clientFileId });
+    await this.service.add({ fileId: file.id });
+    await this.load();
   }
 
   /** Copies the sticker of a message. False if the user has it already. */
   async add({ files: [file] = [], conversationId, seq }: Message): Promise<boolean> {
-    await this.load();
-    if (!file || this.kept?.some((one) => one.file.name === file.name)) return false;
-    await this.keep(file.name, await this.content({ file, conversationId, seq }));
-    return true;
+    return file !== undefined && this.service.add({ fileId: file.id, conversationId, seq });
   }
 
-  async remove({ file, conversationId }: FileInMessage): Promise<void> {
+  async remove({ kind, file }: PersonalSticker): Promise<void> {
+    await this.service.remove(kind.id);
+    this.contents.delete(file.id);
     await this.load();
-    const copies = (this.kept ?? []).flatMap((one) => (one.file.name === file.name ? [one.seq] : []));
-    // Another device may just have given one of them a text.
-    const seqs = ((await this.notes?.confirm(copies)) ?? []).map(({ seq }) => seq);
-    for (let from = 0; from < seqs.length; from += mostDeleted) {
-      const part = seqs.slice(from, from + mostDeleted);
-      await this.client.deleteMessages({ conversationId, seqs: part, forEveryone: true });
-    }
-    this.notes?.drop(copies);
-    this.show();
   }
 
   private apply(event: ChatEvent): void {
-    const { notes } = this;
-    if (!notes) return;
-    if (event.type === 'resync' && (event.conversationId ?? notes.conversationId) === notes.conversationId) {
-      // Events were missed. If this attempt fails, the next opening of the stickers lists them.
-      this.notes = undefined;
-      notes.close();
-      this.load().catch(() => undefined);
-    } else if (notes.apply(event) && this.kept) this.show();
-  }
-
-  private show(): void {
-    this.kept = this.notes?.all() ?? this.kept;
-    this.view.changed();
-  }
-
-  private async keep(name: string, content: Blob): Promise<void> {
-    const { client, username } = this;
-    const id = client.random.id();
-    const file = await fileClientOf(client).upload({ name, content, clientFileId: id });
-    const message = await client.sendMessage({
-      target: { username },
-      text: '',
-      clientMessageId: id,
-      fileIds: [file.id],
-    });
-    this.notes?.apply({ type: 'message', message });
-    await this.load();
+    const isStale =
+      event.type === 'stickersChanged' || (event.type === 'resync' && event.conversationId === undefined);
+    // If this fails, the next opening of the stickers lists them.
+    if (isStale) this.load().catch(() => undefined);
   }
 }

@@ -1,9 +1,12 @@
 import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { KeyboardEvent } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
+import type { PersonalSticker } from '../../../../src/client/files/personal-sticker.js';
+import { fallbackName } from '../../../../src/model/content/fallback.js';
+import { stickerSide } from '../../../../src/model/content/file-kind.js';
+import type { Sticker } from '../../../../src/model/content/file-kind.js';
 import type { NewMessage } from '../../model/messages/new-message.js';
 import { CanvasRefused } from '../../files/pictures/canvas-blob.js';
-import type { FileInMessage } from '../../files/transfer/file-source.js';
 import { contents } from '../../files/transfer/outbox-blobs.js';
 import { resizePicture } from '../../files/pictures/resize-picture.js';
 import { useBlobUrl } from '../../files/transfer/use-blob-url.js';
@@ -19,7 +22,6 @@ import { t } from '../../i18n/translate.js';
 import { builtInStickers, packFile } from './built-in-stickers.js';
 import { StickerCollection } from './sticker-collection.js';
 import styles from './sticker-grid.module.css';
-import { stickerSide } from '../../model/messages/sticker-name.js';
 
 type StickerGridProps = {
   readonly message: NewMessage;
@@ -58,20 +60,29 @@ export function StickerGrid({ message, onDone }: StickerGridProps) {
       else setProblem(t('messages.stickers.unreadable'));
     }
   };
-  const send = async (load: () => Promise<{ name: string; content: Blob }>) => {
+  const send = async (load: () => Promise<{ kind: Sticker; content: Blob }>, stickerFileId?: string) => {
     const extras = message.extras();
     if (extras) {
-      const { name, content } = await load();
+      const { kind, content } = await load();
       const clientFileId = await contents.add(open.session.client.random.id(), content);
-      const file = { name, size: content.size, clientFileId };
+      const file = {
+        name: fallbackName(kind, content.type),
+        kind,
+        size: content.size,
+        clientFileId,
+        stickerFileId,
+      };
       await message.timeline.send('', { ...extras, files: [file] });
       message.onGone();
     }
     onDone();
   };
-  const sendOwn = async (sticker: FileInMessage) =>
-    send(async () => ({ name: sticker.file.name, content: await collection.content(sticker) }));
-  const remove = async (sticker: FileInMessage) => {
+  const sendOwn = async (sticker: PersonalSticker) =>
+    send(
+      async () => ({ kind: sticker.kind, content: await collection.content(sticker) }),
+      sticker.place.conversationId ? undefined : sticker.file.id,
+    );
+  const remove = async (sticker: PersonalSticker) => {
     await collection.remove(sticker);
     maker.current?.focus();
   };
@@ -121,7 +132,6 @@ export function StickerGrid({ message, onDone }: StickerGridProps) {
           ))}
         </div>
       )}
-      {hasAny && <p className={styles.where}>{t('messages.stickers.where')}</p>}
       {!isRemoving && (
         <div className={styles.grid} role="group" aria-label={t('files.packTitle')} onKeyDown={onKeyDown}>
           {builtInStickers.map((one) => (
@@ -159,7 +169,7 @@ function useListing(collection: StickerCollection): string {
 
 type TileProps = {
   readonly collection: StickerCollection;
-  readonly sticker: FileInMessage;
+  readonly sticker: PersonalSticker;
   readonly label: string;
   readonly isRemoving: boolean;
   readonly onClick: () => void;

@@ -2,14 +2,13 @@ import { memo, useMemo } from 'react';
 import type { Message } from '../../../../src/client/types.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import { Sticker } from './sticker.js';
-import { isSticker } from '../../model/messages/sticker-name.js';
+import { soleKind } from '../../../../src/model/content/sole-kind.js';
 import { Album } from './album.js';
 import { isSeen, kindOf } from '../file-types/file-kind.js';
 import { FileRow } from '../viewer/file-row.js';
 import { filesOf } from './files-of-message.js';
 import styles from './message-files.module.css';
 import { AudioPlayer } from '../audio/audio-player.js';
-import { voiceOf } from '../../model/messages/voice-name.js';
 
 type MessageFilesProps = {
   readonly message: Message;
@@ -19,7 +18,7 @@ type MessageFilesProps = {
 /** The files of a message, above its text: pictures and videos beside each other, then the others. */
 export const MessageFiles = memo(function MessageFiles({ message, actions }: MessageFilesProps) {
   const files = useMemo(() => filesOf(message), [message]);
-  if (files[0] && message.withoutText && isSticker(message.files)) return <Sticker sticker={files[0]} />;
+  if (files[0] && soleKind(message)?.type === 'sticker') return <Sticker sticker={files[0]} />;
   const seen = files.filter(({ file }) => isSeen(file));
   const others = files.filter(({ file }) => !isSeen(file));
   const open = (fileId: string) => actions.open({ kind: 'files', message, fileId });
@@ -29,7 +28,7 @@ export const MessageFiles = memo(function MessageFiles({ message, actions }: Mes
         <Album files={seen} isWide={others.length > 0 || message.withoutText !== true} onOpen={open} />
       )}
       {others.length > 0 && (
-        <ul className={styles.others} data-voice={others.every(({ file }) => voiceOf(file))}>
+        <ul className={styles.others} data-voice={others.every(({ file }) => file.kind?.type === 'voice')}>
           {others.map((one) => (
             <li key={one.file.id}>
               {kindOf(one.file) === 'sound' ? (

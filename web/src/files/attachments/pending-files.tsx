@@ -1,5 +1,7 @@
 import { memo, useEffect, useMemo, useState } from 'react';
 import { fileSize } from '../../../../src/client/files/file-name.js';
+import { waitingKind } from '../../../../src/client/files/waiting-kind.js';
+import { fitsKind } from '../../../../src/model/content/file-kind.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { WaitingFile } from '../../../../src/client/outbox/outbox-files.js';
 import type { FileInfo } from '../../../../src/client/types.js';
@@ -7,7 +9,6 @@ import { UnsentFile } from './unsent-file.js';
 import { isDelayed } from '../../model/messages/is-delayed.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { Sticker } from './sticker.js';
-import { isSticker } from '../../model/messages/sticker-name.js';
 import { Button } from '../../ui/controls/button.js';
 import { focusWriting } from '../../ui/input/focus.js';
 import { Album } from './album.js';
@@ -20,7 +21,6 @@ import filesStyles from './message-files.module.css';
 import { contents } from '../transfer/outbox-blobs.js';
 import styles from './pending-files.module.css';
 import { AudioPlayer } from '../audio/audio-player.js';
-import { voiceOf } from '../../model/messages/voice-name.js';
 
 const ignore = () => undefined;
 
@@ -38,16 +38,19 @@ export const PendingFiles = memo(function PendingFiles({ entry }: { readonly ent
   // A text may have come from the message field, so that cancelling would drop its only copy.
   const savable = files.filter((_, at) => isStuck || (isMoving && shown[at]?.file.type === 'text/plain'));
   const size = files.reduce((sum, file) => sum + file.size, 0);
-  if (shown[0] && text === '' && isSticker(shown.map(({ file }) => file)))
+  if (shown.length === 1 && text === '' && shown[0]?.file.kind?.type === 'sticker')
     return <Sticker sticker={shown[0]} />;
   return (
     <>
       {seen.length > 0 && <Album files={seen} isWide={text !== '' || others.length > 0} onOpen={ignore} />}
       {others.length > 0 && (
-        <ul className={filesStyles.others} data-voice={others.every(({ file }) => voiceOf(file))}>
+        <ul
+          className={filesStyles.others}
+          data-voice={others.every(({ file }) => file.kind?.type === 'voice')}
+        >
           {others.map((one) => (
             <li key={one.file.id}>
-              {voiceOf(one.file) ? <AudioPlayer sound={one} /> : <FileLabel file={one.file} />}
+              {one.file.kind?.type === 'voice' ? <AudioPlayer sound={one} /> : <FileLabel file={one.file} />}
             </li>
           ))}
         </ul>
@@ -109,12 +112,15 @@ function useWaiting({ files, clientMessageId }: OutboxEntry): readonly FileInMes
   return shown;
 }
 
-async function waitingFile({ clientFileId: id, name, size }: WaitingFile): Promise<FileInMessage> {
+async function waitingFile(waiting: WaitingFile): Promise<FileInMessage> {
+  const { clientFileId: id, name, size } = waiting;
   const content = (await contents.get(id).catch(ignore)) ?? new Blob();
   const { type } = content;
   const place = { width: 0, height: 0, ...(type.startsWith('image/') && (await sizeOf(content))) };
   const rest = { hasPreview: false, storedBytes: 0, complete: false };
-  const file: FileInfo = { id, name, size, type, ...place, ...rest };
+  const media = { size, type, ...place };
+  const kind = waitingKind(waiting);
+  const file: FileInfo = { id, name, ...media, ...rest, ...(kind && fitsKind(kind, media) && { kind }) };
   return { file, conversationId: '', seq: 0, own: { id, content } };
 }
 

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { moodOf } from '../../../../src/client/files/sticker-moods.js';
+import { moods } from '../../../../src/model/content/moods.js';
 import type { FileInMessage } from '../transfer/file-source.js';
 import { useCachedThumbnail } from '../pictures/use-cached-thumbnail.js';
 import { useNearViewport } from '../../ui/layout/use-near-viewport.js';
@@ -15,8 +15,8 @@ export function Sticker({ sticker }: { readonly sticker: FileInMessage }) {
   const { url: loaded, problem } = usePicture(sticker, undefined, isNear);
   const kept = useCachedThumbnail(sticker, loaded, isNear && problem !== 'gone');
   const url = loaded ?? kept;
-  const { width, height } = sticker.file;
-  const mood = moodOf(sticker.file.name);
+  const { width, height, kind } = sticker.file;
+  const mood = moods.find((one) => kind?.type === 'sticker' && kind.mood === one);
   const label = mood ? `${t('conversation.sticker')}: ${t(`files.pack.${mood}`)}` : t('conversation.sticker');
   return (
     <div

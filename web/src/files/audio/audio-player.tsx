@@ -10,9 +10,8 @@ import { durationText } from '../../ui/time/duration-text.js';
 import { silenceOthers, usePlayedFile } from './use-played-file.js';
 import { loadWhole } from '../transfer/file-source.js';
 import { useFileClient } from '../transfer/use-file-client.js';
-import type { Voice } from '../../model/messages/voice-name.js';
+import type { Voice } from '../../../../src/model/content/file-kind.js';
 import { VoicePlayer } from './voice-player.js';
-import { voiceOf } from '../../model/messages/voice-name.js';
 
 type AudioPlayerProps = {
   readonly sound: FileInMessage;
@@ -24,8 +23,8 @@ type AudioPlayerProps = {
 
 /** A recording or a piece of music, which plays in its place. */
 export function AudioPlayer(props: AudioPlayerProps) {
-  const voice = voiceOf(props.sound.file);
-  return voice ? <VoiceMessage {...props} voice={voice} /> : <SoundFile {...props} />;
+  const { kind } = props.sound.file;
+  return kind?.type === 'voice' ? <VoiceMessage {...props} voice={kind} /> : <SoundFile {...props} />;
 }
 
 function SoundFile({ sound, isTabStop = false }: AudioPlayerProps) {

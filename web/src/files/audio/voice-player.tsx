@@ -5,7 +5,8 @@ import { PauseIcon, PlayIcon } from '../../ui/icons/file-icons.js';
 import { durationText } from '../../ui/time/duration-text.js';
 import { VoicePlayback, heardVoice, nextSpeed, voiceSpeed } from './voice-playback.js';
 import type { LoadVoice, VoiceOrigin } from './voice-playback.js';
-import type { Voice } from '../../model/messages/voice-name.js';
+import { maxLevel } from '../../../../src/model/content/file-kind.js';
+import type { Voice } from '../../../../src/model/content/file-kind.js';
 import styles from './voice-player.module.css';
 import { Waveform } from './waveform.js';
 
@@ -19,7 +20,7 @@ type VoicePlayerProps = {
 };
 
 /** Plays a voice message. Its waveform is the slider for the position. */
-export function VoicePlayer({ voice: { seconds, levels }, load, origin, isTabStop }: VoicePlayerProps) {
+export function VoicePlayer({ voice: { seconds, waveform }, load, origin, isTabStop }: VoicePlayerProps) {
   const playback = useVoicePlaying(origin);
   const { state, time, problem } = useSyncExternalStore(playback.view.subscribe, playback.view.getSnapshot);
   const speed = useSyncExternalStore(voiceSpeed.subscribe, voiceSpeed.getSnapshot);
@@ -45,7 +46,7 @@ export function VoicePlayer({ voice: { seconds, levels }, load, origin, isTabSto
         )}
       </button>
       <span className={styles.track}>
-        <Waveform levels={levels} played={time / seconds} />
+        <Waveform levels={waveform.map((level) => level / maxLevel)} played={time / seconds} />
         <input
           type="range"
           className={styles.position}

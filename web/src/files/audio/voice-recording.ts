@@ -1,7 +1,9 @@
 import { Observable } from '../../../../src/client/async/observable.js';
 import { borrowMicrophone, deviceProblem, measureSound, openDevice } from '../../ui/input/media-devices.js';
 import { t } from '../../i18n/translate.js';
-import { voiceName } from '../../model/messages/voice-name.js';
+import { fallbackName } from '../../../../src/model/content/fallback.js';
+import type { Voice } from '../../../../src/model/content/file-kind.js';
+import { recordedVoice } from './recorded-voice.js';
 
 /** About 3.6 MB. */
 export const maxVoiceSeconds = 15 * 60;
@@ -23,6 +25,7 @@ export type RecordingView = {
 /** `cause`: stopped by the page, too early for a file, at the maximum length, or because the microphone is gone. */
 export type Recorded = {
   readonly file: File | undefined;
+  readonly voice: Voice;
   readonly cause: 'stopped' | 'short' | 'full' | 'lost';
 };
 
@@ -72,12 +75,11 @@ export class VoiceRecording {
       this.recorder.addEventListener('stop', () => {
         this.stop('lost');
         const [type = ''] = (mimeType || (parts[0]?.type ?? '')).split(';');
-        const file = new File(parts, voiceName({ seconds: this.seconds(), levels: this.levels }, type), {
-          type,
-        });
+        const voice = recordedVoice(this.seconds(), this.levels);
+        const file = new File(parts, fallbackName(voice, type), { type });
         if (this.cause === 'stopped' && this.seconds() < leastSeconds)
-          resolve({ file: undefined, cause: 'short' });
-        else resolve({ file: file.size > 0 ? file : undefined, cause: this.cause ?? 'lost' });
+          resolve({ file: undefined, voice, cause: 'short' });
+        else resolve({ file: file.size > 0 ? file : undefined, voice, cause: this.cause ?? 'lost' });
       });
     });
   }

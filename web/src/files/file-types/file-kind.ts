@@ -1,5 +1,4 @@
 import type { FileInfo } from '../../../../src/client/types.js';
-import { voiceOf } from '../../model/messages/voice-name.js';
 
 /** How a file is shown. */
 export type FileKind = 'picture' | 'video' | 'sound' | 'text' | 'pdf' | 'other';
@@ -17,7 +16,7 @@ export function isShownWhole({ type, size, width, height }: FileInfo): boolean {
 export function kindOf(file: FileInfo): FileKind {
   const { type, hasPreview } = file;
   if (type.startsWith('image/')) return hasPreview || isShownWhole(file) ? 'picture' : 'other';
-  if (type.startsWith('video/')) return voiceOf(file) ? 'sound' : 'video';
+  if (type.startsWith('video/')) return file.kind?.type === 'voice' ? 'sound' : 'video';
   if (type.startsWith('audio/') || type === 'application/ogg') return 'sound';
   if (type === 'application/pdf') return 'pdf';
   return type === 'text/plain' ? 'text' : 'other';

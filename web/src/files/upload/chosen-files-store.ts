@@ -3,8 +3,8 @@ import type { OpenSession } from '../../session/app.js';
 import { localStore } from '../../browser/page-storage.js';
 import { askBeforeLeaving } from '../../browser/ask-before-leaving.js';
 import { ChosenFiles } from './chosen-files.js';
+import type { ChosenFile } from './chosen-files.js';
 import { contents } from '../transfer/outbox-blobs.js';
-import { voiceOf } from '../../model/messages/voice-name.js';
 
 /** The chosen files. Each name consists of the account's id and that of the conversation's draft. */
 export const chosenFiles = new ChosenFiles(contents, () => systemRandom.id(), localStore);
@@ -17,8 +17,8 @@ export async function forgetChosen(accountId: string, conversationId = ''): Prom
 /** Looks after the chosen files while an account is logged in. Returns a function that ends this. */
 export function watchChosen({ model, saved: { accountId } }: OpenSession): () => void {
   // Other files can be chosen again, but a recording is lost if the browser does not keep it.
-  const isRecording = (file: File, name: string) =>
-    name.startsWith(`${accountId} `) && voiceOf(file) !== undefined;
+  const isRecording = ({ voice }: ChosenFile, name: string) =>
+    name.startsWith(`${accountId} `) && voice !== undefined;
   let stopAsking: (() => void) | undefined;
   const guard = () => {
     stopAsking?.();

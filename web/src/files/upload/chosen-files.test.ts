@@ -32,7 +32,7 @@ it('has the files of each conversation until they are sent', async () => {
   await expect.poll(() => [...kept.keys()]).toEqual(['file 2', 'file 3']);
 
   const { files, putBack } = chosen.take('ben');
-  expect(await files).toEqual([{ name: 'b.txt', size: 7, clientFileId: 'file 2' }]);
+  expect(await files).toEqual([{ name: 'b.txt', size: 7, clientFileId: 'file 2', kind: null }]);
   expect(chosen.get('ben').files).toEqual([]);
   await chosen.add('ben', [file('d.txt')]);
   putBack();
@@ -90,7 +90,9 @@ it('has the chosen files again after a reload, and each of them once', async () 
 
   const after = load();
   await after.restore('ben');
-  expect(await after.take('ben').files).toEqual([{ name: 'a.jpg', size: 7, clientFileId: 'file 1' }]);
+  expect(await after.take('ben').files).toEqual([
+    { name: 'a.jpg', size: 7, clientFileId: 'file 1', kind: null },
+  ]);
   expect(localStore.length).toBe(0);
 });
 

@@ -1,6 +1,8 @@
 import type { WaitingFile } from '../../../../src/client/outbox/outbox-files.js';
 import { Observable } from '../../../../src/client/async/observable.js';
 import { maxFiles } from '../../../../src/client/rules/limits.js';
+import type { Voice } from '../../../../src/model/content/file-kind.js';
+import { legacyFileKind } from '../../../../src/model/content/legacy.js';
 import { inTime } from '../../session/storage/database.js';
 import type { PageStorage } from '../../browser/page-storage.js';
 import { sentName } from '../file-types/file-name.js';
@@ -12,6 +14,8 @@ export type ChosenFile = {
   readonly id: string;
   readonly name: string;
   readonly content: File;
+  /** Only of a recording. */
+  readonly voice?: Voice | undefined;
   /** The browser stores the content. Resolves to the id under which it is kept. */
   readonly kept: Promise<string>;
 };
@@ -114,17 +118,17 @@ export class ChosenFiles {
   }
 
   /** Whether any conversation has such a file. */
-  has(isWanted: (file: File, draft: string) => boolean): boolean {
-    return [...this.all].some(([draft, { files }]) => files.some(({ content }) => isWanted(content, draft)));
+  has(isWanted: (file: ChosenFile, draft: string) => boolean): boolean {
+    return [...this.all].some(([draft, { files }]) => files.some((file) => isWanted(file, draft)));
   }
 
   /** The files are chosen at once, so that a message that is sent right away has them. Unreadable ones go again. */
-  async add(draft: string, added: readonly File[]): Promise<void> {
+  async add(draft: string, added: readonly File[], voice?: Voice): Promise<void> {
     const { files, ...rest } = this.get(draft);
     const next = added.slice(0, Math.max(0, maxFiles - files.length)).map((content) => {
       const [id, readable] = [this.newId(), isReadable(content)];
       const kept = readable.then(async (is) => (is ? this.store(id, content) : id));
-      return { readable, file: { id, name: sentName(content), content, kept } };
+      return { readable, file: { id, name: sentName(content), content, voice, kept } };
     });
     const problem = next.length < added.length ? t('files.tooMany', { max: maxFiles }) : '';
     this.list(
@@ -192,7 +196,7 @@ export class ChosenFiles {
       files.map(({ id }) => id),
     );
     const isCleared = this.watchClearing();
-    const waiting = files.map(async ({ id, name, content, kept }): Promise<WaitingFile> => {
+    const waiting = files.map(async ({ id, name, content, voice, kept }): Promise<WaitingFile> => {
       // The browser has not listed it, or has lost it.
       const isGone =
         !own.includes(id) ||
@@ -200,7 +204,13 @@ export class ChosenFiles {
       const clientFileId = await (isGone
         ? this.contents.add(own.includes(id) ? id : this.newId(), content)
         : kept);
-      return { name, size: content.size, clientFileId, ...(keepDetails && { keepDetails }) };
+      return {
+        name,
+        size: content.size,
+        clientFileId,
+        kind: voice ?? null,
+        ...(keepDetails && { keepDetails }),
+      };
     });
     const putBack = () => {
       if (isCleared(draft)) return;
@@ -219,7 +229,7 @@ export class ChosenFiles {
     const listed = this.listed(draft);
     const wanted = stored.filter(({ id }) => listed.includes(id) && isNew(id));
     const found = wanted.flatMap(({ id, content }): ChosenFile[] =>
-      content instanceof File ? [{ id, name: sentName(content), content, kept: Promise.resolve(id) }] : [],
+      content instanceof File ? [restored(id, content)] : [],
     );
     for (const { id } of found) this.shared.add(id);
     const chosen = this.get(draft);
@@ -268,4 +278,11 @@ export class ChosenFiles {
     else this.all.set(draft, chosen);
     this.view.changed();
   }
+}
+
+/** Tabs of all versions share the stored files, which have only a name and a content. */
+function restored(id: string, content: File): ChosenFile {
+  const kind = legacyFileKind(content);
+  const voice = kind?.type === 'voice' ? kind : undefined;
+  return { id, name: sentName(content), content, voice, kept: Promise.resolve(id) };
 }

@@ -8,7 +8,6 @@ import styles from './chosen-tile.module.css';
 import { CropButton } from './crop-button.js';
 import { FileLabel } from '../file-types/file-label.js';
 import { useBlobUrl } from '../transfer/use-blob-url.js';
-import { voiceOf } from '../../model/messages/voice-name.js';
 import { VoicePlayer } from '../audio/voice-player.js';
 
 type ChosenTileProps = {
@@ -19,13 +18,12 @@ type ChosenTileProps = {
 
 /** A small picture, or the name, of a file that will be sent. A recording can be played. */
 export function ChosenTile({ file, onRemove, onReplace }: ChosenTileProps) {
-  const { name, content } = file;
+  const { name, content, voice } = file;
   const [isBroken, setBroken] = useState(false);
   const [image, setImage] = useState<HTMLImageElement>();
   // Browsers run nothing in pictures, but a drawing is sent as a file, so it is shown as one.
   const isPicture = /^image\/(?!svg)/.test(content.type) && !isBroken;
   const url = useBlobUrl(isPicture ? content : undefined);
-  const voice = voiceOf(content);
   if (voice) {
     return (
       <li className={styles.recording}>

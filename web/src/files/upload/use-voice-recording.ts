@@ -57,10 +57,10 @@ export function useVoiceRecording(name: string, onEnded: (ending: Ending) => voi
     ending.current = undefined;
     setRecording(started);
     announce(t('files.recordingBegun', { minutes: maxVoiceSeconds / 60 }));
-    const { file, cause } = await started.recorded;
+    const { file, voice, cause } = await started.recorded;
     const end = isCleared(latest.current.name) ? 'discard' : endingOf(ending);
     if (end !== 'discard') {
-      if (file) await chosenFiles.add(latest.current.name, [file]);
+      if (file) await chosenFiles.add(latest.current.name, [file], voice);
       const why = {
         stopped: '',
         short: isGone.current ? '' : t('files.recordingTooShort'),

@@ -248,7 +248,7 @@ it("takes Mattermost's lines in any order, with their files and several teams", 
   expect(group?.lines).toEqual([
     'ida: one',
     'ida: two in the same millisecond',
-    'jon: _see_ this (https://a.example) in #port-quay, @ida',
+    'jon: _see_ [this](https://a.example) in #port-quay, @ida',
     'jon: [File not imported: outside.txt]',
     'ida: later',
   ]);

@@ -20,8 +20,10 @@ const posted = async (message: object): Promise<string> => (await postIn(message
 function outline(node: MarkupNode | Item | TableRow | Cell): string {
   if (node.kind === 'mark') return '';
   if (node.kind === 'link') return `link{${node.href}}`;
+  if (node.kind === 'entity') return node.value;
   if ('text' in node) return node.text;
   const parts = node.parts.map(outline);
+  if (node.kind === 'labelled') return `[${parts.join('')}]link{${node.href}}`;
   if (node.kind === 'cell') return parts.join('') + (node.side === 'left' ? '' : `@${node.side}`);
   if (node.kind === 'row') return `[${parts.join(',')}]`;
   const detail = node.kind === 'block' ? node.language : node.kind === 'item' && node.level;
@@ -60,10 +62,10 @@ describe.each([
   ['a webhook', posted],
 ])('%s', (_, convert) => {
   it.each([
-    [`<${url}|\`4be1\`> tidy`, `code{4be1} (${link}) tidy`],
-    [`\`<${url}|4be1>\` tidy`, `code{4be1} (${link}) tidy`],
-    [`*<${url}|fix \`a &lt; b\` _now_ :tada:>*`, `bold{fix code{a < b} italic{now} 🎉 (${link})}`],
-    [`*<${url} | b.py>*`, `bold{b.py (${link})}`],
+    [`<${url}|\`4be1\`> tidy`, `[code{4be1}]${link} tidy`],
+    [`\`<${url}|4be1>\` tidy`, `[code{4be1}]${link} tidy`],
+    [`*<${url}|fix \`a &lt; b\` _now_ :tada:>*`, `bold{[fix code{a < b} italic{now} 🎉]${link}}`],
+    [`*<${url} | b.py>*`, `bold{[b.py]${link}}`],
     [`it\`s <${url}>, isn\`t it`, `it\`s ${link}, isn\`t it`],
     [`see<${url}>s`, `see${link}s`],
     [`<${url}|https://a.example/…>`, link],
@@ -73,6 +75,8 @@ describe.each([
     ['```make\nmake test\n```', 'block{make\nmake test}'],
     ['```json\n{}\n```', 'block.json{{}}'],
     ['&gt; a\n&gt; ```b\n&gt; *c*```', 'quote{a}block{b\n*c*}'],
+    [`Done!<${url}|a] b>`, `Done![a] b]${link}`],
+    ['grep a\\.b &amp;copy;', 'grep a\\.b &copy;'],
     ['&gt;1 a', 'quote{1 a}'],
     ['finished:tada: :wave:hi a:tada:b ok:+1::skin-tone-3::x:', 'finished🎉 👋hi a🎉b ok👍🏼❌'],
     [
@@ -111,7 +115,7 @@ describe.each([
       }),
       { type: 'context', elements: [mrkdwn('via Planner')] },
     ],
-    ['list{item.1{a}item{3.b}}', rich(list({ indent: 1 }, 'a'), list({ style: 'ordered', offset: 2 }, 'b'))],
+    ['list{item{a}item{3.b}}', rich(list({ indent: 1 }, 'a'), list({ style: 'ordered', offset: 2 }, 'b'))],
     ['block{SELECT\n  id}', rich(code('SELECT\n  id'))],
     ['block.nim{a}', rich({ ...code('a'), language: 'nim' })],
     ['block{```js\n<@U1> &lt;\n```}', rich(code('```js\n<@U1> &lt;\n```'))],
@@ -121,7 +125,9 @@ describe.each([
       line(text('a ', 'bold'), text('b ', 'bold', 'italic'), text('c', 'bold', 'code'), text(' d')),
     ],
     ['unseen <@U1> :tada:', line(text('un', 'bold'), text('seen <@U1> :tada:'))],
-    [`code{a} (${link})`, line({ ...text('a', 'code'), type: 'link', url })],
+    [`[code{a}]${link}`, line({ ...text('a', 'code'), type: 'link', url })],
+    ['# a *b* `c` \\_\n---', line(text('# a *b* `c` \\_\n---'))],
+    ['bold{_a_ b}', { type: 'header', text: plain('_a_ b') }],
     ['__init__', line(text('_'), text('init', 'italic'), text('_'))],
     ['finished🎉', line(text('finished'), { type: 'emoji', name: 'tada', unicode: '1f389' })],
     [
@@ -134,15 +140,15 @@ describe.each([
     ['@crew', line({ type: 'usergroup', usergroup_id: 'S1' })],
     ['#F405B3', line({ type: 'color', value: '#F405B3' })],
     ['T1', line({ type: 'team', team_id: 'T1' })],
-    [`1970-01-02 00:00 UTC (${link})`, line({ type: 'date', timestamp: 86_400, url })],
+    [`[1970-01-02 00:00 UTC]${link}`, line({ type: 'date', timestamp: 86_400, url })],
     [link, line({ type: 'message_mention', channel_id: 'C1', url })],
-    [`Plan (${link})`, line({ type: 'canvas', file_id: 'F1', label: 'Plan', url })],
+    [`[Plan]${link}`, line({ type: 'canvas', file_id: 'F1', label: 'Plan', url })],
     [
-      `bold{Tour}: ${link}\nShort`,
+      `[bold{Tour}]${link}\nShort`,
       { type: 'video', title: plain('Tour'), video_url: url, description: plain('Short') },
     ],
     [
-      `table{[host,load@right][a|b c,d (${link})@right][,3@right]}`,
+      `table{[host,load@right][a|b c,[d]${link}@right][,3@right]}`,
       {
         type: 'table',
         column_settings: [null, { align: 'right' }],
@@ -167,13 +173,13 @@ describe.each([
       },
     ],
     [
-      `bold{Use code{a}}\nitalic{b} code{c} (${link})block.nim{&lt;}`,
+      `heading{Use code{a}}italic{b} [code{c}]${link}block.nim{&lt;}`,
       { type: 'markdown', text: `# Use \`a\`\n*b* [\`c\`](${url})\n\`\`\`nim\n&lt;\n\`\`\`` },
     ],
-    [`Log\nOpen: ${link}`, { type: 'section', text: { text: 'Log' }, accessory: button }],
-    [`Plot: ${link}`, { type: 'image', alt_text: 'Plot', slack_file: { url } }],
+    [`Log\n[Open]${link}`, { type: 'section', text: { text: 'Log' }, accessory: button }],
+    [`[Plot]${link}`, { type: 'image', alt_text: 'Plot', slack_file: { url } }],
     [
-      `bold{a}\nb\nOpen: ${link}`,
+      `bold{a}\nb\n[Open]${link}`,
       {
         type: 'carousel',
         elements: [{ type: 'card', title: plain('a'), body: plain('b'), actions: [button] }],
@@ -188,7 +194,7 @@ describe.each([
       },
     ],
     [
-      `bold{a}\n✅ bold{b}\nc\nd: ${link}`,
+      `bold{a}\n✅ bold{b}\nc\n[d]${link}`,
       {
         type: 'plan',
         title: 'a',
@@ -210,9 +216,9 @@ describe.each([
         element: { type: 'checkboxes', options: ['a', 'b'].map(option), initial_options: [option('b')] },
       },
     ],
-    [`a: ${link}`, { type: 'actions', elements: [{ type: 'overflow', options: [{ ...option('a'), url }] }] }],
+    [`[a]${link}`, { type: 'actions', elements: [{ type: 'overflow', options: [{ ...option('a'), url }] }] }],
     ['bold{a}\n———', { type: 'layout', label: 'a', rows: [{ items: [{ block: { type: 'divider' } }] }] }],
-    [`bold{a}: ${link}`, { type: 'auth_provider', name: plain('a'), auth_url: url }],
+    [`[bold{a}]${link}`, { type: 'auth_provider', name: plain('a'), auth_url: url }],
     ['a', { type: 'section', text: plain('a'), accessory: { ...button, visible_to_user_ids: ['U1'] } }],
     [
       `📎 X1\n${link}`,
@@ -244,7 +250,7 @@ describe.each([
 it('an import shows the code of a card of Mattermost, and links with code in their label', () => {
   const source = withCards(`[\`a[0]\`](${url})`, [{ title: 'b', text: '```nim\n*c*\n```' }], 'markdown');
   const names = { emoji, person: () => undefined, group: () => undefined };
-  expect(shown(fromMattermostMarkup(source, names))).toBe(`code{a[0]} (${link})quote{bold{b}}block.nim{*c*}`);
+  expect(shown(fromMattermostMarkup(source, names))).toBe(`[code{a[0]}]${link}quote{bold{b}}block.nim{*c*}`);
 });
 
 it('an import keeps a message whose blocks are malformed or endless', () => {

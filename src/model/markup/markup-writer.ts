@@ -1,11 +1,15 @@
+import { safeHref } from './link-targets.js';
 import { linksIn } from './links.js';
+import { literal, restored, withEscapes } from './literal-text.js';
+import { nodesOfLine } from './parse-markup.js';
 
-// Writes the signs of docs/user/formatting.md, for texts that other programs have made.
+// Writes the signs of docs/user/formatting.md, for texts that other programs have made. Arguments and results can have
+// `literal` parts, so the whole text passes through `withEscapes` in the end.
 
 /** A block of code. Four or more backticks can enclose three. */
 export const codeBlock = /(?<!`)(?<fence>`{4,20})[\w+#.-]*\n[^]*?\k<fence>|```[^]*?```+/g;
 const inlineCode = /``[^`\n]+``(?!`)|(?!\b`(?:[dmst]|ll|[rv]e)[ ,.!?])`[^`\n]+`(?!``)/;
-/** A block of code, or code within a line, as `prose.ts` reads it. */
+/** Code as Slack writes it: a block, or within a line. */
 export const anyCode = new RegExp(`${codeBlock.source}|${inlineCode.source}`, 'g');
 
 /** Splits a text so that the matches of a global pattern have the odd indexes. */
@@ -35,18 +39,43 @@ export function bold(text: string, sign = '*'): string {
   if (text.includes('```')) return text;
   const line = text.replace(/\s+/g, ' ');
   // Beside some punctuation, the signs would be shown.
-  return /^$|\*|^[.,:;!?/\\|=)](?![\w+-]+:)|[/\\|=(]$/.test(line) ? line : sign + line + sign;
+  if (/^$|\*|^[.,:;!?/\\|=)](?![\w+-]+:)|[/\\|=(]$/.test(restored(line))) return line;
+  return withEscapes(line).startsWith('\\') ? `**${line}**` : sign + line + sign;
 }
 
-/** `label: address`. Paths and the addresses of apps stay text; scripts are left out. */
+/** A link for a title or a button. Paths and the addresses of apps stay text; scripts are left out. */
 export function linked(label: string, address: string): string {
-  return /^(?!javascript:)([a-z][a-z\d+.-]*:\/\/|mailto:|tel:|\/)\S/i.test(address)
-    ? joined([label, linkable(address)], ': ')
-    : '';
+  if (!/^(?!javascript:)([a-z][a-z\d+.-]*:\/\/|mailto:|tel:|\/)\S/i.test(address)) return '';
+  // Angle brackets can be a link or a mention of Slack's, which no label can contain.
+  const link = /<[^\s<>][^<>]*>/.test(label) ? undefined : linkOf(label, address);
+  return link ?? joined([label, linkable(address)], ': ');
+}
+
+/** `[label](address)`, or `label (address)` if that would be no link. The label is markup. */
+export function labelledLink(label: string, address: string): string {
+  return linkOf(label, address) ?? `${label} (${linkable(address)})`;
+}
+
+const brackets = new RegExp(String.raw`[[\]${literal('[]')}]`, 'g');
+
+function linkOf(label: string, address: string): string | undefined {
+  const encoded = restored(address).replace(/[\s<>\\|`]/g, percentEncoded);
+  if (label === '' || safeHref(encoded) === undefined) return undefined;
+  const target = /[()]/.test(encoded.replace(/\([^()]*\)/g, '')) ? encoded.replace(/[()]/g, '\\$&') : encoded;
+  const line = label.replace(/\s+/g, ' ');
+  if (/^[\p{L}\p{N}][\p{L}\p{N} .,:-]*$/u.test(line)) return `[${line}](${target})`;
+  const escaped = outside(line, anyCode, (words) => words.replace(brackets, (one) => `\\${restored(one)}`));
+  return (line.includes('](') ? [line] : [line, escaped])
+    .map((words) => `[${words}](${target})`)
+    .find((link) => {
+      const nodes = nodesOfLine(withEscapes(link));
+      return nodes.length === 1 && nodes[0]?.kind === 'labelled';
+    });
 }
 
 /** Percent-encodes the characters at which the link would end before its address does. */
-export function linkable(address: string): string {
+export function linkable(source: string): string {
+  const address = restored(source);
   const [, origin, path = ''] = /^(https?:\/\/[^/?#]+[/?#])(.{1,8000})$/is.exec(address) ?? [];
   if (origin === undefined) return address.replaceAll(' ', '%20');
   let whole = path;
@@ -62,6 +91,16 @@ function percentEncoded(character: string): string {
   return Array.from(bytes, (byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
 }
 
+/** Code within a line. */
+export function codeSpan(code: string): string {
+  const runs = new Set(code.match(/`+/g));
+  let sign = '`';
+  // Three backticks would begin a block.
+  while (runs.has(sign) || sign.length === 3) sign += '`';
+  const space = /^`|`$/.test(code) || (/^ .* $/.test(code) && code.trim() !== '') ? ' ' : '';
+  return sign + space + code + space + sign;
+}
+
 export function fenced(code: string, language = ''): string {
   if (code.trim() === '') return '';
   let fence = '```';
@@ -69,7 +108,7 @@ export function fenced(code: string, language = ''): string {
   return `${fence}${/^[\w+#.-]+$/.test(language) ? language : ''}\n${code}\n${fence}`;
 }
 
-/** A quote can't contain blocks of code or tables, so these stand between its lines. */
+/** Blocks of code and tables stand between the quoted lines: Slack's fences can share a line with text. */
 export function quoted(text: string): string {
   const parts = splitAt(text, codeBlock).map((part, i) => {
     if (i % 2 === 1) return part;
@@ -81,4 +120,29 @@ export function quoted(text: string): string {
       .join('\n');
   });
   return joined(parts);
+}
+
+const dashes = new Map([
+  ['center', ':-:'],
+  ['right', '--:'],
+]);
+/** Slack's limit. Bounds the number of empty cells that fill short rows. */
+export const maxColumns = 20;
+
+/** A table of cells of one line each, whose first row is its head. `sides`: how each column is aligned. */
+export function tableOf(rows: readonly (readonly string[])[], sides: readonly string[] = []): string {
+  if (rows.every((row) => row.every((cell) => cell === ''))) return '';
+  // A single column would not be read as a table.
+  const width = Math.min(
+    rows.reduce((max, row) => Math.max(max, row.length), 2),
+    maxColumns,
+  );
+  const [head = [], ...body] = rows.filter((row) => row.length > 0);
+  const rule = Array.from(
+    { length: Math.max(width, head.length) },
+    (_, i) => dashes.get(sides[i] ?? '') ?? '---',
+  );
+  return [head, rule, ...body]
+    .map((row) => `| ${row.join(' | ')} |${' |'.repeat(Math.max(0, width - row.length))}`)
+    .join('\n');
 }

@@ -1,10 +1,11 @@
 import { fromMarkdown } from '../markup/from-markdown.js';
-import { anyCode, bold, joined, linked } from '../markup/markup-writer.js';
+import { literal } from '../markup/literal-text.js';
+import { anyCode, bold, joined, linked, maxColumns } from '../markup/markup-writer.js';
 import { circled } from './colours.js';
-import { dateText, escaped, escapedBrackets, normalizedField, unescaped } from './mrkdwn.js';
+import { dateText, escaped, normalizedField, plainText, unescaped } from './mrkdwn.js';
 import type { PayloadPart } from './payload-part.js';
 import { divider, richText } from './rich-text.js';
-import { maxColumns, tableText } from './table.js';
+import { tableText } from './table.js';
 
 const maxDepth = 12;
 /** For the levels of alerts and the states of tasks. */
@@ -43,11 +44,11 @@ function blockText(block: PayloadPart, depth: number): string {
       return text('text');
     case 'plain_text':
       return block.text('emoji') === 'false'
-        ? escaped(unescaped(block.text('text')))
-        : escapedBrackets(block.text('text'));
+        ? plainText(unplainText(block.text('text')))
+        : nameText(block.text('text'));
     case 'raw_text':
     case 'raw_number':
-      return escaped(block.text('text') || block.text('value'));
+      return plainText(block.text('text') || block.text('value'));
     case 'markdown':
       return fromMarkdown(block.text('text')).replace(anyCode, escaped);
     case 'rich_text':
@@ -65,8 +66,7 @@ function blockText(block: PayloadPart, depth: number): string {
           .parts('elements')
           .map(
             (one) =>
-              escapedBrackets(one.text('alt_text')) ||
-              (one.has('image_url') ? '' : blockText(one, depth + 1)),
+              nameText(one.text('alt_text')) || (one.has('image_url') ? '' : blockText(one, depth + 1)),
           ),
         ' · ',
       );
@@ -85,11 +85,11 @@ function blockText(block: PayloadPart, depth: number): string {
       const file = block.part('file');
       const name =
         file.text('title') || file.text('name') || block.text('external_id') || block.text('file_id');
-      return labelled(`📎 ${escapedBrackets(name)}`, file.text('external_url') || file.text('permalink'));
+      return labelled(`📎 ${nameText(name)}`, file.text('external_url') || file.text('permalink'));
     }
     case 'call': {
       const call = block.part('call').part('v1');
-      return labelled(escapedBrackets(call.text('name')), call.text('join_url'));
+      return labelled(nameText(call.text('name')), call.text('join_url'));
     }
     case 'table':
     case 'data_table': {
@@ -156,6 +156,11 @@ function fieldText(part: PayloadPart, name: string, depth: number): string {
   return part.isObject(name) ? blocksText(part.parts(name), depth + 1) : normalizedField(part.text(name));
 }
 
+/** Plain text that can have emoji. */
+function nameText(text: string): string {
+  return literal(unescaped(text));
+}
+
 function labelled(label: string, address: string): string {
   return linked(label, address) || label;
 }
@@ -178,7 +183,7 @@ function choicesText(element: PayloadPart, depth: number): string {
 /** The numbers of a chart, as a table. */
 function chartText(chart: PayloadPart): string {
   const pointOf = (point: PayloadPart): [string, string] => [point.text('label'), point.text('value')];
-  const table = (rows: readonly string[][]): string => tableText(rows.map((row) => row.map(escaped)));
+  const table = (rows: readonly string[][]): string => tableText(rows.map((row) => row.map(plainText)));
   if (chart.has('segments')) {
     const points = chart.parts('segments').map(pointOf);
     return table([points.map(([label]) => label), points.map(([, value]) => value)]);
@@ -189,5 +194,5 @@ function chartText(chart: PayloadPart): string {
   const labels = new Set(columns.flatMap((column) => [...column.keys()]));
   const head = [axes.text('x_label'), ...series.map((one) => one.text('name'))];
   const body = [...labels].map((label) => [label, ...columns.map((column) => column.get(label) ?? '')]);
-  return joined([escaped(axes.text('y_label')), table([head, ...body])]);
+  return joined([plainText(axes.text('y_label')), table([head, ...body])]);
 }

@@ -28,8 +28,10 @@ export function cardText(
   const isForwarded = card.lenient().text('is_share') === 'true';
   const original = card.parts('message_blocks').flatMap((one) => one.part('message').parts('blocks'));
   const blocks = blocksText(original.length > 0 ? original : card.parts('blocks'));
+  const title = titleOf(card);
+  const titleLink = linked(title, card.text('title_link'));
   const body = joined([
-    titleOf(card),
+    title && (titleLink || title),
     isForwarded ? author : linked(author, card.text('author_link')) || author,
     blocks !== '' && (isForwarded || original.length > 0) ? '' : text(card, 'text'),
     ...card.parts('fields').map((field) => {
@@ -39,7 +41,7 @@ export function cardText(
     withLabels(blocks, card.text('text')),
   ]);
   const links = [
-    linked('', card.text('title_link')),
+    title === '' ? titleLink : '',
     linked('', card.text('image_url')),
     ...card.parts('actions').map((action) => linked(action.text('text'), action.text('url'))),
   ];

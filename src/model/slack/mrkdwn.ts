@@ -1,9 +1,11 @@
+import { literal } from '../markup/literal-text.js';
 import { codeBlock, quoted, splitAt } from '../markup/markup-writer.js';
 
 // Imports and webhooks convert a message in two steps. This folder writes its text, blocks and cards as one text in
 // mrkdwn, Slack's markup. `fromSlackMarkup` then resolves ids, links and emoji: an import knows the names only later.
 
 const escapes: Readonly<Record<string, string>> = { '&amp;': '&', '&lt;': '<', '&gt;': '>', '&#58;': ':' };
+const anyEscape = /&(?:amp|lt|gt|#58);/g;
 /** Slack has no names of languages, but bots pass on Markdown that has them. Leaves out those that are mostly commands. */
 const languages = new Set(
   `bash c c# c++ clojure console cpp cs csharp css csv dart diff dockerfile elixir go golang graphql haskell hcl html http
@@ -20,18 +22,28 @@ export function escaped(text: string): string {
   return escapedBrackets(text.replaceAll('&', '&amp;')).replace(/:(?=[a-z\d_+'-]{1,80}:)/g, '&#58;');
 }
 
-export function escapedBrackets(text: string): string {
+function escapedBrackets(text: string): string {
   return text.replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }
 
 /** Undoes the escapes, once. */
 export function unescaped(text: string): string {
-  return text.replace(/&(?:amp|lt|gt|#58);/g, (one) => escapes[one] ?? one);
+  return text.replace(anyEscape, (one) => escapes[one] ?? one);
 }
 
-/** Rewrites the quotes and the blocks of code that Holdfast would read otherwise than Slack does. */
+/** The same outside code and addresses. Only `>` keeps a meaning: it begins a quote. */
+export function unescapedWords(text: string): string {
+  return text.replace(anyEscape, (one) => (one === '&gt;' ? '>' : literal(unescaped(one))));
+}
+
+/** Protects a text in which no sign means anything. */
+export function plainText(text: string): string {
+  return escaped(literal(text));
+}
+
+/** Rewrites the backslashes, quotes and blocks of code that Holdfast would read otherwise than Slack does. */
 export function normalized(text: string): string {
-  const parts = splitAt(text, codeBlock);
+  const parts = splitAt(text.replaceAll('\\', literal), codeBlock);
   for (let i = 1; i < parts.length; i += 2) {
     const [before = '', block = ''] = parts.slice(i - 1, i + 1);
     const start = before.lastIndexOf('\n') + 1;

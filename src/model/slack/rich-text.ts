@@ -1,14 +1,15 @@
-import { bold, fenced, joined, quoted } from '../markup/markup-writer.js';
-import { dateText, escaped } from './mrkdwn.js';
+import { literal, restored } from '../markup/literal-text.js';
+import { bold, codeSpan, fenced, joined, quoted } from '../markup/markup-writer.js';
+import { dateText, escaped, plainText } from './mrkdwn.js';
 import type { PayloadPart } from './payload-part.js';
-import { styledLine } from './styled-line.js';
-import type { Span } from './styled-line.js';
+import { styledLine } from '../markup/styled-line.js';
+import type { Span } from '../markup/styled-line.js';
 
 export const divider = '———';
 const styles = Object.entries({ bold: '*', italic: '_', strike: '~' });
 const bullets = new Map([
-  ['checked', '• ☑'],
-  ['unchecked', '• ☐'],
+  ['checked', '- [x]'],
+  ['unchecked', '- [ ]'],
 ]);
 const maxIndent = 8;
 
@@ -51,7 +52,12 @@ function elementText(element: PayloadPart): string {
 function codeText(element: PayloadPart): string {
   const isAddress =
     element.text('type') === 'link' && ['', element.text('url')].includes(element.text('text'));
-  return isAddress ? escaped(element.text('url')) : inlineOf(element).source;
+  return isAddress ? escaped(element.text('url')) : withBackticks(inlineOf(element).source);
+}
+
+/** The backticks in code decide how many enclose it. */
+function withBackticks(code: string): string {
+  return code.replaceAll(literal('`'), restored);
 }
 
 function listText(list: PayloadPart): string {
@@ -72,7 +78,7 @@ function sectionText(section: PayloadPart): string {
     const signs = styles.filter(([name]) => style.text(name) === 'true').map(([, sign]) => sign);
     const isCode = style.text('code') === 'true';
     const inline = inlineOf(element);
-    for (const [i, one] of (inline.isText ? inline.shown.split('\n').map(literal) : [inline]).entries()) {
+    for (const [i, one] of (inline.isText ? inline.shown.split('\n').map(textInline) : [inline]).entries()) {
       if (i > 0) lines.push([]);
       const line = lines.at(-1) ?? [];
       // Backticks that touch would not be read as two pairs.
@@ -89,15 +95,15 @@ function withSpacesApart(inline: Inline): readonly Inline[] {
   const { shown } = inline;
   const start = shown.length - shown.trimStart().length;
   const end = start + shown.trim().length;
-  return [shown.slice(0, start), shown.slice(start, end), shown.slice(end)].filter(Boolean).map(literal);
+  return [shown.slice(0, start), shown.slice(start, end), shown.slice(end)].filter(Boolean).map(textInline);
 }
 
 function asCode(span: Span): Span {
-  const { source } = span;
+  const source = withBackticks(span.source);
   if (source.trim() === '') return span;
-  // Only a block can contain a backtick.
+  // In mrkdwn, only a block can contain a backtick.
   if (source.includes('`')) return { source: fenced(source), shown: ' ', signs: [] };
-  return { ...span, source: `\`${source}\``, shown: '`code`' };
+  return { ...span, source: codeSpan(source), shown: '`code`' };
 }
 
 function inlineOf(element: PayloadPart): Inline {
@@ -107,7 +113,7 @@ function inlineOf(element: PayloadPart): Inline {
   });
   switch (element.text('type')) {
     case 'text':
-      return literal(element.exact('text'));
+      return textInline(element.exact('text'));
     case 'emoji':
       return { source: emojiOf(element), shown: '🙂' };
     case 'user':
@@ -136,19 +142,22 @@ function otherInline(element: PayloadPart): Inline {
   if (element.has('channel_id'))
     return { source: `<#${escaped(element.text('channel_id'))}>`, shown: 'name' };
   const id = element.names.find((name) => name.endsWith('_id')) ?? '';
-  return literal(element.part('text').text('text') || element.text(id));
+  return textInline(element.part('text').text('text') || element.text(id));
 }
 
-function literal(text: string): Inline {
-  return { source: escaped(text), shown: text, isText: true };
+function textInline(text: string): Inline {
+  return { source: plainText(text), shown: literal(text), isText: true };
 }
 
 function link(label: string, url: string): Inline {
   if (!/^(?:[a-z][a-z\d+.-]*:\/\/|mailto:|tel:)/i.test(url))
-    return literal(label && url && label !== url ? `${label} (${url})` : label || url);
+    return textInline(label && url && label !== url ? `${label} (${url})` : label || url);
   const target = escaped(url.replace(/[\s|]/g, encodeURIComponent));
   const words = label === url ? '' : label.replaceAll('\n', ' ');
-  return { source: `<${joined([target, escaped(words)], '|')}>`, shown: words.replace(/\S$|^$/, '$&\ufffc') };
+  return {
+    source: `<${joined([target, plainText(words)], '|')}>`,
+    shown: words.replace(/\S(?:.*\S)?|^$/, 'link'),
+  };
 }
 
 function emojiOf(element: PayloadPart): string {

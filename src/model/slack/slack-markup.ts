@@ -1,7 +1,8 @@
-import { anyCode, linkable, splitAt } from '../markup/markup-writer.js';
+import { literal, restored, withEscapes } from '../markup/literal-text.js';
+import { anyCode, labelledLink, linkable, splitAt } from '../markup/markup-writer.js';
 import { withEmoji } from './emoji-names.js';
 import type { EmojiNames } from './emoji-names.js';
-import { dateText, unescaped } from './mrkdwn.js';
+import { dateText, unescaped, unescapedWords } from './mrkdwn.js';
 
 /** What the ids and names in Slack's markup stand for. Without an answer, the label or the id is shown. */
 export type SlackNames = {
@@ -26,42 +27,45 @@ const calls = new Map([
 
 /**
  * Turns Slack's markup into Holdfast's (docs/user/formatting.md). Bold, italic, struck text, code and quotes have the same
- * signs in both. A link with a label becomes `label (address)`, because links show where they lead. `<!channel>` becomes
+ * signs in both. A link with a label becomes `[label](address)`. `<!channel>` becomes
  * `@all`: whoever stores the text decides whether that mentions anybody. Angle brackets that are no markup stay.
  */
 export function fromSlackMarkup(text: string, names: SlackNames = {}): string {
   const parts = splitAt(text, referenceOrCode);
   let before = '';
-  return parts
-    .map((part, i) => {
-      const after = (parts[i + 1] ?? '') + (parts[i + 2]?.startsWith('<') ? 'a' : '');
-      let shown: string;
-      if (i % 2 === 0) shown = wordsText(part, names);
-      else if (part.startsWith('`')) shown = codeText(part, names);
-      else shown = referenceText(part, names, before, unescaped(after.slice(0, 20)));
-      before = shown.at(-1) ?? before;
-      return shown;
-    })
-    .join('');
+  const texts = parts.map((part, i) => {
+    const after = (parts[i + 1] ?? '') + (parts[i + 2]?.startsWith('<') ? 'a' : '');
+    let shown: string;
+    // An exclamation mark would make a picture of a link behind it.
+    if (i % 2 === 0) shown = wordsText(part, names).replace(/!$/, literal);
+    else if (part.startsWith('`')) shown = codeText(part, names);
+    else shown = referenceText(part, names, before, restored(unescaped(after.slice(0, 20))));
+    before = shown.at(-1) ?? before;
+    return shown;
+  });
+  return withEscapes(texts.join(''));
 }
 
 /** `words`: what Slack shows. `isTyped`: the words are the address as somebody typed it. */
 type Resolved = { readonly words: string; readonly address?: string; readonly isTyped?: boolean };
 
 function wordsText(text: string, { emoji }: SlackNames): string {
-  return unescaped(emoji ? withEmoji(text, emoji) : text);
+  return unescapedWords(emoji ? withEmoji(text, emoji) : text);
 }
 
-/** Code can't contain links, so the addresses of labels follow it. */
+/** Code can't contain links, so it becomes the label of its only link, or the addresses follow it. */
 function codeText(code: string, names: SlackNames): string {
   const addresses: string[] = [];
   const parts = splitAt(code, reference).map((part, i) => {
     if (i % 2 === 0) return unescaped(part);
     const { words, address, isTyped } = resolved(part, names);
-    if (address !== undefined && !isTyped) addresses.push(` (${linkable(address)})`);
+    if (address !== undefined && !isTyped) addresses.push(address);
     return words;
   });
-  return [...parts, ...addresses].join('');
+  const [text, [first]] = [restored(parts.join('')), addresses];
+  if (first !== undefined && addresses.length === 1 && !code.startsWith('```'))
+    return labelledLink(text, first);
+  return text + addresses.map((address) => ` (${linkable(address)})`).join('');
 }
 
 /** Keeps a name or an address apart from the texts before and after it, which would become a part of it. */
@@ -70,7 +74,7 @@ function referenceText(source: string, names: SlackNames, before: string, after:
   if (address !== undefined && !isTyped) {
     const start = words.startsWith(' ') && /[\p{L}\p{N}.,:]/u.test(before) ? ' ' : '';
     const end = words.endsWith(' ') && /^[\p{L}\p{N}]/u.test(after) ? ' ' : '';
-    return `${start}${words.trim()} (${linkable(address)})${end}`;
+    return start + labelledLink(words.trim(), /^[^:]+@/.test(address) ? `mailto:${address}` : address) + end;
   }
   const gap = (neighbour: string): string => (/^[a-z\d]/i.test(neighbour) ? ' ' : '');
   if (address === undefined) return /^[@#]/.test(words) ? gap(before) + words + gap(after) : words;
@@ -81,8 +85,8 @@ function referenceText(source: string, names: SlackNames, before: string, after:
 
 function resolved(source: string, names: SlackNames): Resolved {
   const [first = '', ...rest] = source.slice(1, -1).split('|');
-  const [target, words] = [unescaped(first.trim()), wordsText(rest.join('|'), names)];
-  const [id, label] = [target.slice(1), words.trim()];
+  const [target, words] = [restored(unescaped(first.trim())), wordsText(rest.join('|'), names)];
+  const [id, label] = [target.slice(1), restored(words.trim())];
   if (target.startsWith('@')) return { words: `@${names.person?.(id) ?? (label.replace(/^@/, '') || id)}` };
   if (target.startsWith('#')) return { words: `#${names.group?.(id) ?? (label.replace(/^#/, '') || id)}` };
   if (target.startsWith('!')) return command(id, label, names);

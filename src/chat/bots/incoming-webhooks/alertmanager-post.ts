@@ -1,3 +1,4 @@
+import { literal, withEscapes } from '../../../model/markup/literal-text.js';
 import { bold, joined, linked } from '../../../model/markup/markup-writer.js';
 import type { PayloadPart } from '../../../model/slack/payload-part.js';
 import { fitText } from './fit-text.js';
@@ -29,7 +30,7 @@ export function alertmanagerPost(payload: PayloadPart): IncomingPost {
   const [group, common] = [payload.part('groupLabels'), payload.part('commonLabels')];
   const name = group.names.map((label) => group.text(label)).join(' ') || common.text('alertname');
   const text = joined([
-    `${resolved ? '🟢' : '🔴'} ${bold(joined([resolved ? '[RESOLVED]' : `[FIRING:${count}]`, name], ' '))}`,
+    `${resolved ? '🟢' : '🔴'} ${bold(joined([resolved ? '[RESOLVED]' : `[FIRING:${count}]`, literal(name)], ' '))}`,
     labelsText(common, group),
     ...listed.map((alert) => alertText(alert, common, all.length > 1)),
     more > 0 ? `… and ${more} more` : '',
@@ -41,19 +42,25 @@ export function alertmanagerPost(payload: PayloadPart): IncomingPost {
   const keepsIds = all.every((alert) => alert.text('startsAt') !== alert.text('endsAt'));
   const [ids, ended] = [firing.map(idOf), resolved && keepsIds ? all.map(idOf) : []];
   const subject = `${payload.text('receiver')} ${payload.text('groupKey')}`;
-  return { text: fitText(text), alert: { subject, labels: [], resolved, count, ids, ended }, thread: 0 };
+  return {
+    text: fitText(withEscapes(text)),
+    alert: { subject, labels: [], resolved, count, ids, ended },
+    thread: 0,
+  };
 }
 
 function alertText(alert: PayloadPart, common: PayloadPart, isOneOfSeveral: boolean): string {
   const notes = alert.part('annotations');
+  // Annotations can have markup, but their backslashes belong to paths and regular expressions.
+  const note = (name: string): string => notes.text(name).replaceAll('\\', literal);
   const isOver = alert.text('status') === 'resolved';
   const [start, end] = [timeText(alert.text('startsAt')), isOver ? timeText(alert.text('endsAt')) : ''];
   const when = end === '' ? start && `since ${start}` : joined([start, end], ' to ');
   const circle = isOneOfSeveral ? (isOver ? '🟢' : '🔴') : '';
-  const first = joined([notes.text('summary'), labelsText(alert.part('labels'), common), when], ' · ');
+  const first = joined([note('summary'), labelsText(alert.part('labels'), common), when], ' · ');
   return joined([
     joined([circle, first], ' '),
-    notes.text('description') || notes.text('message'),
+    note('description') || note('message'),
     linked('Runbook', notes.text('runbook_url')),
     linked('Source', alert.text('generatorURL')),
   ]);

@@ -31,8 +31,14 @@ it('a card keeps its colour, title, fields, links and footer, and no name or pic
       await textOf({ username: 'ann', icon_url: 'https://b.example/ann', text: 'Hi', attachments: [card] })
     ).split('\n'),
   ).toEqual([
-    ...['Hi', 'Pumps & pipes', '🟡 *Pump 2*', 'See the log (https://a.example/log) 🔥', '*Level*: 3'],
-    ...['*Steps*', 'one', 'two', 'https://a.example/2', 'Runbook: https://a.example/book', 'watch 1.0'],
+    ...[
+      'Hi',
+      'Pumps & pipes',
+      '🟡 [*Pump 2*](https://a.example/2)',
+      'See [the log](https://a.example/log) 🔥',
+      '*Level*: 3',
+    ],
+    ...['*Steps*', 'one', 'two', '[Runbook](https://a.example/book)', 'watch 1.0'],
   ]);
   expect(await textOf({ attachments: { fallback: 'only this' } })).toBe('only this');
 });
@@ -58,8 +64,8 @@ it('blocks take the place of the text', async () => {
     { type: 'input', label: plain('Name') },
   ];
   expect((await textOf({ text: 'summary', blocks })).split('\n')).toEqual([
-    ...['*Build 🎉*', '_done_', '*Took*: 3 s', '———', 'main · ci', 'Plot: https://a.example/p.png'],
-    ...['Open: https://a.example/o', '*very* https://a.example', '*Name*'],
+    ...['*Build 🎉*', '_done_', '*Took*: 3 s', '———', 'main · ci', '[Plot](https://a.example/p.png)'],
+    ...['[Open](https://a.example/o)', '*very* https://a.example', '*Name*'],
   ]);
 });
 

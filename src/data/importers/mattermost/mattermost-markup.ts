@@ -1,5 +1,5 @@
-import { fromMarkdown } from '../../../model/markup/from-markdown.js';
-import { anyCode, outside } from '../../../model/markup/markup-writer.js';
+import { fromMarkdown, withProse } from '../../../model/markup/from-markdown.js';
+import { withEscapes } from '../../../model/markup/literal-text.js';
 import { beforeName } from '../../../model/markup/mentions.js';
 import { withEmoji } from '../../../model/slack/emoji-names.js';
 import type { EmojiNames } from '../../../model/slack/emoji-names.js';
@@ -15,8 +15,8 @@ const channel = /(?<![\w~/])~([a-z\d][\w-]*)(?!~)/g;
 
 /** Turns Mattermost's Markdown into Holdfast's markup where the two differ (docs/user/formatting.md). Code stays as it is. */
 export function fromMattermostMarkup(text: string, names: MattermostNames): string {
-  return outside(withEmoji(fromMarkdown(text), names.emoji), anyCode, (words) =>
-    words
+  const rename = (words: string): string =>
+    withEmoji(words, names.emoji)
       .replace(
         mention,
         (_, name: string) => `@${name === 'channel' ? 'all' : (names.person(name.toLowerCase()) ?? name)}`,
@@ -24,6 +24,6 @@ export function fromMattermostMarkup(text: string, names: MattermostNames): stri
       .replace(channel, (all, name: string) => {
         const handle = names.group(name);
         return handle === undefined ? all : `#${handle}`;
-      }),
-  );
+      });
+  return withEscapes(fromMarkdown(/[@~:]/.test(text) ? withProse(text, rename) : text));
 }

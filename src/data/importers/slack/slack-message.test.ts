@@ -8,6 +8,7 @@ it.each([
   [{ text: 'she said\n&gt;&gt;&gt;one\n\ntwo' }, 'she said\n> one\n>\n> two'],
   [{ text: '&gt;&gt;&gt; one\n```\na\n\nb\n```\ntwo' }, '> one\n```\na\n\nb\n```\n> two'],
   [{ text: '```\n&gt;&gt;&gt; 1 + 1\n2\n```\na &gt;&gt;&gt; b' }, '```\n>>> 1 + 1\n2\n```\na >>> b'],
+  [{ text: '# as root\na\n---\n```\n# b\n```' }, '\\# as root\na\n\\---\n```\n# b\n```'],
   [{ subtype: 'me_message', text: 'two \n\nlines' }, '_two_\n\n_lines_'],
 ])('turns %j into %j', (fields, expected) => {
   expect(fromSlackMarkup(readSlackMessage({ ts: '1.000001', ...fields }, around).text)).toBe(expected);

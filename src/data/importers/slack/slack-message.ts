@@ -1,6 +1,14 @@
-import { codeBlock, joined, outside, quoted } from '../../../model/markup/markup-writer.js';
+import { literal } from '../../../model/markup/literal-text.js';
+import {
+  bold,
+  codeBlock,
+  joined,
+  labelledLink,
+  outside,
+  quoted,
+} from '../../../model/markup/markup-writer.js';
 import { bodyText } from '../../../model/slack/card.js';
-import { escaped, normalized } from '../../../model/slack/mrkdwn.js';
+import { normalized, plainText } from '../../../model/slack/mrkdwn.js';
 import { PayloadPart } from '../../../model/slack/payload-part.js';
 import { forwardedFiles, withCards } from '../source/cards.js';
 import {
@@ -22,6 +30,9 @@ import type { SourceFile, SourceMessage, SourceReaction } from '../source/source
 /** Lines that Slack writes about a channel, not people, and the log of edits and deletions that some exports have. */
 const notices =
   /^(?:(?:channel|group)_(?:join|leave|topic|purpose|name|archive|unarchive|convert_to_\w+)|(?:un)?pinned_item|bot_(?:add|remove|enable|disable)|reminder_add|message_(?:changed|deleted))$/;
+
+/** Slack has shown these signs of Markdown as text. */
+const headingOrRule = /(?<!\S)(?:#{1,6}(?= )|[-=_*~]{3,}(?!\S))/g;
 
 export type SlackSurroundings = {
   /** The key of the author, of whom the message may say more than the list of people. */
@@ -51,7 +62,9 @@ export function readSlackMessage(
   ];
   const files = [...sent, ...forwardedFiles(message.attachments)].flatMap(filesOfMail);
   const isOutside = (file: Fields) => flagIn(file, 'is_external') || file.mode === 'external';
-  const links = files.filter(isOutside).map((file) => `${nameOf(file)} (${textIn(file, 'url_private')})`);
+  const links = files
+    .filter(isOutside)
+    .map((file) => labelledLink(plainText(nameOf(file)), textIn(file, 'url_private')));
   const own = files
     .filter((file) => !isOutside(file))
     .map((file, i) => readFile(file, `${time} ${i}`, uploadOf));
@@ -91,12 +104,12 @@ export function timeIn(fields: Fields, name: string): number {
 }
 
 function textOf(message: Fields, subtype: string): string {
-  const text = textIn(message, 'text');
+  const text = textIn(message, 'text').replace(headingOrRule, literal);
   if (subtype === 'me_message' && text !== '')
     return outside(normalized(text), codeBlock, (words) => words.replace(/.+/g, italic));
   if (subtype === 'file_comment') return normalized(textIn(objectIn(message, 'comment'), 'comment') || text);
   if (subtype === 'huddle_thread' && text === '') return '_started a call_';
-  return bodyText(new PayloadPart(message));
+  return bodyText(new PayloadPart({ ...message, text }));
 }
 
 /** Italics end with their line, and have no space beside their signs. */
@@ -135,8 +148,8 @@ function textOfMail(file: Fields): string {
   if (file.mode !== 'email') return '';
   const subject = word(file.subject).trim();
   const senders = objects(file.from).map(({ name, address }) => `${word(name)} ${word(address)}`.trim());
-  const text = joined([subject && `*${subject}*`, ...senders, word(file.plain_text).trim()]);
-  return quoted(escaped(text).replace(/\r\n?/g, '\n'));
+  const body = joined([...senders, word(file.plain_text).trim()]).replace(/\r\n?/g, '\n');
+  return quoted(joined([bold(plainText(subject)), plainText(body)]));
 }
 
 /** The mail as a page, and what was attached to it. Any other file stays as it is. */

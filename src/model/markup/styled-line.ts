@@ -1,7 +1,6 @@
-import { locatedNodes } from '../markup/markup-node.js';
-import { nodesOfLine } from '../markup/parse-markup.js';
+import { literal, markOffsets } from './literal-text.js';
 
-/** A part of a line. `source`: in mrkdwn. `shown`: what it becomes, or a text with the same kind of edges. */
+/** A part of a line. `source`: what is written. `shown`: what it becomes, or a text with the same kind of edges. */
 export type Span = { readonly source: string; readonly shown: string; readonly signs: readonly string[] };
 /** The two signs of a style share their `pair`. */
 type Token = Omit<Span, 'signs'> & { readonly pair?: symbol };
@@ -17,16 +16,14 @@ export function styledLine(spans: readonly Span[]): string {
   // A sign can be valid only because of another one, so each removal needs a new look.
   for (let round = 0; round < maxRounds && tokens.some(({ pair }) => pair); round += 1) {
     const line = tokens.map(({ shown }) => shown).join('');
-    const valid = new Set(
-      locatedNodes(nodesOfLine(line)).flatMap(({ node, from }) => (node.kind === 'mark' ? [from] : [])),
-    );
+    const valid = markOffsets(line);
     const invalid = new Set<symbol | undefined>();
     const opened = new Set<symbol | undefined>();
     let at = 0;
     for (const [i, { shown, pair }] of tokens.entries()) {
       // Slack turns a typed __init__ into italics between two underscores.
       const outward = opened.has(pair) ? 1 : -1;
-      const isDoubled = line[at + outward] === shown && !tokens[i + outward]?.pair;
+      const isDoubled = shown === '_' && line[at + outward] === literal(shown) && !tokens[i + outward]?.pair;
       if (pair && !valid.has(at) && !isDoubled) invalid.add(pair);
       opened.add(pair);
       at += shown.length;

@@ -26,9 +26,3 @@ export function toMessages(): void {
   const rows = activePane().querySelectorAll<HTMLElement>('[data-row="message"]');
   rows[rows.length - 1]?.focus();
 }
-
-/** Whether the cursor is in a block of code that was begun with three backticks. */
-export function isInCode(before: string): boolean {
-  const parts = before.split('```');
-  return parts.length % 2 === 0 && /(?:^|\n)$/.test(parts.at(-2) ?? '');
-}

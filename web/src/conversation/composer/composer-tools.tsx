@@ -4,6 +4,7 @@ import type { Span } from '../../../../src/client/markup/toggle-format.js';
 import { EmojiSuggestions, useTypedCodes } from '../emoji/emoji-suggestions.js';
 import { typedCode } from '../emoji/emoji-typing.js';
 import { FormatBar } from './format-bar.js';
+import { useListContinuation } from './use-list-continuation.js';
 import type { NewMessage } from '../../model/messages/new-message.js';
 import { PollButton } from '../polls/poll-button.js';
 
@@ -29,6 +30,7 @@ export function ComposerTools({ field, text, message }: ComposerToolsProps) {
 function Tools({ field, area, text }: FieldProps & { readonly area: HTMLTextAreaElement }) {
   const span = useFieldSelection(area);
   useTypedCodes(area);
+  useListContinuation(area);
   useWideField(area, text === '');
   if (!span) return null;
   if (text.slice(span.from, span.to).trim() !== '')

@@ -27,10 +27,12 @@ import { isConverting, typeInto, useTypingAnywhere } from '../../ui/input/typing
 import { editName } from '../../model/messages/compose-target.js';
 import type { ComposeTarget } from '../../model/messages/compose-target.js';
 import { EmojiChoice, SendButton } from './composer-buttons.js';
-import { isInCode, isOneLine, toMessages, useFittedHeight } from './composer-field.js';
+import { isOneLine, toMessages, useFittedHeight } from './composer-field.js';
 import type { NewMessage } from '../../model/messages/new-message.js';
 import type { Partner } from '../../model/conversations/partner.js';
 import { lengthHint } from './length-hint.js';
+import { hasOpenFence } from './open-fence.js';
+import { usePaste } from './use-paste.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import { t } from '../../i18n/translate.js';
 import styles from './composer.module.css';
@@ -84,8 +86,7 @@ export function Composer(props: ComposerProps) {
   const [problem, setProblem] = useState('');
   const [enclosed, setEnclosed] = useState<ComposerFiles>();
   const field = useRef<HTMLTextAreaElement>(null);
-  /** The longest paste in the text. */
-  const pasted = useRef('');
+  const pasted = usePaste(field);
   const begun = useRef(about);
   /** The focus has moved on to the messages. */
   const passed = useRef(false);
@@ -202,7 +203,7 @@ export function Composer(props: ComposerProps) {
     if (event.key === 'Enter' && !event.shiftKey && (hasKeys() || event.ctrlKey || event.metaKey)) {
       // In code, Enter starts a new line. It must not replace what was selected to make it code.
       const before = text.slice(0, area?.selectionStart);
-      if (!event.ctrlKey && !event.metaKey && isInCode(before) && before.length === area?.selectionEnd)
+      if (!event.ctrlKey && !event.metaKey && hasOpenFence(before) && before.length === area?.selectionEnd)
         return;
       event.preventDefault();
       void send();
@@ -290,12 +291,6 @@ export function Composer(props: ComposerProps) {
           onSelect={({ currentTarget }) => setCaret(currentTarget.selectionStart)}
           onBlur={() => setCaret(undefined)}
           onKeyDown={onKeyDown}
-          onPaste={({ clipboardData, currentTarget: { selectionStart, selectionEnd } }) => {
-            const added = clipboardData.getData('text/plain').replaceAll(/\r\n?/g, '\n');
-            const kept = text.slice(0, selectionStart) + text.slice(selectionEnd);
-            if (added.length > pasted.current.length || !kept.includes(pasted.current))
-              pasted.current = added;
-          }}
         />
         <LazyBoundary>
           <ComposerTools field={field} text={text} message={isNew ? message : undefined} />

@@ -23,7 +23,7 @@ const looks: ReadonlyMap<string, Look> = new Map(
 );
 
 /** Colours code and diffs. The first block with a language loads the grammars; code is plain until then. */
-class CodeColors {
+export class CodeColors {
   private highlighter: Highlighter | undefined;
   private loading: Promise<void> | undefined;
   private context: object | undefined;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseMarkup } from '../../client/markup/parse-markup.js';
-import { codeColors } from './code-colors.js';
+import { CodeColors } from './code-colors.js';
 import { formattedRows } from './formatted-rows.js';
 import { columnsOfRow } from './row.js';
 
@@ -13,10 +13,11 @@ it('colours code and diffs once the first block has loaded the grammars', async 
     rowsOf(code)
       .flat()
       .flatMap(({ text, tone }) => (tone ? `${tone} ${text}` : []));
-  const loaded = new Promise<void>((resolve) => void codeColors.subscribe(resolve));
-  expect(tones('```py\nreturn 1\n```')).toEqual([]);
+  const colors = new CodeColors();
+  const loaded = new Promise<void>((resolve) => void colors.subscribe(resolve));
+  expect(colors.spans('return 1', 'py', {})).toEqual([{ text: 'return 1' }]);
   await loaded;
-  expect(tones('```py\nreturn 1\n```')).toEqual(['keyword return', 'value 1']);
+  await expect.poll(() => tones('```py\nreturn 1\n```')).toEqual(['keyword return', 'value 1']);
   expect(tones('--- a/x\n+++ b/x\n@@ -1 +1 @@\n-old\n+new')).toEqual(['bad -old', 'good +new']);
   expect(shown('```constructor\nx\n```')).toEqual(['```constructor', 'x', '```']);
 });

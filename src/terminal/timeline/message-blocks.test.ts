@@ -1,3 +1,4 @@
+import { legacyContent } from '../../model/content/legacy.js';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseMarkup } from '../../client/markup/parse-markup.js';
@@ -105,11 +106,12 @@ it('shows what is gone, and whose account is', () => {
 
 it('says that a call needs a browser, unless it is over', () => {
   const texts = ['📞 Call', '📹 Missed video call', '📞 Call · 5:12', '📞 Call me'];
-  const hinted = texts.map((text) =>
-    shown({ messages: [message(1, text)] })
+  const hinted = texts.map((text) => {
+    const content = legacyContent({ text });
+    return shown({ messages: [message(1, text, content && { content })] })
       .join()
-      .includes('calls need a browser'),
-  );
+      .includes('calls need a browser');
+  });
   expect(hinted).toEqual([true, true, false, false]);
 });
 

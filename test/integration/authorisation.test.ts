@@ -559,7 +559,7 @@ const rules: Record<string, Rule> = {
   },
   'holdfast.v1.StickerService.AddSticker': {
     // Only a reader learns that the file is no sticker.
-    may: { ...fileReaders, member: 'INVALID_ARGUMENT FILE_KIND_INVALID' },
+    may: { ...fileReaders, member: 'InvalidArgument FILE_KIND_INVALID' },
     request: fileIn,
   },
   'holdfast.v1.StickerService.ListStickers': { may: loggedIn },

@@ -2,9 +2,11 @@ import type { Check, Write } from '../../storage/kv/store.js';
 import { ownPicture } from '../attachments/attachments.js';
 import type { Attachments } from '../attachments/attachments.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { isId } from '../context/ids.js';
 import type { Caller, FileInfo } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { FilePlace, Files } from '../files/files.js';
+import { fileView, readFile } from '../files/stored-file.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
 import { toFile } from '../records/attached-file.js';
@@ -53,7 +55,7 @@ export class StickerStore implements Stickers {
   async add(caller: Caller, place: FilePlace): Promise<AddedSticker> {
     return optimistically(async (): Promise<AddedSticker | undefined> => {
       const collection = await this.current(caller.accountId);
-      const file = await this.dependencies.files.get(caller, place);
+      const file = await this.find(caller, place);
       if (file.kind?.type !== 'sticker') throw new ChatError('FILE_KIND_INVALID');
       const known = collection.files.find((one) => stickerIdOf(one) === stickerIdOf(file));
       if (known) return { file: known, added: false };
@@ -89,6 +91,15 @@ export class StickerStore implements Stickers {
     const head = await readRecord(store, keys.stickerHead(accountId), records.stickerHead);
     const seqs = await this.notes.candidates(accountId, head?.record.notesSeq ?? 0);
     return (await this.notes.among(accountId, seqs)).map(({ seq }) => seq);
+  }
+
+  /** `Files.get` no longer finds an own upload that an interrupted attempt has marked as used. */
+  private async find(caller: Caller, place: FilePlace): Promise<FileInfo> {
+    const stored =
+      !place.message && isId(place.fileId) ? await readFile(this.context.store, place.fileId) : undefined;
+    return stored?.record.ownerId === caller.accountId
+      ? fileView(stored)
+      : this.dependencies.files.get(caller, place);
   }
 
   private async current(accountId: string): Promise<Collection> {

@@ -299,6 +299,9 @@ export type MessageArguments = {
   'messages.alsoBlock': { name: string };
   'messages.poll.option': { number: number };
   'messages.poll.votes': { count: number };
+  'messages.poll.tooMany': { count: number };
+  'messages.poll.keepsVotes': { option: string; count: number };
+  'messages.poll.losesVotes': { option: string; count: number };
   'messages.scheduled.dayAt': { day: string; time: string };
   'messages.scheduled.zone': { place: string };
   'messages.scheduled.done': { time: string };

@@ -56,7 +56,7 @@ async function inGroup(name: string, options: PersonOptions = {}) {
   return { person, page, field: page.locator('#compose'), client, friend, own, conversationId, last, button };
 }
 
-it('sends a poll as text, and counts reactions as its votes', async () => {
+it('sends a poll with a text for older clients, and counts their reactions as votes', async () => {
   const { person, page, client, friend, conversationId, last, button } = await inGroup('ann', {
     viewport: phone,
     isMobile: true,
@@ -104,8 +104,8 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
   await button('2 votes · Who voted').and(page.locator(':focus')).waitFor();
 
   person.nodesFail = true;
-  const accept = await person.intercept('React', {
-    outcome: { code: Code.Unimplemented, reason: 'METHOD_UNKNOWN' },
+  const accept = await person.intercept('Vote', {
+    outcome: { code: Code.FailedPrecondition, reason: 'POLL_CLOSED' },
   });
   await option('Pizza 0 votes', false).click();
   await page.getByText('Your vote was not saved.').first().waitFor();
@@ -114,7 +114,7 @@ it('sends a poll as text, and counts reactions as its votes', async () => {
 
   // A vote waits for a server, also across a reload.
   accept();
-  const pass = await person.intercept('React', { outcome: 'lost' });
+  const pass = await person.intercept('Vote', { outcome: 'lost' });
   await option('Pizza 0 votes', false).click();
   await poll.getByRole('status').getByText('Waiting').waitFor();
   await page.evaluate(`location.hash = '#/'`);

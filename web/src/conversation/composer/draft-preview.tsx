@@ -12,7 +12,7 @@ import { FormattedText } from '../formatting/formatted-text.js';
 import { LinkCard } from '../link-previews/link-card.js';
 import type { PreviewResponse } from '../link-previews/link-previews.js';
 import { previewsOf } from '../link-previews/message-link-preview.js';
-import { pollOf } from '../../model/messages/poll-text.js';
+import { expectedContent } from '../../../../src/client/outbox/unsent-content.js';
 import { previewedLink } from '../link-previews/previewed-link.js';
 import type { PreviewedLink } from '../link-previews/previewed-link.js';
 
@@ -44,7 +44,7 @@ const Preview = memo(function Preview({ field, text, conversationId }: DraftPrev
   const { client } = useSession().session;
   const own = useMemo(() => [location.origin, ...client.servers], [client]);
   const nodes = useMemo(() => parseMarkup(text), [text]);
-  const isPoll = pollOf(text) !== undefined;
+  const isPoll = expectedContent({ text })?.type === 'poll';
   const link = useShowsPreviews() && !isPoll ? previewedLink(nodes, own) : undefined;
   const removeCard = () => {
     const area = field.current;

@@ -8,7 +8,6 @@ import { t } from '../../i18n/translate.js';
 import { editName, useComposeTarget } from '../../model/messages/compose-target.js';
 import styles from './change-notes.module.css';
 import { setEditDraft } from '../../session/drafts/edit-draft.js';
-import { voteEmoji } from '../../model/messages/poll-text.js';
 import { RefusedChange } from './refused-change.js';
 import { useChanges } from '../../model/messages/use-changes.js';
 
@@ -56,5 +55,5 @@ function waitingText(change: MessageChange): string {
   if (change.kind === 'edit') return t('messages.editWaits');
   if (change.kind === 'delete')
     return change.forEveryone ? t('changes.deletionWaits') : t('changes.hidingWaits');
-  return voteEmoji.includes(change.emoji) ? t('changes.voteWaits') : t('changes.reactionWaits');
+  return change.kind === 'vote' ? t('changes.voteWaits') : t('changes.reactionWaits');
 }

@@ -9,7 +9,7 @@ import { focusIfLost } from '../../ui/input/focus.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import { t } from '../../i18n/translate.js';
 import { isEditable } from '../../model/messages/compose-target.js';
-import { voteEmoji } from '../../model/messages/poll-text.js';
+import { pollIn, unconfirmedContent } from '../../../../src/client/rules/poll-changes.js';
 import styles from './refused-change.module.css';
 
 type RefusedChangeProps = {
@@ -48,13 +48,18 @@ export function RefusedChange({ entry, message, onEdit }: RefusedChangeProps) {
         </div>
       )}
       <div className={styles.row}>
-        <Button disabled={busy} onClick={() => run(outbox.retry(entry, other && outbox.baseOf(other)))}>
+        <Button
+          disabled={busy}
+          onClick={() => run(outbox.retry(rebased(entry, other), other && outbox.baseOf(other)))}
+        >
           {other ? t('changes.useMine') : t('common.tryAgain')}
         </Button>
         <Button disabled={busy} onClick={() => run(outbox.drop(key))}>
           {other ? t('changes.keepCurrent') : dropLabel}
         </Button>
         {change.kind === 'edit' &&
+          // As a text, a reworded option would lose its votes.
+          !change.content &&
           onEdit &&
           message &&
           isEditable(message, saved.accountId, serverClock.time()) && (
@@ -91,8 +96,13 @@ function refusalText({ change, problem }: ChangeEntry): string {
   const why = problem?.message ?? '';
   if (change.kind === 'delete') return t('messages.notDeleted', { why });
   if (change.kind === 'edit') return `${t('conversation.changeNotSaved')} ${why}`;
-  const what = voteEmoji.includes(change.emoji)
-    ? t('messages.poll.notSaved')
-    : t('conversation.reactionNotSaved');
-  return `${change.emoji} ${what} ${why}`;
+  if (change.kind === 'vote') return `${t('messages.poll.notSaved')} ${why}`;
+  return `${change.emoji} ${t('conversation.reactionNotSaved')} ${why}`;
+}
+
+/** An option of a poll that the other version has removed returns as a new one. */
+function rebased(entry: ChangeEntry, other: Message | undefined): ChangeEntry {
+  const { change } = entry;
+  if (!other || change.kind !== 'edit' || !change.content) return entry;
+  return { ...entry, change: { ...change, content: unconfirmedContent(change.content, pollIn(other)) } };
 }

@@ -2,6 +2,7 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 import type { RefObject } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
+import { optionIdOf, pollIn } from '../../../../src/client/rules/poll-changes.js';
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
 import type { Timeline } from '../../../../src/client/timeline.js';
 import { useSession } from '../../session/session-context.js';
@@ -88,10 +89,13 @@ export function useMessageTools({ timeline, id = '', onSelected, onEdit }: Parts
           setEditDraft(drafts, name, withoutText ? '' : text, outbox.baseOf(message));
         setAbout({ kind: 'edit', seq });
       },
-      react: ({ seq, reactions = [] }, emoji) => {
+      react: (message, emoji) => {
+        const { seq, reactions = [] } = message;
+        const optionId = optionIdOf(pollIn(message), { emoji });
+        const what = optionId ? { kind: 'vote' as const, optionId } : { kind: 'react' as const, emoji };
         const remove = reactions.some((one) => one.own && one.emoji === emoji);
         attempt(
-          outbox.change({ kind: 'react', conversationId: id, seq, emoji, remove }),
+          outbox.change({ ...what, conversationId: id, seq, remove }),
           t('conversation.reactionNotSaved'),
         );
       },

@@ -6,7 +6,8 @@ import type { Message } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import styles from './formatted-text.module.css';
 import { MessageLinkPreview } from '../link-previews/message-link-preview.js';
-import { pollOf } from '../../model/messages/poll-text.js';
+import { expectedContent } from '../../../../src/client/outbox/unsent-content.js';
+import { unconfirmedContent } from '../../../../src/client/rules/poll-changes.js';
 import { PollView } from '../polls/poll-view.js';
 import { MarkupView, hasKind } from './markup-view.js';
 import { EditableTasks } from './task-box.js';
@@ -31,8 +32,10 @@ type FormattedTextProps = {
  */
 export function FormattedText(props: FormattedTextProps) {
   const { text, message } = props;
-  const poll = useMemo(() => pollOf(text), [text]);
-  if (!poll) return <Text {...props} />;
+  // Drafts, waiting messages and earlier versions have only a text.
+  const unsent = message ? undefined : expectedContent({ text });
+  const poll = unsent ? unconfirmedContent(unsent) : message?.content;
+  if (poll?.type !== 'poll') return <Text {...props} />;
   const show = (line: string) => <Text {...props} text={line} message={undefined} />;
   return (
     <>

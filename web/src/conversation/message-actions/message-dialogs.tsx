@@ -5,6 +5,8 @@ import type { Message } from '../../../../src/client/types.js';
 import { MoveDialog } from '../threads/move-dialog.js';
 import { TitleDialog } from '../threads/title-dialog.js';
 import { ForwardDialog } from './forward-dialog.js';
+import { ClosePollDialog } from '../polls/close-poll-dialog.js';
+import { EditPollDialog } from '../polls/edit-poll-dialog.js';
 import { ReactionsDialog } from '../reactions/reactions-dialog.js';
 import { ReadersDialog } from './readers-dialog.js';
 import { ReportDialog } from './report-dialog.js';
@@ -32,6 +34,11 @@ export function MessageDialogs({ dialog, messages, actions, onClose }: MessageDi
   if (kind === 'readers') return <ReadersDialog message={message} onClose={onClose} />;
   if (kind === 'title') return <TitleDialog message={message} onClose={onClose} />;
   if (kind === 'report') return <ReportDialog message={message} onClose={onClose} />;
+  if (kind === 'closePoll') return <ClosePollDialog message={message} onClose={onClose} />;
+  if (kind === 'editPoll') {
+    const current = messages.find(({ seq }) => seq === message.seq) ?? message;
+    return <EditPollDialog message={current} onClose={onClose} />;
+  }
   if (kind === 'delete') {
     const remove = () => actions.remove(message, true);
     return <DeleteMessagesDialog messages={[message]} onDelete={remove} onClose={onClose} />;

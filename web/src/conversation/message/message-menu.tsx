@@ -7,6 +7,8 @@ import { isBot } from '../../../../src/client/display-text/people-text.js';
 import type { Message } from '../../../../src/client/types.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { callIn } from '../../../../src/client/display-text/call-record.js';
+import { plainReactions, pollIn } from '../../../../src/client/rules/poll-changes.js';
+import { PollIcon } from '../polls/poll-icon.js';
 import { useSession } from '../../session/session-context.js';
 import { StickerCollection } from '../stickers/sticker-collection.js';
 import { isSticker } from '../../model/messages/sticker-name.js';
@@ -103,7 +105,8 @@ function itemsOf(
   { save, collect }: { readonly save: (message: Message) => void; readonly collect: () => void },
   ofThread: ThreadItems,
 ): readonly MenuItem[] {
-  const { conversationId, seq, text, pinned = false, reactions, editTime, files, withoutText } = message;
+  const { conversationId, seq, text, pinned = false, editTime, files, withoutText } = message;
+  const poll = pollIn(message);
   const link =
     linkOrigin() +
     location.pathname +
@@ -133,7 +136,15 @@ function itemsOf(
         label: t('messages.edit'),
         icon: <EditIcon size={18} />,
         opens: true,
-        onSelect: () => actions.rewrite(message),
+        onSelect: () => (poll ? actions.open({ kind: 'editPoll', message }) : actions.rewrite(message)),
+      },
+    poll?.closed === false &&
+      reader.reacts &&
+      (message.senderId === reader.accountId || reader.moderates) && {
+        label: t('messages.poll.askToClose'),
+        icon: <PollIcon size={18} />,
+        opens: true,
+        onSelect: () => actions.open({ kind: 'closePoll', message }),
       },
     !withoutText && {
       label: t('messages.copyText'),
@@ -154,7 +165,7 @@ function itemsOf(
       onSelect: () => actions.pin(message),
     },
     ...ofThread.more,
-    reactions !== undefined && {
+    plainReactions(message).length > 0 && {
       label: t('messages.whoReacted'),
       icon: <SmileIcon size={18} />,
       opens: true,

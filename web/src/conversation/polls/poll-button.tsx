@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { focusWriting } from '../../ui/input/focus.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
-import { Icon } from '../../ui/icons/icons.js';
 import { t } from '../../i18n/translate.js';
 import type { NewMessage } from '../../model/messages/new-message.js';
 import { PollDialog } from './poll-dialog.js';
+import { PollIcon } from './poll-icon.js';
 
 type PollButtonProps = { readonly message: NewMessage; readonly isEmpty: boolean };
 
@@ -20,10 +20,7 @@ export function PollButton({ message, isEmpty }: PollButtonProps) {
     <>
       {isEmpty && message.timeline.getSnapshot().conversation?.group && (
         <IconButton label={t('messages.poll.create')} aria-haspopup="dialog" onClick={() => setOpen(true)}>
-          <Icon size={22}>
-            <rect x="3" y="3" width="14" height="14" rx="3" />
-            <path d="M6.8 13.5v-4M10 13.5v-7M13.2 13.5v-2.4" />
-          </Icon>
+          <PollIcon size={22} />
         </IconButton>
       )}
       {isOpen && <PollDialog message={message} onClose={close} />}

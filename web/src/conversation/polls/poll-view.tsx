@@ -5,14 +5,13 @@ import { affects } from '../../../../src/client/outbox/outbox-change.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { t } from '../../i18n/translate.js';
-import { voteEmoji } from '../../model/messages/poll-text.js';
-import type { Poll } from '../../model/messages/poll-text.js';
+import type { Poll, PollOption } from '../../../../src/model/content/content.js';
 import styles from './poll-view.module.css';
 import { useSession } from '../../session/session-context.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import { useChanges } from '../../model/messages/use-changes.js';
 
-const ReactionsDialog = lazy(async () => (await import('../reactions/reactions-dialog.js')).ReactionsDialog);
+const VotersDialog = lazy(async () => (await import('./voters-dialog.js')).VotersDialog);
 
 type PollViewProps = {
   readonly poll: Poll;
@@ -23,9 +22,10 @@ type PollViewProps = {
 };
 
 /** A poll: its options to tick, each with its share of the votes. */
-export function PollView({ poll: { question, options, isSingle = false }, message, show }: PollViewProps) {
+export function PollView({ poll, message, show }: PollViewProps) {
+  const { question, options, single, closed } = poll;
   const id = useId();
-  const { of, waits, toggle } = useVotes(message, isSingle ? voteEmoji.slice(0, options.length) : []);
+  const { waits, toggle } = useVotes(closed ? undefined : message);
   const [showsVoters, setShowsVoters] = useState(false);
   const opener = useRef<HTMLButtonElement>(null);
   const close = () => {
@@ -33,41 +33,57 @@ export function PollView({ poll: { question, options, isSingle = false }, messag
     // The dialog keeps the focus until it is gone.
     requestAnimationFrame(() => opener.current?.focus({ preventScroll: true }));
   };
-  const rows = voteEmoji
-    .slice(0, options.length)
-    .map((emoji, at) => ({ emoji, text: options[at] ?? '', ...of(emoji) }));
-  const total = rows.reduce((sum, { count }) => sum + count, 0);
+  const total = options.reduce((sum, { votes }) => sum + votes, 0);
+  const leading = Math.max(1, ...options.map(({ votes }) => votes));
   // With several answers, the votes don't tell how many people have voted, so the leading option fills its bar.
-  const full = isSingle ? total : Math.max(...rows.map(({ count }) => count));
+  const full = single ? total : leading;
+  const kind = single ? t('messages.poll.singleKind') : t('messages.poll.kind');
   return (
-    <div className={styles.poll} role="group" aria-labelledby={id} aria-describedby={`${id}-kind`} data-tool>
+    <div
+      className={styles.poll}
+      role="group"
+      aria-labelledby={id}
+      aria-describedby={`${id}-kind`}
+      data-closed={closed || undefined}
+      data-tool
+    >
       <div id={id} className={styles.question} dir="auto">
         {show(question)}
       </div>
       <p id={`${id}-kind`} className={styles.kind} dir="auto">
-        {isSingle ? t('messages.poll.singleKind') : t('messages.poll.kind')}
+        {closed ? t('messages.poll.closedKind') : kind}
         <span role="status">{waits && ` · ${t('conversation.waiting')}`}</span>
       </p>
-      {rows.map(({ emoji, text, count, own }) => (
+      {options.map(({ id: optionId, text, votes: count, own }, at) => (
         // On phones, a tap on the message would open its menu.
-        <label key={emoji} className={styles.option} onClick={(event) => event.stopPropagation()}>
-          {isSingle ? (
+        <label
+          key={optionId || -at}
+          data-leading={count === leading || undefined}
+          className={styles.option}
+          onClick={(event) => event.stopPropagation()}
+        >
+          {single ? (
             <input
               type="radio"
               name={id}
               checked={own}
-              disabled={!toggle}
+              disabled={!toggle || optionId === 0}
               readOnly
               // A chosen circle reports no change, and Space does not click it, but both take the vote back.
-              onClick={() => toggle?.(emoji)}
+              onClick={() => toggle?.({ id: optionId, own })}
               onKeyUp={(event) => {
                 if (event.key !== ' ' || !own) return;
                 event.preventDefault();
-                toggle?.(emoji);
+                toggle?.({ id: optionId, own });
               }}
             />
           ) : (
-            <input type="checkbox" checked={own} disabled={!toggle} onChange={() => toggle?.(emoji)} />
+            <input
+              type="checkbox"
+              checked={own}
+              disabled={!toggle || optionId === 0}
+              onChange={() => toggle?.({ id: optionId, own })}
+            />
           )}
           <bdi>{show(text)}</bdi>
           <span className={styles.count} aria-hidden="true">
@@ -97,11 +113,7 @@ export function PollView({ poll: { question, options, isSingle = false }, messag
       )}
       {showsVoters && message && (
         <LazyBoundary>
-          <ReactionsDialog
-            message={message}
-            emoji={rows.find(({ count }) => count > 0)?.emoji}
-            onClose={close}
-          />
+          <VotersDialog message={message} poll={poll} onClose={close} />
         </LazyBoundary>
       )}
     </div>
@@ -109,36 +121,28 @@ export function PollView({ poll: { question, options, isSingle = false }, messag
 }
 
 type Votes = {
-  readonly of: (emoji: string) => { readonly count: number; readonly own: boolean };
   /** Whether a vote of the user waits for a server. */
   readonly waits: boolean;
   /** Gives the user's vote or takes it back. Undefined where nobody can vote. */
-  readonly toggle: ((emoji: string) => void) | undefined;
+  readonly toggle: ((option: Pick<PollOption, 'id' | 'own'>) => void) | undefined;
 };
 
-/** The votes of a poll. The user's own are shown at once. `exclusive`: the votes that a new one takes back. */
-function useVotes(message: Message | undefined, exclusive: readonly string[]): Votes {
+/** The votes of a poll. The user's own are shown at once. */
+function useVotes(message: Message | undefined): Votes {
   const { session, model } = useSession();
   const { conversationId = '', seq = 0 } = message ?? {};
   const waits = useChanges().delayed.some(
-    ({ change }) => change.kind === 'react' && affects(change, { conversationId, seq }),
+    ({ change }) => change.kind === 'vote' && affects(change, { conversationId, seq }),
   );
   const isClosed = useSyncExternalStore(
     model.subscribe,
     () => model.getSnapshot().conversations.find(({ id }) => id === conversationId)?.closed,
   );
-  const of = (emoji: string) =>
-    message?.reactions?.find((one) => one.emoji === emoji) ?? { count: 0, own: false };
-  if (!message || isClosed) return { of, waits, toggle: undefined };
-  const vote = (emoji: string, remove: boolean) => {
+  if (!message || isClosed) return { waits, toggle: undefined };
+  const toggle: Votes['toggle'] = ({ id: optionId, own: remove }) => {
     session.outbox
-      .change({ kind: 'react', conversationId, seq, emoji, remove })
+      .change({ kind: 'vote', conversationId, seq, optionId, remove })
       .catch(() => showToast({ text: t('messages.poll.notSaved') }));
   };
-  const toggle = (emoji: string) => {
-    const { own } = of(emoji);
-    if (!own) for (const other of exclusive) if (of(other).own) vote(other, true);
-    vote(emoji, own);
-  };
-  return { of, waits, toggle };
+  return { waits, toggle };
 }

@@ -7,7 +7,7 @@ import { useSession } from '../../session/session-context.js';
 import { classes } from '../../ui/styles/classes.js';
 import { usePhone } from '../../browser/use-media.js';
 import { onHold } from '../../ui/input/long-press.js';
-import { votesFor } from '../../model/messages/poll-text.js';
+import { plainReactions } from '../../../../src/client/rules/poll-changes.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import styles from './reactions.module.css';
 import type { Reader } from '../../model/messages/use-reader.js';
@@ -25,8 +25,7 @@ const most = { phone: 5, other: 16 };
 /** The reactions below a message. A click adds the user's own reaction or removes it. */
 export function Reactions({ message, reactions: all, reader, actions }: ReactionsProps) {
   // A poll shows its votes itself.
-  const votes = votesFor(message.text);
-  const reactions = all.filter(({ emoji }) => !votes.includes(emoji));
+  const reactions = plainReactions({ ...message, reactions: all });
   const limit = usePhone() ? most.phone : most.other;
   if (reactions.length === 0) return null;
   const shown = reactions.length > limit ? reactions.slice(0, limit - 1) : reactions;

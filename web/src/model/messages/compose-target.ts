@@ -1,5 +1,6 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import { editableFor } from '../../../../src/client/rules/limits.js';
+import { pollIn } from '../../../../src/client/rules/poll-changes.js';
 import type { Message } from '../../../../src/client/types.js';
 import { useSession } from '../../session/session-context.js';
 
@@ -12,6 +13,7 @@ export function isEditable(message: Message, accountId: string, now: number): bo
     senderId === accountId &&
     !deleted &&
     !event &&
+    !pollIn(message)?.closed &&
     forwardedFrom === undefined &&
     now - createTime < editableFor
   );

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { legacyContent } from '../../../../src/model/content/legacy.js';
 import type { Message } from '../../../../src/client/types.js';
 import { additionIn, firstName, oneLine, previewOf, shortName } from './preview.js';
 
@@ -50,7 +51,7 @@ it('calls people by their first names, unless these say too little or mislead', 
 });
 
 it('shows only the question of a poll, with one sign for both kinds', () => {
-  const line = (text: string) => previewOf({ text } as Message, 'ann');
+  const line = (text: string) => previewOf({ text, content: legacyContent({ text }) } as Message, 'ann');
   expect(line('📊 *Lunch*?\n1️⃣ Pizza\n2️⃣ Soup')).toBe('📊 Lunch?');
   expect(line('🔘 Lunch?\n1️⃣ Pizza\n2️⃣ Soup')).toBe('📊 Lunch?');
   expect(line('📊 Sales\nare up')).toBe('📊 Sales are up');

@@ -5,7 +5,8 @@ import { isTakenFrom } from '../../../../src/client/rules/text-validation.js';
 import type { Message } from '../../../../src/client/types.js';
 import { plainTextOf } from '../../../../src/client/markup/plain-text.js';
 import { beginningOf } from './characters.js';
-import { pollOf, pollSign } from './poll-text.js';
+import type { ContentInput } from '../../../../src/model/content/content.js';
+import { pollSigns } from '../../../../src/model/content/fallback.js';
 import { voiceOf } from './voice-name.js';
 import { isSticker } from './sticker-name.js';
 import { t } from '../../i18n/translate.js';
@@ -27,19 +28,18 @@ export function previewOf(message: Message | undefined, accountId: string, nameO
 }
 
 /** The text of a message as one line. Pictures without a text are counted, because their names say little. */
-export function saidIn({ text, withoutText, files = [] }: Message): string {
+export function saidIn({ text, content, withoutText, files = [] }: Message): string {
   if (withoutText && files.length === 1 && files.every(voiceOf)) return t('conversation.voiceMessage');
   if (withoutText && isSticker(files)) return t('conversation.sticker');
   const kinds = new Set(files.map(({ type }) => type.split('/')[0]));
   const [kind] = withoutText && kinds.size === 1 ? kinds : [];
   if (kind === 'image') return t('list.pictures', { count: files.length });
-  return kind === 'video' ? t('list.videos', { count: files.length }) : textLine(text);
+  return kind === 'video' ? t('list.videos', { count: files.length }) : textLine(text, content);
 }
 
 /** Of a poll, only its question. */
-export function textLine(text: string): string {
-  const poll = pollOf(text);
-  return oneLine(poll ? `${pollSign} ${poll.question}` : text);
+export function textLine(text: string, content: ContentInput | undefined): string {
+  return oneLine(content?.type === 'poll' ? `${pollSigns.multiple} ${content.question}` : text);
 }
 
 /** Says that somebody has added the user to a group, until the group has messages to read. */

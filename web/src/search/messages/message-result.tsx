@@ -37,7 +37,7 @@ export function MessageResult({ hit, conversation, route, isShown, onChosen }: M
   const who = writerOf(message, saved.accountId, isGroup, people.nameOf);
   const isFile = files.some(({ name }) => name === excerpt.map(({ text }) => text).join(''));
   const titled = titledExcerpt(hit, fileTitles());
-  const parts = shortExcerpt(isFile ? titled : plainExcerpt(pollExcerpt(titled, message.text)));
+  const parts = shortExcerpt(isFile ? titled : plainExcerpt(pollExcerpt(titled, message.content)));
   return (
     <a
       href={formatRoute(route)}

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
+import { legacyContent } from '../../../../src/model/content/legacy.js';
 import { pollExcerpt } from './poll-excerpt.js';
 
 const shown = (marked: string) =>
   pollExcerpt(
     marked.split('|').map((text, at) => ({ text, found: at % 2 === 1 })),
-    marked.replaceAll('|', ''),
+    legacyContent({ text: marked.replaceAll('|', '') }),
   )
     .map(({ text, found }) => (found ? `|${text}|` : text))
     .join('');

@@ -50,7 +50,7 @@ export function LastMessage({ conversation, shown, self }: LastMessageProps) {
     return (
       <span className={styles.last}>
         <PendingState entry={pending} />
-        <bdi>{textLine(pending.text) || t('list.files')}</bdi>
+        <bdi>{textLine(pending.text, pending.content) || t('list.files')}</bdi>
       </span>
     );
   }

@@ -2,8 +2,6 @@
 export const maxSignalBytes = 32 * 1_024;
 /** Maximum size of a group that can have calls, because signals go to all members. */
 export const maxCallMembers = 200;
-/** Milliseconds for which a direct call rings. */
-export const ringingTime = 45_000;
 
 /** What a device tells other devices about a call. The servers store nothing of it. */
 export type CallSignal = {

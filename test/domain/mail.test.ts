@@ -96,6 +96,15 @@ it('tells of answers in followed threads only', async () => {
   expect(letter?.text).toContain('the left one');
 });
 
+it('names a call in the language of the reader', async () => {
+  const { chat, server, ann, ben, pass } = await world();
+  await chat.mail.set(ann, { address: 'ann@Example.org', withText: true, language: 'de' });
+  await pass(minute);
+  await say(chat, ben, 'ann', '📞 Missed call');
+  await pass(5 * hour);
+  expect((await server.received(1))[0]?.text).toContain('Verpasster Anruf');
+});
+
 it('tells of a mention, however many messages follow it', async () => {
   const { chat, server, ann, ben, pass } = await world();
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));

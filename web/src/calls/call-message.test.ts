@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { TimelineSnapshot } from '../../../src/client/timeline.js';
 import type { Message } from '../../../src/client/types.js';
+import { legacyContent } from '../../../src/model/content/legacy.js';
 import { editLastMessage } from '../conversation/editing/edit-last-message.js';
 import type { RowActions } from '../model/messages/row-actions.js';
 import type { OpenSession } from '../session/app.js';
@@ -23,7 +24,9 @@ it('gives the outcome to a message that another tab has sent', async () => {
       message: { conversationId: 'c', seq, senderId: 'ann', clientMessageId },
     });
   call.end('declined');
-  expect(edit.mock.calls).toEqual([[{ conversationId: 'c', seq: 1, text: '📞 Declined call' }]]);
+  expect(edit.mock.calls).toEqual([
+    [{ conversationId: 'c', seq: 1, text: '', content: { type: 'call', video: false, outcome: 'declined' } }],
+  ]);
   expect(stop).toHaveBeenCalledTimes(2);
 });
 
@@ -31,6 +34,11 @@ it('is not edited as the last message', () => {
   const snapshot = { pending: [] } as unknown as TimelineSnapshot;
   const actions = { rewrite: vi.fn() } as unknown as RowActions;
   const begins = (text: string) =>
-    editLastMessage(snapshot, [{ text, senderId: 'ann', createTime: Date.now() } as Message], 'ann', actions);
+    editLastMessage(
+      snapshot,
+      [{ text, content: legacyContent({ text }), senderId: 'ann', createTime: Date.now() } as Message],
+      'ann',
+      actions,
+    );
   expect(['Call me', '📞 Missed call'].map(begins)).toEqual([true, false]);
 });

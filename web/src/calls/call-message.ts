@@ -1,14 +1,12 @@
 import type { Message, Target } from '../../../src/client/types.js';
-import { durationText } from '../ui/time/duration-text.js';
+import type { Call } from '../../../src/model/content/content.js';
 import type { OpenSession } from '../session/app.js';
-import { callText } from '../../../src/client/display-text/call-record.js';
-import type { CallRecord } from '../../../src/client/display-text/call-record.js';
 import type { Ending, Progress } from './signaling/call-view.js';
 
 /** The message of a call that this device starts. It gets the outcome when the call ends. */
 export class CallMessage {
   private stored: Message | undefined;
-  private text: string | undefined;
+  private ended: Call | undefined;
 
   constructor(
     private readonly open: OpenSession,
@@ -34,25 +32,28 @@ export class CallMessage {
       if (event.type !== 'message' || event.message.senderId !== saved.accountId) return;
       if (event.message.clientMessageId === clientMessageId) settle(event.message);
     });
-    await outbox.add({ target, clientMessageId, text: callText({ isVideo: this.isVideo }) });
+    await outbox.add({ target, clientMessageId, text: '', content: { type: 'call', video: this.isVideo } });
   }
 
   /** `progress`: undefined if it has not even rung. */
   end(ending: Ending, { rings, startTime }: Progress = { rings: true }): void {
-    const { isVideo } = this;
-    const outcome: CallRecord['outcome'] = ending === 'declined' ? ending : 'missed';
-    if (rings) this.text = callText({ isVideo, outcome });
+    const call = { type: 'call', video: this.isVideo } as const;
+    if (rings) this.ended = { ...call, outcome: ending === 'declined' ? ending : 'missed' };
     else if (startTime !== undefined)
-      this.text = callText({ isVideo, duration: durationText((performance.now() - startTime) / 1_000) });
+      this.ended = {
+        ...call,
+        outcome: 'completed',
+        seconds: Math.floor((performance.now() - startTime) / 1_000),
+      };
     this.edit();
   }
 
   /** A short call can end before its message is stored. */
   private edit(): void {
-    const { stored, text } = this;
-    if (!stored || text === undefined) return;
+    const { stored, ended: content } = this;
+    if (!stored || !content) return;
     const { conversationId, seq } = stored;
     // If this fails, the message still says that there was a call.
-    this.open.session.client.changes.edit({ conversationId, seq, text }).catch(() => undefined);
+    this.open.session.client.changes.edit({ conversationId, seq, text: '', content }).catch(() => undefined);
   }
 }

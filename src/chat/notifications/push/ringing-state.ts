@@ -1,5 +1,4 @@
-import { ringingTime } from '../../../model/calls.js';
-import { ringingEnd } from '../../../model/content/ringing.js';
+import { ringingEnd, ringingTime } from '../../../model/content/ringing.js';
 import { isGroupId } from '../../context/ids.js';
 import type { Message, Time } from '../../context/types.js';
 

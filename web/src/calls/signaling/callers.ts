@@ -1,4 +1,4 @@
-import { ringingTime } from '../../../../src/model/calls.js';
+import { ringingTime } from '../../../../src/model/content/ringing.js';
 import type { Caller } from './call-view.js';
 import type { Device, Roster, Sender } from './roster.js';
 import type { Signal } from './signal.js';

@@ -1,7 +1,7 @@
 // The protocol of calls, without a browser. Each device in a call says `here` to the conversation every few seconds
 // (`Roster`), and has a `PeerLink` to each of the others. Everything is repeated, so signals may be lost, doubled or late.
 import type { CallSignal } from '../../../../src/client/rpc/call-signal-client.js';
-import { ringingTime } from '../../../../src/model/calls.js';
+import { ringingTime } from '../../../../src/model/content/ringing.js';
 import type { CallView, Ending } from './call-view.js';
 import { Callers } from './callers.js';
 import { PeerLink } from './peer-link.js';

@@ -12,7 +12,7 @@ const kib = 1_024;
 const plain = [
   '<script>window.harmed = "script"</script>',
   '<img src=x onerror="window.harmed = 1"><svg onload=alert(1)><iframe src="javascript:alert(1)">',
-  '</li></ol><h1>broken out</h1> &lt;b&gt; &#60;script&#62; {{constructor}} ${1}',
+  '</li></ol><h1>broken out</h1> {{constructor}} ${1}',
   'before \u202Egnp.exe\u2066 in between',
   'none\u200Bof\u200Dthis\uFEFFis\u2060seen',
   '\u200B',
@@ -26,6 +26,7 @@ const plain = [
 ];
 /** With marks that are not shown themselves. */
 const marked = [
+  '&lt;b&gt; &#60;script&#62; [run](javascript:alert(1)) ![picture](https://example.com/a.png)',
   '`'.repeat(8 * kib),
   '```\n<script>window.harmed = "code"</script>\n```',
   '`<b>`'.repeat(2_000),
@@ -58,6 +59,7 @@ it('shows hostile text as text, in both directions and at every width', async ()
     return plain.every((text, i) => shown[i]?.includes(text)) && (await more.count()) === 0;
   });
   await showsOnlyText(ann);
+  expect(await rows.nth(plain.length).innerText()).toContain('<b> <script>');
 
   const links = await rows
     .getByRole('link')

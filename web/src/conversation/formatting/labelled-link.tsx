@@ -8,11 +8,14 @@ import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { PicturesIcon } from '../../ui/icons/file-icons.js';
 import { AlertIcon } from '../../ui/icons/icons.js';
-import { Dialog } from '../../ui/layout/dialog.js';
+import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
+import { lazy } from '../../ui/lazy/lazy-component.js';
 import choice from '../../ui/styles/choice.module.css';
 import { classes } from '../../ui/styles/classes.js';
 import textStyles from './formatted-text.module.css';
 import styles from './labelled-link.module.css';
+
+const Dialog = lazy(async () => (await import('../../ui/layout/dialog.js')).Dialog);
 
 /** Web pages open in a new tab. Mail addresses open the mail program. */
 export function linkAttributes(href: string) {
@@ -82,7 +85,11 @@ export function LabelledLink({ link, children }: { readonly link: Link; readonly
         </a>
       )}
       {anchor && <AddressTip {...{ id, link, anchor }} />}
-      {isAsking && <OpenDialog link={link} onClose={() => setAsking(false)} />}
+      {isAsking && (
+        <LazyBoundary>
+          <OpenDialog link={link} onClose={() => setAsking(false)} />
+        </LazyBoundary>
+      )}
     </>
   );
 }

@@ -3,13 +3,12 @@ import { targetOfConversation } from '../../../src/client/rules/conversation-nam
 import { classes } from '../ui/styles/classes.js';
 import { t } from '../i18n/translate.js';
 import { CameraIcon, PhoneIcon } from './call-icons.js';
-import type { CallRecord } from '../../../src/client/display-text/call-record.js';
+import { callDetail, callText, callTitle, isMissed } from '../model/messages/call-text.js';
+import type { SeenCall } from '../model/messages/call-text.js';
 import styles from './call-row.module.css';
 import { useCallManager } from './use-call-manager.js';
 
-type CallLineProps = { readonly call: CallRecord; readonly own: boolean };
-
-type CallRowProps = CallLineProps & {
+type CallRowProps = SeenCall & {
   readonly conversationId: string;
   readonly mayCall: boolean;
   readonly focusable: boolean;
@@ -22,15 +21,15 @@ export function CallRow({ call, own, conversationId, mayCall, focusable, childre
   const { phone, isEnabled, line, present } = useCallManager();
   const conversation = mayCall && isEnabled ? phone.find({ conversationId }) : undefined;
   const isBusy = line !== undefined || present.some((one) => one.conversationId === conversationId);
-  const detail = call.duration ?? outcomeOf({ call, own });
+  const detail = callDetail({ call, own });
   return (
     <>
       <div className={styles.call}>
         <span className={classes(styles.sign, isMissed({ call, own }) && styles.missed)}>
-          {call.isVideo ? <CameraIcon /> : <PhoneIcon />}
+          {call.video ? <CameraIcon /> : <PhoneIcon />}
         </span>
         <p>
-          <span className={styles.title}>{titleOf({ call, own })}</span>{' '}
+          <span className={styles.title}>{callTitle({ call, own })}</span>{' '}
           {detail && <span className={styles.detail}>{detail}</span>}
         </p>
       </div>
@@ -40,7 +39,7 @@ export function CallRow({ call, own, conversationId, mayCall, focusable, childre
           className={styles.again}
           tabIndex={focusable ? 0 : -1}
           disabled={isBusy}
-          onClick={() => void phone.call(targetOfConversation(conversation), call.isVideo)}
+          onClick={() => void phone.call(targetOfConversation(conversation), call.video)}
         >
           {own ? t('calls.callAgain') : t('calls.callBack')}
         </button>
@@ -51,26 +50,11 @@ export function CallRow({ call, own, conversationId, mayCall, focusable, childre
 }
 
 /** The same in the list of conversations. */
-export function CallLine(props: CallLineProps) {
-  const { isVideo, duration } = props.call;
+export function CallLine(props: SeenCall) {
   return (
     <span className={classes(styles.line, isMissed(props) && styles.missed)}>
-      {isVideo ? <CameraIcon size={15} /> : <PhoneIcon size={15} />}
-      {[titleOf(props), duration ?? outcomeOf(props)].filter(Boolean).join(' · ')}
+      {props.call.video ? <CameraIcon size={15} /> : <PhoneIcon size={15} />}
+      {callText(props)}
     </span>
   );
-}
-
-function isMissed({ call, own }: CallLineProps): boolean {
-  return call.outcome === 'missed' && !own;
-}
-
-function titleOf(props: CallLineProps): string {
-  if (isMissed(props)) return props.call.isVideo ? t('calls.missedVideo') : t('calls.missed');
-  return props.call.isVideo ? t('calls.videoCall') : t('calls.voiceCall');
-}
-
-function outcomeOf({ call: { outcome }, own }: CallLineProps): string | undefined {
-  if (outcome === 'declined') return t('calls.wasDeclined');
-  return outcome && own ? t('calls.unanswered') : undefined;
 }

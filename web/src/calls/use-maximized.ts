@@ -3,7 +3,6 @@ import type { RefObject } from 'react';
 import { isInConversation } from '../../../src/client/rules/group-changes.js';
 import { coverMessages } from '../model/messages/covered-messages.js';
 import { useSession } from '../session/session-context.js';
-import { callIn } from '../../../src/client/display-text/call-record.js';
 
 /** Calls whose stage has left the screen. Messages may have come meanwhile, so it comes back small. */
 const left = new WeakSet<object>();
@@ -40,7 +39,8 @@ export function useMaximized(
     const end = model.on((event) => {
       if (event.type !== 'message') return;
       const { message } = event;
-      const isNews = message.senderId !== saved.accountId && !message.event && !callIn(message);
+      const isNews =
+        message.senderId !== saved.accountId && !message.event && message.content?.type !== 'call';
       if (isNews && message.conversationId === conversationId && isInConversation(message)) setWanted(false);
     });
     return () => {

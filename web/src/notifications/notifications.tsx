@@ -14,7 +14,7 @@ import { formatRoute } from '../navigation/route.js';
 import { canNotify } from './can-notify.js';
 import { followChoice } from './push-subscription.js';
 import { isolated } from '../ui/text/bidi-isolate.js';
-import { additionIn, previewOf, writerOf } from '../model/messages/preview.js';
+import { additionIn, oneLine, previewOf, writerOf } from '../model/messages/preview.js';
 import { routeOf } from '../model/conversations/routes.js';
 import { Notifier } from '../../../src/client/notifications/notifier.js';
 import { useNow } from '../model/conversations/use-now.js';
@@ -110,7 +110,11 @@ function tellOf(
     return;
   }
   const who = writerOf(message, accountId, conversation.group !== undefined, nameOf);
-  const text = previewOf(message, accountId, nameOf);
+  const { content } = message;
+  const text =
+    content?.type === 'poll'
+      ? `${t('conversation.poll')}: ${oneLine(content.question)}`
+      : previewOf(message, accountId, nameOf);
   tell(conversation, who === undefined ? text : `${isolated(who)}: ${isolated(text)}`, message, nameOf);
 }
 

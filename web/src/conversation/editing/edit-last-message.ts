@@ -1,7 +1,6 @@
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { TimelineSnapshot } from '../../../../src/client/timeline.js';
 import type { Message } from '../../../../src/client/types.js';
-import { callIn } from '../../../../src/client/display-text/call-record.js';
 import { isEditable } from '../../model/messages/compose-target.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 
@@ -16,7 +15,7 @@ export function editLastMessage(
   // What is still being sent comes after it.
   const isSending = snapshot.pending.some(({ state }) => state !== 'refused');
   if (!last || isSending || snapshot.hasNewer) return false;
-  if (callIn(last) || !isEditable(last, accountId, serverClock.time())) return false;
+  if (last.content?.type === 'call' || !isEditable(last, accountId, serverClock.time())) return false;
   actions.rewrite(last);
   return true;
 }

@@ -6,12 +6,11 @@ import { PersonalClient } from '../../../../src/client/rpc/personal-client.js';
 import { isBot } from '../../../../src/client/display-text/people-text.js';
 import type { Message } from '../../../../src/client/types.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
-import { callIn } from '../../../../src/client/display-text/call-record.js';
+import { soleKind } from '../../../../src/model/content/sole-kind.js';
 import { plainReactions, pollIn } from '../../../../src/client/rules/poll-changes.js';
 import { PollIcon } from '../polls/poll-icon.js';
 import { useSession } from '../../session/session-context.js';
 import { StickerCollection } from '../stickers/sticker-collection.js';
-import { isSticker } from '../../model/messages/sticker-name.js';
 import { useThreadItems } from '../threads/thread-items.js';
 import type { ThreadItems } from '../threads/thread-items.js';
 import { copyText } from '../../ui/feedback/copy-text.js';
@@ -111,7 +110,7 @@ function itemsOf(
     linkOrigin() +
     location.pathname +
     formatRoute({ page: 'conversation', id: conversationId, thread: message.threadSeq, at: seq });
-  const sticker = withoutText === true && isSticker(files);
+  const sticker = soleKind(message)?.type === 'sticker';
   const items: readonly (MenuItem | false)[] = [
     sticker && { label: t('messages.stickers.add'), icon: <PlusIcon size={18} />, onSelect: collect },
     files !== undefined &&
@@ -131,7 +130,7 @@ function itemsOf(
     ...ofThread.first,
     reader.writes &&
       !sticker &&
-      !callIn(message) &&
+      message.content?.type !== 'call' &&
       isEditable(message, reader.accountId, serverClock.time()) && {
         label: t('messages.edit'),
         icon: <EditIcon size={18} />,

@@ -4,7 +4,6 @@ import { isTakenFrom } from '../../../../src/client/rules/text-validation.js';
 import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { oneLine } from '../../model/messages/preview.js';
 import type { Message } from '../../../../src/client/types.js';
-import { callIn } from '../../../../src/client/display-text/call-record.js';
 import { CallRow } from '../../calls/lazy.js';
 import { HoverBar, MessageMenu, MessageQuote, Reactions, ReadReceipt } from './lazy.js';
 import { MessageFiles } from '../../files/lazy.js';
@@ -68,7 +67,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
     ? ({ page: 'conversation', id: message.conversationId, part: 'bots' } as const)
     : ({ page: 'with', username: sender } as const);
   const withSender = name === '' ? undefined : formatRoute(place);
-  const call = callIn(message);
+  const call = message.content?.type === 'call' ? message.content : undefined;
   const hasFoot = last || pinned || editTime !== undefined || call !== undefined;
   const foot = hasFoot && <Foot {...{ message, reader, actions }} />;
   return (
@@ -227,7 +226,7 @@ function Foot({ message, reader, actions }: Pick<MessageRowProps, 'message' | 'r
           <span className="hidden-but-read">{t('conversation.pinned')}</span>
         </>
       )}
-      {editTime !== undefined && !deleted && !callIn(message) && (
+      {editTime !== undefined && !deleted && message.content?.type !== 'call' && (
         <button
           type="button"
           className={styles.edited}

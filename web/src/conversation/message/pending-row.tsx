@@ -11,6 +11,7 @@ import { AskedMenu } from '../../ui/menus/menu-button.js';
 import { clockTime } from '../../ui/time/times.js';
 import type { Quoted } from './message-quote.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
+import { callText } from '../../model/messages/call-text.js';
 import { isFewEmoji } from '../../model/messages/characters.js';
 import { MessageText } from '../formatting/message-text.js';
 import { isDelayed } from '../../model/messages/is-delayed.js';
@@ -70,7 +71,10 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
         {entry.text === '' ? (
           state
         ) : (
-          <MessageText text={entry.text} room={room}>
+          <MessageText
+            text={entry.content?.type === 'call' ? callText({ call: entry.content, own: true }) : entry.text}
+            room={room}
+          >
             {state}
           </MessageText>
         )}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { legacyContent } from '../../../../src/model/content/legacy.js';
+import { legacyContent, legacyFileKind } from '../../../../src/model/content/legacy.js';
 import type { Message } from '../../../../src/client/types.js';
 import { additionIn, firstName, oneLine, previewOf, shortName } from './preview.js';
 
@@ -78,7 +78,7 @@ it('says “Sticker” and “Voice message” only of files that are shown as s
       {
         text: name,
         withoutText: true,
-        files: [{ name, type, size: 9, width: 9, height: 9 }],
+        files: [{ name, type, size: 9, kind: legacyFileKind({ name, type, size: 9 }) }],
       } as unknown as Message,
       'ann',
     );
@@ -89,4 +89,9 @@ it('says “Sticker” and “Voice message” only of files that are shown as s
   ]);
   expect(line('Sticker 12345678.exe', 'application/octet-stream')).toBe('Sticker 12345678.exe');
   expect(line(voice, 'text/plain')).toBe(voice);
+});
+
+it('tells the outcome of a call from its content', () => {
+  const content = { type: 'call', video: true, outcome: 'completed', seconds: 312 };
+  expect(previewOf({ text: 'a fallback', content } as Message, 'ann')).toBe('Video call · 5:12');
 });

@@ -7,8 +7,11 @@ import { plainTextOf } from '../../../../src/client/markup/plain-text.js';
 import { beginningOf } from './characters.js';
 import type { ContentInput } from '../../../../src/model/content/content.js';
 import { pollSigns } from '../../../../src/model/content/fallback.js';
-import { voiceOf } from './voice-name.js';
-import { isSticker } from './sticker-name.js';
+import { soleKind } from '../../../../src/model/content/sole-kind.js';
+import type { FileKind } from '../../../../src/model/content/file-kind.js';
+import { waitingKind } from '../../../../src/client/files/waiting-kind.js';
+import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
+import { callText } from './call-text.js';
 import { t } from '../../i18n/translate.js';
 
 const longest = 160;
@@ -28,17 +31,29 @@ export function previewOf(message: Message | undefined, accountId: string, nameO
 }
 
 /** The text of a message as one line. Pictures without a text are counted, because their names say little. */
-export function saidIn({ text, content, withoutText, files = [] }: Message): string {
-  if (withoutText && files.length === 1 && files.every(voiceOf)) return t('conversation.voiceMessage');
-  if (withoutText && isSticker(files)) return t('conversation.sticker');
+export function saidIn(message: Message): string {
+  const { text, content, withoutText, files = [] } = message;
+  const sole = soleKind(message);
+  if (sole) return kindName(sole);
   const kinds = new Set(files.map(({ type }) => type.split('/')[0]));
   const [kind] = withoutText && kinds.size === 1 ? kinds : [];
   if (kind === 'image') return t('list.pictures', { count: files.length });
   return kind === 'video' ? t('list.videos', { count: files.length }) : textLine(text, content);
 }
 
+/** The same for a message in the outbox. */
+export function pendingLine({ text, content, files: [file, second] = [] }: OutboxEntry): string {
+  const kind = file && !second && waitingKind(file);
+  return textLine(text, content) || (kind ? kindName(kind) : t('list.files'));
+}
+
+function kindName({ type }: FileKind): string {
+  return type === 'voice' ? t('conversation.voiceMessage') : t('conversation.sticker');
+}
+
 /** Of a poll, only its question. */
-export function textLine(text: string, content: ContentInput | undefined): string {
+function textLine(text: string, content: ContentInput | undefined): string {
+  if (content?.type === 'call') return callText({ call: content, own: false });
   return oneLine(content?.type === 'poll' ? `${pollSigns.multiple} ${content.question}` : text);
 }
 

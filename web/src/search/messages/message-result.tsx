@@ -1,5 +1,6 @@
 import { titledExcerpt } from '../../../../src/client/display-text/files-text.js';
 import type { Conversation, SearchHit } from '../../../../src/client/types.js';
+import { callText } from '../../model/messages/call-text.js';
 import { shortName, writerOf } from '../../model/messages/preview.js';
 import { FileIcon } from '../../ui/icons/file-icons.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
@@ -36,7 +37,11 @@ export function MessageResult({ hit, conversation, route, isShown, onChosen }: M
   const where = isGroup ? title : people.nameOf(title);
   const who = writerOf(message, saved.accountId, isGroup, people.nameOf);
   const isFile = files.some(({ name }) => name === excerpt.map(({ text }) => text).join(''));
-  const titled = titledExcerpt(hit, fileTitles());
+  const call = message.content?.type === 'call' && {
+    call: message.content,
+    own: message.senderId === saved.accountId,
+  };
+  const titled = call ? [{ text: callText(call), found: false }] : titledExcerpt(hit, fileTitles());
   const parts = shortExcerpt(isFile ? titled : plainExcerpt(pollExcerpt(titled, message.content)));
   return (
     <a

@@ -3,7 +3,6 @@ import type { ListedConversation } from '../../../../src/client/conversations/co
 import { targetOfConversation } from '../../../../src/client/rules/conversation-names.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { Message } from '../../../../src/client/types.js';
-import { callIn } from '../../../../src/client/display-text/call-record.js';
 import { draftName } from '../../session/drafts/draft-name.js';
 import { isDelayed } from '../../model/messages/is-delayed.js';
 import { CallLine } from '../../calls/lazy.js';
@@ -18,7 +17,7 @@ import {
   firstName,
   oneLine,
   previewOf,
-  textLine,
+  pendingLine,
   writerOf,
 } from '../../model/messages/preview.js';
 
@@ -50,7 +49,7 @@ export function LastMessage({ conversation, shown, self }: LastMessageProps) {
     return (
       <span className={styles.last}>
         <PendingState entry={pending} />
-        <bdi>{textLine(pending.text, pending.content) || t('list.files')}</bdi>
+        <bdi>{pendingLine(pending)}</bdi>
       </span>
     );
   }
@@ -59,7 +58,7 @@ export function LastMessage({ conversation, shown, self }: LastMessageProps) {
   const line = isFolded
     ? t('list.ofBlocked')
     : (additionIn(conversation, nameOf) ?? previewOf(last, saved.accountId, nameOf));
-  const call = last && !isFolded && callIn(last);
+  const call = last && !isFolded && !last.deleted && last.content?.type === 'call' && last.content;
   const who =
     last &&
     !isFolded &&

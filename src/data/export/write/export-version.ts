@@ -91,6 +91,12 @@ async function versionOfChanges(
   return changed.length > 0 ? 3 : 1;
 }
 
+async function hasFileKinds(reader: MomentReader): Promise<boolean> {
+  for await (const { key, value } of reader.entries(keys.files()))
+    if (decodeKey(key)[2] === 'i' && records.file.decode(value).kind) return true;
+  return false;
+}
+
 /** Deleted groups count as well, because their ids must not be used again. */
 async function versionOfGroups(reader: MomentReader, entries: readonly Entry[]): Promise<FormatVersion> {
   const groups = new Set(entries.flatMap(groupOf));

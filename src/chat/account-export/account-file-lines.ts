@@ -12,6 +12,7 @@ import type { MemberLookup } from '../message-log/member-lookup.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
+import { emojiOfKey } from '../message-log/votes.js';
 import { decodeHours } from '../notifications/quiet-hours/quiet-changes.js';
 import { namesOf } from '../notifications/quiet-hours/quiet-store.js';
 import { foldUsername } from '../people/username.js';
@@ -352,11 +353,12 @@ function messageLine(
 }
 
 /** The person's own reactions to a message. */
-function reactionLines(id: string, seq: number, { own }: Annotations): string[] {
+function reactionLines(id: string, seq: number, { own, bySeq }: Annotations): string[] {
   return [...own]
     .filter((name) => name.startsWith(`${seq} `))
-    .map((name) => {
-      const emoji = name.slice(`${seq} `.length);
+    .flatMap((name) => {
+      const emoji = emojiOfKey(name.slice(`${seq} `.length), bySeq.get(seq)?.optionIds);
+      if (emoji === undefined) return [];
       return JSON.stringify({ type: 'reaction', conversation_id: id, seq, emoji });
     });
 }

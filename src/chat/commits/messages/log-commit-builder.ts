@@ -26,6 +26,7 @@ import type {
   MessageOperation,
   Pin,
 } from './message-operations.js';
+import { onlyTicksTasks } from './only-ticks-tasks.js';
 import { ReactionChange } from './reaction-change.js';
 import type { ReferencedMessages } from './referenced-messages.js';
 import type { SentIndex } from './sent-index.js';
@@ -247,13 +248,17 @@ export abstract class LogCommitBuilder<
     const { seq, text, mark } = operation;
     const { record } = message;
     if (record.sender !== editor || record.forwardedFrom !== null) throw new ChatError('NOT_THE_AUTHOR');
-    const { edits } = messages.annotation(seq);
+    const { edits, versions } = messages.annotation(seq);
     const done = edits.find((one) => isSameEdit(one, mark));
     if (done === undefined) {
       // An alert can end days after it began.
       const isLate = base.now - record.createTime > editableFor && !isBot(operation.sender.folded);
-      if (isLate) throw new ChatError('EDIT_TOO_LATE');
-      if (edits.length >= maxEdits) throw new ChatError('EDITS_TOO_MANY');
+      // A task list is ticked for days. Its oldest marks are dropped, so only the base can stop a late retry.
+      if (
+        (isLate || edits.length >= maxEdits) &&
+        !(operation.base && onlyTicksTasks(record.text ?? '', text))
+      )
+        throw new ChatError(isLate ? 'EDIT_TOO_LATE' : 'EDITS_TOO_MANY');
       const isStale = operation.base && !isCurrentVersion(operation.base, record, edits);
       if (isStale && text !== record.text) throw new ChatError('EDIT_CONFLICT');
       const content = isStale ? undefined : editedContent(operation, record, messages.annotation(seq));
@@ -264,18 +269,14 @@ export abstract class LogCommitBuilder<
         // Always later than the previous edit, whatever the clock says, because clients find the latest text
         // by this time.
         const time = Math.max(base.now, record.createTime, record.editTime + 1);
-        messages.edit(message, {
-          text,
-          content,
-          mentions,
-          editTime: time,
-          title: this.editedTitle(record, text),
-        });
+        const change = { text, content, mentions, editTime: time, title: this.editedTitle(record, text) };
+        if (versions < maxEdits) messages.edit(message, change);
+        else messages.rewrite(message, change);
         this.log(seq);
       }
       // Remember the edit even if the text is the same. Repeating it after a later edit must not undo that
       // one.
-      messages.setAnnotation(seq, { edits: [...edits, mark] });
+      messages.setAnnotation(seq, { edits: [...edits, mark].slice(-maxEdits) });
     } else if (done !== mark) throw new ChatError('CLIENT_EDIT_ID_REUSED');
     this.tellChanged(operation);
   }

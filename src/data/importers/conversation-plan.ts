@@ -1,3 +1,6 @@
+import type { MarkupNode } from '../../model/markup/markup-node.js';
+import { nodesOfLine } from '../../model/markup/parse-markup.js';
+import { shownText } from '../../model/markup/markup-node.js';
 import { importLimits } from '../../model/imports.js';
 import type { ImportPlace, ImportTarget, PersonOutcome } from '../../model/imports.js';
 import { maxTitle, maxTopic } from '../../model/limits.js';
@@ -111,7 +114,10 @@ export function planConversation(found: FoundConversation, parts: PlanDependenci
   const people = present.map(({ username }) => username).join(', ');
   const handle = parts.handles.get(key) ?? '';
   const title = isChat ? people : (channel?.title ?? key);
-  const topic = source.convert(channel?.topic ?? '', parts.names, key).replace(/[^\P{Cc}\n\t]/gu, '');
+  const topic = topicText(nodesOfLine(source.convert(channel?.topic ?? '', parts.names, key))).replace(
+    /[^\P{Cc}\n\t]/gu,
+    '',
+  );
   const isOrphan = isDirect && living.length < keys.length;
   const createTime = Math.min(
     channel && channel.createTime > 0 ? channel.createTime : Infinity,
@@ -135,4 +141,15 @@ export function planConversation(found: FoundConversation, parts: PlanDependenci
     members: [...present.filter((one) => one !== owner), ...(owner ? [owner] : [])],
     creator: creator ?? owner ?? keeper,
   };
+}
+
+/** A topic is plain text, so the address of a link follows its label. */
+function topicText(nodes: readonly MarkupNode[]): string {
+  const texts = nodes.map((node) => {
+    if (node.kind === 'labelled') return `${shownText(node.parts)} (${node.href})`;
+    return node.kind === 'bold' || node.kind === 'italic' || node.kind === 'strike'
+      ? topicText(node.parts)
+      : shownText([node]);
+  });
+  return texts.join('');
 }

@@ -10,7 +10,7 @@ const server = shared(() => startServer());
 const url = 'https://wiki.example/runbook';
 const rich = {
   'text/plain': 'See the runbook',
-  'text/html': `<p style="color: red">See <a href="${url}">the runbook</a></p>`,
+  'text/html': `<p>See <a href="${url}">the runbook</a></p>`,
 };
 const markup = `See [the runbook](${url})`;
 

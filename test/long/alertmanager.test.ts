@@ -104,7 +104,7 @@ it("each of Alertmanager's alerts is there once and wakes people, while the lead
       pageSize: 200,
     });
     const lines = items.flatMap(({ sender, text, event }) =>
-      event ? [] : `${sender} ${/\[.*?\] \w+/.exec(text)?.[0] ?? text}`,
+      event ? [] : `${sender} ${/\[\w.*?\] \w+/.exec(text)?.[0] ?? text}`,
     );
     return lines.sort();
   };

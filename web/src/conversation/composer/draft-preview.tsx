@@ -27,7 +27,7 @@ type DraftPreviewProps = {
 const pause = 300;
 /** Further milliseconds before a site is asked, because a half-typed address leads somewhere else. */
 const linkPause = 500;
-const formats = new Set(['bold', 'italic', 'strike', 'code', 'quote', 'block', 'list', 'table']);
+const unformatted = new Set(['text', 'mark', 'link', 'mention', 'group']);
 
 /** Above the field: how its text will look, if it has formatting, and the card of its link. */
 export function DraftPreview({ field, text, conversationId }: DraftPreviewProps) {
@@ -66,7 +66,7 @@ const Preview = memo(function Preview({ field, text, conversationId }: DraftPrev
   };
   return (
     <>
-      {(isPoll || nodes.some(({ kind }) => formats.has(kind))) && (
+      {(isPoll || nodes.some(({ kind }) => !unformatted.has(kind))) && (
         <div className={styles.preview} role="group" aria-label={t('links.draftPreview')} tabIndex={0}>
           <p className={styles.name} aria-hidden="true">
             {t('links.draftPreview')}

@@ -65,8 +65,10 @@ export function useTypingAnywhere(field: RefObject<HTMLElement | null>): void {
 export function typeInto(field: HTMLTextAreaElement, text: string, from = field.selectionStart): void {
   field.focus();
   field.setSelectionRange(from, field.selectionEnd);
+  // Chromium misplaces the cursor if an empty text replaces the last line.
+  const command = text === '' && from < field.selectionEnd ? 'delete' : 'insertText';
   // oxlint-disable-next-line typescript/no-deprecated -- there is no other way
-  if (document.execCommand('insertText', false, text)) return;
+  if (document.execCommand(command, false, text)) return;
   // For browsers that don't support this command. The change can't be undone then.
   field.setRangeText(text, from, field.selectionEnd, 'end');
   field.dispatchEvent(new Event('input', { bubbles: true }));

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { childrenOf, shownText, sourceOf, standsAlone } from '../../../../src/model/markup/markup-node.js';
-import type { AnyNode, Item, MarkupNode, TableRow } from '../../../../src/model/markup/markup-node.js';
+import { childrenOf, shownText, sourceOf, standsAlone } from '../../../../src/client/markup/markup-node.js';
+import type { AnyNode, Item, MarkupNode, TableRow } from '../../../../src/client/markup/markup-node.js';
 import { t } from '../../i18n/translate.js';
 import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { classes } from '../../ui/styles/classes.js';

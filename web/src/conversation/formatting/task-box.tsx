@@ -1,8 +1,7 @@
 import { createContext, useContext } from 'react';
 import type { ReactNode } from 'react';
-import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Message } from '../../../../src/client/types.js';
-import { withTask } from '../../../../src/model/markup/markup-node.js';
+import { withTask } from '../../../../src/client/markup/markup-node.js';
 import { t } from '../../i18n/translate.js';
 import { isEditable } from '../../model/messages/compose-target.js';
 import { useReader } from '../../model/messages/use-reader.js';
@@ -33,7 +32,8 @@ export function EditableTasks({
       .change({ kind: 'edit', conversationId, seq, text, base })
       .catch(() => showToast({ text: t('conversation.changeNotSaved') }));
   };
-  const mayTick = writes && isEditable(message, accountId, serverClock.time());
+  // Unlike other edits, a tick has no time limit.
+  const mayTick = writes && isEditable(message, accountId, message.createTime);
   return <TickContext value={mayTick ? tick : undefined}>{children}</TickContext>;
 }
 

@@ -517,6 +517,18 @@ const rules: Record<string, Rule> = {
     may: members,
     request: (_, conversationId) => ({ conversationId, seq: 1n, emoji: '👍' }),
   },
+  'holdfast.v1.MessageService.Vote': {
+    may: { ...members, member: 'FailedPrecondition NOT_A_POLL' },
+    request: (_, conversationId) => ({ conversationId, seq: 1n, optionId: 1 }),
+  },
+  'holdfast.v1.MessageService.ListVoters': {
+    may: { ...members, member: 'FailedPrecondition NOT_A_POLL' },
+    request: (_, conversationId) => ({ conversationId, seq: 1n, optionId: 1 }),
+  },
+  'holdfast.v1.MessageService.ClosePoll': {
+    may: { ...members, member: 'FailedPrecondition NOT_A_POLL' },
+    request: (_, conversationId) => ({ conversationId, seq: 1n }),
+  },
   'holdfast.v1.MessageService.PinMessage': {
     may: members,
     request: (_, conversationId) => ({ conversationId, seq: 1n }),
@@ -887,6 +899,7 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
     'MessageService.EditMessage',
     'MessageService.React',
     'MessageService.SendMessage',
+    'MessageService.Vote',
     'PeopleService.SetProfile',
     'ThreadService.MoveMessage',
     'ThreadService.SetThreadTitle',

@@ -10,6 +10,7 @@ import {
   byName,
   createFile,
   data,
+  defined,
   kinds,
   message,
   tomorrow,
@@ -22,6 +23,15 @@ import type { Row } from './row.js';
 
 const group = (f: Fixture) => byId(f.group.conversationId);
 const events = { kinds, changes: true, live: true, personal: true, readers: true, threads: true };
+
+/** A single choice in which the caller has chosen the first option. */
+async function poll(f: Fixture): Promise<{ conversationId: string; seq: bigint }> {
+  const value = { question: 'When?', options: [{ text: 'now' }, { text: 'later' }], single: true };
+  const sent = await f.ann.sendMessage(message(group(f), { content: { type: { case: 'poll', value } } }));
+  const { conversationId, seq } = defined(sent.message);
+  await f.ann.vote({ conversationId, seq, optionId: 1 });
+  return { conversationId, seq };
+}
 
 export const conversationRows: readonly Row[] = [
   writes('sendMessage: direct', [1, 2], () => message(byName('ben'))),
@@ -76,6 +86,9 @@ export const conversationRows: readonly Row[] = [
   })),
   writes('react: direct', [1, 2], (f) => ({ ...f.unreadDirect, emoji: '👍' })),
   writes('react: group', [1, 2], (f) => ({ ...f.own, emoji: '👍' })),
+  writes('vote', [1, 2], async (f) => ({ ...(await poll(f)), optionId: 2 })),
+  writes('closePoll', [1, 2], poll),
+  reads('listVoters', async (f) => ({ ...(await poll(f)), optionId: 1 })),
   writes('pinMessage', [1, 2], (f) => f.unread),
   writes('deleteMessages: for oneself', [2, 2], (f) => ({ ...f.group, seqs: [f.unread.seq] })),
   writes('deleteMessages: for everyone', [3, 3], (f) => ({

@@ -42,7 +42,9 @@ export function talliesOf(
 }
 
 /** Replaces the reactions of a message, and with them the votes of its poll. */
-export function withReactions({ reactions: _, ...rest }: Message, reactions: readonly Reaction[]): Message {
+export function withReactions(original: Message, reactions: readonly Reaction[]): Message {
+  const { reactions: before, ...rest } = original;
+  if (!before && reactions.length === 0) return original;
   const message = reactions.length > 0 ? { ...rest, reactions } : rest;
   const { content } = message;
   if (content?.type !== 'poll') return message;

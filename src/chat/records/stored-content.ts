@@ -21,7 +21,7 @@ export function isStoredContent(value: unknown): value is StoredContent {
       (outcome === undefined || oneOf('completed', 'missed', 'declined')(outcome))
     );
   const hasOptions =
-    Array.isArray(options) && options.map(fieldsOf).every((one) => number(one['id']) && text(one['text']));
+    Array.isArray(options) && options.map(fieldsOf).every((one) => number(one.id) && text(one.text));
   return type === 'poll' && text(question) && hasOptions && flag(single) && flag(closed) && number(lastId);
 }
 

@@ -17,6 +17,7 @@ it('creates a poll, votes, shows the results and closes it', async () => {
   expect(out.split('ana: ').at(-1)).toBe(
     'Lunch? (poll, one choice)\n       1. Pizza\n       2. Green curry (2 votes, your choice)\n',
   );
+  await expect.poll(async () => (await ben.run(['search', 'curry'])).out).toContain('votes: 0, 2');
   await ana.run(poll('vote', '2', '--remove'));
   expect((await ana.run(poll('show', '--voters'))).out).toBe('1. Pizza\n2. Green curry (1 vote)  ben\n');
   expect((await ben.run(poll('vote', '3'))).status).toBe(2);

@@ -92,7 +92,7 @@ it.each(['mute', 'quiet hours'])('a call keeps to %s', async (rule) => {
   const { conversationId } = await say(chat, ann, 'ben', 'not now');
   if (rule === 'mute')
     await chat.conversations.setNotifications(ann, { conversationId, notifications: { level: 'none' } });
-  else await chat.quiet.update(ann, { quietUntil: clock.now + 60_000, addPeople: ['cat'] });
+  else await chat.quiet.update(ann, { until: clock.now + 60_000, addPeople: ['cat'] });
   await ring();
   await say(chat, cat, 'ann', 'later');
   await pushed(0);

@@ -27,7 +27,7 @@ export function TextAsFile({ draft, field, pasted }: TextAsFileProps): ReactNode
     const restFits = new Blob([whole.replace(pasted.current, '')]).size <= maxTextBytes;
     const text = restFits ? pasted.current : whole;
     const content = new File([text], 'message.txt', { type: 'text/plain' });
-    const isChosen = () => chosenFiles.has((file) => file === content);
+    const isChosen = () => chosenFiles.has((file) => file.content === content);
     await chosenFiles.add(name, [content]);
     const storedId = await chosenFiles.get(name).files.find((file) => file.content === content)?.kept;
     const written = drafts.get(draft);

@@ -128,6 +128,7 @@ describe.each([
     [`[code{a}]${link}`, line({ ...text('a', 'code'), type: 'link', url })],
     ['# a *b* `c` \\_\n---', line(text('# a *b* `c` \\_\n---'))],
     ['bold{_a_ b}', { type: 'header', text: plain('_a_ b') }],
+    ['*a* :x:', { type: 'section', text: { ...plain('*a* :x:'), emoji: false } }],
     ['__init__', line(text('_'), text('init', 'italic'), text('_'))],
     ['finished🎉', line(text('finished'), { type: 'emoji', name: 'tada', unicode: '1f389' })],
     [

@@ -44,7 +44,7 @@ function blockText(block: PayloadPart, depth: number): string {
       return text('text');
     case 'plain_text':
       return block.text('emoji') === 'false'
-        ? plainText(unplainText(block.text('text')))
+        ? plainText(unescaped(block.text('text')))
         : nameText(block.text('text'));
     case 'raw_text':
     case 'raw_number':

@@ -2,8 +2,8 @@ import { constants, createReadStream } from 'node:fs';
 import { chmod, copyFile, open, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { systemRandom } from '../client/async/random.js';
+import { waitingKind } from '../client/files/waiting-kind.js';
 import type { PersistedBlobs, WaitingFile } from '../client/outbox/outbox-files.js';
-import { legacyKindOfName } from '../model/content/legacy.js';
 import { makeFolder } from '../platform/folder/make-folder.js';
 import { FileOnDisk } from './file-on-disk.js';
 import { isMissing, namesIn } from './private-file.js';
@@ -110,7 +110,7 @@ export class FileCopies implements PersistedBlobs<FileOnDisk> {
     try {
       await makeFolder(this.folder);
       await write(copy);
-      const ordinary = legacyKindOfName(file.name) && { kind: null };
+      const ordinary = waitingKind(file) && { kind: null };
       return { ...file, ...ordinary, clientFileId, size: (await stat(copy)).size };
     } catch (cause) {
       await this.remove(clientFileId);

@@ -66,6 +66,14 @@ function adapt({ markdown, html }) {
   return { markdown: `Text\n\n${capital(change(markdown))}`, html: `<p>Text</p>${capital(change(html))}` };
 }
 
+/** Makes every destination absolute, so that its brackets, escapes and title are compared too. */
+function withOrigin({ markdown, html }) {
+  return {
+    markdown: markdown.replace(/\](?:\(|:\s*)<?(?![\s<]|https?:)/g, '$&https://a.example/'),
+    html: html.replace(/(?:href|src)="(?!https?:)/g, '$&https://a.example/'),
+  };
+}
+
 const shown = ({ markdown }, adapted) =>
   normal(
     parseMarkup(markdown)
@@ -78,8 +86,11 @@ function verdictOf(example) {
   if (shown(example, true) === normal(example.html)) return 'agrees, but *a* is bold and a picture is a link';
   const adapted = adapt(example);
   const below = { markdown: `Text\n\n${example.markdown}`, html: `<p>Text</p>${example.html}` };
-  if ([below, adapted].some((one) => shown(one, true) === normal(one.html)))
-    return 'agrees below a paragraph, with absolute addresses and without __names__';
+  const agrees = (one) => shown(one, true) === normal(one.html);
+  if (agrees(below)) return 'agrees below a paragraph';
+  if (agrees(withOrigin(below))) return 'agrees with absolute addresses';
+  if (agrees(adapted))
+    return example.markdown.includes('__') ? 'agrees without __names__' : 'agrees with absolute addresses';
   const verdict = differences.find(([, applies]) => applies(adapted))?.[0] ?? 'UNEXPLAINED';
   if (verdict === 'UNEXPLAINED' || process.argv.includes('--verbose'))
     console.log(verdict, JSON.stringify([example.markdown, normal(adapted.html), shown(adapted, true)]));

@@ -23,10 +23,10 @@ export const differences = [
     ({ markdown }) => /&(?:[A-Z]\w+|#[12]?\d);/.test(markdown),
   ],
   [
-    'signs around nothing stay as typed',
+    'signs around no words stay as typed',
     ({ html }) => /<(h\d|em|strong|code)\b[^>]*>[\s*_-]*<\/\1>/.test(html),
   ],
-  ['words beside a fence are not hidden', ({ markdown }) => /^(?:```|~~~) \w+[^\w\n]/m.test(markdown)],
+  ['words beside a fence are not hidden', ({ markdown }) => /^(?:`{3,}|~{3,}) +\w+[^\w\n]/m.test(markdown)],
   ['single signs work only at the edges of words', ({ html }) => /[\w\\-]<em>|<\/em>\w/.test(html)],
   [
     'single signs pair only within a line',

@@ -7,7 +7,7 @@ import { LinkDefinitions, linkTarget } from './link-targets.js';
 import { numbersOf, outlineOf } from './list-outline.js';
 import type { OutlineItem } from './list-outline.js';
 import type { HeadingLevel, Item, MarkupNode } from './markup-node.js';
-import { pastedCodeIn } from './pasted-code.js';
+import { pastedCodeIn, withoutUnderlines } from './pasted-code.js';
 import type { PastedCode } from './pasted-code.js';
 import { SourceCursor, matchAt } from './source-cursor.js';
 import type { WordReader } from './source-cursor.js';
@@ -20,8 +20,9 @@ import { readTable, tablesIn } from './tables.js';
 export function readMarkup(text: string, words: WordReader, quotedWords: WordReader): readonly MarkupNode[] {
   // Most messages are one line that begins no block.
   if (/^[\p{L}@]/u.test(text) && !/\n|```|^@@|^diff /.test(text)) return readLine(text, words);
-  const pasted = pastedCodeIn(text);
-  const root = parseBlocks(text, pasted);
+  const copy = withoutUnderlines(text);
+  const pasted = pastedCodeIn(copy);
+  const root = parseBlocks(copy, pasted);
   const definitions = definitionsIn(root, text);
   const read = (): readonly MarkupNode[] => {
     const source = new SourceCursor(text);

@@ -24,6 +24,8 @@ const containerSign = /([ \t\r]*)(?:>|(?:[-+*]|\d{1,9}[.)])(?![^ \t\r]))/y;
 const rule = /^[ \t>]{0,8}([-*])(?:[ \t]*\1){2,}[ \t\r]*$/;
 /** Arrows, faces and comparisons, such as `>:(` and `>5`. */
 const notQuoted = /^ {0,3}>[^\s>@"'“„«*`#[\p{L}]/u;
+/** A line of a crontab, or the end of a merge conflict. */
+const scheduleOrConflict = /^(?:\*(?: [\d*][\d,/-]*){4} +[^\s*]|>{7} \S)/;
 
 /** Lezer without its rules for text within lines. */
 export const bareParser = parser.configure({
@@ -50,10 +52,9 @@ export function parseBlocks(text: string, code: readonly Span[]): SyntaxNode {
   let copy = '';
   for (const { from, to } of code) copy += text.slice(copy.length, from) + maskedCode.repeat(to - from);
   copy += text.slice(copy.length);
-  // Lines with both signs are changes, or pros and cons. Bullets would hide which is which.
-  copy = copy.replace(/(?:^[-+] .*\r?\n?){2,}/gm, (run) =>
-    /^-/m.test(run) && /^\+/m.test(run) ? run.replace(/^./gm, masked) : run,
-  );
+  copy = copy.replace(/(?:^[-+]? .*\r?\n?){2,}/gm, withoutChanges);
+  // A single plus adds or agrees.
+  if (copy.match(/^\+ /gm)?.length === 1) copy = copy.replace(/^\+(?= (?!\[[ xX]\]))/m, masked);
   const lines = copy.split('\n');
   const isAlone = !text.trim().includes('\n');
   const budget = { containers: maxContainers + text.length / charactersPerContainer };
@@ -72,12 +73,22 @@ export function parseBlocks(text: string, code: readonly Span[]): SyntaxNode {
   return blockParser.parse(normal.join('\n')).topNode;
 }
 
+/** Lines with `-` and `+` in one column are changes, or pros and cons. Bullets would hide which is which. */
+function withoutChanges(lines: string): string {
+  // An item can contain a fenced diff.
+  const signs = /```|~~~/.test(lines) ? /^[-+](?= )/gm : /^ *[-+](?= )/gm;
+  const starts = new Set(lines.match(signs));
+  const hasBoth = [...starts].some((start) => start.endsWith('+') && starts.has(start.replace('+', '-')));
+  return hasBoth ? lines.replace(signs, (start) => start.slice(0, -1) + masked) : lines;
+}
+
 /** Whether the sign that begins a line is only text. */
 function isPlain(line: string, above: string, isAlone: boolean): boolean {
+  if (scheduleOrConflict.test(line)) return true;
   if (notQuoted.test(line)) return !/^ {0,3}> /.test(above);
   if (isAlone && /^\s*(?:[-+*]|\d+[.)])(?!\S| \[[ xX]\] )/.test(line)) return !rule.test(line);
   if (/^(?:--?|==?)\s*$/.test(line)) return /^\S/.test(above) && !listMarker.test(above);
-  const info = /^\s*(?:`{3,}|~{3,})(.*)/.exec(line)?.[1];
+  const info = /^\s*(?:`{3,}|~{3,}(?!~| ?\w[^~]*$))(.*)/.exec(line)?.[1];
   return info !== undefined && !fenceInfo.test(info);
 }
 

@@ -1,7 +1,8 @@
 import type { SyntaxNode } from '@lezer/common';
 import type { MarkupNode } from './markup-node.js';
-import { languageOf } from './pasted-code.js';
+import { fenceInfo, languageOf } from './pasted-code.js';
 import type { PastedCode } from './pasted-code.js';
+import { lineEnd } from './source-cursor.js';
 import type { SourceCursor } from './source-cursor.js';
 
 // The first and the last part of each block are marks: its fences, which can be empty.
@@ -19,7 +20,10 @@ export function readCode(node: SyntaxNode, source: SourceCursor): MarkupNode {
   const info = node.getChild('CodeInfo');
   const column = node.name === 'FencedCode' ? columnOf(text, node.from) : 0;
   const pieces = node.getChildren('CodeText');
-  const parts = [source.mark(pieces[0]?.from ?? node.from)];
+  // Other words than a language are the first line of the code.
+  const words = info && !fenceInfo.test(text.slice(info.from, info.to)) ? info : undefined;
+  const parts = [source.mark((words ?? pieces[0] ?? node).from)];
+  if (words) source.show(parts, lineEnd(text, words.to) + 1);
   for (const { from, to } of pieces) {
     source.hide(parts, from);
     for (const line of column === 0 ? [] : source.peek(to).split('\n')) {
@@ -33,7 +37,7 @@ export function readCode(node: SyntaxNode, source: SourceCursor): MarkupNode {
     source.show(parts, to);
   }
   parts.push(source.mark(node.to));
-  return { kind: 'block', language: info ? languageOf(text.slice(info.from, info.to)) : '', parts };
+  return { kind: 'block', language: info && !words ? languageOf(text.slice(info.from, info.to)) : '', parts };
 }
 
 /**

@@ -13,6 +13,8 @@ const ends = /[^\s\p{Ps}/\\|=]$/u;
 const letter = String.raw`(?![${unspaced}])[\p{L}\p{N}\p{M}]`;
 const letterBefore = new RegExp(`${letter}$`, 'u');
 const letterAfter = new RegExp(`^${letter}`, 'u');
+const unspacedBefore = new RegExp(`[${unspaced}、。！），：；？」』】]$`, 'u');
+const unspacedAfter = new RegExp(`^[${unspaced}（「『【]`, 'u');
 const hasWords = /[\p{L}\p{N}\p{Extended_Pictographic}`]/u;
 
 /** Whether the run of equal signs from `from` to `to` can open and close formatting. */
@@ -37,14 +39,16 @@ export function sidesOf(
     ];
   }
   return [
-    /^\S/.test(after) && !followsWord && !(before.endsWith('/') && /^[/.,"']/.test(after)),
-    /\S$/.test(before) && !precedesWord,
+    /^\S/.test(after) &&
+      (!followsWord || unspacedAfter.test(after)) &&
+      !(before.endsWith('/') && /^[/.,"']/.test(after)),
+    /\S$/.test(before) && (!precedesWord || unspacedBefore.test(before)),
   ];
 }
 
 /** Whether a pair of signs formats what is between them. Faces, `__init__` and patterns of paths stay as typed. */
 export function isFormatting(sign: string, between: string): boolean {
   if (sign.length === 1) return !between.includes('\n') && hasWords.test(between);
-  if (sign === '__') return hasWords.test(between) && !/^(?:[a-z\d_]+|[A-Z\d_]+)$/.test(between);
-  return /[^*\s./-]/.test(between) && !(between.startsWith('/') && /[/"']$/.test(between));
+  if (sign === '__') return hasWords.test(between) && !/^(?:[a-z\d_]+|[a-z]\w*|[A-Z\d_]+)$/.test(between);
+  return /[^*^\s./-]/.test(between) && !(between.startsWith('/') && /[/"']$/.test(between));
 }

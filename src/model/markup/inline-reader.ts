@@ -117,7 +117,7 @@ class InlineReader {
     else {
       const inner = this.enclosed([], element, { ...nesting, isInLink: true });
       const label = shownText(inner);
-      const isImage = name === 'Image' || label.trim() === '';
+      const isImage = name === 'Image' || !/[^\s\p{DI}\u2800]/u.test(label);
       parts.push({
         kind: 'labelled',
         href,

@@ -38,6 +38,8 @@ const destination = new RegExp(
 );
 /** A message has no anchors, so a link to one is only its label. */
 const anchor = /\(#[\p{L}\p{N}%._-]*\)/uy;
+/** The second `[ERROR]: https://…` of a log does not refer to the first, which would be hidden. */
+const definedAgain = /:\s*<?(?:https?|mailto):/iy;
 const referenceLabel = /\[((?:[^[\]\\]|\\[^]){0,999})\]/y;
 
 /** The offsets of the elements count from the beginning of `text`. */
@@ -172,7 +174,8 @@ class InlineRules {
     // A link contains no link, and needs a label that can be seen.
     if (!isImage && (bracket.from < this.lastLink || !/[^\s\p{DI}]/u.test(this.text.slice(bracket.to, at))))
       return undefined;
-    const [toAnchor] = isImage ? [] : (matchAt(anchor, this.text, at + 1) ?? []);
+    const isIndex = /[a-z\d]/i.test(this.text.charAt(bracket.from - 1));
+    const [toAnchor] = isImage || isIndex ? [] : (matchAt(anchor, this.text, at + 1) ?? []);
     const [target, to] = toAnchor ? [undefined, at + 1 + toAnchor.length] : this.targetAfter(bracket, at + 1);
     const index = target || toAnchor ? cx.findOpeningDelimiter(bracket) : null;
     if (index === null) return undefined;
@@ -189,7 +192,7 @@ class InlineRules {
     const { text, definitions } = this;
     const [inline, address = '', title] = matchAt(destination, text, at) ?? [];
     if (inline !== undefined) return [linkTarget(address, title), at + inline.length];
-    if (definitions.isEmpty) return [undefined, at];
+    if (definitions.isEmpty || matchAt(definedAgain, text, at)) return [undefined, at];
     const [reference = '', label = ''] = matchAt(referenceLabel, text, at) ?? [];
     const name = label === '' ? matchAt(referenceLabel, text, bracket.to - 1)?.[1] : label;
     return [name === undefined ? undefined : definitions.use(name), at + reference.length];

@@ -24,17 +24,24 @@ export function isMisleading(label: string, href: string): boolean {
     );
   if (!/\.|:\/\//.test(visible)) return false;
   const target = new URL(href);
-  const words = visible.match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}.:@%+_-]*(?:[/?#]\S*)?/gu) ?? [];
+  // A scheme begins a new address, except in the path or query of another one.
+  const words =
+    visible
+      .replace(/(?<!\S)([^\s.]*[/?#])(?=https?:)/g, '$1 ')
+      .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}.:@%+_-]*(?:\(\)|[/?#]\S*)?/gu) ?? [];
   return words.some((word) => namesAnother(word, target));
 }
 
 function namesAnother(word: string, target: URL): boolean {
-  const [, scheme, authority = ''] = /^(?:([^/]*:\/\/)|\p{L}+:(?!\d))?([^/?#]*)/u.exec(word) ?? [];
+  const [start = '', scheme, authority = ''] = /^(?:([^/]*:\/\/)|\p{L}+:(?!\d))?([^/?#]*)/u.exec(word) ?? [];
   const user = authority.slice(0, authority.lastIndexOf('@') + 1);
   const isMail = target.protocol === 'mailto:';
   if (user !== '' && (scheme !== undefined || (!isMail && isHost(user.slice(0, -1))))) return true;
-  const [host = ''] = /^[^:]*[^:._-]/.exec(authority.slice(user.length)) ?? [];
-  if (host === '' || (scheme === undefined && !isHost(host))) return false;
+  const [host = ''] = /^[^:]*[\p{L}\p{M}\p{N}]/u.exec(authority.slice(user.length)) ?? [];
+  // Before a path, any ending is that of a host, except in `Node.js/Deno`. `list.at()` is code.
+  const hasPath = word[start.length] === '/' && /[^.]\.(?![jt]s$|md$|net$)[a-z]{2,}$/.test(host);
+  const isAddress = scheme !== undefined || hasPath || (isHost(host) && !/\.\w\w\(\)$/.test(authority));
+  if (host === '' || !isAddress) return false;
   const mailbox = target.pathname.toLowerCase();
   if (isMail && user !== '') return encodeURI(user + host).toLowerCase() !== mailbox;
   if (!URL.canParse(`http://${host}`)) return true;

@@ -58,6 +58,16 @@ it.each([
   ['a\n@@ -1,3 +1,2 @@\n- b\n\n c\n\n- d', 'ablock.diff{@@ -1,3 +1,2 @@\n- b\n\n c}list{item{d}}'],
   ['--- a\n+++ b\n- *c*\nok?', 'block.diff{--- a\n+++ b\n- *c*}ok?'],
   ['diff --git a/a b/a\nindex 1a..2b\n+# c', 'block.diff{diff --git a/a b/a\nindex 1a..2b\n+# c}'],
+  ['> ```do not run\n> a\n> ```', 'quote{block.{do not run\na}}'],
+  ['```js title="a" do not run\nb\n```', 'block.{js title="a" do not run\nb}'],
+  ['```Error:ENOENT\na\n```', 'block.{Error:ENOENT\na}'],
+  ['~~~a b\nc\n~~~\nd', 'block.{a b\nc}d'],
+  ['a\n~~~\nb\n~~~\nc', 'ablock.{b}c'],
+  ['+ a\n+ b\n  - c', 'list{item{a}item{blist{item{c}}}}'],
+  ['- a\n  ```\n  - b\n  + c\n  ```', 'list{item{ablock.{- b\n+ c}}}'],
+  ['**注意：**API 使用API**重要**x', 'bold{注意：}API 使用APIbold{重要}x'],
+  [`[ERROR]: ${url}a (b)\n[ERROR]: ${url}c`, `[ERROR]: link{${url}a} (b)\n[ERROR]: link{${url}c}`],
+  [`[&#8203;](${url})`, `image(${url}){\u200b}`],
 ])('reads %j', (text, expected) => {
   expect(look(text)).toBe(expected);
   expect(look(text.replaceAll('\n', '\r\n')).replaceAll('\r', '')).toBe(expected);
@@ -72,6 +82,14 @@ it.each([
   '- slow\n+ cheap',
   'Thanks\n--\nAnn',
   'def a():\n    b\n\n    # c',
+  '1 foo()\n  ~~~\n\n2 other()\n  ~~~~~\n\nFound 2 errors',
+  'a / b\n~~^~~',
+  '-   a: 1,\n    b: 2,\n+   c: 3',
+  '  + resource {\n      + a = 1\n      - b = 2\n    }',
+  '5\n+ 3',
+  '* * * * * a.sh\n* 2 * * 1-5 b.sh',
+  '<<<<<<< HEAD\na\n=======\nb\n>>>>>>> main',
+  '__initData__ paint[0](#fff)',
 ])('leaves %j as typed', (text) => {
   expect(look(text)).toBe(text);
 });

@@ -10,12 +10,30 @@ export type PastedCode = Span & { readonly language: string; readonly code: Span
 
 /** What can follow a fence without being code: a language, and the attributes of documentation tools. */
 export const fenceInfo =
-  /^[ \t]*(?:\{[\w.]+\}|[\w+#.-]+(?:[,:][\w.][\w,./-]*| ?\{[\d, -]+\}| +(?:(?:title|filename|startline|linenums|hl_lines)=|showLineNumbers)[^`]*)?|(?![ \t]))\s*$/;
+  /^[ \t]*(?:\{[\w.]+\}|[\w+#.-]+(?:(?<=[a-z])(?:,[a-z][\w,]*|:[\w/-]*\.[\w./-]+)| ?\{[\d, -]+\}|(?: +(?:(?:title|filename|startline|linenums|hl_lines)=(?:"[^"`]*"|'[^'`]*'|[^\s"'`]+)|showLineNumbers))+)?|(?![ \t]))\s*$/;
 const beforeFence = /^[ \t]*(?:(?:[-+*•]|\d{1,9}[.)])[ \t]+(?:> ?)*){0,8}$/;
 const diffStart =
   /diff --git \S+ \S|@@ -\d+(?:,\d+)? \+\d+(?:,\d+)? @@|@@(?: .*)?\r?\n[-+ ]|--- \S.*\r?\n\+\+\+ \S/y;
 const diffLine =
   /^(?:[-+ \t]|\\ |@@|diff -|index [\da-f]+[.,]|(?:old|new|deleted) (?:file )?mode |(?:dis)?similarity index |(?:rename|copy) (?:from|to) |Binary files )/;
+
+/** Masks the tildes with which compilers and titles underline a line. As a fence, they would take the rest of the text. */
+export function withoutUnderlines(text: string): string {
+  let open = '';
+  return text.replace(/^[-+*>\d.) \t]*(~{3,}).*/gm, (line, sign: string, at: number) => {
+    const isBare = line.trim() === sign;
+    if (open !== '') {
+      if (line.trimEnd().endsWith(open)) open = '';
+    } else if (isBare && matchAt(/(?<=\S[ \t\r]*\n)/y, text, at) && !isRepeated(line, text, at))
+      return line.replace('~', 'x');
+    else if (!line.includes('~^')) open = sign;
+    return line;
+  });
+}
+
+function isRepeated(line: string, text: string, at: number): boolean {
+  return matchAt(new RegExp(`^${line.trimEnd()}[ \t]*$`, 'gm'), text, at + line.length) !== null;
+}
 
 export function pastedCodeIn(text: string): readonly PastedCode[] {
   if (!/```|^(?:@@|diff --git|\+\+\+ )/m.test(text)) return [];

@@ -55,10 +55,12 @@ function linkOver({ text, from, to }: Selected, href: string): string | undefine
   return selection.slice(0, at) + withEscapes(labelledLink(words, href)) + selection.slice(at + words.length);
 }
 
-/** Without its header, a part of a diff can look like a list, whose bullets would hide the signs. */
+/** Without its header, a part of a diff would be a list, or text whose context lines are out of line. */
 function fencedDiff(plain: string): string | undefined {
   const isDiff = /^-/m.test(plain) && /^\+/m.test(plain) && !/^[^-+\s]/m.test(plain);
-  return isDiff && parseMarkup(plain).some(({ kind }) => kind === 'list')
+  if (!isDiff) return undefined;
+  const kinds = new Set(parseMarkup(plain).map(({ kind }) => kind));
+  return kinds.has('list') || (/^ /m.test(plain) && !kinds.has('block'))
     ? fenced(plain.trimEnd(), 'diff')
     : undefined;
 }

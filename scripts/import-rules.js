@@ -103,7 +103,7 @@ export function importRules(tree) {
 /** @type {(folder: string, folders: string[]) => Pattern[]} */
 function arrowPatterns(folder, folders) {
   const top = isIn(folder, 'src') ? partOf(folder, 'src') : 'web';
-  const arrows = top === 'web' ? ['api', 'client', 'model/i18n'] : (src.arrows[top] ?? []);
+  const arrows = top === 'web' ? ['api', 'client', 'model/content', 'model/i18n'] : (src.arrows[top] ?? []);
   const allowed = [top, ...arrows].map((name) => `src/${name}`);
   const forbidden = folders
     .filter((other) => isIn(other, 'src') && !allowed.some((one) => isIn(other, one)))

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { PollInput } from '../../../../src/model/content/content.js';
-import type { EditBase } from '../../../../src/model/edit-base.js';
+import type { EditBase } from '../../../../src/client/outbox/outbox-change.js';
 import { useSession } from '../../session/session-context.js';
 
 /** Options can be empty. `base`: the version of the poll with which an edit began. */

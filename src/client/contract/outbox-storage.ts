@@ -41,8 +41,8 @@ export function describeOutboxStorage(
         record('i', {
           change: { kind: 'edit', conversationId: 'c', seq: 1, text: 'x', base: { editTime: 5 } },
         }),
-        record('j1', { change: { kind: 'vote', conversationId: 'c', seq: 1, optionId: 3, remove: false } }),
-        record('j2', {
+        record('i1', { change: { kind: 'vote', conversationId: 'c', seq: 1, optionId: 3, remove: false } }),
+        record('i2', {
           content: {
             type: 'poll',
             question: 'When?',
@@ -50,7 +50,7 @@ export function describeOutboxStorage(
             options: [{ id: 2, text: 'Now' }, { text: 'Later' }],
           },
         }),
-        record('j3', {
+        record('i3', {
           change: {
             kind: 'edit',
             conversationId: 'c',

@@ -36,8 +36,9 @@ const destination = new RegExp(
     String.raw`(?:[ \t\r\n]+("(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'|\((?:[^()\\]|\\[^])*\)))?\s*\)`,
   'iy',
 );
-/** A message has no anchors, so a link to one is only its label. */
-const anchor = /\(#[\p{L}\p{N}%._-]*\)/uy;
+/** A message has no anchors or files beside it, so a link to one is only its label. */
+const relative =
+  /\((?=#|\.{0,2}\/[\w.]|[\w-]+\/|[\w.-]+\.(?:md|txt|[jt]s|json|png|svg|gif|jpg)[#)]|LICEN[CS]E)[\p{L}\p{N}%./#_-]{1,200}\)/uy;
 /** The second `[ERROR]: https://…` of a log does not refer to the first, which would be hidden. */
 const definedAgain = /:\s*<?(?:https?|mailto):/iy;
 const referenceLabel = /\[((?:[^[\]\\]|\\[^]){0,999})\]/y;
@@ -174,10 +175,13 @@ class InlineRules {
     // A link contains no link, and needs a label that can be seen.
     if (!isImage && (bracket.from < this.lastLink || !/[^\s\p{DI}]/u.test(this.text.slice(bracket.to, at))))
       return undefined;
-    const isIndex = /[a-z\d]/i.test(this.text.charAt(bracket.from - 1));
-    const [toAnchor] = isImage || isIndex ? [] : (matchAt(anchor, this.text, at + 1) ?? []);
-    const [target, to] = toAnchor ? [undefined, at + 1 + toAnchor.length] : this.targetAfter(bracket, at + 1);
-    const index = target || toAnchor ? cx.findOpeningDelimiter(bracket) : null;
+    const isIndex = /[a-z\d\]]/i.test(this.text.charAt(bracket.from - 1));
+    const [unlinked] =
+      isIndex || this.text.slice(bracket.to, at).trim() === ''
+        ? []
+        : (matchAt(relative, this.text, at + 1) ?? []);
+    const [target, to] = unlinked ? [undefined, at + 1 + unlinked.length] : this.targetAfter(bracket, at + 1);
+    const index = target || unlinked ? cx.findOpeningDelimiter(bracket) : null;
     if (index === null) return undefined;
     if (!isImage) this.lastLink = bracket.from;
     const parts = [

@@ -38,6 +38,7 @@ it.each([
   [`[a][B] [b] [c] [d][e]\n\n[b]: ${url}`, `a(${url}){a} a(${url}){b} [c] [d][e]`],
   [`[unused]: ${url}`, `[unused]: link{${url}}`],
   ['- [x] a\n- [ ] b\n- [y] c', 'list{item{task{[x]}a}item{task{[ ]}b}item{[y] c}}'],
+  ['[a](/b.md#c) ![d](e.png) [MIT](LICENSE) ![](f.png) g[h](i/j)', 'a d MIT ![](f.png) g[h](i/j)'],
   ['[Set *up*](#set-up)', 'Set bold{up}'],
   ['- [ ] a', 'list{item{task{[ ]}a}}'],
   ['1. a\n\n1. b\n\n   c\n\n1. d', 'list{item{1.a}item{2.b\n\nc}item{3.d}}'],

@@ -10,8 +10,9 @@ import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { keys } from '../../src/chat/store-keys/keys.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
-import { startWithKinds } from '../testkit/domain/file-kinds.js';
+import { literalPictures, startWithKinds } from '../testkit/domain/file-kinds.js';
 import { bytesOf } from '../testkit/domain/files.js';
+import { MemoryContents, packedText, packing, sendMany } from '../testkit/domain/packs.js';
 import {
   Subscriber,
   login,
@@ -20,6 +21,7 @@ import {
   silentLogger,
   startChat,
 } from '../testkit/domain/test-chat.js';
+import { FaultyStore } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 
@@ -155,4 +157,70 @@ it('takes over each note once, also across an export and a backup', async () => 
       copy === fromOld ? [1, 0] : [3, 2, 1],
     );
   }
+});
+
+it('keeps a sticker whose uploader has deleted the account, also in an export', async () => {
+  const { chat, store, files, ann, ben, make, send, collect } = await start();
+  const fileId = await make(1);
+  const message = await send(ann, 'ben', { fileIds: [fileId] });
+  await chat.stickers.add(ben, { fileId, message });
+  await chat.messages.delete(ann, {
+    conversationId: message.conversationId,
+    seqs: [message.seq],
+    forEveryone: true,
+  });
+  await chat.accounts.delete(ann, { password });
+  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  expect(await collect()).toBe(0);
+  const [copy, contents] = [await openStore(), new MemoryContents()];
+  await importText(copy, await exportText(store, { contents: files.contents }), { contents });
+  const { chat: moved } = await startChat({ store: copy, files: { ...files, contents } });
+  const opened = await moved.files.open(await login(moved, 'ben'), { fileId });
+  expect(String(await bytesOf(opened.read(0, 9)))).toBe('image/png');
+});
+
+it('does not add a file of somebody else by its id', async () => {
+  const { chat, ann, ben, make } = await start();
+  const fileId = await make(1);
+  await expect(chat.stickers.add(ben, { fileId })).rejects.toMatchObject(notFound);
+  await chat.stickers.add(ann, { fileId });
+  for (const place of [{ fileId }, { fileId, accountId: ann.accountId }])
+    await expect(chat.stickers.add(ben, place)).rejects.toMatchObject(notFound);
+});
+
+it('finds notes and kinds in packs', async () => {
+  const contents = new MemoryContents();
+  const { files, packs } = packing(contents);
+  const { chat, store, clock, ann, note, upload, send } = await start({
+    files: { ...files, pictures: literalPictures },
+    packs,
+  });
+  await note(1);
+  await chat.stickers.remove(ann, idOf(1));
+  await note(2);
+  const voice = await upload(ann, '', { type: 'voice', seconds: 1, waveform: [3] }, 'audio/ogg');
+  const { conversationId, seq } = await send(ann, 'ann', { fileIds: [voice.id] });
+  await sendMany(chat, [ann], conversationId, 600);
+  clock.now += 8 * 86_400_000;
+  await chat.packer.survey();
+  expect(await packedText(store, contents, conversationId)).toContain('waveform');
+  expect(await store.count(keys.allFilesOfMessages(conversationId))).toBe(0);
+  expect(await numbers(chat, ann)).toEqual([2]);
+  expect(await chat.changes.get(ann, { conversationId, seqs: [seq] })).toMatchObject([{ files: [voice] }]);
+});
+
+it('continues an interrupted takeover, and needs no commits for other notes', async () => {
+  const memory = new MemoryStore();
+  await raiseSchema(memory);
+  let commits = 0;
+  const { clock, files, ann, note } = await start({ store: memory });
+  const store = new FaultyStore(memory, (_, { checks }) => {
+    const isTakeover = checks.some(({ key }) => Buffer.compare(key, keys.stickerHead(ann.accountId)) === 0);
+    return isTakeover && (commits += 1) === 2 ? 'unavailable' : 'done';
+  });
+  const { chat } = await startChat({ store, clock, files });
+  for (let i = 1; i <= 60; i += 1) await note(i, i % 2 === 0 ? '' : 'look');
+  await expect(chat.stickers.list(ann)).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+  expect(await numbers(chat, ann)).toEqual(Array.from({ length: 30 }, (_, i) => 60 - 2 * i));
+  expect(commits).toBe(3);
 });

@@ -16,6 +16,7 @@ import { readRange } from '../store-access/read-all.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
 import { keys } from '../store-keys/keys.js';
 import { StickerNotes } from './sticker-notes.js';
+import type { StickerNote } from './sticker-notes.js';
 import type { AddedSticker, Stickers } from './stickers.js';
 
 /** Stickers that are taken over from notes can exceed this. */
@@ -104,21 +105,30 @@ export class StickerStore implements Stickers {
 
   private async current(accountId: string): Promise<Collection> {
     await requireSchema(this.context.store, firstSchemaWith.fileKinds);
-    for (;;) {
-      const result = await optimistically(async () => this.takeOver(await this.read(accountId)));
-      if (result !== true) return result;
-    }
-  }
-
-  /** One step. Returns the collection if nothing is left to do, and otherwise what `commit` returns. */
-  private async takeOver(collection: Collection): Promise<Collection | true | undefined> {
-    const { accountId, notesSeq } = collection;
-    const seqs = (await this.notes.candidates(accountId, notesSeq)).slice(0, notesPerCommit);
+    let collection = await this.read(accountId);
+    const seqs = await this.notes.candidates(accountId, collection.notesSeq);
     const notes = await this.notes.among(accountId, seqs);
     if (notes.length === 0 && seqs.length < notesPerCommit) return collection;
-    const missing = new Map(notes.map(({ file }) => [stickerIdOf(file), file]));
+    const lastSeq = seqs.at(-1) ?? 0;
+    while (collection.notesSeq < lastSeq) {
+      await optimistically(async () => this.takeOver(await this.read(accountId), notes, lastSeq));
+      collection = await this.read(accountId);
+    }
+    return collection;
+  }
+
+  /** Takes over the next of `notes`, which are all up to `lastSeq`. Undefined after a conflict. */
+  private async takeOver(
+    collection: Collection,
+    notes: readonly StickerNote[],
+    lastSeq: number,
+  ): Promise<true | undefined> {
+    if (collection.notesSeq >= lastSeq) return true;
+    const next = notes.filter(({ seq }) => seq > collection.notesSeq).slice(0, notesPerCommit);
+    const missing = new Map(next.map(({ file }) => [stickerIdOf(file), file]));
     for (const file of collection.files) missing.delete(stickerIdOf(file));
-    return this.append({ ...collection, notesSeq: Math.max(...seqs) }, [...missing.values()]);
+    const notesSeq = next[notesPerCommit - 1]?.seq ?? lastSeq;
+    return this.append({ ...collection, notesSeq }, [...missing.values()]);
   }
 
   private async read(accountId: string): Promise<Collection> {

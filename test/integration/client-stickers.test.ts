@@ -57,6 +57,16 @@ it.each([true, false])('adds, lists and removes stickers (with the service: %s)'
     expect(await bytesOf(files.download({ place }))).toHaveLength(file.size);
   await stickers.remove('00000002');
   expect(await stickers.list()).toMatchObject([{ file: own }]);
+  const captioned = await ben.client.sendMessage({
+    target: { conversationId },
+    text: 'look',
+    clientMessageId: 'n',
+    fileIds: [other.id],
+  });
+  const adding = stickers.add({ fileId: other.id, conversationId, seq: captioned.seq });
+  expect(await Promise.allSettled([adding])).toMatchObject([
+    hasService ? { value: true } : { reason: { reason: 'UPGRADE_UNFINISHED' } },
+  ]);
 });
 
 it('uploads a sticker again only if it was removed, and has it in the download of an account', async () => {

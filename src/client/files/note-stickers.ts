@@ -1,4 +1,5 @@
 import { Code } from '@connectrpc/connect';
+import { soleKind } from '../../model/content/sole-kind.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
 import { allPages } from '../rpc/all-pages.js';
@@ -32,6 +33,14 @@ export class NoteStickers {
     if (kind?.type !== 'sticker')
       throw new ClientError(Code.InvalidArgument, 'FILE_KIND_INVALID', 'This file is not a sticker.');
     if (notes.some((note) => note.kind.id === kind.id)) return false;
+    if (conversationId && seq) {
+      const [message] = await client.changes.get({ conversationId, seqs: [seq] }, options);
+      // The forward would have the text and the other files too, and so be no sticker.
+      if (message && !soleKind(message)) {
+        const problem = 'Until all servers are upgraded, only a sticker that was sent alone can be added.';
+        throw new ClientError(Code.FailedPrecondition, 'UPGRADE_UNFINISHED', problem);
+      }
+    }
     const source = conversationId && seq ? { forward: { conversationId, seq } } : { fileIds: [fileId] };
     await client.sendMessage(
       { target: { username }, text: '', clientMessageId: client.random.id(), ...source },

@@ -20,7 +20,7 @@ import { Notifier } from '../../../src/client/notifications/notifier.js';
 import { useNow } from '../model/conversations/use-now.js';
 import { isAnyTabWatched, useWatchedTabs } from './watched-tabs.js';
 
-/** By conversation: ends the notification of a call whose caller records no outcome. */
+/** By conversation and number: ends the notification of a call whose caller records no outcome. */
 const ringingTimers = new Map<string, ReturnType<typeof setTimeout>>();
 
 /**
@@ -102,9 +102,10 @@ function tellOf(
   const ringsFor = conversation.group ? 0 : ringingEnd(message) - serverClock.time();
   if (ringsFor > 0) {
     tell(conversation, t('calls.incoming'), { seq: message.seq, rings: true }, nameOf);
-    clearTimeout(ringingTimers.get(conversation.id));
+    const key = `${conversation.id} ${message.seq}`;
+    clearTimeout(ringingTimers.get(key));
     ringingTimers.set(
-      conversation.id,
+      key,
       setTimeout(() => stopRinging(message, accountId), ringsFor),
     );
     return;
@@ -120,8 +121,9 @@ function tellOf(
 
 function stopRinging(call: Message, accountId: string): void {
   const { conversationId, seq } = call;
-  clearTimeout(ringingTimers.get(conversationId));
-  ringingTimers.delete(conversationId);
+  const key = `${conversationId} ${seq}`;
+  clearTimeout(ringingTimers.get(key));
+  ringingTimers.delete(key);
   const body = isHandledCall(call) ? undefined : previewOf(call, accountId);
   withNotifications(({ endRinging }) => endRinging(conversationId, seq, body));
 }

@@ -1,11 +1,15 @@
 import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
+import { pushContent } from '../../src/chat/notifications/push/push-content.js';
 import type { SearchIndex } from '../../src/chat/search/search-index.js';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { keys } from '../../src/chat/store-keys/keys.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
+import { groupOf } from '../testkit/domain/group-requests.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { login, startChat } from '../testkit/domain/test-chat.js';
+import { WriterLink } from '../testkit/network/writer-link.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 
@@ -89,4 +93,50 @@ it.each([
   expect(await find('has:file')).toEqual([3, 2, 1]);
   expect(await find('lunch soup')).toEqual([5]);
   expect(await find('missed')).toEqual([]);
+});
+
+it('keeps kinds through the writer on another node, and an edit', async () => {
+  const [store, link] = [new MemoryStore(), new WriterLink()];
+  await raiseSchema(store);
+  const { chat, clock, ann, ben, upload, send } = await startWithKinds({ store, writers: link.options });
+  const writer = await startChat({ store, clock });
+  await link.connect(writer.chat);
+  const files = [
+    await upload(ann, 'any', voice, 'audio/ogg'),
+    await upload(ann, oldName, { type: 'ordinary' }, 'audio/ogg'),
+    await upload(ann, 'plain.png'),
+  ];
+  const { id: conversationId } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));
+  const before = link.outcomes.length;
+  const sent = await send(ann, '', { target: { conversationId }, fileIds: files.map(({ id }) => id) });
+  const edited = await chat.changes.edit(ann, {
+    conversationId,
+    seq: sent.seq,
+    text: 'hi',
+    clientEditId: 'e',
+  });
+  const [stored] = await writer.chat.changes.get(ben, { conversationId, seqs: [sent.seq] });
+  expect([sent.files, edited.files, stored?.files]).toEqual([files, files, files]);
+  expect(link.outcomes.slice(before)).toEqual(['done', 'done']);
+});
+
+it('notifies of and finds only those titles of topics that people have written', async () => {
+  const { chat, ann, upload, send } = await startWithKinds({ search: { index: directIndex() } });
+  const { id: conversationId } = await chat.groups.create(ann, groupOf({}));
+  await chat.groups.update(ann, { conversationId, topics: true });
+  const fileIds = [(await upload(ann, 'any', voice, 'audio/ogg')).id];
+  const text = '📊 Lunch?\n1️⃣ Pizza\n2️⃣ Soup';
+  for (const [request, pushed] of [
+    [{ fileIds }, 'Voice message, 1:07'],
+    // The title that version 0.3 makes up.
+    [{ fileIds, title: oldName }, 'Voice message, 1:07'],
+    [{ fileIds, title: 'My voice' }, 'My voice'],
+    [{ text }, 'Poll: Lunch?'],
+    [{ text, title: 'Friday' }, 'Poll: Friday: Lunch?'],
+  ] as const)
+    expect(pushContent(await send(ann, '', { target: { conversationId }, ...request }), true).text).toBe(
+      pushed,
+    );
+  const { hits } = await chat.search.find(ann, { query: 'voice', pageSize: 0, pageToken: '' });
+  expect(hits.map(({ message }) => message.title)).toEqual(['My voice']);
 });

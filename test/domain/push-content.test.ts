@@ -122,3 +122,12 @@ it.each<[string, FileKind]>([
   expect([summary?.type, known]).toEqual([kind.type, { text }]);
   expect(pushContent(message, false)).toEqual({});
 });
+
+it('a call of a blocked person does not ring', async () => {
+  const { chat, join, ann, phone, pushed, ring } = await world();
+  await chat.blocks.block(ann, 'ben');
+  await Promise.allSettled([ring()]);
+  await say(chat, await join('cat'), 'ann', 'later');
+  await pushed(0);
+  expect(phone.texts).toEqual(['later']);
+});

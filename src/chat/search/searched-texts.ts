@@ -1,3 +1,5 @@
+import { soleKind } from '../../model/content/sole-kind.js';
+import { isTakenFrom } from '../../model/threads.js';
 import type { Member, Message } from '../context/types.js';
 import { toMessage } from '../message-log/to-message.js';
 import type { MessageRecord } from '../records/records.js';
@@ -8,13 +10,14 @@ const anybody: Member = { accountId: '', username: '', deleted: false };
  * What people have written in a message: its text or poll, its title, and the names of ordinary files. Older indexes
  * also have the words of fallback texts and names. That does no harm, because each suggestion is compared with these.
  */
-export function textsOf({ text, withoutText, content, title = '', files = [] }: Message): readonly string[] {
+export function textsOf(message: Message): readonly string[] {
+  const { text, withoutText, content, title = '', files = [] } = message;
   return [
     withoutText || content ? '' : text,
     ...(content?.type === 'poll'
       ? [[content.question, ...content.options.map((option) => option.text)].join('\n')]
       : []),
-    title,
+    (content ?? soleKind(message)) && isTakenFrom(text, title) ? '' : title,
     ...files.map(({ name, kind }) => (kind ? '' : name)),
   ].filter((one) => one !== '');
 }

@@ -1,3 +1,6 @@
+import { unescaped } from './markup/entities.js';
+import { literal, withEscapes } from './markup/literal-text.js';
+
 // What a program that imports another chat's history says to the server. proto/holdfast/v1/import.proto has the rules.
 
 /** Milliseconds since 1970. */
@@ -150,12 +153,16 @@ export type ChangesOutcome = {
 
 /** The line of a message's text that stands for a file that was left out. */
 export function fileNote(name: string): string {
-  return `[File not imported: ${name}]`;
+  return withEscapes(`[File not imported: ${literal(name)}]`);
 }
 
 /** The name in a `fileNote`; undefined for other lines. */
 export function notedFile(line: string): string | undefined {
-  return /^\[File not imported: (.*)\]$/su.exec(line)?.[1];
+  const typed = /^\[File not imported: (.*)\]$/su.exec(line)?.[1];
+  if (typed === undefined) return undefined;
+  // The notes of 0.3.0 have no escapes.
+  const name = unescaped(typed);
+  return name !== typed && fileNote(name) === line ? name : typed;
 }
 
 export type ImportMembers = {

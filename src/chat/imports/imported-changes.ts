@@ -1,5 +1,5 @@
 import { maxFiles } from '../../model/file-name.js';
-import { fileNote, notedFile } from '../../model/imports.js';
+import { notedFile } from '../../model/imports.js';
 import type { ChangesOutcome, ImportChanges, ImportedAccount } from '../../model/imports.js';
 import { maxTextBytes } from '../../model/limits.js';
 import type { Put } from '../../storage/kv/store.js';
@@ -140,7 +140,7 @@ export class ImportedChanges {
     const { text, sender, files: old } = message.record;
     requireValid(head.numbers[0] === sender);
     const lines = text?.split('\n') ?? [];
-    const at = lines.lastIndexOf(fileNote(file.name));
+    const at = lines.findLastIndex((line) => notedFile(line) === file.name);
     if (at < 0 || old.length >= maxFiles || old.some(([one]) => one === file.id)) return [];
     const files = [...old, ...(await this.attachments.attach(people[0]?.accountId ?? '', id, [file.id]))];
     draft.rewrite(message, { text: lines.toSpliced(at, 1).join('\n'), files });

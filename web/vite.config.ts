@@ -6,6 +6,7 @@ import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig } from 'vite';
 import type { Plugin } from 'vite';
+import { lazyTexts } from './lazy-texts.js';
 import { outlineOf } from './src/proto-descriptors/outline-of.js';
 import { themeFallbacks } from './theme-fallbacks.js';
 
@@ -211,6 +212,7 @@ function plainImports(): Plugin {
 export default defineConfig({
   root: path('.'),
   plugins: [
+    lazyTexts(),
     react(),
     pageFiles(),
     preloadFont(),

@@ -98,6 +98,11 @@ it('shows where a link leads, and asks before opening a misleading one', async (
   expect(await page.evaluate('window.opened')).toBe(href);
 });
 
+it('shows the path of a relative link as a tooltip', async () => {
+  const { row } = await reader('finn', 'See [the guide](docs/guide.md) first');
+  await expect.poll(async () => row.getByTitle('docs/guide.md').allTextContents()).toEqual(['the guide']);
+});
+
 it('lets only the author tick tasks, and loses neither quick ticks nor the edit of another device', async () => {
   const { person, page, other, row, stored, button } = await reader('cleo', '- [ ] theirs');
   const box = (name: string, on = page) => on.getByRole('checkbox', { name, disabled: false });

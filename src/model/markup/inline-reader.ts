@@ -3,7 +3,7 @@ import { entityValue } from './entities.js';
 import { nameOf, parseInline } from './inline-syntax.js';
 import type { Inline } from './inline-syntax.js';
 import type { LinkDefinitions, LinkTarget } from './link-targets.js';
-import { shownText } from './markup-node.js';
+import { shownText, sourceOf } from './markup-node.js';
 import type { MarkupNode } from './markup-node.js';
 import { isMisleading } from './misleading-label.js';
 import { asText } from './source-cursor.js';
@@ -73,7 +73,16 @@ class InlineReader {
     } else if (name === 'InlineCode') parts.push(this.code(element));
     else if (nesting.depth >= maxDepth) this.show(parts, to, asText);
     else if (element.target) this.link(parts, element, element.target, nesting);
-    else this.enclosed(parts, element, { ...nesting, isInLink: true });
+    else this.relativeLink(parts, element, nesting);
+  }
+
+  private relativeLink(parts: MarkupNode[], element: Inline, nesting: Nesting): void {
+    const inner = this.enclosed([], element, { ...nesting, isInLink: true });
+    const path = sourceOf(inner.slice(-1)).slice(']('.length, -1);
+    for (const [i, node] of inner.entries()) {
+      const isSign = node.kind === 'mark' && (i === 0 || i === inner.length - 1);
+      parts.push(isSign && !nesting.isInLink ? { ...node, path } : node);
+    }
   }
 
   private emphasis(parts: MarkupNode[], element: Inline, nesting: Nesting): void {

@@ -7,8 +7,8 @@ export type Mention = { readonly accountId: string; readonly username: string; r
  */
 export type MarkupNode =
   | { readonly kind: 'text'; readonly text: string }
-  /** A formatting character that is not shown. */
-  | { readonly kind: 'mark'; readonly text: string }
+  /** A formatting character that is not shown. `path`: on both signs of a link to a relative path, which cannot be opened. */
+  | { readonly kind: 'mark'; readonly text: string; readonly path?: string }
   | { readonly kind: 'mention'; readonly text: string; readonly mention: Mention }
   /** A word with a '#' that may be the name of a group. */
   | { readonly kind: 'group'; readonly text: string }

@@ -52,15 +52,23 @@ export function MarkupView({ nodes, accountId }: NodesProps) {
 }
 
 function Nodes({ nodes, accountId }: NodesProps) {
-  return nodes.map((node, at) =>
-    node.kind === 'task' ? (
-      <Replaced key={at} typed={node.text}>
-        <TaskBox {...node} label={shownText(nodes.slice(at + 1)).trim()} />
-      </Replaced>
-    ) : (
-      <NodeView key={at} node={node} accountId={accountId} />
-    ),
-  );
+  let path: string | undefined;
+  return nodes.map((node, at) => {
+    if (node.kind === 'task')
+      return (
+        <Replaced key={at} typed={node.text}>
+          <TaskBox {...node} label={shownText(nodes.slice(at + 1)).trim()} />
+        </Replaced>
+      );
+    if (node.kind === 'mark' && node.path !== undefined) path = path === undefined ? node.path : undefined;
+    const view = <NodeView key={at} node={node} accountId={accountId} />;
+    if (path === undefined || node.kind === 'mark') return view;
+    return (
+      <span key={at} className={styles.relative} title={path}>
+        {view}
+      </span>
+    );
+  });
 }
 
 /** Shows the children, while copying takes what was typed. */

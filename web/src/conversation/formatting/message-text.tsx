@@ -17,7 +17,7 @@ const onPhone = { whole: 900, atFirst: 600 };
 /** Lines of both directions can end on either side. */
 const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 /** A text without any of these characters has no formatting. */
-const signs = /[*_~`|>#＃@＠:&\\\t\n]|www\.|^\s*(?:[-+•]|\d+[.)])/i;
+const signs = /[*_~`|>#＃@＠:&\\\t\n]|\]\(|www\.|^\s*(?:[-+•]|\d+[.)])/i;
 
 type MessageTextProps = {
   readonly text: string;

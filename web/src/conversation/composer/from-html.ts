@@ -1,5 +1,5 @@
 import { fenced, tableOf, withEscapes } from '../../../../src/client/markup/markup-writer.js';
-import { lineOf, monospace, styleOf } from './html-lines.js';
+import { indentOf, lineOf, monospace, styleOf } from './html-lines.js';
 import type { Run, Style } from './html-lines.js';
 import { cssOf, findAll, parseHtml, textOf } from './html-tree.js';
 import type { HtmlElement, HtmlNode } from './html-tree.js';
@@ -56,6 +56,8 @@ class BlockWriter {
   private runs: Run[] = [];
   /** Line breaks before whatever comes next. */
   private breaks = 0;
+  /** Of the last line. */
+  private indent = '';
 
   constructor(maxBreaks: number) {
     this.maxBreaks = maxBreaks;
@@ -93,7 +95,13 @@ class BlockWriter {
   }
 
   private endLine(breaks: number): void {
-    this.write(lineOf(this.runs));
+    const line = lineOf(this.runs);
+    if (line !== '') {
+      // An indented paragraph below unindented text would become code.
+      const mayIndent = this.text !== '' && (this.breaks < 2 || this.indent !== '');
+      this.indent = mayIndent ? indentOf(this.runs) : '';
+      this.write(this.indent + line);
+    }
     this.runs = [];
     this.breaks = Math.max(this.breaks, breaks);
   }

@@ -64,6 +64,13 @@ export function lineOf(runs: readonly Run[]): string {
   return styledLine(spans).trim();
 }
 
+/** The indentation that a browser shows: preserved spaces, or those from the first no-break space on. */
+export function indentOf(runs: readonly Run[]): string {
+  const text = runs.map((run) => run.text).join('');
+  const [, indent = ''] = (runs[0]?.keepsBreaks ? /^(\s*)/ : /^[ \t\n]*(\s*)/).exec(text) ?? [];
+  return indent.replaceAll(/[^\t]/g, ' ');
+}
+
 function wordsOf(group: readonly [Run, ...Run[]], words: string): string {
   const [{ href, code }] = group;
   if (href === undefined) return code ? codeSpan(words) : literal(words);

@@ -46,6 +46,12 @@ it.each([
     '| a | b |\n| --- | --: |\n| c\\|d | 1 |',
   ],
   ['text with signs', '<b>a</b> *b* c_d 2*3 un<i>seen</i>', '**a** \\*b* c_d 2*3 unseen'],
+  [
+    'indented lines',
+    '<div style="white-space: pre-wrap"><b>a</b>\n  b\n\n    c</div>',
+    '**a**\n  b\n\n    c',
+  ],
+  ['a mail', '<b>a</b><br>\n&nbsp; b<br>\n  c<p>&nbsp; &nbsp; d</p>', '**a**\n  b\nc\n\nd'],
   ['scripts', '<script>a</script><a href="javascript:a"><b>b</b></a>', '**b**'],
 ])('converts the HTML of %s', (_, html, markup) => {
   expect(paste('text', html)).toBe(markup);

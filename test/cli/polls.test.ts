@@ -28,3 +28,22 @@ it('creates a poll, votes, shows the results and closes it', async () => {
   expect((await ben.run(poll('vote', '1'))).status).toBe(1);
   expect((await ana.run(poll('show'))).out).toContain('2. Green curry (1 vote)');
 });
+
+it('shows the edits of a program, which passes a whole poll with another text or another content', async () => {
+  const { ana } = (await startPeople('ben', 'ana')).people;
+  const { changes } = ana.client;
+  const [sent] = objects((await ana.run(['--json', 'poll', 'create', 'ben', 'Day?', 'Mon', 'Wed'])).out);
+  const place = { conversationId: String(sent?.conversation_id), seq: 1 };
+  await changes.vote({ ...place, optionId: 2 });
+  const [message] = await changes.get({ ...place, seqs: [1] });
+  const shown = async () => (await ana.run(['poll', 'show', 'ben', '1', '--voters'])).out;
+  await changes.edit({ ...place, ...message, text: '📊 Day?\n1️⃣ Wed\n2️⃣ Fri' });
+  expect(await shown()).toBe('1. Wed (1 vote, your choice)  ana\n2. Fri\n');
+  const options = [{ text: 'Sun' }, { id: 2, text: 'Wednesday' }];
+  await changes.edit({
+    ...place,
+    text: '',
+    content: { type: 'poll', question: 'Day?', single: false, options },
+  });
+  expect(await shown()).toBe('1. Sun\n2. Wednesday (1 vote, your choice)  ana\n');
+});

@@ -46,20 +46,29 @@ export class MessageChangeClient {
   async edit(
     request: MessageName & {
       readonly text: string;
-      /** Changes a poll or a call, and replaces `text`. Options keep their votes by their ids. */
+      /** Changes a poll or a call, if `text` is empty or its fallback. Options keep their votes by their ids. */
       readonly content?: ContentInput | undefined;
       readonly clientEditId?: string;
       readonly base?: EditBase | undefined;
     },
     options: RequestOptions = {},
   ): Promise<Message> {
-    const { conversationId, seq, text, base, clientEditId = this.#calls.parts.random.id() } = request;
+    const {
+      conversationId,
+      seq,
+      text,
+      content,
+      base,
+      clientEditId = this.#calls.parts.random.id(),
+    } = request;
+    // In `{ ...message, text }`, the content is the outdated one.
+    const typed = content && encodeWithFallback(content);
     const query = {
       conversationId,
       seq: BigInt(seq),
       text,
       clientEditId,
-      ...(request.content && encodeWithFallback(request.content)),
+      ...((text === '' || text === typed?.text) && typed),
       ...(base && { base: encodeBase(base) }),
     };
     const { message } = await this.#calls.repeat(

@@ -17,7 +17,14 @@ import type { Key, Store } from '../../src/storage/kv/store.js';
 import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';
 import { backupText, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { importText, noWait, openStore } from '../testkit/data/transfer.js';
-import { MemoryContents, historyOf, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
+import {
+  MemoryContents,
+  historyOf,
+  newGroup,
+  packedText,
+  packing,
+  sendMany,
+} from '../testkit/domain/packs.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 
 it('lost packs become placeholders, with which the chat, packing and exports go on', async () => {
@@ -34,6 +41,8 @@ it('lost packs become placeholders, with which the chat, packing and exports go 
   await chat.messages.send(ben, { ...reply, target: { conversationId: group } });
   await sendMany(chat, [ann, ben], group, 70);
   await chat.packer.survey();
+  const poll = { conversationId: group, seq: 8, text: '📊 Lunch?\n1️⃣ Pizza\n2️⃣ Soup' };
+  await chat.changes.edit(ann, { ...poll, clientEditId: 'poll' });
   for (const conversationId of [direct, group]) {
     await chat.messages.delete(ann, { conversationId, seqs: [5], forEveryone: true });
     await blobs.remove(
@@ -55,6 +64,7 @@ it('lost packs become placeholders, with which the chat, packing and exports go 
   const data = await replaceLostPacks({ moment, blobs }, lostMessages);
   const [target, contents] = [await openStore(), new MemoryContents()];
   await restoreText(target, await backupText(data.moment, { contents: data.blobs }), { contents });
+  expect(await packedText(target, contents, group)).not.toContain('Pizza');
   const recovered = (await startChat({ store: target, ...packing(contents) })).chat;
   for (const id of [direct, group]) {
     const history = await historyOf(recovered, ben, id);

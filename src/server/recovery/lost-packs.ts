@@ -171,7 +171,11 @@ async function encodePack(
   for (const [i, record] of messages.entries()) {
     const number = first + i;
     // A message that is still in the store overrides this copy.
-    const { value } = putMessage(id, number, { ...record, text: record.text && lostText });
+    const { value } = putMessage(id, number, {
+      ...record,
+      text: record.text && lostText,
+      content: undefined,
+    });
     (blocks[blockOf(messageSeries, number)] ??= []).push({ number, revision: 0, value });
   }
   const parts = await Promise.all(blocks.map(encodeBlock));

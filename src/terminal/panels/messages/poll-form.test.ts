@@ -21,3 +21,8 @@ it.each([
 ])('refuses the fields %s', (values, problem) => {
   expect(() => pollFrom(values.split(','), undefined)).toThrow(problem);
 });
+
+it.each(['Mon,Tue', 'Sun,Mon'])('keeps the votes of two equal options apart after an edit to %s', (texts) => {
+  const equal = { ...before, options: [1, 2].map((id) => ({ id, text: 'Mon' })) };
+  expect(pollFrom(['Day?', '', ...texts.split(',')], equal).options.map(({ id }) => id)).toEqual([1, 2]);
+});

@@ -54,12 +54,13 @@ export function pollFrom(values: readonly string[], before: PollInput | undefine
   const [question = '', single = '', ...texts] = values.map((value) => value.trim());
   if (question === '') throw new FieldError(0, 'Write a question.');
   if (!/^(y|yes|n|no)?$/i.test(single)) throw new FieldError(1, 'Type y for one choice, or n for several.');
+  const earlier = before?.options ?? [];
+  const unchanged = texts.map((text, at) => [earlier[at], ...earlier].find((one) => one?.text === text));
   const options = texts.flatMap((text, at) => {
     if (text === '') return [];
     if (texts.indexOf(text) < at) throw new FieldError(firstOption + at, 'Two options are the same.');
-    const here = before?.options[at];
-    const reworded = here && !texts.includes(here.text) ? here : undefined;
-    return { id: (before?.options.find((one) => one.text === text) ?? reworded)?.id ?? 0, text };
+    const reworded = unchanged.includes(earlier[at]) ? undefined : earlier[at];
+    return { id: (unchanged[at] ?? reworded)?.id ?? 0, text };
   });
   if (options.length < pollLimits.minOptions)
     throw new FieldError(firstOption + texts.indexOf(''), `Write at least ${pollLimits.minOptions} options.`);

@@ -7,6 +7,7 @@ import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { keys } from '../../src/chat/store-keys/keys.js';
 import type { ContentInput, PollInput } from '../../src/model/content/content.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
+import { uploadTo } from '../testkit/domain/files.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { MemoryContents, historyOf, packedText, packing, sendMany } from '../testkit/domain/packs.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
@@ -122,6 +123,35 @@ it('malformed content is refused', async () => {
   await expectRefusal(send({ ...days, question: 'x'.repeat(20_000) }), 'TEXT_TOO_LONG');
   await expectRefusal(send(days, { forward: place }), 'CONTENT_INVALID');
   await expectRefusal(vote(ann, 1), 'NOT_A_POLL');
+});
+
+it('numbers under an ordinary message do not become several votes for a single choice', async () => {
+  const { ann, edit, react, seenBy } = await start('Day?');
+  await Promise.all([react(ann, '1️⃣'), react(ann, '2️⃣')]);
+  await expectRefusal(edit({ ...days, single: true }), 'POLL_HAS_VOTES');
+  await edit(days);
+  expect(await seenBy(ann)).toBe('1 Mon 1*, 2 Wed 1*, 3 Fri 0');
+});
+
+it('an edit gives no content to a message with files, but changes a poll that is their caption', async () => {
+  const { chat, ben, place, send, edit } = await start();
+  place.seq = (await send('plans', { fileIds: [(await uploadTo(chat, ben)).id] })).seq;
+  await expectRefusal(edit({ type: 'call', video: false }), 'CONTENT_INVALID');
+  await edit('📊 Day?\n1️⃣ Mon\n2️⃣ Wed');
+  expect(summary(await edit({ ...days, options: [wed, mon] }))).toBe('2 Wed 0, 1 Mon 0');
+});
+
+it('exactly the accepted votes count when they race with a move or the closing', async () => {
+  const { chat, store, ann, ben, cat, place, send, vote, seenBy } = await start('Plans');
+  const threadSeq = place.seq;
+  place.seq = (await send(days)).seq;
+  await Promise.all([vote(ann, 1), chat.threads.move(ben, { ...place, threadSeq }), vote(cat, 1)]);
+  const votes = Promise.allSettled([vote(ann, 2), vote(cat, 2)]);
+  const closed = await chat.changes.closePoll(ben, place);
+  const accepted = (await votes).filter(({ status }) => status === 'fulfilled');
+  expect(summary(closed)).toBe(`1 Mon 2, 2 Wed ${accepted.length}, 3 Fri 0`);
+  expect(await seenBy(ben)).toBe(summary(closed));
+  expect(await auditChanges(store)).toEqual([]);
 });
 
 it('votes and reactions do not crowd each other out', async () => {

@@ -17,8 +17,13 @@ export function editedContent(
   const input = edit.content ?? contentIn({ ...record, text: edit.text, content: undefined });
   const before = pollIn(record);
   if (before?.closed) throw new ChatError('POLL_CLOSED');
+  // A poll has files only if it was sent as their caption.
+  if (edit.content && record.files.length > 0 && edit.content.type !== before?.type)
+    throw new ChatError('CONTENT_INVALID');
   if (!before || input?.type !== 'poll') {
-    if (before && used.some(isVoteKey)) throw new ChatError('POLL_HAS_VOTES');
+    // Reactions with numbers become votes, and one person may have given several.
+    const becomesSingle = typed && input?.type === 'poll' && input.single;
+    if ((before || becomesSingle) && used.some(isVoteKey)) throw new ChatError('POLL_HAS_VOTES');
     return typed && input ? newContent(input) : undefined;
   }
   const after = editedPoll(before, edit.content ? input : matchedByText(before, input), used);

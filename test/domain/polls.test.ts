@@ -193,6 +193,25 @@ it('events have ids and tallies, without the votes of blocked people', async () 
   });
 });
 
+it('a resumed stream and the list of pins have the votes, edits and closing', async () => {
+  const { chat, ann, ben, cat, id, place, edit, vote } = await start();
+  const first = new Subscriber(chat, ann, { kinds: ['group'], changes: true });
+  await first.caughtUp();
+  const resumeToken = first.events.at(-1)?.resumeToken ?? '';
+  await Promise.all([vote(ann, 3), vote(cat, 3), chat.changes.pin(ann, { ...place, remove: false })]);
+  await edit({ ...days, options: [fri, mon] });
+  await chat.changes.closePoll(ben, place);
+  const resumed = new Subscriber(chat, ann, { kinds: ['group'], changes: true, resumeToken });
+  await resumed.caughtUp();
+  const changed = resumed.events.flatMap(({ body }) =>
+    body.type === 'messageChanged' ? [body.message] : [],
+  );
+  for (const message of [changed.at(-1), (await chat.changes.listPinned(ann, id))[0]?.message]) {
+    expect(summary(message)).toBe('3 Fri 2*, 1 Mon 0');
+    expect(message?.content).toMatchObject({ closed: true });
+  }
+});
+
 it('before schema 6 only the old forms are stored, and they can be edited and closed afterwards', async () => {
   const { chat, store, ann, ben, id, place, send, edit, vote, react, seenBy } = await start('soon a poll', 5);
   // The rows that version 0.3 permits: two votes on a single choice, and a number without an option.
@@ -258,11 +277,12 @@ it('deleting a poll leaves neither its words nor votes', async () => {
 });
 
 it('tasks can be ticked after a day and more than 100 times, but nothing else can change', async () => {
-  const { store, clock, edit } = await start('- [ ] test `a[ ]`');
+  const { chat, store, clock, ben, place, edit } = await start('- [ ] test `a[ ]`');
   clock.now += 2 * 86_400_000;
   let base = { editTime: 0 };
   for (let i = 0; i < 104; i += 1)
     base = { editTime: (await edit(`- [${i % 2 ? ' ' : 'x'}] test \`a[ ]\``, { base })).editTime ?? 0 };
+  expect(await chat.changes.listVersions(ben, place)).toHaveLength(101);
   await expectRefusal(edit('- [ ] test `a[x]`', { base }), 'EDIT_TOO_LATE');
   await expectRefusal(edit('- [x] test `a[ ]`', { base: { editTime: 0 } }), 'EDIT_CONFLICT');
   expect(await auditChanges(store)).toEqual([]);

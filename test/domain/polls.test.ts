@@ -86,6 +86,19 @@ it('votes stay with their options through edits, and are reactions by position',
   await expectRefusal(edit('🔘 Day?\n1️⃣ Sun\n2️⃣ Wednesday'), 'POLL_HAS_VOTES');
 });
 
+it.each([
+  ['wedensday noon', 'Wednesday noon', '1 Wednesday noon 1*'],
+  ['Tuesday', 'Thursday', '3 Thursday 0'],
+  ['Plan A', 'Plan B', '3 Plan B 0'],
+  ['2026', '2027', '3 2027 0'],
+  ['Ship it', 'Ship it later', '3 Ship it later 0'],
+])('an edit of the text keeps votes only through a corrected spelling: %s to %s', async (was, now, seen) => {
+  const { ann, edit, vote, seenBy } = await start(`📊 Day?\n1️⃣ ${was}\n2️⃣ Never`);
+  await vote(ann, 1);
+  await edit(`📊 Day?\n1️⃣ ${now}\n2️⃣ Never`);
+  expect(await seenBy(ann)).toBe(`${seen}, 2 Never 0`);
+});
+
 it('a single choice replaces the earlier one, within a commit and from another node', async () => {
   const { store, clock, ann, place, vote, react, seenBy } = await start({ ...days, single: true });
   await Promise.all([vote(ann, 1), vote(ann, 2)]);

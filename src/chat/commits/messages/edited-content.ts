@@ -1,4 +1,5 @@
 import type { PollInput } from '../../../model/content/content.js';
+import { editDistance } from '../../../platform/text/edit-distance.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { contentIn, newContent, newPoll, pollIn } from '../../message-log/message-content.js';
 import { isVoteKey, optionIdsOf, voteKey } from '../../message-log/votes.js';
@@ -51,13 +52,25 @@ function editedPoll(before: StoredPoll, input: PollInput, used: readonly string[
   return { ...newPoll(input), options, lastId };
 }
 
-/** Gives each option the id of the earlier one with the same words, if there is one. */
+/** Gives each option the id of the earlier one with the same words, or of the one in its place whose spelling it corrects. */
 function matchedByText(before: StoredPoll, input: PollInput): PollInput {
   const left = [...before.options];
-  const options = input.options.map(({ text }) => {
+  const unchanged = input.options.map(({ text }) => {
     const at = left.findIndex((option) => option.text === text);
-    const [found] = at < 0 ? [] : left.splice(at, 1);
-    return found ?? { text };
+    return at < 0 ? undefined : left.splice(at, 1)[0];
+  });
+  const options = input.options.map(({ text }, at) => {
+    const replaced = left.find((option) => option === before.options[at]);
+    return unchanged[at] ?? { id: replaced && isRespelled(replaced.text, text) ? replaced.id : 0, text };
   });
   return { ...input, options };
+}
+
+/** They differ only in case, and by one letter in longer words. "Plan A" and "Plan B" are different options. */
+function isRespelled(before: string, after: string): boolean {
+  const [was = [], now = []] = [before, after].map((text) => text.toLowerCase().split(/\s+/));
+  const isWord = (word: string): boolean => /^[\p{LC}\p{P}]{4,40}$/u.test(word);
+  const isNear = (a: string, b = ''): boolean =>
+    a === b || (isWord(a) && isWord(b) && editDistance(a, b) === 1);
+  return was.length === now.length && was.every((word, at) => isNear(word, now[at]));
 }

@@ -19,9 +19,10 @@ const limits = {
   ],
   'src/chat/commits/messages/log-commit-builder.ts': [
     ['Edits of a message', 'maxEdits'],
-    ['Different reactions to a message', 'maxEmojis'],
     ['Pinned messages in a conversation', 'maxPins'],
   ],
+  'src/chat/commits/messages/reaction-change.ts': [['Different reactions to a message', 'maxEmojis']],
+  'src/chat/stickers/sticker-store.ts': [['Own stickers', 'maxStickers']],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],
   'src/chat/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],
   'src/model/scheduled.ts': [

@@ -9,7 +9,7 @@ export const arrows = {
   platform: [],
   cluster: ['platform'],
   storage: ['cluster/etcd-client', 'platform'],
-  chat: ['model', 'platform/jobs', 'storage/blobs', 'storage/kv'],
+  chat: ['model', 'platform/jobs', 'platform/text', 'storage/blobs', 'storage/kv'],
   adapters: ['chat', 'model', 'platform'],
   data: ['chat', 'model', 'platform/folder', 'platform/text', 'storage/blobs', 'storage/kv', 'storage/lmdb'],
   server: ['adapters', 'api', 'chat', 'cluster', 'data', 'model', 'platform', 'storage', 'wire'],

@@ -172,9 +172,9 @@ it('plays a voice message on in other conversations, until it is closed or delet
   expect([await bar.count(), await page.locator('audio').count()]).toEqual([0, 0]);
 
   const search = page.getByPlaceholder('Find people and messages');
-  await search.fill('voice');
+  await search.fill('has:file');
   await page.getByRole('link', { name: /You: Voice message, 0:\d\d$/ }).waitFor();
-  await search.fill('');
+  await page.keyboard.press('Escape');
   await page.evaluate(`location.hash = '#/with/${other}/files'`);
   await page.getByRole('radio', { name: 'Files' }).check({ force: true });
   await page.getByRole('button', { name: /^Open Voice message, 0:\d\d$/ }).waitFor();

@@ -14,7 +14,7 @@ import { FilterChips, SearchPanel } from '../search/lazy.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
 import { findPeople } from '../search/find-people.js';
 import type { TypedSearch } from '../search/filters/typed-search.js';
-import { ThreadsLink } from './threads-link.js';
+import { ViewLinks } from './view-links.js';
 import { CloseIcon, PlusIcon, SearchIcon } from '../ui/icons/icons.js';
 import { IconButton } from '../ui/controls/icon-button.js';
 import { LazyBoundary, NotLoaded } from '../ui/lazy/lazy-boundary.js';
@@ -165,9 +165,10 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
 }
 
 function AboveList() {
-  const { hasFilters, showing } = useListed();
+  const { hasFilters } = useListed();
   return (
     <>
+      <ViewLinks />
       {hasFilters && (
         <div className={listStyles.filters}>
           <LazyBoundary>
@@ -175,7 +176,6 @@ function AboveList() {
           </LazyBoundary>
         </div>
       )}
-      {showing !== 'archive' && showing !== 'people' && <ThreadsLink />}
     </>
   );
 }

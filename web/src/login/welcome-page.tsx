@@ -3,6 +3,7 @@ import type { SubmitEvent } from 'react';
 import { ClientError } from '../../../src/client/client-error.js';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
 import { forgetRewind } from '../session/storage/stored-rewind.js';
+import { useFreshServiceInfo } from '../session/service-info.js';
 import { useApp } from '../session/session-context.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
 import { Button } from '../ui/controls/button.js';
@@ -39,6 +40,7 @@ export function WelcomePage({
 }) {
   const app = useApp();
   const route = useRoute();
+  const { name } = useFreshServiceInfo();
   const invitation = route.page === 'signup' ? route.code : '';
   const isInvited = route.page === 'join';
   const isNewcomer = invitation !== '' || (isInvited && first === '');
@@ -58,8 +60,8 @@ export function WelcomePage({
   const focus = (field: string) => find(field)?.focus();
 
   useEffect(() => {
-    document.title = 'Holdfast';
-  }, []);
+    document.title = name ?? 'Holdfast';
+  }, [name]);
 
   // An invitation can be opened while this page is shown.
   useEffect(() => {
@@ -115,7 +117,8 @@ export function WelcomePage({
       <div className={styles.card}>
         <div className={styles.head}>
           <Logo size={52} />
-          <h1>{isNew ? t('welcome.makeYourAccount') : t('welcome.welcome')}</h1>
+          {isNew && name !== undefined && <strong dir="auto">{name}</strong>}
+          <h1 dir="auto">{isNew ? t('welcome.makeYourAccount') : (name ?? t('welcome.welcome'))}</h1>
           <p className={styles.lead}>{isNew ? t('welcome.newLead') : t('welcome.lead')}</p>
         </div>
         {notice !== '' && <Notice>{notice}</Notice>}

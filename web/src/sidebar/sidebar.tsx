@@ -26,6 +26,7 @@ import { ConnectionLine } from '../connection/connection-line.js';
 import { ConversationList } from './list/conversation-list.js';
 import { useListed } from '../model/conversations/use-listed.js';
 import listStyles from './list/conversation-list.module.css';
+import { useFreshServiceInfo } from '../session/service-info.js';
 import { t } from '../i18n/translate.js';
 import styles from './sidebar.module.css';
 
@@ -39,6 +40,7 @@ const nothing: TypedSearch = { filters: [], text: '' };
 export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
   const [search, setSearch] = useState(nothing);
   const { filters, text } = search;
+  const { name = 'Holdfast' } = useFreshServiceInfo();
   // A click on the empty search field shows everybody. Reaching it with Tab does not, because the user may be
   // on the way to the list.
   const [asked, setAsked] = useState(false);
@@ -65,7 +67,9 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
         <a href="#/" className={styles.brand} aria-label={t('list.home')}>
           <Logo size={30} />
         </a>
-        <h1 className={styles.title}>Holdfast</h1>
+        <h1 className={styles.title} title={name}>
+          <bdi>{name}</bdi>
+        </h1>
         <IconButton label={t('list.newOne')} className={styles.new} onClick={findPeople}>
           <PlusIcon size={22} />
         </IconButton>

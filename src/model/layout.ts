@@ -1,0 +1,2 @@
+/** How the page arranges conversations and messages. 'team': full-width rows, and one line for each conversation. */
+export type Layout = 'bubbles' | 'team';

@@ -254,13 +254,13 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: 'chat/conversations/conversation-store.js',
-        find: "if (seq <= before.readSeq && before.marked !== 'unread')",
+        find: 'if (seq <= before.readSeq && keepsMarks)',
         replace: 'if (false)',
       },
       {
         file: 'chat/conversations/conversation-store.js',
-        find: 'seq > before.readSeq && (await this.cursorAt(',
-        replace: '(await this.cursorAt(',
+        find: 'seq > before.readSeq && (await cursorAt(',
+        replace: '(await cursorAt(',
       },
     ],
   },

@@ -465,13 +465,19 @@ export class ChatClient {
    * up to `seq` are read too.
    */
   async markRead(
-    request: { readonly conversationId: string; readonly seq: number; readonly threads?: boolean },
+    request: {
+      readonly conversationId: string;
+      readonly seq: number;
+      readonly threads?: boolean;
+      /** That of the conversation when the user read it. A newer mark as unread stays. */
+      readonly markVersion?: number | undefined;
+    },
     options: RequestOptions = {},
   ): Promise<number> {
-    const { conversationId, seq, threads = false } = request;
+    const { conversationId, seq, threads = false, markVersion } = request;
     const reply = await this.#calls.repeat(
       ({ conversations }, call) =>
-        conversations.markRead({ conversationId, seq: BigInt(seq), threads }, call),
+        conversations.markRead({ conversationId, seq: BigInt(seq), threads, markVersion }, call),
       options,
     );
     return Number(reply.readSeq);

@@ -106,6 +106,8 @@ export class ChatModel {
   /** The log of sent messages has missed events. */
   private isSentStale = false;
   private readonly deliveries: Deliveries;
+  /** Conversations that were marked from a message since they were opened. Their timelines read nothing. */
+  private readonly keptUnread = new Set<string>();
   private readonly marks: ReadMarks;
   private readonly withdrawals: Withdrawals;
   private readonly listeners = new Listeners<ChatEvent>();
@@ -148,6 +150,10 @@ export class ChatModel {
       saved.accountId,
       (id) => this.blocked.has(id),
       hasThreads ? (id, news) => this.threads.newsIn(id, news) : undefined,
+      (id, isLive) => {
+        this.marks.forget(id);
+        if (isLive) this.keptUnread.add(id);
+      },
     );
     this.hasThreads = hasThreads;
     this.giveWay = giveWay;
@@ -171,8 +177,10 @@ export class ChatModel {
     });
     const markRead: ReadMarksClient['markRead'] = async ({ conversationId: key, seq }, options) => {
       const { conversationId, threadSeq } = parseThreadKey(key);
+      const known = this.list.get(conversationId);
+      const markVersion = known && (known.markVersion ?? 0);
       if (threadSeq) await this.threads.send({ conversationId, threadSeq, seq }, options);
-      else await client.markRead({ conversationId, seq, threads: hasThreads }, options);
+      else await client.markRead({ conversationId, seq, threads: hasThreads, markVersion }, options);
     };
     this.marks = new ReadMarks({ clock: client.clock, markRead }, signal);
     this.threads = new ThreadStates({
@@ -197,7 +205,9 @@ export class ChatModel {
       signal,
       windowSize,
       pageSize,
-      markRead: (conversationId, seq) => this.markRead(conversationId, seq),
+      markRead: (id, seq) => {
+        if (!this.keptUnread.has(id) || !this.list.get(id)?.unreadFromSeq) this.markRead(id, seq);
+      },
       onId: (conversationId) => this.loader.find(conversationId),
       onLoad: () => this.keeper?.changed(),
     });
@@ -254,6 +264,7 @@ export class ChatModel {
    * the first unread one.
    */
   open(target: Target, { begin = 'latest' }: { readonly begin?: 'latest' | 'unread' } = {}): Timeline {
+    this.keptUnread.delete(target.conversationId ?? this.list.with(target.username ?? '')?.id ?? '');
     return this.timelines.open(target, begin);
   }
 
@@ -311,6 +322,7 @@ export class ChatModel {
    * at again.
    */
   endMark(conversationId: string): void {
+    this.keptUnread.delete(conversationId);
     const known = this.list.get(conversationId);
     if (!known?.markedUnread) return;
     this.marks.mark(conversationId, known.readSeq);

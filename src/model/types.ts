@@ -427,6 +427,10 @@ export type Conversation = {
   readonly notifications?: Notifications;
   /** The user has marked the conversation as unread, and has neither read it nor sent a message since. */
   readonly markedUnread?: boolean;
+  /** The user has marked the messages from this number on as unread. The counts begin here instead of after `readSeq`. */
+  readonly unreadFromSeq?: number;
+  /** Increases with each such mark. Missing: 0. */
+  readonly markVersion?: number;
   /** Missing: 'main', and the user has never moved the conversation. */
   readonly section?: Section;
   /** When the user has put it there. Each change has a later time than the one before. */

@@ -287,6 +287,7 @@ const rules: Record<string, Rule> = {
     may: members,
     request: (_, conversationId) => ({ conversationId, seq: 1n }),
   },
+  'holdfast.v1.PersonalService.MarkAllRead': { may: loggedIn },
   'holdfast.v1.PersonalService.MarkUnread': {
     may: members,
     request: (_, conversationId) => ({ conversationId }),

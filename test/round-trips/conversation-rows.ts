@@ -150,6 +150,7 @@ export const conversationRows: readonly Row[] = [
   writes('setThreadTitle', [2, 2], (f) => ({ ...f.thread, title: 'Pump 2' })),
 
   writes('markUnread', [2, 2], (f) => f.group),
+  writes('markAllRead', [2, 2]),
   writes('setSection', [2, 2], (f) => ({ ...f.group, section: ListSection.PINNED })),
   writes('saveDraft', [2, 2], (f) => ({ ...f.group, text: 'Maybe' })),
   reads('listDrafts'),

@@ -1,5 +1,3 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, isGroupId } from '../context/ids.js';
 import type {
@@ -15,33 +13,34 @@ import type { Accesses } from '../membership/access.js';
 import { encodeEntry, encodeGroupEntry } from '../membership/conversation-entries.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
 import { readableBy } from '../membership/direct-heads.js';
-import { othersUpTo, readDirectOf } from '../membership/direct-records.js';
-import type { DirectRecords } from '../membership/direct-records.js';
+import { readDirectOf } from '../membership/direct-records.js';
 import { ownDirect } from '../membership/own-directs.js';
 import { movedTo } from '../membership/sections.js';
 import type { Sectioned } from '../membership/sections.js';
-import { endedMark, markPoint } from '../membership/unread-marks.js';
-import { readMessage } from '../message-log/message-log.js';
+import { endedMark, markPoint, unreadFromAfter } from '../membership/unread-marks.js';
+import type { MarkedFrom } from '../membership/unread-marks.js';
 import { Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
 import { readIn } from '../records/group-records.js';
-import { readableUpTo } from '../records/readable-ranges.js';
+import { isReadable, readableUpTo } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
 import type { EntryRecord } from '../records/records.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireGroups, requireSchema } from '../store-access/schema.js';
-import { hiddenRange, keys } from '../store-keys/keys.js';
+import { keys } from '../store-keys/keys.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { readNews } from '../threads/thread-scans.js';
+import { cursorAt } from '../unread/direct-cursor.js';
 import type { Conversations, ListRequest } from './conversations.js';
 import type { DirectViews } from './direct-views.js';
 import type { GroupHandles } from './group-handles.js';
 import type { GroupViews } from './group-views.js';
 import type { ListOrders } from './list-orders.js';
 import type { OwnConversation } from './list-reader.js';
+import { markAllRead } from './mark-all-read.js';
 
 type EntryFields = Partial<
-  Pick<EntryRecord, 'notifications' | 'notificationsUntil' | 'marked' | 'markedAt'> & Sectioned
+  Pick<EntryRecord, 'notifications' | 'notificationsUntil' | 'marked' | 'markedAt'> & Sectioned & MarkedFrom
 >;
 
 export class ConversationStore implements Conversations {
@@ -143,6 +142,24 @@ export class ConversationStore implements Conversations {
     });
   }
 
+  async markUnreadFrom(caller: Caller, id: string, seq: number): Promise<void> {
+    checkConversationId(id);
+    await requireSchema(this.context.store, firstSchemaWith.unreadFrom);
+    await this.changeEntry(caller.accountId, id, async (before) => {
+      const access = await this.accesses.require(caller, id);
+      if (seq < 1 || seq > access.head.seq || !isReadable(access.readable, seq))
+        throw new ChatError('MESSAGE_NOT_FOUND');
+      // Messages from before the joining never count.
+      const first = access.kind === 'group' ? access.member.since : 1;
+      const unreadFrom = Math.max(first, Math.min(seq, before.readSeq + 1));
+      return { unreadFrom, markVersion: (before.markVersion ?? 0) + 1 };
+    });
+  }
+
+  async markAllRead(caller: Caller): Promise<number> {
+    return markAllRead(this, caller);
+  }
+
   async setSection(caller: Caller, id: string, section: Section): Promise<void> {
     const { store, now } = this.context;
     checkConversationId(id);
@@ -160,7 +177,7 @@ export class ConversationStore implements Conversations {
   private async changeEntry(
     accountId: string,
     id: string,
-    fieldsOf: (before: Sectioned) => EntryFields | Promise<EntryFields>,
+    fieldsOf: (before: MarkedFrom & Sectioned) => EntryFields | Promise<EntryFields>,
   ): Promise<void> {
     const { store } = this.context;
     await optimistically(async () => {
@@ -196,7 +213,7 @@ export class ConversationStore implements Conversations {
 
   private async markGroupRead(
     caller: Caller,
-    { conversationId: id, seq, threads = false }: Parameters<Conversations['markRead']>[1],
+    { conversationId: id, seq, threads = false, markVersion }: Parameters<Conversations['markRead']>[1],
   ): Promise<number> {
     const { store } = this.context;
     const { accountId } = caller;
@@ -212,9 +229,17 @@ export class ConversationStore implements Conversations {
       const before = entry.record.answersRead;
       // A client without threads has shown all answers in the conversation.
       const answersRead = threaded && !threads ? Math.max(before, seq) : before;
-      if (seq <= readSeq && answersRead === before && entry.record.marked !== 'unread') return readSeq;
+      const unreadFrom = unreadFromAfter(entry.record, seq, markVersion);
+      const isSame = answersRead === before && unreadFrom === entry.record.unreadFrom;
+      if (seq <= readSeq && isSame && entry.record.marked !== 'unread') return readSeq;
       const reached = Math.max(seq, readSeq);
-      const moved = { ...entry.record, ...endedMark(entry.record), readSeq: reached, answersRead };
+      const moved = {
+        ...entry.record,
+        ...endedMark(entry.record),
+        readSeq: reached,
+        answersRead,
+        unreadFrom,
+      };
       const own = threaded && { id, access: threaded, entry: moved, revision: entry.revision };
       const found = own && (await readNews(this.threads.of(own, new Set())));
       const value = encodeGroupEntry({ ...moved, ...found?.check });
@@ -226,7 +251,7 @@ export class ConversationStore implements Conversations {
 
   private async markDirectRead(
     { accountId }: Caller,
-    { conversationId, seq }: { conversationId: string; seq: number },
+    { conversationId, seq, markVersion }: Parameters<Conversations['markRead']>[1],
   ): Promise<number> {
     const { store } = this.context;
     return optimistically(async () => {
@@ -238,44 +263,16 @@ export class ConversationStore implements Conversations {
       const head = state.head.record;
       if (seq > readableUpTo(readableBy(head, accountId), head.seq)) throw new ChatError('MESSAGE_NOT_FOUND');
       const before = entry.record;
-      if (seq <= before.readSeq && before.marked !== 'unread') return before.readSeq;
-      const moved =
-        seq > before.readSeq && (await this.cursorAt(accountId, conversationId, seq, state, before));
-      const value = encodeEntry({ ...before, ...endedMark(before), ...moved });
+      const unreadFrom = unreadFromAfter(before, seq, markVersion);
+      const keepsMarks = before.marked !== 'unread' && unreadFrom === before.unreadFrom;
+      if (seq <= before.readSeq && keepsMarks) return before.readSeq;
+      const own = { id: conversationId, state, entry: before };
+      const moved = seq > before.readSeq && (await cursorAt(store, accountId, own, seq));
+      if (moved === undefined) throw new ChatError('MESSAGE_NOT_FOUND');
+      const value = encodeEntry({ ...before, ...endedMark(before), ...moved, unreadFrom });
       const checks = [profileCheck(accountId, profile), { key, revision: entry.revision }];
       const result = await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] });
       return applied(result) && Math.max(seq, before.readSeq);
     });
-  }
-
-  /** The fields of an entry for a read cursor at `seq`. */
-  private async cursorAt(
-    accountId: string,
-    id: string,
-    seq: number,
-    state: DirectRecords,
-    { hiddenUnread }: EntryRecord,
-  ): Promise<Pick<EntryRecord, 'readSeq' | 'readOthers' | 'hiddenUnread'>> {
-    const message = await readMessage(this.context.store, id, seq);
-    if (!message) throw new ChatError('MESSAGE_NOT_FOUND');
-    return {
-      readSeq: seq,
-      readOthers: othersUpTo(seq, message.record, state.info.record, accountId),
-      hiddenUnread: hiddenUnread === 0 ? 0 : await this.hiddenAfter(accountId, id, seq),
-    };
-  }
-
-  /** Number of messages from others after `seq` that the account has deleted for itself. */
-  private async hiddenAfter(accountId: string, conversationId: string, seq: number): Promise<number> {
-    let count = 0;
-    for (let from = seq + 1; ;) {
-      const range = hiddenRange(accountId, conversationId, from, Number.MAX_SAFE_INTEGER);
-      const entries = (await this.context.store.read([range])).results[0] ?? [];
-      count += entries.filter((entry) => !records.hidden.decode(entry.value).own).length;
-      const last = entries.at(-1);
-      if (!last || entries.length < 1_000) return count;
-      await yieldToEventLoop();
-      from = (decodeKey(last.key)[4] as number) + 1;
-    }
   }
 }

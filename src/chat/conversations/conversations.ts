@@ -33,11 +33,21 @@ export interface Conversations {
    * UPGRADE_UNFINISHED.
    */
   markUnread(caller: Caller, conversationId: string): Promise<void>;
+  /** Counts the messages from `seq` on as unread, without moving the read cursor. Throws UPGRADE_UNFINISHED. */
+  markUnreadFrom(caller: Caller, conversationId: string, seq: number): Promise<void>;
+  /** Reads all conversations and their threads. Returns the number of conversations in which something was unread. */
+  markAllRead(caller: Caller): Promise<number>;
   /** Pins or archives the conversation, or puts it back. Throws UPGRADE_UNFINISHED. */
   setSection(caller: Caller, conversationId: string, section: Section): Promise<void>;
   /** Returns the read cursor after the call. Also removes a mark as unread. `threads`: the client shows threads, so their answers stay unread. */
   markRead(
     caller: Caller,
-    request: { readonly conversationId: string; readonly seq: number; readonly threads?: boolean },
+    request: {
+      readonly conversationId: string;
+      readonly seq: number;
+      readonly threads?: boolean;
+      /** A newer mark from a message stays. Default: the current version. */
+      readonly markVersion?: number | undefined;
+    },
   ): Promise<number>;
 }

@@ -6,7 +6,7 @@ import { emptyHead, isBlocking, readableBy } from '../membership/direct-heads.js
 import { toConversation } from '../membership/direct-records.js';
 import type { OwnDirect } from '../membership/own-directs.js';
 import { sectionOf } from '../membership/sections.js';
-import { isDirectMarked } from '../membership/unread-marks.js';
+import { isDirectMarked, markFromOf } from '../membership/unread-marks.js';
 import { directMembers } from '../message-log/member-lookup.js';
 import { readMessages } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
@@ -58,6 +58,7 @@ export class DirectViews {
         ...(isBlocking(readable) && { blocked: true }),
         ...notificationsOf(entry, now()),
         ...sectionOf(entry),
+        ...markFromOf(entry),
         ...(isDirectMarked(state, accountId, entry) && { markedUnread: true as const }),
       });
     });

@@ -10,7 +10,7 @@ import type { GroupPeople } from '../membership/group-people.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import { shownReceipts } from '../membership/read-receipt-settings.js';
 import { sectionOf } from '../membership/sections.js';
-import { isGroupMarked } from '../membership/unread-marks.js';
+import { isGroupMarked, markFromOf } from '../membership/unread-marks.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
@@ -185,6 +185,7 @@ export class GroupViews {
       },
       ...notificationsOf(entry, this.context.now()),
       ...sectionOf(entry),
+      ...markFromOf(entry),
       ...((await isGroupMarked(this.context.store, access, entry)) && { markedUnread: true as const }),
     };
   }

@@ -117,7 +117,12 @@ export class CatchUp {
       yield* deleted(id, seqs, false);
       const record = (group ? records.groupEntry : records.entry).decode(entry.value);
       const { readSeq, notifications, notificationsUntil, marked, sectionTime } = record;
-      if (notifications !== '' || notificationsUntil > 0 || (personal && (marked !== '' || sectionTime > 0)))
+      if (
+        notifications !== '' ||
+        notificationsUntil > 0 ||
+        record.markVersion ||
+        (personal && (marked !== '' || sectionTime > 0))
+      )
         yield* await this.conversation(caller, id);
       if (readSeq > 0 && entry.revision <= until) {
         yield { body: { type: 'read', conversationId: id, readSeq } };

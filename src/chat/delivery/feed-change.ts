@@ -39,7 +39,14 @@ export type FeedChange =
       readonly conversationId: string;
       readonly record: Pick<
         EntryRecord,
-        'readSeq' | 'notifications' | 'notificationsUntil' | 'marked' | 'markedAt' | 'sectionTime'
+        | 'readSeq'
+        | 'notifications'
+        | 'notificationsUntil'
+        | 'marked'
+        | 'markedAt'
+        | 'sectionTime'
+        | 'unreadFrom'
+        | 'markVersion'
       > & { readonly answersRead?: number };
     }
   /** The other person in a direct conversation may have read further. */

@@ -119,7 +119,9 @@ export class LiveSteps {
         const { readSeq, notifications, notificationsUntil, marked, markedAt, sectionTime } = change.record;
         const mark = personal && marked !== '' ? ` ${marked} ${markedAt}` : '';
         const moved = personal && sectionTime > 0 ? ` moved ${sectionTime}` : '';
-        const set = `${notifications} ${notificationsUntil}${mark}${moved}`;
+        const { markVersion, unreadFrom = 0 } = change.record;
+        const from = markVersion ? ` from ${unreadFrom} ${markVersion}` : '';
+        const set = `${notifications} ${notificationsUntil}${mark}${moved}${from}`;
         if (set !== (this.settings?.get(conversationId) ?? neverChanged)) {
           this.settings ??= new Map();
           this.settings.set(conversationId, set);

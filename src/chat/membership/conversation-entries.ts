@@ -40,6 +40,7 @@ export function encodeEntry(record: Omit<EntryRecord, keyof Added> & Partial<Add
   const { notifications = '', notificationsUntil = 0, marked = '', markedAt = 0 } = record;
   const isKnown = notifications === '' && notificationsUntil === 0;
   const whole = { ...neverMoved, ...record, notifications, notificationsUntil, marked, markedAt };
+  if (whole.markVersion) return records.entry.encode(whole, 5);
   return records.entry.encode(whole, whole.sectionTime > 0 ? 4 : marked !== '' ? 3 : isKnown ? 1 : 2);
 }
 
@@ -50,6 +51,7 @@ export function encodeGroupEntry(
   const { marked = '', markedAt = 0, answersRead = 0, threadsChecked = 0, threadsOpen = [] } = record;
   const version = answersRead > 0 || threadsChecked > 0 ? 3 : marked === '' ? 1 : 2;
   const whole = { ...neverMoved, ...record, marked, markedAt, answersRead, threadsChecked, threadsOpen };
+  if (whole.markVersion) return records.groupEntry.encode(whole, 5);
   return records.groupEntry.encode(whole, whole.sectionTime > 0 ? 4 : version);
 }
 

@@ -58,8 +58,7 @@ export function toConversation(
     readonly lastMessage: Message | undefined;
     readonly blocked?: boolean;
     readonly notifications?: Notifications;
-    readonly markedUnread?: true;
-  } & Pick<Conversation, 'section' | 'sectionTime'>,
+  } & Pick<Conversation, 'section' | 'sectionTime' | 'markedUnread' | 'unreadFromSeq' | 'markVersion'>,
 ): Conversation {
   const { memberIds, memberNames, memberDeleted } = state.info.record;
   const other = memberIds.length === 1 ? 0 : memberIds.findIndex((member) => member !== accountId);

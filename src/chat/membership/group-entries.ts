@@ -68,7 +68,13 @@ export class GroupEntries {
       }
       const member = row && records.member.decode(row.value);
       const turn = Math.max(entry.turn, member?.accountId === accountId ? member.turn : 0) + 1;
-      const value = encodeGroupEntry({ ...entry, ...endedMark(entry), joined: true, turn });
+      const value = encodeGroupEntry({
+        ...entry,
+        ...endedMark(entry),
+        unreadFrom: entry.joined ? entry.unreadFrom : 0,
+        joined: true,
+        turn,
+      });
       const checks = [profileCheck(accountId, profile), { key, revision: found?.revision ?? null }];
       const result = await store.commit({ checks, writes: [{ type: 'put', key, value }] });
       return result.ok

@@ -1,4 +1,5 @@
 import type { Store } from '../../storage/kv/store.js';
+import type { Conversation } from '../context/types.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { GroupEntryRecord } from '../records/group-records.js';
 import type { Access, GroupAccess } from './access.js';
@@ -39,4 +40,31 @@ export async function isGroupMarked(
   const from = Math.max(markedAt, head.seq - lookedAt) + 1;
   const { messages } = await readMessages(store, [{ id, from, to: head.seq + 1 }]);
   return !(messages[0] ?? []).some(({ record }) => record.sender === self && record.event === '');
+}
+
+/** A mark from a message stands beside the read cursor, which only moves forward. */
+export type MarkedFrom = Pick<GroupEntryRecord, 'readSeq' | 'unreadFrom' | 'markVersion'>;
+
+/** The number after which messages count as unread. */
+export function countedAfter({ readSeq, unreadFrom }: MarkedFrom): number {
+  return unreadFrom ? unreadFrom - 1 : readSeq;
+}
+
+/** `unreadFrom` after a client that knew `knownVersion` has read up to `seq`. */
+export function unreadFromAfter(
+  { readSeq, unreadFrom, markVersion = 0 }: MarkedFrom,
+  seq: number,
+  knownVersion = markVersion,
+): number | undefined {
+  if (!unreadFrom || knownVersion < markVersion) return unreadFrom;
+  return seq >= readSeq ? 0 : Math.max(unreadFrom, seq + 1);
+}
+
+/** `markedUnread` makes older clients send their read cursor when the conversation is opened, which ends the mark. */
+export function markFromOf({
+  unreadFrom,
+  markVersion,
+}: MarkedFrom): Pick<Conversation, 'unreadFromSeq' | 'markVersion' | 'markedUnread'> {
+  if (!markVersion) return {};
+  return unreadFrom ? { markVersion, unreadFromSeq: unreadFrom, markedUnread: true } : { markVersion };
 }

@@ -40,6 +40,9 @@ export type GroupEntryRecord = {
   /** Where the group is in the user's list, and since when; 0: it was never moved. */
   readonly section: Section;
   readonly sectionTime: Time;
+  /** The first message that is marked as unread, or 0, and the number of such marks. Undefined before the first. */
+  readonly unreadFrom?: number | undefined;
+  readonly markVersion?: number | undefined;
 };
 
 /** Partition conversation: a group's settings. */
@@ -155,7 +158,7 @@ export type HandleRecord = { readonly groupId: string; readonly time: Time };
 export const groupRecords = {
   groupEntry: defineRecord<GroupEntryRecord>(
     'entry of a group',
-    4,
+    5,
     {
       readSeq: number,
       notifications: oneOf('', 'all', 'mentions', 'none'),
@@ -170,6 +173,8 @@ export const groupRecords = {
       threadsOpen: listOf(number),
       section: oneOf('main', 'pinned', 'archive'),
       sectionTime: number,
+      unreadFrom: number,
+      markVersion: number,
     },
     {
       marked: { since: 2, before: '' },
@@ -179,6 +184,8 @@ export const groupRecords = {
       threadsOpen: { since: 3, before: [] },
       section: { since: 4, before: 'main' },
       sectionTime: { since: 4, before: 0 },
+      unreadFrom: { since: 5, before: undefined },
+      markVersion: { since: 5, before: undefined },
     },
   ),
   group: defineRecord<GroupRecord>(

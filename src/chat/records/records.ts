@@ -92,6 +92,9 @@ export type EntryRecord = {
   /** Where the conversation is in the user's list, and since when; 0: it was never moved. */
   readonly section: Section;
   readonly sectionTime: Time;
+  /** The first message that is marked as unread, or 0, and the number of such marks. Undefined before the first. */
+  readonly unreadFrom?: number | undefined;
+  readonly markVersion?: number | undefined;
 };
 
 /** Partition user: the key has the session id. */
@@ -289,7 +292,7 @@ export const records = {
   }),
   entry: defineRecord<EntryRecord>(
     'entry',
-    4,
+    5,
     {
       readSeq: number,
       readOthers: number,
@@ -300,6 +303,8 @@ export const records = {
       markedAt: number,
       section: oneOf('main', 'pinned', 'archive'),
       sectionTime: number,
+      unreadFrom: number,
+      markVersion: number,
     },
     {
       notifications: { since: 2, before: '' },
@@ -308,6 +313,8 @@ export const records = {
       markedAt: { since: 3, before: 0 },
       section: { since: 4, before: 'main' },
       sectionTime: { since: 4, before: 0 },
+      unreadFrom: { since: 5, before: undefined },
+      markVersion: { since: 5, before: undefined },
     },
   ),
   session: defineRecord<SessionRecord>(

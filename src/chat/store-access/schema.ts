@@ -30,6 +30,7 @@ export const firstSchemaWith = {
   sideRows: 6,
   acme: 6,
   fileKinds: 6,
+  unreadFrom: 6,
   scheduledBackups: 6,
 } as const;
 

@@ -8,6 +8,7 @@ import { readLog, surelyLogged } from '../message-log/change-log.js';
 import { readMessages } from '../message-log/message-log.js';
 import { closedBetween, isReadable } from '../records/readable-ranges.js';
 import { keys } from '../store-keys/keys.js';
+import { withCursorAtMark } from './direct-cursor.js';
 
 /**
  * A cached result. Valid while the account's entry has this revision and the change log this many entries.
@@ -35,7 +36,8 @@ export class DirectUnreadCounts {
 
   constructor(private readonly store: Store) {}
 
-  async of(accountId: string, own: OwnDirect): Promise<number> {
+  async of(accountId: string, direct: OwnDirect): Promise<number> {
+    const own = await withCursorAtMark(this.store, accountId, direct);
     const { state, entry, readable } = own;
     if (isBlocking(readable)) return 0;
     // A person who blocks can't send, so all messages hidden by a block are from the other one.

@@ -7,6 +7,7 @@ import type { Blocked } from '../blocking/ignored-senders.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import type { OwnGroup } from '../membership/own-groups.js';
+import { countedAfter } from '../membership/unread-marks.js';
 import { records } from '../records/records.js';
 import { blockOf, firstOf, isAsideAt, noSenders, senderAt, senderBlock } from '../records/sender-blocks.js';
 import type { Senders } from '../records/sender-blocks.js';
@@ -44,7 +45,7 @@ class Count {
   ) {
     const { access, entry } = own;
     const { seq, senders } = access.head;
-    this.from = Math.max(entry.readSeq, access.member.since) + 1;
+    this.from = Math.max(countedAfter(entry), access.member.since) + 1;
     this.counted = seq + 1;
     this.rows.set(Math.floor(seq / senderBlock), senders);
   }

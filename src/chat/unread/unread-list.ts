@@ -20,6 +20,7 @@ import type { OwnThread, ThreadReader } from '../threads/thread-reader.js';
 import { forGroups } from '../threads/thread-readers.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { withUnread } from '../threads/thread-scans.js';
+import { withCursorAtMark } from './direct-cursor.js';
 import type { DirectUnreadCounts } from './direct-unread-counts.js';
 import type { GroupUnreadCounts } from './group-unread-counts.js';
 
@@ -88,7 +89,11 @@ export class UnreadList {
   }
 
   private async directSources(accountId: string): Promise<DirectSource[]> {
-    const { conversations } = await readOwnDirects(this.context.store, accountId);
+    const { store } = this.context;
+    const stored = await readOwnDirects(store, accountId);
+    const conversations = await Promise.all(
+      stored.conversations.map(async (own) => withCursorAtMark(store, accountId, own)),
+    );
     const unread = await Promise.all(conversations.map(async (own) => this.counts.of(accountId, own)));
     return conversations
       .filter((_, i) => (unread[i] ?? 0) > 0)

@@ -218,6 +218,8 @@ export function decodeConversation(one: conversation.Conversation): Conversation
     closed: one.closed,
     ...(one.blocked && { blocked: true }),
     ...(one.markedUnread && { markedUnread: true }),
+    ...(one.unreadFromSeq > 0n && { unreadFromSeq: Number(one.unreadFromSeq) }),
+    ...(one.markVersion > 0 && { markVersion: one.markVersion }),
     ...(section && { section, sectionTime: decodeTime(one.sectionTime) }),
     ...(one.kind === ConversationKind.GROUP && { group: decodeGroup(one) }),
     ...(notifications && { notifications }),

@@ -11,6 +11,7 @@ import {
   withoutThreadReplies,
 } from '../rules/group-changes.js';
 import { asDeleted, withoutSender } from '../rules/message-changes.js';
+import { withCursorAtMark } from '../rules/unread.js';
 import type { ChatEvent, Conversation, Message, ThreadNews, Time } from '../types.js';
 
 export type ListedConversation = Conversation & {
@@ -47,6 +48,8 @@ export class ConversationList {
     private readonly isBlocked: (accountId: string) => boolean = () => false,
     /** For clients that show threads: takes what was read here from the news of a group. */
     private readonly newsIn?: (id: string, news: ThreadNews) => ThreadNews,
+    /** Called for a new mark from a message. `isLive`: the conversation was up to date before. */
+    private readonly onMarked?: (id: string, isLive: boolean) => void,
   ) {}
 
   /** In the order of `inListOrder`. The outbox's `entries` count as activity. */
@@ -119,7 +122,7 @@ export class ConversationList {
 
   /** Forgets the message numbers, which a rewind has made meaningless. */
   rewind(): void {
-    for (const { added: _, ...known } of this.all.values())
+    for (const { added: _, markVersion: _version, unreadFromSeq: _from, ...known } of this.all.values())
       this.all.set(known.id, { ...known, headSeq: 0, readSeq: 0, unreadCount: 0, lastMessage: undefined });
   }
 
@@ -286,8 +289,17 @@ export class ConversationList {
   private take(told: Conversation, activity: Time, mark: number): void {
     const isOvertaken = (this.newsMarks.get(told.id) ?? 0) > mark;
     const news = isOvertaken ? this.all.get(told.id)?.group?.threadCounts?.news : undefined;
-    const fetched = this.newsIn ? withNews(withoutThreadReplies(told), news) : told;
-    const known = this.old.delete(fetched.id) ? undefined : this.all.get(fetched.id);
+    const fetched = withCursorAtMark(this.newsIn ? withNews(withoutThreadReplies(told), news) : told);
+    const before = this.all.get(fetched.id);
+    let known = this.old.delete(fetched.id) ? undefined : before;
+    const newMarks = (fetched.markVersion ?? 0) - (before?.markVersion ?? 0);
+    // The page was read before the last mark.
+    if (known && newMarks < 0) return;
+    if (before && newMarks > 0 && fetched.unreadFromSeq) {
+      this.onMarked?.(fetched.id, known !== undefined);
+      known &&= { ...known, readSeq: fetched.readSeq };
+      if (before.headSeq > fetched.headSeq) this.want(fetched.id);
+    }
     const isNewer = (this.missing.get(fetched.id) ?? 0) <= mark;
     if (!known) {
       if (isNewer) this.missing.delete(fetched.id);
@@ -323,6 +335,8 @@ export class ConversationList {
 
   /** The read cursor has moved on the servers. Only they know how many messages after it are unread. */
   private read(id: string, readSeq: number): void {
+    // While there is a mark, `conversation` events tell how far the user has read.
+    if (this.all.get(id)?.unreadFromSeq) return;
     this.readHere(id, readSeq);
     const known = this.all.get(id);
     if (known && readSeq >= known.readSeq && readSeq < known.headSeq) this.want(id);

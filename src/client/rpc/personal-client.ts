@@ -9,8 +9,8 @@ import type { ExtensibleClient, Failover, RequestOptions } from '../transport/fa
 import type { Draft, Page, PageRequest, SavedMessage, Section } from '../types.js';
 
 /**
- * The API's methods for the user's private data, which all its devices share. All are idempotent. They throw
- * the same errors as the methods of `ChatClient`.
+ * The API's methods for the user's private data, which all its devices share. All but `markAllRead` are
+ * idempotent. They throw the same errors as the methods of `ChatClient`.
  */
 export class PersonalClient {
   /** Private at run time too, because it contains the token. */
@@ -30,6 +30,27 @@ export class PersonalClient {
    */
   async markUnread(conversationId: string, options: RequestOptions = {}): Promise<void> {
     await this.repeat((personal, call) => personal.markUnread({ conversationId }, call), options);
+  }
+
+  /** Counts this message and the later ones as unread again. Servers of 0.3.0 only mark the conversation. */
+  async markUnreadFrom(
+    { conversationId, seq }: { readonly conversationId: string; readonly seq: number },
+    options: RequestOptions = {},
+  ): Promise<void> {
+    const query = { conversationId, fromSeq: BigInt(seq) };
+    await this.repeat((personal, call) => personal.markUnread(query, call), options);
+  }
+
+  /**
+   * Marks all conversations and threads as read, and returns the number of conversations that were unread. It is not
+   * retried, because that would also mark later messages.
+   */
+  async markAllRead(options: RequestOptions = {}): Promise<number> {
+    const reply = await this.#calls.once(
+      ({ transport }, call) => createClient(PersonalService, transport).markAllRead({}, call),
+      options,
+    );
+    return reply.conversationCount;
   }
 
   /** Pins or archives the conversation, or puts it back among the others. */

@@ -97,6 +97,8 @@ export function encodeConversation(conversation: Conversation): MessageInitShape
     ...(group && encodeGroup(group)),
     ...(notifications && encodeNotifications(notifications)),
     markedUnread: conversation.markedUnread ?? false,
+    unreadFromSeq: BigInt(conversation.unreadFromSeq ?? 0),
+    markVersion: conversation.markVersion ?? 0,
     ...(section && { section: sections.valueOf(section), sectionTime: timestampFromMs(sectionTime) }),
   };
 }

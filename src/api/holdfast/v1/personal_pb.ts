@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/personal.proto.
  */
 export const file_holdfast_v1_personal: GenFile = /*@__PURE__*/
-  fileDesc("Chpob2xkZmFzdC92MS9wZXJzb25hbC5wcm90bxILaG9sZGZhc3QudjEiLAoRTWFya1VucmVhZFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJIhQKEk1hcmtVbnJlYWRSZXNwb25zZSJXChFTZXRTZWN0aW9uUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSKQoHc2VjdGlvbhgCIAEoDjIYLmhvbGRmYXN0LnYxLkxpc3RTZWN0aW9uIhQKElNldFNlY3Rpb25SZXNwb25zZSJQChBTYXZlRHJhZnRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgR0ZXh0GAIgASgJEhUKDWtub3duX3ZlcnNpb24YAyABKAQiRQoRU2F2ZURyYWZ0UmVzcG9uc2USIQoFZHJhZnQYASABKAsyEi5ob2xkZmFzdC52MS5EcmFmdBINCgVzYXZlZBgCIAEoCCI6ChFMaXN0RHJhZnRzUmVxdWVzdBIRCglwYWdlX3NpemUYASABKAUSEgoKcGFnZV90b2tlbhgCIAEoCSJnChJMaXN0RHJhZnRzUmVzcG9uc2USIgoGZHJhZnRzGAEgAygLMhIuaG9sZGZhc3QudjEuRHJhZnQSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhQKDGxhc3RfdmVyc2lvbhgDIAEoBCJKChJTYXZlTWVzc2FnZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIOCgZyZW1vdmUYAyABKAgiFQoTU2F2ZU1lc3NhZ2VSZXNwb25zZSI5ChBMaXN0U2F2ZWRSZXF1ZXN0EhEKCXBhZ2Vfc2l6ZRgBIAEoBRISCgpwYWdlX3Rva2VuGAIgASgJIlkKEUxpc3RTYXZlZFJlc3BvbnNlEisKCG1lc3NhZ2VzGAEgAygLMhkuaG9sZGZhc3QudjEuU2F2ZWRNZXNzYWdlEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSKKAQoMU2F2ZWRNZXNzYWdlEhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSLQoJc2F2ZV90aW1lGAMgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIlCgdtZXNzYWdlGAQgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZTLoAwoPUGVyc29uYWxTZXJ2aWNlEk0KCk1hcmtVbnJlYWQSHi5ob2xkZmFzdC52MS5NYXJrVW5yZWFkUmVxdWVzdBofLmhvbGRmYXN0LnYxLk1hcmtVbnJlYWRSZXNwb25zZRJNCgpTZXRTZWN0aW9uEh4uaG9sZGZhc3QudjEuU2V0U2VjdGlvblJlcXVlc3QaHy5ob2xkZmFzdC52MS5TZXRTZWN0aW9uUmVzcG9uc2USSgoJU2F2ZURyYWZ0Eh0uaG9sZGZhc3QudjEuU2F2ZURyYWZ0UmVxdWVzdBoeLmhvbGRmYXN0LnYxLlNhdmVEcmFmdFJlc3BvbnNlEk0KCkxpc3REcmFmdHMSHi5ob2xkZmFzdC52MS5MaXN0RHJhZnRzUmVxdWVzdBofLmhvbGRmYXN0LnYxLkxpc3REcmFmdHNSZXNwb25zZRJQCgtTYXZlTWVzc2FnZRIfLmhvbGRmYXN0LnYxLlNhdmVNZXNzYWdlUmVxdWVzdBogLmhvbGRmYXN0LnYxLlNhdmVNZXNzYWdlUmVzcG9uc2USSgoJTGlzdFNhdmVkEh0uaG9sZGZhc3QudjEuTGlzdFNhdmVkUmVxdWVzdBoeLmhvbGRmYXN0LnYxLkxpc3RTYXZlZFJlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_conversation, file_holdfast_v1_message]);
+  fileDesc("Chpob2xkZmFzdC92MS9wZXJzb25hbC5wcm90bxILaG9sZGZhc3QudjEiPgoRTWFya1VucmVhZFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEhAKCGZyb21fc2VxGAIgASgEIhQKEk1hcmtVbnJlYWRSZXNwb25zZSIUChJNYXJrQWxsUmVhZFJlcXVlc3QiMQoTTWFya0FsbFJlYWRSZXNwb25zZRIaChJjb252ZXJzYXRpb25fY291bnQYASABKA0iVwoRU2V0U2VjdGlvblJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEikKB3NlY3Rpb24YAiABKA4yGC5ob2xkZmFzdC52MS5MaXN0U2VjdGlvbiIUChJTZXRTZWN0aW9uUmVzcG9uc2UiUAoQU2F2ZURyYWZ0UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDAoEdGV4dBgCIAEoCRIVCg1rbm93bl92ZXJzaW9uGAMgASgEIkUKEVNhdmVEcmFmdFJlc3BvbnNlEiEKBWRyYWZ0GAEgASgLMhIuaG9sZGZhc3QudjEuRHJhZnQSDQoFc2F2ZWQYAiABKAgiOgoRTGlzdERyYWZ0c1JlcXVlc3QSEQoJcGFnZV9zaXplGAEgASgFEhIKCnBhZ2VfdG9rZW4YAiABKAkiZwoSTGlzdERyYWZ0c1Jlc3BvbnNlEiIKBmRyYWZ0cxgBIAMoCzISLmhvbGRmYXN0LnYxLkRyYWZ0EhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIUCgxsYXN0X3ZlcnNpb24YAyABKAQiSgoSU2F2ZU1lc3NhZ2VSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQSDgoGcmVtb3ZlGAMgASgIIhUKE1NhdmVNZXNzYWdlUmVzcG9uc2UiOQoQTGlzdFNhdmVkUmVxdWVzdBIRCglwYWdlX3NpemUYASABKAUSEgoKcGFnZV90b2tlbhgCIAEoCSJZChFMaXN0U2F2ZWRSZXNwb25zZRIrCghtZXNzYWdlcxgBIAMoCzIZLmhvbGRmYXN0LnYxLlNhdmVkTWVzc2FnZRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiigEKDFNhdmVkTWVzc2FnZRIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEi0KCXNhdmVfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASJQoHbWVzc2FnZRgEIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UyugQKD1BlcnNvbmFsU2VydmljZRJNCgpNYXJrVW5yZWFkEh4uaG9sZGZhc3QudjEuTWFya1VucmVhZFJlcXVlc3QaHy5ob2xkZmFzdC52MS5NYXJrVW5yZWFkUmVzcG9uc2USUAoLTWFya0FsbFJlYWQSHy5ob2xkZmFzdC52MS5NYXJrQWxsUmVhZFJlcXVlc3QaIC5ob2xkZmFzdC52MS5NYXJrQWxsUmVhZFJlc3BvbnNlEk0KClNldFNlY3Rpb24SHi5ob2xkZmFzdC52MS5TZXRTZWN0aW9uUmVxdWVzdBofLmhvbGRmYXN0LnYxLlNldFNlY3Rpb25SZXNwb25zZRJKCglTYXZlRHJhZnQSHS5ob2xkZmFzdC52MS5TYXZlRHJhZnRSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuU2F2ZURyYWZ0UmVzcG9uc2USTQoKTGlzdERyYWZ0cxIeLmhvbGRmYXN0LnYxLkxpc3REcmFmdHNSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuTGlzdERyYWZ0c1Jlc3BvbnNlElAKC1NhdmVNZXNzYWdlEh8uaG9sZGZhc3QudjEuU2F2ZU1lc3NhZ2VSZXF1ZXN0GiAuaG9sZGZhc3QudjEuU2F2ZU1lc3NhZ2VSZXNwb25zZRJKCglMaXN0U2F2ZWQSHS5ob2xkZmFzdC52MS5MaXN0U2F2ZWRSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuTGlzdFNhdmVkUmVzcG9uc2ViBnByb3RvMw", [file_google_protobuf_timestamp, file_holdfast_v1_conversation, file_holdfast_v1_message]);
 
 /**
  * @generated from message holdfast.v1.MarkUnreadRequest
@@ -26,6 +26,14 @@ export type MarkUnreadRequest = Message<"holdfast.v1.MarkUnreadRequest"> & {
    * @generated from field: string conversation_id = 1;
    */
   conversationId: string;
+
+  /**
+   * Counts this message and the later ones as unread until they are read again (Conversation.unread_from_seq).
+   * Earlier unread messages stay unread. Read receipts and threads stay as they are, and nothing notifies again.
+   *
+   * @generated from field: uint64 from_seq = 2;
+   */
+  fromSeq: bigint;
 };
 
 /**
@@ -49,6 +57,38 @@ export const MarkUnreadResponseSchema: GenMessage<MarkUnreadResponse> = /*@__PUR
   messageDesc(file_holdfast_v1_personal, 1);
 
 /**
+ * @generated from message holdfast.v1.MarkAllReadRequest
+ */
+export type MarkAllReadRequest = Message<"holdfast.v1.MarkAllReadRequest"> & {
+};
+
+/**
+ * Describes the message holdfast.v1.MarkAllReadRequest.
+ * Use `create(MarkAllReadRequestSchema)` to create a new message.
+ */
+export const MarkAllReadRequestSchema: GenMessage<MarkAllReadRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_personal, 2);
+
+/**
+ * @generated from message holdfast.v1.MarkAllReadResponse
+ */
+export type MarkAllReadResponse = Message<"holdfast.v1.MarkAllReadResponse"> & {
+  /**
+   * Number of conversations in which something was unread.
+   *
+   * @generated from field: uint32 conversation_count = 1;
+   */
+  conversationCount: number;
+};
+
+/**
+ * Describes the message holdfast.v1.MarkAllReadResponse.
+ * Use `create(MarkAllReadResponseSchema)` to create a new message.
+ */
+export const MarkAllReadResponseSchema: GenMessage<MarkAllReadResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_personal, 3);
+
+/**
  * @generated from message holdfast.v1.SetSectionRequest
  */
 export type SetSectionRequest = Message<"holdfast.v1.SetSectionRequest"> & {
@@ -70,7 +110,7 @@ export type SetSectionRequest = Message<"holdfast.v1.SetSectionRequest"> & {
  * Use `create(SetSectionRequestSchema)` to create a new message.
  */
 export const SetSectionRequestSchema: GenMessage<SetSectionRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 2);
+  messageDesc(file_holdfast_v1_personal, 4);
 
 /**
  * @generated from message holdfast.v1.SetSectionResponse
@@ -83,7 +123,7 @@ export type SetSectionResponse = Message<"holdfast.v1.SetSectionResponse"> & {
  * Use `create(SetSectionResponseSchema)` to create a new message.
  */
 export const SetSectionResponseSchema: GenMessage<SetSectionResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 3);
+  messageDesc(file_holdfast_v1_personal, 5);
 
 /**
  * @generated from message holdfast.v1.SaveDraftRequest
@@ -114,7 +154,7 @@ export type SaveDraftRequest = Message<"holdfast.v1.SaveDraftRequest"> & {
  * Use `create(SaveDraftRequestSchema)` to create a new message.
  */
 export const SaveDraftRequestSchema: GenMessage<SaveDraftRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 4);
+  messageDesc(file_holdfast_v1_personal, 6);
 
 /**
  * @generated from message holdfast.v1.SaveDraftResponse
@@ -140,7 +180,7 @@ export type SaveDraftResponse = Message<"holdfast.v1.SaveDraftResponse"> & {
  * Use `create(SaveDraftResponseSchema)` to create a new message.
  */
 export const SaveDraftResponseSchema: GenMessage<SaveDraftResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 5);
+  messageDesc(file_holdfast_v1_personal, 7);
 
 /**
  * @generated from message holdfast.v1.ListDraftsRequest
@@ -162,7 +202,7 @@ export type ListDraftsRequest = Message<"holdfast.v1.ListDraftsRequest"> & {
  * Use `create(ListDraftsRequestSchema)` to create a new message.
  */
 export const ListDraftsRequestSchema: GenMessage<ListDraftsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 6);
+  messageDesc(file_holdfast_v1_personal, 8);
 
 /**
  * @generated from message holdfast.v1.ListDraftsResponse
@@ -193,7 +233,7 @@ export type ListDraftsResponse = Message<"holdfast.v1.ListDraftsResponse"> & {
  * Use `create(ListDraftsResponseSchema)` to create a new message.
  */
 export const ListDraftsResponseSchema: GenMessage<ListDraftsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 7);
+  messageDesc(file_holdfast_v1_personal, 9);
 
 /**
  * @generated from message holdfast.v1.SaveMessageRequest
@@ -220,7 +260,7 @@ export type SaveMessageRequest = Message<"holdfast.v1.SaveMessageRequest"> & {
  * Use `create(SaveMessageRequestSchema)` to create a new message.
  */
 export const SaveMessageRequestSchema: GenMessage<SaveMessageRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 8);
+  messageDesc(file_holdfast_v1_personal, 10);
 
 /**
  * @generated from message holdfast.v1.SaveMessageResponse
@@ -233,7 +273,7 @@ export type SaveMessageResponse = Message<"holdfast.v1.SaveMessageResponse"> & {
  * Use `create(SaveMessageResponseSchema)` to create a new message.
  */
 export const SaveMessageResponseSchema: GenMessage<SaveMessageResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 9);
+  messageDesc(file_holdfast_v1_personal, 11);
 
 /**
  * @generated from message holdfast.v1.ListSavedRequest
@@ -255,7 +295,7 @@ export type ListSavedRequest = Message<"holdfast.v1.ListSavedRequest"> & {
  * Use `create(ListSavedRequestSchema)` to create a new message.
  */
 export const ListSavedRequestSchema: GenMessage<ListSavedRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 10);
+  messageDesc(file_holdfast_v1_personal, 12);
 
 /**
  * @generated from message holdfast.v1.ListSavedResponse
@@ -279,7 +319,7 @@ export type ListSavedResponse = Message<"holdfast.v1.ListSavedResponse"> & {
  * Use `create(ListSavedResponseSchema)` to create a new message.
  */
 export const ListSavedResponseSchema: GenMessage<ListSavedResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 11);
+  messageDesc(file_holdfast_v1_personal, 13);
 
 /**
  * @generated from message holdfast.v1.SavedMessage
@@ -313,7 +353,7 @@ export type SavedMessage = Message<"holdfast.v1.SavedMessage"> & {
  * Use `create(SavedMessageSchema)` to create a new message.
  */
 export const SavedMessageSchema: GenMessage<SavedMessage> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_personal, 12);
+  messageDesc(file_holdfast_v1_personal, 14);
 
 /**
  * Data that only the caller sees, on all devices. Subscribe with `personal` to receive changes.
@@ -326,7 +366,7 @@ export const SavedMessageSchema: GenMessage<SavedMessage> = /*@__PURE__*/
 export const PersonalService: GenService<{
   /**
    * Marks a conversation as unread until the caller reads it (MarkRead) or sends a message in it. Does not
-   * change the read cursor and the unread count.
+   * change the read cursor, and changes the unread count only with from_seq.
    *
    * @generated from rpc holdfast.v1.PersonalService.MarkUnread
    */
@@ -334,6 +374,17 @@ export const PersonalService: GenService<{
     methodKind: "unary";
     input: typeof MarkUnreadRequestSchema;
     output: typeof MarkUnreadResponseSchema;
+  },
+  /**
+   * Marks all conversations and their threads as read, up to the messages that they have when the request is
+   * handled. A repetition also marks what has arrived since, so don't retry it without asking the user.
+   *
+   * @generated from rpc holdfast.v1.PersonalService.MarkAllRead
+   */
+  markAllRead: {
+    methodKind: "unary";
+    input: typeof MarkAllReadRequestSchema;
+    output: typeof MarkAllReadResponseSchema;
   },
   /**
    * Pins or archives a conversation, or puts it back among the others. Repeating this changes nothing. A group

@@ -16,7 +16,7 @@ import { records } from '../../records/records.js';
 import { storedRecord } from '../../store-access/optimistic.js';
 import { keys, mentionRange } from '../../store-keys/keys.js';
 import type { Threads } from '../../threads/threads.js';
-import { conversationPages } from '../content/conversation-pages.js';
+import { conversationPages } from '../../conversations/conversation-pages.js';
 import { countedWithThreads, shouldNotify } from '../content/reply-alerts.js';
 import { senderName } from '../content/sender-name.js';
 import { summaryOf } from '../content/summary-of.js';

@@ -24,7 +24,7 @@ import { keys } from '../../store-keys/keys.js';
 import { pushKeys } from '../../store-keys/push-keys.js';
 import type { OwnThread } from '../../threads/thread-reader.js';
 import type { ThreadReaders } from '../../threads/thread-readers.js';
-import { conversationPages } from '../content/conversation-pages.js';
+import { conversationPages } from '../../conversations/conversation-pages.js';
 import { countedWithThreads, shouldNotify } from '../content/reply-alerts.js';
 import { senderName } from '../content/sender-name.js';
 import { quietRules } from '../quiet-hours/quiet-periods.js';

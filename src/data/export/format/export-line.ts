@@ -137,6 +137,7 @@ export const exportLine = z.discriminatedUnion('type', [
      * that the account had sent at that time.
      */
     marked_unread: count.optional(),
+    unread_from: count.optional(),
     section: section.optional(),
   }),
   z.strictObject({
@@ -231,6 +232,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'account' && line.suspension) return 6;
+  if ('unread_from' in line && line.unread_from !== undefined) return 6;
   if (('client_message_id' in line && 'content' in line) || 'option_ids' in line) return 6;
   if (line.type === 'stickers' || line.type === 'sticker' || (line.type === 'file' && line.kind)) return 6;
   if ('files' in line && line.files?.some(({ kind }) => kind)) return 6;

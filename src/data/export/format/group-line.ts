@@ -51,6 +51,7 @@ export const groupLines = [
      * at that time.
      */
     marked_unread: count.optional(),
+    unread_from: count.optional(),
     /** Since version 4: answers up to this number are read in all threads. */
     answers_read: seq.optional(),
     section: section.optional(),

@@ -94,6 +94,7 @@ export function accountPartRows(line: AccountPart): readonly NewEntry[] {
     notificationsUntil: notifications?.until ? Date.parse(notifications.until) : 0,
     marked: line.marked_unread === undefined ? ('' as const) : ('unread' as const),
     markedAt: line.marked_unread ?? 0,
+    ...(line.unread_from ? { unreadFrom: line.unread_from, markVersion: 1 } : {}),
     ...(line.section && {
       section: line.section.name,
       sectionTime: Math.max(1, Date.parse(line.section.time)),

@@ -167,8 +167,11 @@ function groupEntryLine(accountId: string, { key, value }: Entry): LineOf<'group
   };
 }
 
-function markOf({ marked, markedAt }: Pick<EntryRecord, 'marked' | 'markedAt'>) {
-  return marked === 'unread' ? { marked_unread: markedAt } : {};
+function markOf({ marked, markedAt, unreadFrom }: Pick<EntryRecord, 'marked' | 'markedAt' | 'unreadFrom'>) {
+  return {
+    ...(marked === 'unread' && { marked_unread: markedAt }),
+    ...(unreadFrom ? { unread_from: unreadFrom } : {}),
+  };
 }
 
 function sectionOf({ section: name, sectionTime }: Sectioned): Pick<LineOf<'entry'>, 'section'> {

@@ -1,6 +1,7 @@
 import type { Route } from '../../rpc/route.js';
 import { listDrafts } from './list-drafts.js';
 import { listSaved } from './list-saved.js';
+import { markAllRead } from './mark-all-read.js';
 import { markUnread } from './mark-unread.js';
 import { saveDraft } from './save-draft.js';
 import { saveMessage } from './save-message.js';
@@ -10,6 +11,7 @@ import { setSection } from './set-section.js';
 export const personalRoutes: readonly Route[] = [
   listDrafts,
   listSaved,
+  markAllRead,
   markUnread,
   saveDraft,
   saveMessage,

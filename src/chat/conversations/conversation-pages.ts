@@ -1,10 +1,10 @@
-import type { Caller, Conversation } from '../../context/types.js';
-import type { ConversationStore } from '../../conversations/conversation-store.js';
-import { maxPageSize } from '../../paging/paging.js';
+import type { Caller, Conversation } from '../context/types.js';
+import { maxPageSize } from '../paging/paging.js';
+import type { Conversations } from './conversations.js';
 
 /** Yields all conversations of somebody, page by page, the latest first. */
 export async function* conversationPages(
-  conversations: Pick<ConversationStore, 'list'>,
+  conversations: Pick<Conversations, 'list'>,
   caller: Caller,
 ): AsyncGenerator<readonly Conversation[]> {
   for (let pageToken = ''; ;) {

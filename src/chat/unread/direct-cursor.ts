@@ -1,0 +1,48 @@
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Store } from '../../storage/kv/store.js';
+import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
+import { othersUpTo } from '../membership/direct-records.js';
+import type { OwnDirect } from '../membership/own-directs.js';
+import { countedAfter } from '../membership/unread-marks.js';
+import { readMessage } from '../message-log/message-log.js';
+import { records } from '../records/records.js';
+import type { EntryRecord } from '../records/records.js';
+import { hiddenRange } from '../store-keys/keys.js';
+
+/** The fields of an entry for a read cursor at `seq`. Undefined if there is no such message. */
+export async function cursorAt(
+  store: Store,
+  accountId: string,
+  { id, state, entry }: Pick<OwnDirect, 'id' | 'state' | 'entry'>,
+  seq: number,
+): Promise<Pick<EntryRecord, 'readSeq' | 'readOthers' | 'hiddenUnread'> | undefined> {
+  const message = seq === 0 ? undefined : await readMessage(store, id, seq);
+  if (seq > 0 && !message) return undefined;
+  const mayHide = entry.hiddenUnread > 0 || seq < entry.readSeq;
+  return {
+    readSeq: seq,
+    readOthers: message ? othersUpTo(seq, message.record, state.info.record, accountId) : 0,
+    hiddenUnread: mayHide ? await hiddenAfter(store, accountId, id, seq) : 0,
+  };
+}
+
+/** For counting: the conversation as if its cursor stood before the first message that is marked as unread. */
+export async function withCursorAtMark(store: Store, accountId: string, own: OwnDirect): Promise<OwnDirect> {
+  const seq = countedAfter(own.entry);
+  if (seq === own.entry.readSeq) return own;
+  return { ...own, entry: { ...own.entry, ...(await cursorAt(store, accountId, own, seq)) } };
+}
+
+/** Number of messages from others after `seq` that the account has deleted for itself. */
+async function hiddenAfter(store: Store, accountId: string, id: string, seq: number): Promise<number> {
+  let count = 0;
+  for (let from = seq + 1; ;) {
+    const range = hiddenRange(accountId, id, from, Number.MAX_SAFE_INTEGER);
+    const entries = (await store.read([range])).results[0] ?? [];
+    count += entries.filter((entry) => !records.hidden.decode(entry.value).own).length;
+    const last = entries.at(-1);
+    if (!last || entries.length < 1_000) return count;
+    await yieldToEventLoop();
+    from = (decodeKey(last.key)[4] as number) + 1;
+  }
+}

@@ -3,6 +3,7 @@ import type { AccountFiles } from './account-export/account-file.js';
 import type { Accounts } from './accounts/accounts.js';
 import type { Administration } from './admin/administration.js';
 import type { AuditLog } from './admin/audit-log.js';
+import type { GroupAdministration } from './admin/group-administration.js';
 import type { GroupList } from './admin/group-list.js';
 import type { LastBackup } from './admin/last-backup.js';
 import type { PasswordResets } from './admin/password-resets.js';
@@ -69,6 +70,7 @@ export interface Chat {
   readonly joinAuditLog: Pick<JoinAuditLog, 'write' | 'writeRotation'>;
   readonly holds: Pick<LegalHolds, 'list' | 'begin' | 'end' | 'setRetention'>;
   readonly allGroups: Pick<GroupList, 'list'>;
+  readonly groupAdministration: Pick<GroupAdministration, 'setReadOnly' | 'assignOwner'>;
   readonly moderation: Pick<Moderation, 'erase'>;
   /** Takes in the history of other chats. */
   readonly imports: Pick<ImportStore, 'as'>;

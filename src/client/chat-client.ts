@@ -490,6 +490,8 @@ export class ChatClient {
       readonly beforeSeq?: number | undefined;
       readonly afterSeq?: number | undefined;
       readonly threads?: boolean | undefined;
+      /** Also reads a group that allows it before joining. No events follow for such messages. */
+      readonly preview?: boolean | undefined;
     },
     options: RequestOptions = {},
   ): Promise<Page<Message> & { readonly threads?: readonly Thread[] }> {
@@ -499,6 +501,7 @@ export class ChatClient {
       ...encodePage(request),
       ...encodeBound(request),
       threads,
+      preview: request.preview ?? false,
     };
     const reply = await this.#calls.repeat(
       ({ messages }, call) => messages.listMessages(query, call),

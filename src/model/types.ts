@@ -165,6 +165,12 @@ export type ManagedGroup = {
   readonly retentionFixed: boolean;
   /** The group is under a legal hold. */
   readonly held: boolean;
+  /** An administrator has archived the group. */
+  readonly readOnly?: true;
+  /** No owner can run the group. */
+  readonly orphaned?: true;
+  /** Members of the service can join without an invitation. */
+  readonly open?: true;
 };
 
 /** An account as administrators see it. */
@@ -362,6 +368,10 @@ export type Group = {
   readonly retentionFixed?: true;
   /** Every message outside threads has a title. Missing: no. */
   readonly topics?: boolean;
+  /** Members of the service can read this open group before joining. Missing: no. */
+  readonly preview?: boolean;
+  /** An administrator has archived the group for everybody. */
+  readonly readOnly?: true;
   /** For clients that show threads. Missing if the group has never had one. */
   readonly threadCounts?: ThreadCounts;
 };
@@ -481,12 +491,13 @@ export type GroupSettings = Pick<
   | 'retentionDays'
   | 'picture'
   | 'topics'
+  | 'preview'
 > & {
   readonly title: string;
 };
 
 /** What people who are not members can see of a group. */
-export type GroupSummary = Pick<Group, 'handle' | 'topic' | 'memberCount' | 'readReceipts'> & {
+export type GroupSummary = Pick<Group, 'handle' | 'topic' | 'memberCount' | 'readReceipts' | 'preview'> & {
   readonly id: string;
   readonly title: string;
   /** The caller is a member of the group. */

@@ -10,13 +10,15 @@ import { AccountDecisions } from './account-decisions.js';
 import { AccountOrders } from './account-orders.js';
 import { AdminStore } from './admin-store.js';
 import { AuditLog } from './audit-log.js';
+import { GroupAdministration } from './group-administration.js';
+import type { GroupAdministrationDependencies } from './group-administration.js';
 import { GroupList } from './group-list.js';
 import { LastBackup } from './last-backup.js';
 import { PasswordResets } from './password-resets.js';
 import { ServiceInvitations } from './service-invitations.js';
 import { JoinAuditLog } from './join-audit-log.js';
 
-type AdminDependencies = {
+type AdminDependencies = GroupAdministrationDependencies & {
   readonly context: ChatContext;
   readonly owners: GroupOwners;
   readonly profiles: ProfileStore;
@@ -38,6 +40,7 @@ export type AdminModule = {
   readonly joinAuditLog: JoinAuditLog;
   readonly backups: LastBackup;
   readonly allGroups: GroupList;
+  readonly groupAdministration: GroupAdministration;
 };
 
 export function createAdmin(dependencies: AdminDependencies): AdminModule {
@@ -53,6 +56,7 @@ export function createAdmin(dependencies: AdminDependencies): AdminModule {
     auditLog: new AuditLog(context, isMyTurn),
     joinAuditLog: new JoinAuditLog(service),
     backups: new LastBackup(context, service),
+    groupAdministration: new GroupAdministration(dependencies),
     allGroups: new GroupList(context, scans),
   };
 }

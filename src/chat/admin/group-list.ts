@@ -14,6 +14,7 @@ import { LegalHoldList } from '../service/legal-hold-list.js';
 import type { Actor } from '../service/staff.js';
 import { smallRanges } from '../store-access/conversation-ids.js';
 import { groupRange, keys } from '../store-keys/keys.js';
+import { isOrphaned } from './is-orphaned.js';
 
 /** Maximum number of groups to examine for one page: each takes a read. */
 const scanLimit = 1_000;
@@ -50,8 +51,9 @@ export class GroupList {
           if (items.length === paging.size || scanned === scanLimit) {
             return { items, nextPageToken: paging.tokenAt([last]) };
           }
-          const { group, next }: Step = await readStep(store, id, range.end, holds);
-          if (group && matches({ username: group.handle, displayName: group.title })) items.push(group);
+          const { group, owners = [], next }: Step = await readStep(store, id, range.end, holds);
+          if (group && matches({ username: group.handle, displayName: group.title }))
+            items.push((await isOrphaned(store, id, owners)) ? { ...group, orphaned: true } : group);
           last = id;
           id = next;
           if (scanned % 100 === 99) await yieldToEventLoop();
@@ -65,6 +67,7 @@ export class GroupList {
 type Step = {
   /** Undefined if the conversation is no group, or was deleted. */
   readonly group: ManagedGroup | undefined;
+  readonly owners?: readonly number[];
   /** Id of the conversation after it in its range. */
   readonly next: string | undefined;
 };
@@ -83,10 +86,16 @@ async function readStep(
   const [following, [group] = [], [head] = []] = results;
   const next = idIn(following);
   if (!isGroupId(id) || !group || !head) return { group: undefined, next };
-  const { title, handle, createTime, retentionDays, retentionFixed } = records.group.decode(group.value);
+  const { title, handle, createTime, retentionDays, retentionFixed, owners, join, readOnly } =
+    records.group.decode(group.value);
   const { closed, memberCount } = records.groupHead.decode(head.value);
   const about = { id, title, handle, memberCount, createTime, retentionDays, retentionFixed };
-  return { group: closed ? undefined : { ...about, held: holds.has(id) }, next };
+  const state = {
+    held: holds.has(id),
+    ...(readOnly && { readOnly }),
+    ...(join === 'open' && { open: true as const }),
+  };
+  return { group: closed ? undefined : { ...about, ...state }, owners, next };
 }
 
 function idIn(entries: readonly Entry[] = []): string | undefined {

@@ -181,6 +181,8 @@ export class GroupViews {
         ...(group.retentionFixed && { retentionFixed: true as const }),
         ...(group.picture !== '' && { picture: group.picture }),
         ...(group.topics && { topics: true }),
+        ...(group.preview && { preview: true }),
+        ...(group.readOnly && { readOnly: true as const }),
         ...(count.threads && { threadCounts: count.threads }),
       },
       ...notificationsOf(entry, this.context.now()),

@@ -38,6 +38,16 @@ export const groupReasons = {
     'Only moderators and owners of the group can do this: ask one of them.',
   ],
   POSTING_DENIED: ['PERMISSION_DENIED', 'Only moderators and owners can send messages in this group.'],
+  GROUP_ARCHIVED: ['FAILED_PRECONDITION', 'This group is read-only: ask an administrator to reopen it.'],
+  GROUP_NOT_OPEN: [
+    'FAILED_PRECONDITION',
+    'Only open groups can be read before joining: open the group first.',
+  ],
+  GROUP_HAS_OWNER: ['FAILED_PRECONDITION', 'This group has an owner: ask them to change roles.'],
+  OWNER_INELIGIBLE: [
+    'FAILED_PRECONDITION',
+    'Only an active member of the service can become the owner: choose somebody else.',
+  ],
   MEMBER_NOT_FOUND: ['NOT_FOUND', 'The group has no member with this username: check the spelling.'],
   MEMBER_BANNED: [
     'PERMISSION_DENIED',

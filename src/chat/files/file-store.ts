@@ -10,6 +10,7 @@ import { confirmedTime } from '../context/confirmed-time.js';
 import { checkConversationId, fileIdOf, isId } from '../context/ids.js';
 import type { Caller, FileInfo, Page, PageRequest, SentFiles } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { previewFor } from '../membership/access.js';
 import type { Accesses } from '../membership/access.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { Paging } from '../paging/paging.js';
@@ -254,7 +255,7 @@ export class FileStore implements Files {
     const { accountId } = caller;
     const { fileId, message } = place;
     requireFileId(fileId);
-    const info = message && (await this.inMessage(accountId, fileId, message));
+    const info = message && (await this.inMessage(caller, fileId, message));
     const isShown = info !== undefined || (await this.isPicture(caller, place));
     const file = await readFile(this.context.store, fileId);
     const isElsewhere = (place.message ?? place.groupId ?? place.accountId) !== undefined;
@@ -271,12 +272,13 @@ export class FileStore implements Files {
 
   /** The file, if the caller can read this message and it has the file. */
   private async inMessage(
-    accountId: string,
+    caller: Caller,
     fileId: string,
     { conversationId, seq }: NonNullable<FilePlace['message']>,
   ): Promise<FileInfo | undefined> {
     checkConversationId(conversationId);
-    const [found] = (await this.parts.views.read(accountId, conversationId, [seq])) ?? [];
+    const [found] =
+      (await this.parts.views.read(caller.accountId, conversationId, [seq], previewFor(caller))) ?? [];
     return found?.files?.find(({ id }) => id === fileId);
   }
 

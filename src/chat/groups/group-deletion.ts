@@ -2,6 +2,7 @@ import { keyAfter } from '../../storage/kv/key-codec.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
+import { requireWritable } from '../membership/group-permissions.js';
 import { GroupEntries } from '../membership/group-entries.js';
 import type { Writer } from '../people/usernames.js';
 import { records } from '../records/records.js';
@@ -46,6 +47,8 @@ export class GroupDeletion {
         apply: (draft) => {
           if (draft.head?.closed) return;
           if (by) draft.actor(by, 'own');
+          // The last member cannot leave in another way.
+          if (by && draft.head?.memberCount !== 1) requireWritable(draft.group);
           draft.changeHead({ closed: true });
         },
       });

@@ -37,6 +37,7 @@ export function newGroup(request: CreateGroupRequest, creator: number, createTim
   const { history = join === 'open' ? 'all' : 'sinceJoining' } = request;
   validateTexts({ title, topic, handle });
   if (join === 'open' && handle === '') throw new ChatError('HANDLE_MISSING');
+  if (request.preview && join !== 'open') throw new ChatError('GROUP_NOT_OPEN');
   return {
     title,
     topic,
@@ -54,6 +55,8 @@ export function newGroup(request: CreateGroupRequest, creator: number, createTim
     retentionFixed: false,
     picture: '',
     topics: request.topics ?? false,
+    preview: request.preview ?? false,
+    readOnly: false,
   };
 }
 
@@ -73,6 +76,7 @@ export function changesIn(request: UpdateGroupRequest, group: GroupSettings): Pa
     retentionDays,
     picture,
     topics: request.topics,
+    preview: request.preview,
   };
   return Object.fromEntries(
     Object.entries(wanted).filter(

@@ -10,7 +10,7 @@ import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
 import { ignoreUnavailable } from '../errors/ignore-unavailable.js';
 import type { Accesses } from '../membership/access.js';
-import { authorize } from '../membership/group-permissions.js';
+import { authorize, requireWritable } from '../membership/group-permissions.js';
 import { readersOf, receiptsOf } from '../membership/read-receipt-settings.js';
 import { callerProfile } from '../people/account-lookup.js';
 import { requireMember, assertNotSilenced } from '../people/restrictions.js';
@@ -61,6 +61,7 @@ export class GroupStore implements Groups {
     await requireGroups(context.store);
     if (!/^[\x21-\x7e]{0,64}$/.test(request.clientGroupId)) throw new ChatError('CLIENT_GROUP_ID_INVALID');
     if (request.topics) await requireSchema(context.store, firstSchemaWith.threads);
+    if (request.preview) await requireSchema(context.store, firstSchemaWith.groupPreviews);
     // Validate the settings before writing anything.
     newGroup(request, 1, 0);
     await callerProfile(context.store, caller.accountId);
@@ -81,6 +82,7 @@ export class GroupStore implements Groups {
     await this.requireGroup(id);
     if (request.readReceipts) await requireSchema(context.store, 3);
     if (request.topics) await requireSchema(context.store, firstSchemaWith.threads);
+    if (request.preview) await requireSchema(context.store, firstSchemaWith.groupPreviews);
     validateTexts(request);
     validateRetention(request.retentionDays);
     if (request.retentionDays || request.picture !== undefined) await requireSchema(context.store, 3);
@@ -120,12 +122,17 @@ export class GroupStore implements Groups {
         const { title, topic, picture, ...settings } = changes;
         draft.actor(actor, Object.keys(settings).length > 0 ? 'own' : 'moderate');
         if (Object.keys(changes).length === 0) return group.handle;
+        requireWritable(group);
         if (settings.retentionDays !== undefined && group.retentionFixed)
           throw new ChatError('RETENTION_FIXED');
         // The caller became an owner through an earlier change in this commit, so nothing is reserved yet.
         if (settings.handle !== undefined && !held) throw new Overtaken();
         const changed = { ...group, ...others };
         if (changed.join === 'open' && changed.handle === '') throw new ChatError('HANDLE_MISSING');
+        if (changed.join !== 'open') {
+          if (settings.preview) throw new ChatError('GROUP_NOT_OPEN');
+          changed.preview = false;
+        }
         const next = (draft.head?.seq ?? 0) + 1;
         const open = changed.history === 'all' ? openedAt : closedAt;
         const newcomers = settings.history === undefined ? group.newcomers : open(group.newcomers, next);

@@ -4,6 +4,7 @@ import { readGroup, readMembers } from '../commits/groups/group-state.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { Caller, GroupSummary, Page, PageRequest } from '../context/types.js';
+import { isJoinable } from '../membership/group-permissions.js';
 import { shownReceipts } from '../membership/read-receipt-settings.js';
 import { namePosition, scanNames } from '../paging/name-scan.js';
 import { Paging } from '../paging/paging.js';
@@ -44,14 +45,23 @@ export class OpenGroupList {
   /** A private group gives the same empty page as an id that does not exist. */
   async withId({ accountId }: Caller, id: string): Promise<Page<GroupSummary>> {
     const state = isGroupId(id) ? await readGroup(this.store, id) : undefined;
-    if (state?.group?.join !== 'open') return { items: [], nextPageToken: '' };
+    if (!state?.group || !isJoinable(state.group)) return { items: [], nextPageToken: '' };
     const folded = await this.usernames.of(accountId);
     await readMembers(this.store, id, state.members, [folded]);
     const own = state.members.get(folded);
     const joined = own?.accountId === accountId && own.state === 'in';
     const { handle, title, topic } = state.group;
     const { memberCount } = state.head;
-    const group = { id, handle, title, topic, memberCount, joined, ...shownReceipts(state.group) };
+    const group = {
+      id,
+      handle,
+      title,
+      topic,
+      memberCount,
+      joined,
+      ...shownReceipts(state.group),
+      ...(state.group.preview && { preview: true }),
+    };
     return { items: [group], nextPageToken: '' };
   }
 
@@ -123,8 +133,7 @@ export class OpenGroupList {
         const state = head && records.groupHead.decode(head.value);
         const handle = entries[at + i];
         const owns = record && handle && keys.handle(record.handle.toLowerCase());
-        if (!record || !state || state.closed || record.join !== 'open' || !owns)
-          return shown.push(undefined);
+        if (!record || !state || state.closed || !isJoinable(record) || !owns) return shown.push(undefined);
         if (!Buffer.from(handle.key).equals(owns)) return shown.push(undefined);
         const own = member && records.member.decode(member.value);
         const joined = own?.accountId === caller.accountId && own.state === 'in';
@@ -137,6 +146,7 @@ export class OpenGroupList {
           memberCount: state.memberCount,
           joined,
           ...shownReceipts(record),
+          ...(record.preview && { preview: true }),
         });
       });
     }

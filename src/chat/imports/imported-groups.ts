@@ -5,6 +5,7 @@ import type { GroupState } from '../commits/groups/group-state.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
+import { requireWritable } from '../membership/group-permissions.js';
 import { newGroup } from '../groups/group-settings.js';
 import { foldUsername } from '../people/username.js';
 import { optimistically } from '../store-access/optimistic.js';
@@ -86,6 +87,7 @@ export class ImportedGroups {
         },
         apply: (draft) => {
           if (!draft.head || draft.head.closed) throw new ChatError('CONVERSATION_NOT_FOUND');
+          requireWritable(draft.group);
           if (draft.head.seq !== afterSeq) return { missing: [], outcome: { stored: false, unpinned: 0 } };
           const numbered = people.map((one) => ({ ...one, number: rowOf(draft, one)?.number ?? 0 }));
           const unknown = numbered.filter(({ number }) => number === 0);

@@ -4,6 +4,7 @@ import { admit, introduce, setRole } from '../commits/groups/group-roster.js';
 import { readGroup, readMembers } from '../commits/groups/group-state.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
+import { requireWritable } from '../membership/group-permissions.js';
 import { encodeGroupEntry } from '../membership/conversation-entries.js';
 import { GroupEntries, noGroupEntry } from '../membership/group-entries.js';
 import type { Newcomer } from '../membership/group-entries.js';
@@ -58,6 +59,7 @@ export class ImportedMembers {
         prepare: async () => this.requireLiving(newcomers),
         apply: (draft) => {
           if (!draft.head || draft.head.closed) throw new ChatError('CONVERSATION_NOT_FOUND');
+          requireWritable(draft.group);
           for (const one of newcomers) if (!rowOf(draft, one)) draft.setMember(introduce(draft, one));
         },
       });

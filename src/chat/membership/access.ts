@@ -9,12 +9,14 @@ import type { MemberLookup } from '../message-log/member-lookup.js';
 import { callerProfile } from '../people/account-lookup.js';
 import type { Usernames } from '../people/usernames.js';
 import type { GroupHeadRecord, MemberRecord } from '../records/group-records.js';
+import { union } from '../records/readable-ranges.js';
 import type { Readable } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
 import type { HeadRecord, InfoRecord, MessageRecord } from '../records/records.js';
 import { keys } from '../store-keys/keys.js';
 import { readableBy } from './direct-heads.js';
 import type { GroupPeople } from './group-people.js';
+import { isJoinable } from './group-permissions.js';
 
 /** What a listener may read of a conversation, as of `revision`. `gone`: it has left the conversation. */
 export type ListenerAccess = {
@@ -38,10 +40,24 @@ export type Access = {
   readonly memberRevision: number;
 } & (
   | { readonly kind: 'direct'; readonly head: HeadRecord; readonly info: InfoRecord }
-  | { readonly kind: 'group'; readonly head: GroupHeadRecord; readonly member: MemberRecord }
+  | {
+      readonly kind: 'group';
+      readonly head: GroupHeadRecord;
+      readonly member: MemberRecord;
+      /** The reader has not joined: `member` is not stored, and has the number 0. */
+      readonly isPreview?: true;
+    }
 );
 
 export type GroupAccess = Access & { readonly kind: 'group' };
+
+/** `preview`: also admits a non-member to a group that allows it. Only for reads that leave nothing behind. */
+export type AccessOptions = { readonly preview?: boolean | undefined };
+
+/** Guests and bots never get a preview. */
+export function previewFor({ guest, scope }: Caller, isWanted = true): AccessOptions {
+  return { preview: isWanted && !guest && scope === undefined };
+}
 
 /**
  * Decides who may see a conversation (G11). Read the records of `requests` in the same snapshot as the data
@@ -54,10 +70,14 @@ export class Accesses {
     private readonly people: GroupPeople,
   ) {}
 
-  /** The two read requests whose results `decode` needs. Throws SESSION_ENDED when the account is gone. */
-  async requests(accountId: string, id: string): Promise<ReadRequest[]> {
+  /** The read requests that `decode` needs: two, unless for a preview. Throws SESSION_ENDED when the account is gone. */
+  async requests(accountId: string, id: string, { preview }: AccessOptions = {}): Promise<ReadRequest[]> {
     if (!isGroupId(id)) return [{ key: keys.info(id) }, { key: keys.head(id) }];
-    return [{ key: keys.member(id, await this.usernames.of(accountId)) }, { key: keys.groupHead(id) }];
+    return [
+      { key: keys.member(id, await this.usernames.of(accountId)) },
+      { key: keys.groupHead(id) },
+      ...(preview ? [{ key: keys.group(id) }] : []),
+    ];
   }
 
   /** Like `requests`, for many groups: two requests for each, in the order of `ids`. */
@@ -66,24 +86,30 @@ export class Accesses {
     return ids.flatMap((id) => [{ key: keys.member(id, folded) }, { key: keys.groupHead(id) }]);
   }
 
-  /** Undefined when the account is not a member. */
-  decode(accountId: string, id: string, [about, head]: readonly (readonly Entry[])[]): Access | undefined {
+  /** Undefined when the account is not a member. Takes the same options as `requests`. */
+  decode(
+    accountId: string,
+    id: string,
+    [about, head, group]: readonly (readonly Entry[])[],
+    { preview }: AccessOptions = {},
+  ): Access | undefined {
     return isGroupId(id)
-      ? decodeGroupAccess(accountId, id, about?.[0], head?.[0])
+      ? (decodeGroupAccess(accountId, id, about?.[0], head?.[0]) ??
+          (preview ? decodePreview(accountId, id, about?.[0], head?.[0], group?.[0]) : undefined))
       : decodeDirectAccess(accountId, id, about?.[0], head?.[0]);
   }
 
   /** Throws CONVERSATION_NOT_FOUND, or SESSION_ENDED when the account is gone. */
-  async require(caller: Caller, id: string): Promise<Access> {
-    return (await this.read(caller, id, [])).access;
+  async require(caller: Caller, id: string, options?: AccessOptions): Promise<Access> {
+    return (await this.read(caller, id, [], options)).access;
   }
 
   /** Like `require`, and reads further `requests` from the same snapshot. */
-  async read({ accountId }: Caller, id: string, requests: readonly ReadRequest[]) {
+  async read({ accountId }: Caller, id: string, requests: readonly ReadRequest[], options?: AccessOptions) {
     checkConversationId(id);
-    const about = await this.requests(accountId, id);
+    const about = await this.requests(accountId, id, options);
     const { results } = await this.store.read([...about, ...requests]);
-    const access = this.decode(accountId, id, results);
+    const access = this.decode(accountId, id, results, options);
     if (access) return { access, results: results.slice(about.length) };
     await callerProfile(this.store, accountId);
     throw new ChatError('CONVERSATION_NOT_FOUND');
@@ -128,6 +154,44 @@ function decodeDirectAccess(
     self,
     readable: readableBy(head, accountId),
     memberRevision: about.revision,
+  };
+}
+
+/** What somebody could read after joining now. Undefined if the group allows no preview, or has banned the person. */
+function decodePreview(
+  accountId: string,
+  id: string,
+  row: Entry | undefined,
+  stored: Entry | undefined,
+  settings: Entry | undefined,
+): GroupAccess | undefined {
+  if (!stored || !settings) return undefined;
+  const head = records.groupHead.decode(stored.value);
+  const group = records.group.decode(settings.value);
+  const named = row && records.member.decode(row.value);
+  const former = named?.accountId === accountId ? named : undefined;
+  if (head.closed || !group.preview || !isJoinable(group) || former?.state === 'banned') return undefined;
+  const readable = union(former?.readable ?? [], group.newcomers);
+  return {
+    kind: 'group',
+    id,
+    head,
+    headRevision: stored.revision,
+    member: {
+      accountId,
+      username: '',
+      number: 0,
+      role: 'member',
+      state: 'left',
+      turn: 0,
+      since: 0,
+      readable,
+      readBefore: [],
+    },
+    self: 0,
+    readable,
+    memberRevision: settings.revision,
+    isPreview: true,
   };
 }
 

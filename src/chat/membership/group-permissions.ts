@@ -29,11 +29,12 @@ export function outranks(one: MemberRole, other: MemberRole): boolean {
 export function refusal(
   { role, username = '' }: Ranked,
   action: GroupAction,
-  { posting, adding }: Pick<GroupRecord, 'posting' | 'adding'>,
+  { posting, adding, readOnly }: Pick<GroupRecord, 'posting' | 'adding'> & { readonly readOnly?: boolean },
 ): Reason | undefined {
   const moderates = role !== 'member';
   if (action === 'own') return role === 'owner' ? undefined : 'OWNERS_ONLY';
   if (action === 'moderate') return moderates ? undefined : 'MODERATORS_ONLY';
+  if (readOnly) return 'GROUP_ARCHIVED';
   if (action === 'add') return adding === 'all' || moderates ? undefined : 'MODERATORS_ONLY';
   // An owner has put a bot here to post.
   return posting === 'all' || moderates || isBot(username) ? undefined : 'POSTING_DENIED';
@@ -47,6 +48,16 @@ const freeMentionOfAll = 100;
 
 export function mayMentionAll({ role, username = '' }: Ranked, memberCount: number): boolean {
   return !isBot(username) && (memberCount <= freeMentionOfAll || role !== 'member');
+}
+
+/** Throws GROUP_ARCHIVED. `refusal` includes this for 'post' and 'add'. */
+export function requireWritable({ readOnly }: Pick<GroupRecord, 'readOnly'>): void {
+  if (readOnly) throw new ChatError('GROUP_ARCHIVED');
+}
+
+/** Whether members of the service can find and join the group. */
+export function isJoinable({ join, readOnly }: GroupRecord): boolean {
+  return join === 'open' && !readOnly;
 }
 
 type Rights = Parameters<typeof refusal>;

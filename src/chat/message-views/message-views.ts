@@ -1,7 +1,7 @@
 import type { Entry, ReadRequest, Store } from '../../storage/kv/store.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import type { Message } from '../context/types.js';
-import type { Access, Accesses } from '../membership/access.js';
+import type { Access, Accesses, AccessOptions } from '../membership/access.js';
 import { isBlocking } from '../membership/direct-heads.js';
 import type { Annotations } from '../message-log/annotations.js';
 import { withAnnotation, toAnnotations } from '../message-log/annotations.js';
@@ -51,11 +51,16 @@ export class MessageViews {
    * The current messages with these numbers, in the same order. Leaves out missing ones, those that the
    * account may not see, and those it has deleted for itself. Undefined if the account is not a member.
    */
-  async read(accountId: string, id: string, seqs: readonly number[]): Promise<Message[] | undefined> {
+  async read(
+    accountId: string,
+    id: string,
+    seqs: readonly number[],
+    options?: AccessOptions,
+  ): Promise<Message[] | undefined> {
     const shown: Message[] = [];
     for (let at = 0; at === 0 || at < seqs.length; at += together) {
       const part = seqs.slice(at, at + together);
-      const about = await this.accesses.requests(accountId, id);
+      const about = await this.accesses.requests(accountId, id, options);
       const { results } = await this.store.read([
         ...about,
         ...part.flatMap((seq): ReadRequest[] => [
@@ -65,7 +70,7 @@ export class MessageViews {
           reactedRange(id, accountId, seq, seq + 1),
         ]),
       ]);
-      const access = this.accesses.decode(accountId, id, results);
+      const access = this.accesses.decode(accountId, id, results, options);
       if (!access) return undefined;
       const found: StoredMessage[] = [];
       const [annotations, own]: [Entry[], Entry[]] = [[], []];

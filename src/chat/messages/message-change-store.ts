@@ -17,6 +17,7 @@ import type {
 } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
+import { previewFor } from '../membership/access.js';
 import type { Accesses } from '../membership/access.js';
 import { isLogged, readLog } from '../message-log/change-log.js';
 import { checkContent, pollIn } from '../message-log/message-content.js';
@@ -92,10 +93,12 @@ export class MessageChangeStore implements MessageChanges {
 
   async listVersions(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<MessageVersion[]> {
     checkConversationId(id);
-    const { access, results } = await this.accesses.read(caller, id, [
-      { key: keys.message(id, seq) },
-      keys.versions(id, seq),
-    ]);
+    const { access, results } = await this.accesses.read(
+      caller,
+      id,
+      [{ key: keys.message(id, seq) }, keys.versions(id, seq)],
+      previewFor(caller),
+    );
     const [[entry] = [], versions = []] = results;
     if (!entry || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
     const { text, createTime, editTime, event } = records.message.decode(entry.value);
@@ -135,7 +138,12 @@ export class MessageChangeStore implements MessageChanges {
     const emoji = parseEmoji(request.emoji);
     if (emoji === undefined) throw new ChatError('EMOJI_INVALID');
     if (!isVoteKey(emoji)) return this.listByKey(caller, request, emoji);
-    const { results } = await this.accesses.read(caller, id, [{ key: keys.annotation(id, seq) }]);
+    const { results } = await this.accesses.read(
+      caller,
+      id,
+      [{ key: keys.annotation(id, seq) }],
+      previewFor(caller),
+    );
     const [[stored] = []] = results;
     const optionIds = stored && records.annotation.decode(stored.value).optionIds;
     const key = keyOfEmoji(emoji, optionIds);
@@ -171,10 +179,12 @@ export class MessageChangeStore implements MessageChanges {
       order !== undefined && accountId !== undefined
         ? keyAfter(keys.reaction(id, seq, key, order, accountId))
         : start;
-    const { access, results } = await this.accesses.read(caller, id, [
-      { key: keys.message(id, seq) },
-      { start: after, end, limit: paging.size + 1 },
-    ]);
+    const { access, results } = await this.accesses.read(
+      caller,
+      id,
+      [{ key: keys.message(id, seq) }, { start: after, end, limit: paging.size + 1 }],
+      previewFor(caller),
+    );
     const [[message] = [], rows = []] = results;
     if (!message || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
     const record = records.message.decode(message.value);
@@ -250,7 +260,7 @@ export class MessageChangeStore implements MessageChanges {
   }
 
   private async read(caller: Caller, id: string, seqs: readonly number[]): Promise<readonly Message[]> {
-    const messages = await this.views.read(caller.accountId, id, seqs);
+    const messages = await this.views.read(caller.accountId, id, seqs, previewFor(caller));
     // Throws the error that explains why the messages cannot be read.
     if (!messages) await this.accesses.require(caller, id);
     return messages ?? [];

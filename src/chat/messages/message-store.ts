@@ -10,6 +10,7 @@ import { checkConversationId, isGroupId } from '../context/ids.js';
 import type { Caller, Message, Page } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { Reason } from '../errors/chat-error.js';
+import { previewFor } from '../membership/access.js';
 import type { Accesses } from '../membership/access.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
 import { decodeAnnotations, annotationRequests } from '../message-log/annotations.js';
@@ -209,15 +210,16 @@ export class MessageStore implements Messages {
     const items: Message[] = [];
     // The last message that was examined. The next page starts beyond it.
     let position = Math.min(paging.position?.[0] ?? bound, endOfLog);
+    const options = previewFor(caller, request.preview === true);
     const withoutAnswers = async (): Promise<MessagePage> => {
       this.withThreads.set(conversationId, 1);
       const wanted = { forward, position: paging.position?.[0] ?? bound, most: paging.size };
-      const { more, ...page } = await this.threaded.read(caller, conversationId, wanted);
+      const { more, ...page } = await this.threaded.read(caller, conversationId, wanted, options);
       const last = more ? page.items.at(-1) : undefined;
       return { ...page, nextPageToken: last ? paging.tokenAt([last.seq]) : '' };
     };
     if (request.threads && this.withThreads.has(conversationId)) return withoutAnswers();
-    const about = await this.accesses.requests(caller.accountId, conversationId);
+    const about = await this.accesses.requests(caller.accountId, conversationId, options);
     for (;;) {
       // Message numbers have no gaps, so a range of numbers is one cheap read.
       const limit = paging.size + 1;
@@ -229,7 +231,7 @@ export class MessageStore implements Messages {
         [{ id: conversationId, from, to }],
         [...about, hiddenRange(caller.accountId, conversationId, from, to), ...requests],
       );
-      const access = this.accesses.decode(caller.accountId, conversationId, beside);
+      const access = this.accesses.decode(caller.accountId, conversationId, beside, options);
       if (!access) {
         await this.directory.requireCaller(caller);
         if (peerId === undefined) throw new ChatError('CONVERSATION_NOT_FOUND');

@@ -45,6 +45,8 @@ export type ListMessagesRequest = PageRequest & {
   readonly afterSeq: number | undefined;
   /** Leaves out answers that are only in their threads, and returns the threads that the messages begin. */
   readonly threads?: boolean;
+  /** Also reads a group that allows it before joining. */
+  readonly preview?: boolean;
 };
 
 export type MessagePage = Page<Message> & { readonly threads?: readonly Thread[] };

@@ -73,6 +73,10 @@ export type GroupRecord = {
   readonly picture: string;
   /** Every new message outside threads gets a title. */
   readonly topics: boolean;
+  /** Members of the service may read `newcomers` before joining. Only in open groups. */
+  readonly preview: boolean;
+  /** An administrator has archived the group. */
+  readonly readOnly: boolean;
 };
 
 /** Partition conversation: the head of a group. Every commit to the group checks and rewrites it. */
@@ -190,7 +194,7 @@ export const groupRecords = {
   ),
   group: defineRecord<GroupRecord>(
     'group',
-    4,
+    5,
     {
       title: text,
       topic: text,
@@ -209,6 +213,8 @@ export const groupRecords = {
       retentionFixed: flag,
       picture: text,
       topics: flag,
+      preview: flag,
+      readOnly: flag,
     },
     {
       readersFrom: { since: 2, before: 0 },
@@ -217,6 +223,8 @@ export const groupRecords = {
       retentionFixed: { since: 3, before: false },
       picture: { since: 3, before: '' },
       topics: { since: 4, before: false },
+      preview: { since: 5, before: false },
+      readOnly: { since: 5, before: false },
     },
   ),
   groupHead: defineRecord<GroupHeadRecord>(

@@ -6,6 +6,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import type { Caller } from '../context/types.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
+import { previewFor } from '../membership/access.js';
 import type { Access, Accesses } from '../membership/access.js';
 import type { DirectConversations } from '../membership/direct-conversations.js';
 import { readOwnDirects } from '../membership/own-directs.js';
@@ -102,7 +103,9 @@ export class SearchScope {
   }
 
   private async only(caller: Caller, ids: readonly string[]): Promise<readonly Searched[]> {
-    const found = await Promise.all(ids.map(async (id) => this.accesses.require(caller, id)));
+    const found = await Promise.all(
+      ids.map(async (id) => this.accesses.require(caller, id, previewFor(caller))),
+    );
     return found.map((access) =>
       toSearched(access, access.kind === 'direct' ? access.info.memberIds : undefined),
     );

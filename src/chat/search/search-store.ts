@@ -6,6 +6,7 @@ import { Semaphore } from '../concurrency/semaphore.js';
 import { isGroupId } from '../context/ids.js';
 import type { Caller, Message, SearchHit, SearchResults } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { previewFor } from '../membership/access.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { Paging } from '../paging/paging.js';
@@ -208,12 +209,9 @@ export class SearchStore implements Search {
   }
 
   /** Those of the messages that the caller may see, and that match. */
-  private async read(
-    { accountId }: Caller,
-    wanted: Wanted,
-    places: readonly Place[],
-  ): Promise<readonly Found[]> {
+  private async read(caller: Caller, wanted: Wanted, places: readonly Place[]): Promise<readonly Found[]> {
     const { views, blocks } = this.parts;
+    const { accountId } = caller;
     const byId = new Map<string, number[]>();
     for (const { id, seq } of await this.withTerms(places, wanted.text, wanted.query.revision))
       byId.set(id, [...(byId.get(id) ?? []), seq]);
@@ -221,7 +219,7 @@ export class SearchStore implements Search {
     const messages = new Map<string, Message>();
     await Promise.all(
       [...byId].map(async ([id, seqs]) => {
-        for (const message of (await views.read(accountId, id, seqs)) ?? []) {
+        for (const message of (await views.read(accountId, id, seqs, previewFor(caller))) ?? []) {
           if (!isGroupId(id) || !blocked.has(message.senderId)) messages.set(`${id} ${message.seq}`, message);
         }
       }),

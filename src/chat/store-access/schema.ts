@@ -30,6 +30,8 @@ export const firstSchemaWith = {
   sideRows: 6,
   acme: 6,
   fileKinds: 6,
+  groupPreviews: 6,
+  archivedGroups: 6,
   unreadFrom: 6,
   scheduledBackups: 6,
 } as const;

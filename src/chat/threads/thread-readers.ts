@@ -4,7 +4,8 @@ import type { Blocked } from '../blocking/ignored-senders.js';
 import { checkConversationId } from '../context/ids.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { Accesses } from '../membership/access.js';
+import type { Accesses, AccessOptions } from '../membership/access.js';
+import { noGroupEntry } from '../membership/group-entries.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import type { OwnGroup } from '../membership/own-groups.js';
@@ -28,12 +29,14 @@ export class ThreadReaders {
   }
 
   /** Throws CONVERSATION_NOT_FOUND or NOT_A_GROUP. */
-  async open(caller: Caller, id: string): Promise<ThreadReader> {
+  async open(caller: Caller, id: string, options?: AccessOptions): Promise<ThreadReader> {
     const { accountId } = caller;
     checkConversationId(id);
     const requests = [{ key: keys.groupEntry(accountId, id) }, keys.blocks(accountId)];
-    const { access, results } = await this.accesses.read(caller, id, requests);
+    const { access, results } = await this.accesses.read(caller, id, requests, options);
     if (access.kind !== 'group') throw new ChatError('NOT_A_GROUP');
+    if (access.isPreview)
+      return this.of({ id, access, entry: noGroupEntry, revision: 0 }, decodeBlocked(results[1]));
     const entry = results[0]?.[0];
     if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
     const own = { id, access, entry: records.groupEntry.decode(entry.value), revision: entry.revision };
@@ -41,9 +44,14 @@ export class ThreadReaders {
   }
 
   /** Calls `read`, and again if the caller has left and joined meanwhile. Throws like `open`. */
-  async using<T>(caller: Caller, id: string, read: (reader: ThreadReader) => Promise<T>): Promise<T> {
+  async using<T>(
+    caller: Caller,
+    id: string,
+    read: (reader: ThreadReader) => Promise<T>,
+    options?: AccessOptions,
+  ): Promise<T> {
     for (;;) {
-      const reader = await this.open(caller, id);
+      const reader = await this.open(caller, id, options);
       const found = await read(reader);
       if (await this.isStillIn(reader)) return found;
     }
@@ -62,8 +70,11 @@ export class ThreadReaders {
   async isStillIn({ own, isDoubtful }: ThreadReader): Promise<boolean> {
     if (!isDoubtful) return true;
     const { accountId, since } = own.access.member;
-    const { results } = await this.store.read(await this.accesses.requests(accountId, own.id));
-    const access = this.accesses.decode(accountId, own.id, results);
+    const options = { preview: own.access.isPreview };
+    const { results } = await this.store.read(await this.accesses.requests(accountId, own.id, options));
+    const access = this.accesses.decode(accountId, own.id, results, options);
+    // A preview also narrows when the group's history becomes private.
+    if (options.preview && access?.readable.join() !== own.access.readable.join()) return false;
     return access?.kind === 'group' && access.member.since === since;
   }
 }

@@ -5,7 +5,8 @@ import { checkConversationId, isGroupId } from '../context/ids.js';
 import type { Caller, Message, Page } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { Accesses } from '../membership/access.js';
+import { previewFor } from '../membership/access.js';
+import type { Accesses, AccessOptions } from '../membership/access.js';
 import { encodeGroupEntry } from '../membership/conversation-entries.js';
 import { readMessage } from '../message-log/message-log.js';
 import { firstReplies, lastReplies } from '../message-log/reply-rows.js';
@@ -57,20 +58,26 @@ export class ThreadStore implements Threads {
     const bound = afterSeq ?? beforeSeq ?? Number.MAX_SAFE_INTEGER;
     const query = ['answers', caller.accountId, id, threadSeq, forward ? 1 : 0, bound];
     const paging = new Paging(query, request, ['number']);
-    return this.parts.readers.using(caller, id, async (reader) => {
-      const { own, thread } = await this.find(reader, threadSeq);
-      const [found, [root]] = await Promise.all([
-        this.answers(reader, own, {
-          forward,
-          position: paging.position?.[0] ?? bound,
-          most: paging.size + 1,
-        }),
-        this.messages(caller, id, [own.root]),
-      ]);
-      const items = found.slice(0, paging.size);
-      const last = found.length > items.length ? items.at(-1) : undefined;
-      return { items, nextPageToken: last ? paging.tokenAt([last.seq]) : '', thread, root };
-    });
+    const options = previewFor(caller, request.preview === true);
+    return this.parts.readers.using(
+      caller,
+      id,
+      async (reader) => {
+        const { own, thread } = await this.find(reader, threadSeq);
+        const [found, [root]] = await Promise.all([
+          this.answers(reader, own, {
+            forward,
+            position: paging.position?.[0] ?? bound,
+            most: paging.size + 1,
+          }),
+          this.messages(caller, id, [own.root], options),
+        ]);
+        const items = found.slice(0, paging.size);
+        const last = found.length > items.length ? items.at(-1) : undefined;
+        return { items, nextPageToken: last ? paging.tokenAt([last.seq]) : '', thread, root };
+      },
+      options,
+    );
   }
 
   async list(caller: Caller, request: ListThreadsRequest): Promise<Page<ListedThread>> {
@@ -181,7 +188,7 @@ export class ThreadStore implements Threads {
       const to = wanted.forward ? end : readableUpTo(readable, position - 1) + 1;
       const rows = await (wanted.forward ? firstReplies : lastReplies)(store, { id, root, from, to }, most);
       const seqs = rows.map(({ seq }) => seq);
-      const messages = await this.messages(member, id, seqs);
+      const messages = await this.messages(member, id, seqs, { preview: access.isPreview });
       // Some may have been deleted or moved since their rows were read.
       found.push(...messages.filter(({ threadSeq, deleted }) => threadSeq === root && !deleted));
       if (rows.length < most) break;
@@ -190,8 +197,13 @@ export class ThreadStore implements Threads {
     return found;
   }
 
-  private async messages({ accountId }: Pick<Caller, 'accountId'>, id: string, seqs: readonly number[]) {
-    const messages = seqs.length === 0 ? [] : await this.parts.views.read(accountId, id, seqs);
+  private async messages(
+    { accountId }: Pick<Caller, 'accountId'>,
+    id: string,
+    seqs: readonly number[],
+    options?: AccessOptions,
+  ) {
+    const messages = seqs.length === 0 ? [] : await this.parts.views.read(accountId, id, seqs, options);
     if (!messages) throw new ChatError('CONVERSATION_NOT_FOUND');
     return messages;
   }

@@ -5,7 +5,7 @@ import type { Entry, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { Caller, Message } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { Accesses } from '../membership/access.js';
+import type { Accesses, AccessOptions } from '../membership/access.js';
 import { annotationRequests, decodeAnnotations } from '../message-log/annotations.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { Stretch } from '../message-log/message-log.js';
@@ -39,27 +39,32 @@ export class ThreadedPages {
   ) {}
 
   /** `more`: there are further messages. `threads`: those that the messages begin. */
-  async read(caller: Caller, id: string, { forward, position, most }: Wanted) {
-    return this.readers.using(caller, id, async (reader) => {
-      const found: Message[] = [];
-      const begun: OwnThread[] = [];
-      // One more shows whether there is a further page.
-      for (let from = position; found.length <= most;) {
-        const wanted = most + 1 - found.length;
-        const seqs = await this.numbers(reader, { forward, position: from, most: wanted });
-        const parts = await Promise.all(spans(seqs).map(async (span) => this.readSpan(reader, span)));
-        for (const { messages, threads } of parts) {
-          found.push(...(forward ? messages : messages.reverse()));
-          begun.push(...threads);
+  async read(caller: Caller, id: string, { forward, position, most }: Wanted, options?: AccessOptions) {
+    return this.readers.using(
+      caller,
+      id,
+      async (reader) => {
+        const found: Message[] = [];
+        const begun: OwnThread[] = [];
+        // One more shows whether there is a further page.
+        for (let from = position; found.length <= most;) {
+          const wanted = most + 1 - found.length;
+          const seqs = await this.numbers(reader, { forward, position: from, most: wanted });
+          const parts = await Promise.all(spans(seqs).map(async (span) => this.readSpan(reader, span)));
+          for (const { messages, threads } of parts) {
+            found.push(...(forward ? messages : messages.reverse()));
+            begun.push(...threads);
+          }
+          if (seqs.length < wanted) break;
+          from = seqs.at(-1) ?? from;
         }
-        if (seqs.length < wanted) break;
-        from = seqs.at(-1) ?? from;
-      }
-      const items = found.slice(0, most);
-      const shown = new Set(items.map(({ seq }) => seq));
-      const threads = await reader.show(begun.filter(({ root }) => shown.has(root)));
-      return { items, more: found.length > most, threads: threads.filter((one): one is Thread => !!one) };
-    });
+        const items = found.slice(0, most);
+        const shown = new Set(items.map(({ seq }) => seq));
+        const threads = await reader.show(begun.filter(({ root }) => shown.has(root)));
+        return { items, more: found.length > most, threads: threads.filter((one): one is Thread => !!one) };
+      },
+      options,
+    );
   }
 
   /** Numbers of readable messages that are in the conversation, in the order of the page. */
@@ -95,7 +100,8 @@ export class ThreadedPages {
     const { id, access: before } = reader.own;
     const { accountId } = before.member;
     const [from, to] = [seqs[0] ?? 0, (seqs.at(-1) ?? 0) + 1];
-    const about = await this.accesses.requests(accountId, id);
+    const options = { preview: before.isPreview };
+    const about = await this.accesses.requests(accountId, id, options);
     const requests = annotationRequests(id, accountId, from, to);
     const { messages, beside } = await readMessages(this.store, stretchesOf(id, seqs), [
       ...about,
@@ -105,7 +111,7 @@ export class ThreadedPages {
       ...positionRanges(accountId, id, from, to),
       ...requests,
     ]);
-    const access = this.accesses.decode(accountId, id, beside);
+    const access = this.accesses.decode(accountId, id, beside, options);
     if (!access) throw new ChatError('CONVERSATION_NOT_FOUND');
     const [marks = [], rows = [], follows = [], positions = [], merged = [], ...changes] = beside.slice(
       about.length,

@@ -5,7 +5,12 @@ import type { Caller, Message, Page, PageRequest } from '../context/types.js';
 export type ThreadRequest = { readonly conversationId: string; readonly threadSeq: number };
 
 export type ListRepliesRequest = ThreadRequest &
-  PageRequest & { readonly beforeSeq?: number | undefined; readonly afterSeq?: number | undefined };
+  PageRequest & {
+    /** Also reads a group that allows it before joining. */
+    readonly preview?: boolean;
+    readonly beforeSeq?: number | undefined;
+    readonly afterSeq?: number | undefined;
+  };
 
 export type ListThreadsRequest = PageRequest & {
   /** Empty or missing: the threads that the caller follows, in all groups. */

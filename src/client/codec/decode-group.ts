@@ -42,6 +42,8 @@ export function decodeGroup(one: api.Conversation): Group {
     ...(one.retentionFixed && { retentionFixed: true as const }),
     ...(one.pictureFileId !== '' && { picture: one.pictureFileId }),
     ...(one.topics && { topics: true }),
+    ...(one.preview && { preview: true }),
+    ...(one.readOnly && { readOnly: true as const }),
     ...(one.threadCounts && { threadCounts: decodeCounts(one.threadCounts) }),
   };
 }
@@ -56,7 +58,16 @@ export function decodeNotifications(one: api.Conversation): Notifications | unde
 
 export function decodeSummary(summary: api.GroupSummary): GroupSummary {
   const { id, handle, title, topic, memberCount, joined } = summary;
-  return { id, handle, title, topic, memberCount, joined, ...decodeReceipts(summary) };
+  return {
+    id,
+    handle,
+    title,
+    topic,
+    memberCount,
+    joined,
+    ...decodeReceipts(summary),
+    ...(summary.preview && { preview: true }),
+  };
 }
 
 function decodeReceipts({ readReceipts: value }: Pick<api.GroupSummary, 'readReceipts'>) {

@@ -87,6 +87,7 @@ export function encodeSettings(settings: Partial<GroupSettings>) {
     ...(retentionDays !== undefined && { retentionDays }),
     ...(picture !== undefined && { pictureFileId: picture }),
     ...(settings.topics !== undefined && { topics: settings.topics }),
+    ...(settings.preview !== undefined && { preview: settings.preview }),
   };
 }
 

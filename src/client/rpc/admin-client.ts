@@ -391,6 +391,22 @@ export class AdminClient {
     );
   }
 
+  /** Makes a group read-only for everybody; false reopens it. */
+  async archiveGroup(group: GroupSubject, readOnly: boolean, options: RequestOptions = {}): Promise<void> {
+    await this.repeat(
+      (admin, call) => admin.archiveGroup({ group: encodeGroup(group), readOnly }, call),
+      options,
+    );
+  }
+
+  /** Gives an orphaned group an owner, who has to be a member unless the group is open. */
+  async assignGroupOwner(group: GroupSubject, username: string, options: RequestOptions = {}): Promise<void> {
+    await this.repeat(
+      (admin, call) => admin.assignGroupOwner({ group: encodeGroup(group), username }, call),
+      options,
+    );
+  }
+
   /** Makes an idempotent call. */
   private async repeat<T>(call: AdminCall<T>, rules: RequestRules): Promise<T> {
     const all = { deadline: longDeadline, ...rules };
@@ -477,7 +493,16 @@ function decodeInvitation(invitation: api.ServiceInvitation): ServiceInvitation 
 function decodeGroup(group: api.ManagedGroup): ManagedGroup {
   const { id, title, handle, memberCount, createTime, retentionDays, retentionFixed, held } = group;
   const names = { id, title, handle, memberCount, createTime: decodeTime(createTime) };
-  return { ...names, retentionDays, retentionFixed, held };
+  const { readOnly, orphaned, open } = group;
+  return {
+    ...names,
+    retentionDays,
+    retentionFixed,
+    held,
+    ...(readOnly && { readOnly }),
+    ...(orphaned && { orphaned }),
+    ...(open && { open }),
+  };
 }
 
 function decodeReport(report: api.ServiceReport): ServiceReport[] {

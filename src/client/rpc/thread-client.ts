@@ -40,10 +40,15 @@ export class ThreadClient {
 
   /** Newest first; with `afterSeq`, oldest first. Also for a message that has no answers yet. */
   async listAnswers(
-    request: ThreadName & PageRequest & Bound,
+    request: ThreadName & PageRequest & Bound & { readonly preview?: boolean },
     options: RequestOptions = {},
   ): Promise<Page<Message> & ListedThread> {
-    const query = { ...named(request), ...encodePage(request), ...encodeBound(request) };
+    const query = {
+      ...named(request),
+      ...encodePage(request),
+      ...encodeBound(request),
+      preview: request.preview ?? false,
+    };
     const reply = await this.repeat((threads, call) => threads.listAnswers(query, call), options);
     return { items: reply.messages.map(decodeMessage), nextPageToken: reply.nextPageToken, ...listed(reply) };
   }

@@ -12,11 +12,16 @@ export type GroupRights = {
   readonly own: boolean;
 };
 
-export function rightsIn({ role, posting, adding }: Pick<Group, 'role' | 'posting' | 'adding'>): GroupRights {
+export function rightsIn({
+  role,
+  posting,
+  adding,
+  readOnly,
+}: Pick<Group, 'role' | 'posting' | 'adding' | 'readOnly'>): GroupRights {
   const moderate = role !== 'member';
   return {
-    post: posting === 'all' || moderate,
-    add: adding === 'all' || moderate,
+    post: !readOnly && (posting === 'all' || moderate),
+    add: !readOnly && (adding === 'all' || moderate),
     moderate,
     own: role === 'owner',
   };

@@ -1,4 +1,5 @@
 import type { HoldSubject } from '../../chat/retention/legal-holds.js';
+import type { GroupSubject } from '../../chat/admin/group-administration.js';
 
 type ApiSubject =
   | { readonly case: 'username' | 'conversationId' | 'handle'; readonly value: string }
@@ -6,7 +7,10 @@ type ApiSubject =
 
 /** A missing subject becomes an empty conversation id, which is refused later. */
 export function decodeHoldSubject(subject: ApiSubject): HoldSubject {
-  if (subject.case === 'username') return { username: subject.value };
+  return subject.case === 'username' ? { username: subject.value } : decodeGroupSubject(subject);
+}
+
+export function decodeGroupSubject(subject: ApiSubject): GroupSubject {
   if (subject.case === 'handle') return { handle: subject.value };
   return { conversationId: subject.case ? subject.value : '' };
 }

@@ -52,6 +52,8 @@ export function encodeGroup(group: Group) {
     retentionFixed: group.retentionFixed ?? false,
     pictureFileId: group.picture ?? '',
     topics: group.topics ?? false,
+    preview: group.preview ?? false,
+    readOnly: group.readOnly ?? false,
     ...(group.threadCounts && { threadCounts: group.threadCounts }),
     createTime: timestampFromMs(group.createTime),
   };

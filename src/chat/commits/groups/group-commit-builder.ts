@@ -2,7 +2,7 @@ import { aliasesOfAll } from '../../../model/markup/mentions.js';
 import type { Key, Write } from '../../../storage/kv/store.js';
 import type { GroupEvent, Member, Message, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { authorize, mayMentionAll } from '../../membership/group-permissions.js';
+import { authorize, requireWritable, mayMentionAll } from '../../membership/group-permissions.js';
 import type { GroupAction } from '../../membership/group-permissions.js';
 import { membersIn } from '../../message-log/member-lookup.js';
 import { plainMessage } from '../../message-log/message-log.js';
@@ -321,6 +321,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     // Members who may not send messages may not edit old ones either.
     const action = type === 'edit' ? 'post' : type === 'pin' ? 'moderate' : undefined;
     const { number, readable } = this.actor(sender, action);
+    requireWritable(this.group);
     if (!isReadable(readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
     return number;
   }
@@ -387,6 +388,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       return;
     }
     const member = this.actor(sender);
+    if (member.role === 'member') requireWritable(this.group);
     if (messages.some(({ seq }) => !isReadable(member.readable, seq)))
       throw new ChatError('MESSAGE_NOT_FOUND');
     if (messages.some(({ record }) => record.event !== '')) throw new ChatError('EVENT_NOT_DELETABLE');

@@ -3,6 +3,7 @@ import { maxMembers } from '../../../model/limits.js';
 import type { Entry, ReadRequest, Store } from '../../../storage/kv/store.js';
 import type { MemberRole } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
+import { requireWritable } from '../../membership/group-permissions.js';
 import type { Newcomer } from '../../membership/group-entries.js';
 import { foldUsername } from '../../people/username.js';
 import type { GroupRecord, MemberRecord } from '../../records/group-records.js';
@@ -27,7 +28,7 @@ const page = 250;
  * Adds people who are not members, and returns their numbers. `granted`: older messages that they may read,
  * in addition to those that every newcomer may read. Skips people who have joined and gone since their entry
  * was written, so that a retry does not undo a removal. The caller adds the message that announces them.
- * Throws GROUP_FULL.
+ * Throws GROUP_FULL or GROUP_ARCHIVED.
  */
 export function admit(
   draft: GroupCommitBuilder,
@@ -41,6 +42,7 @@ export function admit(
   const fresh = known.filter(
     ({ newcomer, member }) => !member || (member.state !== 'in' && member.turn < newcomer.turn),
   );
+  if (fresh.length > 0) requireWritable(draft.group);
   const count = (draft.head?.memberCount ?? 0) + fresh.length;
   if (count > maxMembers) throw new ChatError('GROUP_FULL');
   const since = (draft.head?.seq ?? 0) + 1;
@@ -210,7 +212,8 @@ export function isLastPerson(draft: GroupCommitBuilder, found: Heir | undefined)
   return draft.head?.memberCount === 1 + (found?.bots ?? 0);
 }
 
-function canRun(entry: Entry | undefined): boolean {
+/** Whether the account in this row can run a group. */
+export function canRun(entry: Entry | undefined): boolean {
   const account = entry && records.account.decode(entry.value);
   return account?.state === 'active' && account.role !== 'guest';
 }

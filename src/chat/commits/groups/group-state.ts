@@ -39,6 +39,7 @@ export function encodeGroupHead(head: GroupHeadRecord): Uint8Array {
 
 /** Uses the version that programs before schema 3 can read, unless a newer setting is in use. */
 export function encodeGroup(group: GroupRecord): Uint8Array {
+  if (group.preview || group.readOnly) return records.group.encode(group, 5);
   return records.group.encode(
     group,
     group.topics ? 4 : group.retentionDays > 0 || group.picture !== '' ? 3 : group.readersFrom > 0 ? 2 : 1,

@@ -5,7 +5,7 @@ import { ChatError } from '../../errors/chat-error.js';
 import { GroupEntries } from '../../membership/group-entries.js';
 import type { Newcomer } from '../../membership/group-entries.js';
 import type { GroupPeople } from '../../membership/group-people.js';
-import { outranks } from '../../membership/group-permissions.js';
+import { outranks, requireWritable } from '../../membership/group-permissions.js';
 import type { Writer } from '../../people/usernames.js';
 import type { MemberRecord } from '../../records/group-records.js';
 import type { Change } from './group-change.js';
@@ -171,6 +171,7 @@ export function settingRole(actor: Writer, { folded, role }: SetRole): Change<vo
       const member = draft.member(folded);
       if (member?.state !== 'in') throw new ChatError('MEMBER_NOT_FOUND');
       if (member.role === role) return;
+      requireWritable(draft.group);
       if (member.role === 'owner' && draft.group.owners.length === 1) throw new ChatError('LAST_OWNER');
       setRole(draft, member, role);
       draft.announce(number, 'role', { subjects: [member.number], text: role });

@@ -232,6 +232,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'account' && line.suspension) return 6;
+  if (line.type === 'group' && (line.preview ?? line.read_only)) return 6;
   if ('unread_from' in line && line.unread_from !== undefined) return 6;
   if (('client_message_id' in line && 'content' in line) || 'option_ids' in line) return 6;
   if (line.type === 'stickers' || line.type === 'sticker' || (line.type === 'file' && line.kind)) return 6;

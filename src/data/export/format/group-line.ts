@@ -86,6 +86,10 @@ export const groupLines = [
       picture: id.optional(),
       /** Since version 4: every new message outside threads gets a title. */
       topics: z.literal(true).optional(),
+      /** Since version 6: members of the service can read the group before joining. */
+      preview: z.literal(true).optional(),
+      /** Since version 6: an administrator has archived the group. */
+      read_only: z.literal(true).optional(),
       /** Since version 3: the group was deleted, but a legal hold keeps its data. */
       deleted: z.literal(true).optional(),
     })

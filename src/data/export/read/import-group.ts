@@ -55,6 +55,8 @@ export class ImportedGroup {
       retentionFixed: line.retention_fixed ?? false,
       picture: line.picture ?? '',
       topics: line.topics ?? false,
+      preview: line.preview ?? false,
+      readOnly: line.read_only ?? false,
     });
     const group = { key: keys.group(id), value };
     if (handle === '' || line.deleted) return [group];

@@ -96,6 +96,8 @@ function groupLine(
     ...(group.retentionFixed && { retention_fixed: true as const }),
     ...(group.picture !== '' && { picture: group.picture }),
     ...(group.topics && { topics: true as const }),
+    ...(group.preview && { preview: true as const }),
+    ...(group.readOnly && { read_only: true as const }),
   };
 }
 

@@ -32,7 +32,7 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
       if (version < 6) version = later(version, await versionOfChanges(reader, entries, seen));
       // No entry of these ranges needs more.
       if (version === 6) return version;
-      if (version < 4) version = later(version, await versionOfGroups(reader, entries));
+      version = later(version, await versionOfGroups(reader, entries));
     }
   }
   return version;
@@ -103,9 +103,11 @@ async function versionOfGroups(reader: MomentReader, entries: readonly Entry[]):
   if (groups.size === 0) return 1;
   const { results } = await reader.read([...groups].map((id) => ({ key: keys.groupHead(id) })));
   const heads = results.flatMap(([head]) => (head ? [records.groupHead.decode(head.value)] : []));
-  if (heads.some(({ threadTurn }) => threadTurn > 0)) return 4;
   const settings = await reader.read([...groups].map((id) => ({ key: keys.group(id) })));
-  if (settings.results.some(([entry]) => entry && records.group.decode(entry.value).topics)) return 4;
+  const found = settings.results.flat().map(({ value }) => records.group.decode(value));
+  if (found.some(({ preview, readOnly }) => preview || readOnly)) return 6;
+  if (heads.some(({ threadTurn }) => threadTurn > 0)) return 4;
+  if (found.some(({ topics }) => topics)) return 4;
   if (heads.some(({ reports }) => reports > 0)) return 3;
   const isNew = settings.results.some(([entry]) => {
     const group = entry && records.group.decode(entry.value);

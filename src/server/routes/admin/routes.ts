@@ -1,6 +1,8 @@
 import type { Route } from '../../rpc/route.js';
 import { acceptServiceInvitation } from './accept-service-invitation.js';
 import { addAccount } from './add-account.js';
+import { archiveGroup } from './archive-group.js';
+import { assignGroupOwner } from './assign-group-owner.js';
 import { confirmDate } from './confirm-date.js';
 import { createResetLink } from './create-reset-link.js';
 import { createServiceInvitation } from './create-service-invitation.js';
@@ -58,6 +60,8 @@ export const adminRoutes: readonly Route[] = [
   setLegalHold,
   listLegalHolds,
   setGroupRetention,
+  assignGroupOwner,
+  archiveGroup,
   getLastBackup,
   noteBackup,
   sendTestMail,

@@ -17,6 +17,7 @@ export const updateGroup = unary(ConversationService.method.updateGroup, 'change
     retentionDays,
     picture,
     topics: request.topics,
+    preview: request.preview,
     readReceipts,
     ...decodeSettings(request),
   };

@@ -18,6 +18,7 @@ export const listMessages = unary(MessageService.method.listMessages, 'read', as
     pageToken,
     beforeSeq: decodeOptionalSeq(request.beforeSeq),
     afterSeq: decodeOptionalSeq(request.afterSeq),
+    preview: request.preview,
     threads: request.threads,
   });
   return { messages: items.map(encodeMessage), nextPageToken, threads: threads.map(encodeThread) };

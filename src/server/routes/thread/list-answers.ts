@@ -12,6 +12,7 @@ export const listAnswers = unary(ThreadService.method.listAnswers, 'read', async
     ...{ conversationId, threadSeq: decodeSeq(request.threadSeq), pageSize, pageToken },
     beforeSeq: decodeOptionalSeq(request.beforeSeq),
     afterSeq: decodeOptionalSeq(request.afterSeq),
+    preview: request.preview,
   });
   const messages = items.map(encodeMessage);
   return {

@@ -31,6 +31,7 @@ export const layers = {
       'calls',
       'drafts',
       'files',
+      'folders',
       'link-previews',
       'notifications',
       'saved-messages',

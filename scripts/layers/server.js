@@ -32,6 +32,7 @@ export const layers = {
       'cluster',
       'conversation',
       'file',
+      'folder',
       'import',
       'join',
       'join-token',

@@ -19,6 +19,7 @@ import type { Conversations } from './conversations/conversations.js';
 import type { Delivery } from './delivery/delivery.js';
 import type { Drafts } from './drafts/drafts.js';
 import type { Files } from './files/files.js';
+import type { Folders } from './folders/folder-store.js';
 import type { Groups } from './groups/groups.js';
 import type { ImportStore } from './imports/import-store.js';
 import type { LinkPreviews } from './link-previews/link-previews.js';
@@ -102,6 +103,7 @@ export interface Chat {
   readonly drafts: Drafts;
   readonly saved: SavedMessages;
   readonly stickers: Stickers;
+  readonly folders: Folders;
   readonly scheduled: Pick<ScheduledStore, 'schedule' | 'update' | 'cancel' | 'list'>;
   /** Sends the scheduled messages that are due. A started node does this by itself. */
   readonly scheduler: Pick<ScheduledJob, 'round'>;

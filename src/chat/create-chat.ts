@@ -20,6 +20,7 @@ import type { DeliveryHooks } from './delivery/create-delivery.js';
 import { DraftStore } from './drafts/draft-store.js';
 import { createFiles, noFiles } from './files/create-files.js';
 import type { FileOptions } from './files/create-files.js';
+import { FolderStore } from './folders/folder-store.js';
 import { createGroups } from './groups/create-groups.js';
 import { createImports } from './imports/create-imports.js';
 import { LinkPreviews } from './link-previews/link-previews.js';
@@ -214,6 +215,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     threads: core.threads,
     files,
     stickers,
+    folders: new FolderStore(context, accesses),
     packer: packs.packer,
     rowMerger,
     executeForwarded: async (forwarded, isExpired) =>

@@ -179,6 +179,11 @@ export const conversationRows: readonly Row[] = [
     return { stickerId: '00000002' };
   }),
   reads('listStickers'),
+  writes('createFolder', [2, 2], () => ({ name: crypto.randomUUID() })),
+  writes('updateFolder', [2, 2], async (f) => ({ folderId: await newFolder(f), collapsed: true })),
+  writes('setFolder', [2, 2], async (f) => ({ ...f.group, folderId: await newFolder(f) })),
+  writes('deleteFolder', [2, 2], async (f) => ({ folderId: await newFolder(f) })),
+  reads('listFolders'),
   reads('getLinkPreview', (f) => ({ ...f.group, url: 'https://pumps.example/' })),
   reads('getCallSettings'),
   reads('signalCall', (f) => ({ signal: { conversationId: f.ownDirect.conversationId, content: '{}' } })),
@@ -196,3 +201,7 @@ export const conversationRows: readonly Row[] = [
   writes('deleteHook', [3, 3], (f) => f.hook),
   writes('resumeHook', [2, 2], (f) => f.hook),
 ];
+
+async function newFolder({ ann }: Fixture): Promise<string> {
+  return (await ann.createFolder({ name: crypto.randomUUID() })).folderId;
+}

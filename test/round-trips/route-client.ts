@@ -8,6 +8,7 @@ import type { CallService } from '../../src/api/holdfast/v1/call_pb.js';
 import type { ClusterService } from '../../src/api/holdfast/v1/cluster_pb.js';
 import type { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
 import type { FileService } from '../../src/api/holdfast/v1/file_pb.js';
+import type { FolderService } from '../../src/api/holdfast/v1/folder_pb.js';
 import type { ImportService } from '../../src/api/holdfast/v1/import_pb.js';
 import type { MailService } from '../../src/api/holdfast/v1/mail_pb.js';
 import type { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
@@ -50,6 +51,7 @@ type Methods = typeof AccountService.method &
   typeof QuietService.method &
   typeof ScheduledService.method &
   typeof StickerService.method &
+  typeof FolderService.method &
   typeof SecurityService.method &
   typeof SessionService.method &
   typeof SignInService.method &

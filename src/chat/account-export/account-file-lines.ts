@@ -4,6 +4,7 @@ import { blockedPerson } from '../blocking/block-store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { FileInfo, Message, Time } from '../context/types.js';
+import { readFolders } from '../folders/stored-folders.js';
 import type { Access, Accesses } from '../membership/access.js';
 import { notificationsOf } from '../membership/conversation-entries.js';
 import { decodeAnnotations, annotationRequests, withAnnotation } from '../message-log/annotations.js';
@@ -120,6 +121,8 @@ export class FileLines {
     }
     for (const { value } of await readRange(store, keys.stickers(accountId)))
       lines.push({ type: 'sticker', files: [fileFields(toFile(records.sticker.decode(value).file))] });
+    for (const { name, conversationIds } of (await readFolders(store, accountId)).folders)
+      lines.push({ type: 'folder', name, conversation_ids: conversationIds });
     const people = await blockedPeople(store, blocks);
     for (const { username, createTime } of people)
       lines.push({ type: 'block', username, time: iso(createTime) });

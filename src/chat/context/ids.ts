@@ -41,6 +41,11 @@ export function groupIdOf(accountId: string, clientGroupId: string): string {
   return `g${hash.digest().subarray(0, 16).toString('base64url')}`;
 }
 
+/** The same for the same people, in any order. `generation`: how many such groups they have had before. */
+export function unnamedGroupId(accountIds: readonly string[], generation: number): string {
+  return groupIdOf([...accountIds].sort().join(' '), `unnamed\0${generation}`);
+}
+
 /** Always the same for the same account and `clientFileId`, so that an upload can be continued. */
 export function fileIdOf(accountId: string, clientFileId: string): string {
   const hash = createHash('sha256').update(`file\0${accountId}\0${clientFileId}`);

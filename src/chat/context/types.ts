@@ -144,6 +144,7 @@ export type EventBody =
   | { readonly type: 'savedChanged' }
   | { readonly type: 'scheduledChanged' }
   | { readonly type: 'stickersChanged' }
+  | { readonly type: 'foldersChanged' }
   | { readonly type: 'devicesChanged' }
   | { readonly type: 'quietChanged' }
   /** The second factors may have changed, for example because an administrator has removed them. */

@@ -6,6 +6,7 @@ import { readEntryPages } from '../membership/conversation-entries.js';
 import { readOwnDirects } from '../membership/own-directs.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import { scheduledKeys } from '../records/scheduled-records.js';
+import { folderKeys } from '../store-keys/folder-keys.js';
 import { keys } from '../store-keys/keys.js';
 import type { Feed } from './feed.js';
 import type { Subscriber } from './subscriber.js';
@@ -31,6 +32,7 @@ export async function changedLists(
     lists.push({ body: { type: 'savedChanged' }, key: keys.saving(accountId) });
     lists.push({ body: { type: 'scheduledChanged' }, key: scheduledKeys.count(accountId) });
     lists.push({ body: { type: 'stickersChanged' }, key: keys.stickerHead(accountId) });
+    lists.push({ body: { type: 'foldersChanged' }, key: folderKeys.head(accountId) });
     lists.push({ body: { type: 'devicesChanged' }, key: keys.devices(accountId) });
     lists.push({ body: { type: 'quietChanged' }, key: keys.quiet(accountId) });
     lists.push({ body: { type: 'securityChanged' }, key: keys.factors(accountId) });

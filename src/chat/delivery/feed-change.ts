@@ -62,6 +62,8 @@ export type FeedChange =
   | { readonly type: 'scheduled' }
   /** The subscriber's stickers have changed. */
   | { readonly type: 'stickers' }
+  /** The subscriber's folders have changed. */
+  | { readonly type: 'folders' }
   /** The account is used on a new device, or one was confirmed or logged out. */
   | { readonly type: 'devices' }
   /** The subscriber's quiet hours have changed. */
@@ -118,6 +120,7 @@ export function decodeChange(change: Change, partition: Partition): FeedChange |
     if (kind === 'sd') return { type: 'devices' };
     if (kind === 'kn') return { type: 'saved' };
     if (kind === 'jn') return { type: 'stickers' };
+    if (kind === 'lh') return { type: 'folders' };
     if (kind === 'on') return { type: 'scheduled' };
     if (kind === 'q') return { type: 'quiet' };
     if (kind === 'y') return { type: 'security' };

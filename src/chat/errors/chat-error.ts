@@ -136,6 +136,16 @@ export const reasons = {
     'This file is not a valid sticker or voice message: send it as an ordinary file.',
   ],
   STICKERS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have at most 500 stickers: remove some of them first.'],
+  FOLDER_NAME_INVALID: [
+    'INVALID_ARGUMENT',
+    'The name of a folder has 1 to 64 characters in one line: choose another one.',
+  ],
+  FOLDER_NAME_TAKEN: ['ALREADY_EXISTS', 'You already have a folder with this name: choose another one.'],
+  FOLDER_NOT_FOUND: ['NOT_FOUND', 'You have no such folder: choose one from your list.'],
+  FOLDERS_FULL: [
+    'FAILED_PRECONDITION',
+    'You can have at most 50 folders with 1,000 conversations in all: remove some first.',
+  ],
   SAVED_TOO_MANY: ['FAILED_PRECONDITION', 'You can save at most 1,000 messages: remove some of them first.'],
   BLOCKS_TOO_MANY: ['FAILED_PRECONDITION', 'You can block at most 1,000 people: unblock somebody first.'],
   LOGIN_DELAYED: [

@@ -1,4 +1,3 @@
-import { maxTitle } from '../../model/limits.js';
 import type { Attachments } from '../attachments/attachments.js';
 import { Overtaken } from '../commits/groups/group-change.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -14,6 +13,7 @@ import { authorize, requireWritable } from '../membership/group-permissions.js';
 import { readersOf, receiptsOf } from '../membership/read-receipt-settings.js';
 import { callerProfile } from '../people/account-lookup.js';
 import { requireMember, assertNotSilenced } from '../people/restrictions.js';
+import { foldUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
 import type { MemberRecord } from '../records/group-records.js';
 import { closedAt, openedAt } from '../records/readable-ranges.js';
@@ -31,6 +31,7 @@ import { changesIn, newGroup, validateRetention, validateTexts } from './group-s
 import type { CreateGroupRequest, Groups, UpdateGroupRequest } from './groups.js';
 import type { MemberList } from './member-list.js';
 import type { OpenGroupList } from './open-group-list.js';
+import { findUnnamedGroup, isPrivateTalk, titleOfPeople } from './unnamed-groups.js';
 
 /** Number of ids to try. An id is abandoned when the creation of its group took too long. */
 const attempts = 5;
@@ -62,6 +63,8 @@ export class GroupStore implements Groups {
     if (!/^[\x21-\x7e]{0,64}$/.test(request.clientGroupId)) throw new ChatError('CLIENT_GROUP_ID_INVALID');
     if (request.topics) await requireSchema(context.store, firstSchemaWith.threads);
     if (request.preview) await requireSchema(context.store, firstSchemaWith.groupPreviews);
+    if (request.unnamed && isPrivateTalk(newGroup({ ...request, title: request.title || '…' }, 1, 0)))
+      return this.openUnnamed(caller, request);
     // Validate the settings before writing anything.
     newGroup(request, 1, 0);
     await callerProfile(context.store, caller.accountId);
@@ -216,9 +219,8 @@ export class GroupStore implements Groups {
     const direct = await conversations.find(caller, id);
     if (!direct) throw new ChatError('CONVERSATION_NOT_FOUND');
     const everybody = [...direct.members.map(({ username }) => username).filter(Boolean), ...usernames];
-    const title = [...new Set(everybody)].join(', ');
     return this.create(caller, {
-      title: title.length > maxTitle ? `${title.slice(0, maxTitle - 1)}…` : title,
+      title: titleOfPeople(everybody),
       usernames: everybody,
       clientGroupId,
     });
@@ -262,6 +264,33 @@ export class GroupStore implements Groups {
   async revokeInvitation(caller: Caller, request: Parameters<Groups['revokeInvitation']>[1]): Promise<void> {
     await this.requireGroup(request.conversationId);
     await this.parts.invitations.revoke(caller, request);
+  }
+
+  private async openUnnamed(caller: Caller, request: CreateGroupRequest): Promise<Conversation> {
+    const { context, accesses, members } = this.parts;
+    await callerProfile(context.store, caller.accountId);
+    const others = await members.findAccounts(caller, request.usernames);
+    if (others.length === 0) throw new ChatError('USERNAMES_MISSING');
+    const accountIds = [caller.accountId, ...others];
+    // `findAccounts` keeps the order of the names.
+    const usernames = [
+      ...new Set([await this.parts.usernames.of(caller.accountId), ...request.usernames.map(foldUsername)]),
+    ];
+    const titled = { ...request, title: request.title || titleOfPeople(usernames) };
+    for (let i = 0; i < attempts; i += 1) {
+      const { id, exists } = await findUnnamedGroup(context.store, accesses, caller.accountId, {
+        accountIds,
+        usernames,
+      });
+      if (exists) return this.show(caller, id);
+      if (!(await this.tryToCreate(caller, id, titled, others))) continue;
+      // If somebody else was faster, the next attempt checks the members of that group.
+      const own = await afterCommit(async () =>
+        readRecord(context.store, keys.member(id, usernames[0] ?? ''), records.member),
+      );
+      if (own?.record.number === 1) return this.show(caller, id);
+    }
+    throw new ChatError('CONTENDED');
   }
 
   /** Returns false if the id was abandoned because the creation took too long. */

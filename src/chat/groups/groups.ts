@@ -24,6 +24,8 @@ type Requested = { readonly [K in keyof GroupSettings]?: GroupSettings[K] | unde
  * 'sinceJoining' for others, texts ''.
  */
 export type CreateGroupRequest = Requested & {
+  /** Returns the unnamed group of exactly these people, if there is one. */
+  readonly unnamed?: boolean;
   readonly title: string;
   /** The members to add beside the caller. */
   readonly usernames: readonly string[];

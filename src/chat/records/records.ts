@@ -16,6 +16,7 @@ import { botRecords } from './bot-records.js';
 import { changeRecords } from './change-records.js';
 import { factorRecords } from './factor-records.js';
 import { fileRecords } from './file-records.js';
+import { folderRecords } from './folder-records.js';
 import { groupRecords } from './group-records.js';
 import { importRecords } from './import-records.js';
 import { mailRecords } from './mail-records.js';
@@ -256,6 +257,7 @@ export const records = {
   ...botRecords,
   ...scheduledRecords,
   ...stickerRecords,
+  ...folderRecords,
   account: defineRecord<AccountRecord>(
     'account',
     3,

@@ -222,6 +222,8 @@ export function eventJson(event: ChatEvent) {
       return { event: 'drafts_changed' };
     case 'savedChanged':
       return { event: 'saved_changed' };
+    case 'foldersChanged':
+      return { event: 'folders_changed' };
     case 'stickersChanged':
       return { event: 'stickers_changed' };
     case 'scheduledChanged':

@@ -288,6 +288,7 @@ export function decodeEvent({ event }: api.SubscribeResponse): ChatEvent | undef
       if (security) return { type: 'securityChanged' };
       if (scheduled) return { type: 'scheduledChanged' };
       if (event.value.stickers) return { type: 'stickersChanged' };
+      if (event.value.folders) return { type: 'foldersChanged' };
       return drafts ? { type: 'draftsChanged' } : saved ? { type: 'savedChanged' } : undefined;
     }
     case 'resync': {

@@ -43,12 +43,19 @@ export class GroupClient {
       readonly title: string;
       /** The other members; at most 100. */
       readonly usernames?: readonly string[];
+      /** The user has chosen no name: returns the unnamed group of exactly these people, if there is one. */
+      readonly unnamed?: boolean;
       readonly clientGroupId?: string;
     },
     options: RequestOptions = {},
   ): Promise<Conversation> {
     const { usernames = [], clientGroupId = this.#calls.parts.random.id(), ...settings } = request;
-    const query = { ...encodeSettings(settings), usernames: [...usernames], clientGroupId };
+    const query = {
+      ...encodeSettings(settings),
+      usernames: [...usernames],
+      clientGroupId,
+      ...(request.unnamed && { unnamed: true }),
+    };
     const rules = { ...options, deadline: longDeadline };
     const reply = await this.#calls.repeat(
       ({ conversations }, call) => conversations.createGroup(query, call),

@@ -167,6 +167,8 @@ function encodeBody(body: EventBody) {
       return { case: 'personal', value: { drafts: true } };
     case 'savedChanged':
       return { case: 'personal', value: { saved: true } };
+    case 'foldersChanged':
+      return { case: 'personal', value: { folders: true } };
     case 'stickersChanged':
       return { case: 'personal', value: { stickers: true } };
     case 'scheduledChanged':

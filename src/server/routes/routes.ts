@@ -10,6 +10,7 @@ import { getStatus } from './cluster/get-status.js';
 import { clusterRoutes } from './cluster/routes.js';
 import { conversationRoutes } from './conversation/routes.js';
 import { fileRoutes } from './file/routes.js';
+import { folderRoutes } from './folder/routes.js';
 import { importRoutes } from './import/routes.js';
 import { mailRoutes } from './mail/routes.js';
 import { messageRoutes } from './message/routes.js';
@@ -48,6 +49,7 @@ export const routes: readonly Route[] = [
   ...quietRoutes,
   ...scheduledRoutes,
   ...stickerRoutes,
+  ...folderRoutes,
   ...securityRoutes,
   ...sessionRoutes,
   ...signInRoutes,

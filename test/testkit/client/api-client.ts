@@ -6,6 +6,7 @@ import { CallService } from '../../../src/api/holdfast/v1/call_pb.js';
 import { ClusterService } from '../../../src/api/holdfast/v1/cluster_pb.js';
 import { ConversationService } from '../../../src/api/holdfast/v1/conversation_pb.js';
 import { FileService } from '../../../src/api/holdfast/v1/file_pb.js';
+import { FolderService } from '../../../src/api/holdfast/v1/folder_pb.js';
 import { MessageService } from '../../../src/api/holdfast/v1/message_pb.js';
 import { PeopleService } from '../../../src/api/holdfast/v1/people_pb.js';
 import { PushService } from '../../../src/api/holdfast/v1/push_pb.js';
@@ -36,6 +37,7 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     push: createClient(PushService, transport),
     quiet: createClient(QuietService, transport),
     stickers: createClient(StickerService, transport),
+    folders: createClient(FolderService, transport),
     scheduled: createClient(ScheduledService, transport),
     calls: createClient(CallService, transport),
     security: createClient(SecurityService, transport),

@@ -34,6 +34,7 @@ export function NewGroupPage({ username }: { readonly username: string | undefin
     await run(async () => {
       const { id } = await session.client.groups.create({
         title: shownTitle,
+        unnamed: title.trim() === '',
         usernames: chosen,
         clientGroupId,
         join,

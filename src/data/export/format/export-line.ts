@@ -9,6 +9,7 @@ import { botField } from './bot-field.js';
 import { changeLines, messageExtras } from './change-line.js';
 import { factorsField } from './factors-field.js';
 import { fileLines } from './file-line.js';
+import { foldersField } from './folders-field.js';
 import { groupLines } from './group-line.js';
 import { importedPersonLine } from './imported-person-line.js';
 import {
@@ -117,6 +118,7 @@ export const exportLine = z.discriminatedUnion('type', [
     bot: botField.optional(),
     /** Since version 6. */
     suspension: suspensionField.optional(),
+    folders: foldersField.optional(),
     /** Since version 3: who the person is at providers of sign-ins. */
     sign_ins: z
       .array(z.strictObject({ provider: text, issuer: text, subject: text, label: text, create_time: time }))
@@ -231,6 +233,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
+  if (line.type === 'account' && line.folders) return 6;
   if (line.type === 'account' && line.suspension) return 6;
   if (line.type === 'group' && (line.preview ?? line.read_only)) return 6;
   if ('unread_from' in line && line.unread_from !== undefined) return 6;

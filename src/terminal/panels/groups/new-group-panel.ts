@@ -32,7 +32,8 @@ export class NewGroupPanel extends FormPanel {
       submit: async ([title = '', others = '', name = '']) => {
         const handle = name.trim().replace(/^#/, '');
         const usernames = namesIn(others);
-        const request = { title: title.trim(), handle, usernames, clientGroupId };
+        const unnamed = title.trim() === '' && usernames.length > 0;
+        const request = { title: title.trim(), unnamed, handle, usernames, clientGroupId };
         const created = await client.groups.create(request).catch(async (error: unknown) => {
           const field = fieldOf(error);
           const explained = await withSimilarNames(client, error, others.trim());

@@ -8,6 +8,7 @@ import type { GroupList } from './admin/group-list.js';
 import type { LastBackup } from './admin/last-backup.js';
 import type { PasswordResets } from './admin/password-resets.js';
 import type { ServiceInvitations } from './admin/service-invitations.js';
+import type { SetupStore } from './admin/setup-store.js';
 import type { SecondFactors } from './auth/second-factor/second-factors.js';
 import type { Sessions } from './auth/sessions/sessions.js';
 import type { Blocks } from './blocking/blocks.js';
@@ -57,6 +58,7 @@ import type { JoinAuditLog } from './admin/join-audit-log.js';
  */
 export interface Chat {
   readonly accounts: Accounts;
+  readonly setup: Pick<SetupStore, 'info' | 'get' | 'update'>;
   readonly accountFiles: AccountFiles;
   readonly profiles: Profiles;
   readonly administration: Administration;

@@ -190,7 +190,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const moderation = createModeration(core);
   const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
   const sso = createSingleSignOn({ ...core, decisions, passwordRule }, signIn, options.directory);
-  const { accounts, taskSteps } = createAccounts({ ...core, ...admin, passwordRule });
+  const { accounts, taskSteps } = createAccounts({ ...core, ...admin, decisions, passwordRule });
 
   return {
     ...admin,

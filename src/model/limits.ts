@@ -41,3 +41,8 @@ export const maxOwnHours = 200;
 export const maxQuietDuration = 366 * 24 * 3_600_000;
 /** Of a group. */
 export const maxMembers = 50_000;
+
+/** Characters in the name of a service. */
+export const maxServiceName = 100;
+/** Default groups of a service, and groups in one invitation to it. */
+export const maxSelectedGroups = 20;

@@ -94,6 +94,8 @@ export type ServiceInvitation = {
   readonly uses: number;
   /** Role of the accounts that are created with it. */
   readonly role: ServiceRole;
+  /** Groups that these accounts join, beside the default groups. Missing: none. */
+  readonly groupIds?: readonly string[];
 };
 
 /** An entry of the audit log. */

@@ -285,6 +285,8 @@ it('every command prints one object a line with --json, and nothing else', async
   await run('erase', [conversationId, '1'], ['conversation_id', 'erased']);
   await run('reset', ['eve'], ['username', 'link', 'expire_time']);
   await run('registration', ['invited'], ['registration', 'max_days', 'max_uses', 'log_days']);
+  await run('service', ['--name', 'Acme'], ['name', 'default_layout']);
+  await run('default-groups', ['--none'], ['default_groups']);
   await run('second-factor', [], ['registration', 'second_factor']);
   const entry = ['id', 'creator', 'create_time', 'expire_time', 'max_uses', 'uses', 'role'];
   await run('invite', [], [...entry, 'link']);

@@ -236,6 +236,8 @@ const rules: Record<string, Rule> = {
   'holdfast.v1.AdminService.GetLastBackup': { may: staff },
   'holdfast.v1.AdminService.NoteBackup': { may: staff },
   'holdfast.v1.AdminService.CreateResetLink': { may: staff, request: () => ({ username: 'sub' }) },
+  'holdfast.v1.AdminService.GetServiceSetup': { may: staff },
+  'holdfast.v1.AdminService.UpdateServiceSetup': { may: staff, request: () => ({ name: 'Acme' }) },
   'holdfast.v1.AdminService.GetServiceSettings': { may: staff },
   'holdfast.v1.AdminService.UpdateServiceSettings': {
     may: staff,

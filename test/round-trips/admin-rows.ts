@@ -63,6 +63,8 @@ export const adminRows: readonly Row[] = [
   ),
   writes('createResetLink', [2, 2], ben),
   writes('resetSecondFactor', [4, 4], ben),
+  reads('getServiceSetup'),
+  writes('updateServiceSetup', [2, 2], () => ({ name: 'Acme' })),
   reads('getServiceSettings'),
   writes('updateServiceSettings', [2, 2], () => ({ settings: { logDays: 100 } })),
   writes('createServiceInvitation', [2, 2]),

@@ -1,5 +1,7 @@
 import { isBot } from '../../model/bots.js';
 import type { Entry } from '../../storage/kv/store.js';
+import type { AccountDecisions } from '../admin/account-decisions.js';
+import { noOrder } from '../admin/account-orders.js';
 import type { AdminStore } from '../admin/admin-store.js';
 import { requireOpen } from '../admin/service-invitations.js';
 import type { ServiceInvitations } from '../admin/service-invitations.js';
@@ -39,6 +41,7 @@ export class AccountStore implements Accounts {
     private readonly staff: Pick<AdminStore, 'resign'>,
     private readonly invitations: Pick<ServiceInvitations, 'join' | 'look'>,
     private readonly passwordRule: Pick<PasswordRule, 'require' | 'requireForNew'>,
+    private readonly decisions: Pick<AccountDecisions, 'place'>,
   ) {}
 
   async create(request: Parameters<Accounts['create']>[0]): Promise<Account> {
@@ -53,13 +56,16 @@ export class AccountStore implements Accounts {
       return this.invitations.join(invitation, { username, password, address });
     }
     // Check before the expensive hash. The commit below decides.
-    const [accounts, settings] = (await store.read([{ key }, { key: serviceKeys.settings() }])).results;
+    const reads = [{ key }, { key: serviceKeys.settings() }, { key: serviceKeys.setup() }];
+    const [accounts, settings, setup] = (await store.read(reads)).results;
     requireOpen(settings?.[0]);
     if (accounts?.[0]) throw new ChatError('USERNAME_TAKEN');
     // Check the password after the name: people can see for themselves that a password is short, but not that
     // a name is taken.
     validateNewPassword(password);
     const passwordHash = await hasher.hash(password);
+    if (setup?.[0] && records.setup.decode(setup[0].value).defaultGroups.length > 0)
+      return this.createByOrder(username, passwordHash);
     const imported = await requireWhole(store);
     const account = {
       id: newAccountId(random),
@@ -105,6 +111,25 @@ export class AccountStore implements Accounts {
       throw new ChatError('OUTCOME_UNKNOWN', { cause });
     }
     throw unfinished();
+  }
+
+  /** A stored order ensures that the account joins its groups even if this node crashes. */
+  private async createByOrder(username: string, passwordHash: string): Promise<Account> {
+    const id = newAccountId(this.context.random);
+    const createTime = this.context.now();
+    await this.decisions.place(username, { adds: true }, (_, account) => {
+      if (account) throw new ChatError('USERNAME_TAKEN');
+      return {
+        ...noOrder,
+        kind: 'create',
+        accountId: id,
+        username,
+        createTime,
+        passwordHash,
+        role: 'member',
+      };
+    });
+    return { id, username, createTime };
   }
 
   async get(username: string): Promise<Account> {

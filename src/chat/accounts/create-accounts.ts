@@ -1,3 +1,4 @@
+import type { AccountDecisions } from '../admin/account-decisions.js';
 import type { AdminStore } from '../admin/admin-store.js';
 import type { ServiceInvitations } from '../admin/service-invitations.js';
 import type { LoginGuard } from '../auth/passwords/login-guard.js';
@@ -16,6 +17,7 @@ import { TaskSteps } from './task-steps.js';
 type AccountsDependencies = {
   readonly context: ChatContext;
   readonly administration: AdminStore;
+  readonly decisions: AccountDecisions;
   readonly groupDeletion: GroupDeletion;
   readonly guard: LoginGuard;
   readonly invitations: ServiceInvitations;
@@ -33,7 +35,7 @@ export type AccountsModule = {
 };
 
 export function createAccounts(dependencies: AccountsDependencies): AccountsModule {
-  const { context, administration, groupDeletion, guard, invitations } = dependencies;
+  const { context, administration, decisions, groupDeletion, guard, invitations } = dependencies;
   const { members, passwordRule, scans, sent, sessions, tasks } = dependencies;
   const taskSteps = new TaskSteps(context, sessions, members, groupDeletion, sent);
   const accounts = new AccountStore(
@@ -46,6 +48,7 @@ export function createAccounts(dependencies: AccountsDependencies): AccountsModu
     administration,
     invitations,
     passwordRule,
+    decisions,
   );
   return { accounts, taskSteps };
 }

@@ -1,3 +1,4 @@
+import { isBot } from '../../model/bots.js';
 import type { Key } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
@@ -8,8 +9,16 @@ import type { OrderRecord } from '../records/service-records.js';
 import type { ServiceCommitBuilder, ServiceStore } from '../service/service-store.js';
 import type { Actor } from '../service/staff.js';
 import { keys } from '../store-keys/keys.js';
+import { serviceKeys } from '../store-keys/service-keys.js';
 import { orderFor, orderKey } from './account-orders.js';
 import type { AccountOrders } from './account-orders.js';
+
+type PlaceOptions = {
+  readonly reads?: readonly Key[];
+  readonly adds?: boolean;
+  /** Whether a person begins to use the account, which then joins the default groups. Default: see `isArrival`. */
+  readonly arrives?: boolean;
+};
 
 /**
  * Records decisions of administrators about accounts, and has them carried out. Each username has at most one
@@ -47,7 +56,7 @@ export class AccountDecisions {
    */
   async place(
     username: string,
-    { reads = [], adds = false }: { readonly reads?: readonly Key[]; readonly adds?: boolean },
+    { reads = [], adds = false, arrives }: PlaceOptions,
     apply: (draft: ServiceCommitBuilder, account: AccountRecord | undefined) => OrderRecord | undefined,
   ): Promise<void> {
     if (adds) validateUsername(username);
@@ -56,11 +65,14 @@ export class AccountDecisions {
     const [key, accountKey] = [orderKey(username), keys.account(folded)];
     for (let placed = false; !placed;) {
       placed = await this.service.change({
-        reads: [key, accountKey, ...reads],
+        reads: [key, accountKey, serviceKeys.setup(), ...reads],
         adds,
         apply: (draft) => {
           if (draft.read(key, serviceRecords.order)) return false;
-          const order = apply(draft, draft.read(accountKey, records.account));
+          const account = draft.read(accountKey, records.account);
+          let order = apply(draft, account);
+          if (order && (arrives ?? isArrival(order, account)))
+            order = withDefaultGroups(draft, order, account);
           if (order) draft.put(key, serviceRecords.order.encode(order));
           return true;
         },
@@ -68,4 +80,23 @@ export class AccountDecisions {
       await this.orders.finish(folded, { isOwn: placed });
     }
   }
+}
+
+/** A new account, the first password of one that was prepared or imported, or a guest who becomes a member. */
+function isArrival({ kind, passwordHash, role }: OrderRecord, account: AccountRecord | undefined): boolean {
+  if (kind !== 'change') return kind === 'create';
+  return (
+    (account?.passwordHash === '' && passwordHash !== '') || (account?.role === 'guest' && role === 'member')
+  );
+}
+
+function withDefaultGroups(
+  draft: ServiceCommitBuilder,
+  order: OrderRecord,
+  account: AccountRecord | undefined,
+): OrderRecord {
+  const defaults = draft.read(serviceKeys.setup(), serviceRecords.setup)?.defaultGroups ?? [];
+  if (defaults.length === 0 || (order.role || account?.role) === 'guest' || isBot(order.username))
+    return order;
+  return { ...order, groups: [...defaults, ...(order.groups ?? [])] };
 }

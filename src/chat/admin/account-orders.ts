@@ -2,6 +2,7 @@ import type { Write } from '../../storage/kv/store.js';
 import type { SessionStore } from '../auth/sessions/session-store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
+import type { GroupAdmissions } from '../groups/group-admissions.js';
 import type { GroupOwners } from '../groups/group-owners.js';
 import { encodeAccount } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
@@ -51,6 +52,7 @@ export class AccountOrders {
     private readonly sessions: SessionStore,
     private readonly tasks: UnfinishedTasks,
     private readonly owners: GroupOwners,
+    private readonly admissions: Pick<GroupAdmissions, 'join'>,
     options: WorkReconcilerOptions,
   ) {
     const kind = {
@@ -83,7 +85,7 @@ export class AccountOrders {
       const order = await readRecord(this.context.store, serviceKeys.order(folded), serviceRecords.order);
       // Another node may have just carried out the order and ended sessions. Forget them here too.
       if (!order) this.sessions.forget();
-      else done = await this.run(folded, order);
+      else done = await this.run(folded, order, isOwn);
     } catch (cause) {
       this.left.resumeSoon(folded);
       throw new ChatError('OUTCOME_UNKNOWN', { cause });
@@ -92,13 +94,21 @@ export class AccountOrders {
   }
 
   /** Returns false if an account could not be created because its name was taken. */
-  private async run(folded: string, order: Order): Promise<boolean> {
-    const { kind, accountId, keepName, erase } = order.record;
+  private async run(folded: string, order: Order, isOwn: boolean): Promise<boolean> {
+    const { kind, accountId, keepName, erase, groups = [] } = order.record;
     let done = true;
     if (kind === 'create') done = await this.create(folded, order);
     else if (kind === 'change') await this.change(folded, order);
     else if (kind === 'delete') await this.tasks.delete(accountId, folded, { keepName, erase });
     else await this.release(folded, order);
+    try {
+      if (done) await this.admissions.join(accountId, groups);
+    } catch (error) {
+      if (!isOwn) throw error;
+      // The account works without its groups. The order stays until the account has joined them.
+      this.left.resumeSoon(folded);
+      return true;
+    }
     if (done) await this.remove(folded, order);
     else await this.takeBack(folded, order);
     return done;

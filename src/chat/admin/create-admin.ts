@@ -1,5 +1,6 @@
 import type { SessionStore } from '../auth/sessions/session-store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import type { GroupAdmissions } from '../groups/group-admissions.js';
 import type { GroupOwners } from '../groups/group-owners.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import type { ProfileStore } from '../people/profile-store.js';
@@ -16,10 +17,12 @@ import { GroupList } from './group-list.js';
 import { LastBackup } from './last-backup.js';
 import { PasswordResets } from './password-resets.js';
 import { ServiceInvitations } from './service-invitations.js';
+import { SetupStore } from './setup-store.js';
 import { JoinAuditLog } from './join-audit-log.js';
 
 type AdminDependencies = GroupAdministrationDependencies & {
   readonly context: ChatContext;
+  readonly admissions: GroupAdmissions;
   readonly owners: GroupOwners;
   readonly profiles: ProfileStore;
   readonly scans: ScanLimiter;
@@ -35,6 +38,7 @@ export type AdminModule = {
   readonly decisions: AccountDecisions;
   readonly administration: AdminStore;
   readonly invitations: ServiceInvitations;
+  readonly setup: SetupStore;
   readonly resets: PasswordResets;
   readonly auditLog: AuditLog;
   readonly joinAuditLog: JoinAuditLog;
@@ -45,13 +49,15 @@ export type AdminModule = {
 
 export function createAdmin(dependencies: AdminDependencies): AdminModule {
   const { context, owners, profiles, scans, service, sessions, tasks, timing, isMyTurn } = dependencies;
-  const orders = new AccountOrders(context, service, sessions, tasks, owners, timing);
+  const { admissions } = dependencies;
+  const orders = new AccountOrders(context, service, sessions, tasks, owners, admissions, timing);
   const decisions = new AccountDecisions(service, orders);
   return {
     orders,
     decisions,
     administration: new AdminStore(context, service, decisions, profiles),
-    invitations: new ServiceInvitations(context, service, decisions),
+    invitations: new ServiceInvitations(context, service, decisions, admissions),
+    setup: new SetupStore(context, service, admissions),
     resets: new PasswordResets(context, decisions),
     auditLog: new AuditLog(context, isMyTurn),
     joinAuditLog: new JoinAuditLog(service),

@@ -6,6 +6,7 @@ import { confirmedTime } from '../context/confirmed-time.js';
 import { newAccountId } from '../context/ids.js';
 import type { Account, Caller, ServiceInvitation, ServiceRole, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import type { GroupAdmissions } from '../groups/group-admissions.js';
 import { callerProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
 import { serviceRecords } from '../records/service-records.js';
@@ -35,6 +36,8 @@ export type InvitationRequest = {
   readonly expireTime: Time | undefined;
   /** Role of the accounts that are created with the invitation. Default: member. */
   readonly role: ServiceRole | undefined;
+  /** Groups that the accounts join: ids, or handles with '#'. */
+  readonly groups?: readonly string[];
 };
 
 /**
@@ -46,11 +49,12 @@ export class ServiceInvitations {
     private readonly context: ChatContext,
     private readonly service: ServiceStore,
     private readonly decisions: AccountDecisions,
+    private readonly admissions: Pick<GroupAdmissions, 'select'>,
   ) {}
 
   /**
    * Reduces the request to the limits in the service's settings. Throws ADMINISTRATORS_ONLY,
-   * SERVICE_OWNERS_ONLY, INVITATION_TIME_INVALID or SERVICE_INVITATIONS_TOO_MANY.
+   * SERVICE_OWNERS_ONLY, INVITATION_TIME_INVALID, SERVICE_INVITATIONS_TOO_MANY or an error about a group.
    */
   async create(
     actor: Actor,
@@ -59,6 +63,9 @@ export class ServiceInvitations {
     const { random, now } = this.context;
     const { maxUses = 1, expireTime = now() + usualDays * day, role = 'member' } = request;
     if (expireTime <= now()) throw new ChatError('INVITATION_TIME_INVALID');
+    const groups = request.groups?.length
+      ? await this.admissions.select(actor, request.groups, { forGuests: role === 'guest' })
+      : undefined;
     const { code, id } = newSecretCode(random);
     const key = serviceKeys.invitation(id);
     const settingsKey = serviceKeys.settings();
@@ -82,6 +89,7 @@ export class ServiceInvitations {
           uses: 0,
           role,
           first: false,
+          groups,
         };
         draft.log(actor, {
           action: 'invitation.create',
@@ -180,6 +188,7 @@ export class ServiceInvitations {
         createTime,
         passwordHash,
         invitation: id,
+        groups: invitation.groups,
       };
       return { ...noOrder, ...order, role: role === 'guest' ? 'guest' : 'member' };
     });
@@ -239,7 +248,7 @@ export class ServiceInvitations {
       });
       if (role === 'owner' || role === 'administrator')
         draft.setStaff(draft.staff.with(accountId, username, role));
-      return orderFor(account, { role: 'member' });
+      return orderFor(account, { role: 'member', groups: invitation.groups });
     });
     return given;
   }
@@ -282,9 +291,18 @@ function works({ expireTime, maxUses, uses }: ServiceInvitationRecord, now: Time
 
 function view(
   id: string,
-  { creator, createTime, expireTime, maxUses, uses, role }: ServiceInvitationRecord,
+  { creator, createTime, expireTime, maxUses, uses, role, groups }: ServiceInvitationRecord,
 ): ServiceInvitation {
-  return { id, creator, createTime, expireTime, maxUses, uses, role };
+  return {
+    id,
+    creator,
+    createTime,
+    expireTime,
+    maxUses,
+    uses,
+    role,
+    ...(groups && { groupIds: groups.map(({ groupId }) => groupId) }),
+  };
 }
 
 /** The short form of an invitation's id for lists and the log. */

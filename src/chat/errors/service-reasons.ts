@@ -42,6 +42,11 @@ export const serviceReasons = {
     'INVALID_ARGUMENT',
     'Invitations can be valid for 1 to 30 days, and the audit log can be kept for 1 to 3,650 days: give a number in this range.',
   ],
+  SERVICE_NAME_INVALID: [
+    'INVALID_ARGUMENT',
+    'The name of a service is one line of at most 100 characters: choose another one.',
+  ],
+  SELECTED_GROUPS_TOO_MANY: ['INVALID_ARGUMENT', 'At most 20 groups can be selected: remove some.'],
   RESET_ENDED: [
     'NOT_FOUND',
     'This link does not work: it was used or replaced, or it has expired. Ask an administrator for a new one.',

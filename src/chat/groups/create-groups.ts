@@ -9,6 +9,7 @@ import type { Usernames } from '../people/usernames.js';
 import type { UnfinishedTasks } from '../tasks/unfinished-tasks.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { ExternalMembers } from './external-members.js';
+import { GroupAdmissions } from './group-admissions.js';
 import { GroupDeletion } from './group-deletion.js';
 import { GroupInvitations } from './group-invitations.js';
 import { GroupMembers } from './group-members.js';
@@ -35,6 +36,7 @@ export type GroupsModule = {
   readonly groups: Groups;
   readonly members: GroupMembers;
   readonly externalMembers: ExternalMembers;
+  readonly admissions: GroupAdmissions;
   readonly owners: GroupOwners;
   readonly groupDeletion: GroupDeletion;
 };
@@ -63,6 +65,7 @@ export function createGroups(dependencies: GroupsDependencies): GroupsModule {
     groups,
     members,
     externalMembers: new ExternalMembers(context, writers, members),
+    admissions: new GroupAdmissions(context, writers, handles, members),
     owners: new GroupOwners(context, writers),
     groupDeletion: deletion,
   };

@@ -131,7 +131,7 @@ export class ImportedPeople {
     const accountId = newAccountId(this.context.random);
     const role = guest ? 'guest' : 'member';
     try {
-      await this.decisions.place(username, { reads: [key], adds: true }, (draft, account) => {
+      await this.decisions.place(username, { reads: [key], adds: true, arrives: false }, (draft, account) => {
         draft.staff.requireOwner(actor);
         if (account || draft.read(key, importedPerson)?.accountId !== row?.accountId) return undefined;
         draft.put(key, importedPerson.encode({ accountId, mark, complete: false }));

@@ -1,3 +1,4 @@
+import type { Layout } from '../../model/layout.js';
 import type { ServiceRole, ServiceSettings, Suspension, Time } from '../context/types.js';
 import { defineRecord, kinds } from './record.js';
 
@@ -11,6 +12,26 @@ export type StaffRecord = {
   readonly accountIds: readonly string[];
   readonly usernames: readonly string[];
   readonly roles: readonly ('owner' | 'administrator')[];
+};
+
+/** The permission to put new accounts into a group. */
+export type Admission = {
+  readonly groupId: string;
+  /** The permission lasts while this account may add people to the group. '': while the group is open. */
+  readonly sponsorId: string;
+};
+
+function isAdmission(value: unknown): value is Admission {
+  if (typeof value !== 'object' || value === null) return false;
+  return 'groupId' in value && text(value.groupId) && 'sponsorId' in value && text(value.sponsorId);
+}
+
+/** Since schema 6. */
+export type SetupRecord = {
+  /** '': none. */
+  readonly name: string;
+  readonly defaultLayout: Layout;
+  readonly defaultGroups: readonly Admission[];
 };
 
 /**
@@ -38,6 +59,8 @@ export type OrderRecord = {
   readonly invitation: string;
   /** Removes the account's second factors. */
   readonly resetFactors: boolean;
+  /** Groups that the account joins. Since schema 6. */
+  readonly groups?: readonly Admission[] | undefined;
 };
 
 /** An invitation to the service. The key has the hash of its code. */
@@ -50,6 +73,8 @@ export type ServiceInvitationRecord = {
   readonly role: ServiceRole;
   /** Works only while the service has no owner. */
   readonly first: boolean;
+  /** Since schema 6. */
+  readonly groups?: readonly Admission[] | undefined;
 };
 
 /** The last known backup. */
@@ -147,7 +172,7 @@ export const serviceRecords = {
   }),
   order: defineRecord<OrderRecord>(
     'order',
-    2,
+    3,
     {
       kind: oneOf('create', 'change', 'delete', 'release'),
       accountId: text,
@@ -162,8 +187,9 @@ export const serviceRecords = {
       erase: flag,
       invitation: text,
       resetFactors: flag,
+      groups: listOf(isAdmission),
     },
-    { resetFactors: { since: 2, before: false } },
+    { resetFactors: { since: 2, before: false }, groups: { since: 3, before: undefined } },
   ),
   backup: defineRecord<BackupRecord>('last backup', 1, { time: number }),
   holds: defineRecord<HoldsRecord>('legal holds', 1, {
@@ -185,14 +211,25 @@ export const serviceRecords = {
     },
     { secondFactor: { since: 2, before: 'optional' }, secondFactorTime: { since: 2, before: 0 } },
   ),
-  serviceInvitation: defineRecord<ServiceInvitationRecord>('invitation to the service', 1, {
-    creator: text,
-    createTime: number,
-    expireTime: number,
-    maxUses: number,
-    uses: number,
-    role: oneOf('owner', 'administrator', 'member', 'guest'),
-    first: flag,
+  serviceInvitation: defineRecord<ServiceInvitationRecord>(
+    'invitation to the service',
+    2,
+    {
+      creator: text,
+      createTime: number,
+      expireTime: number,
+      maxUses: number,
+      uses: number,
+      role: oneOf('owner', 'administrator', 'member', 'guest'),
+      first: flag,
+      groups: listOf(isAdmission),
+    },
+    { groups: { since: 2, before: undefined } },
+  ),
+  setup: defineRecord<SetupRecord>('setup of the service', 1, {
+    name: text,
+    defaultLayout: oneOf('bubbles', 'team'),
+    defaultGroups: listOf(isAdmission),
   }),
   reset: defineRecord<ResetRecord>('reset of a password', 1, {
     secret: text,

@@ -30,6 +30,7 @@ export const firstSchemaWith = {
   sideRows: 6,
   acme: 6,
   fileKinds: 6,
+  serviceSetup: 6,
   folders: 6,
   groupPreviews: 6,
   archivedGroups: 6,

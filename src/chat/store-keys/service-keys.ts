@@ -18,6 +18,7 @@ export const serviceKeys = {
   /** Time of the last backup. */
   backup: (): Key => encodeKey(['s', 'service', 'b']),
   settings: (): Key => encodeKey(['s', 'service', 'p']),
+  setup: (): Key => encodeKey(['s', 'service', 'ps']),
   invitation: (id: string): Key => encodeKey(['s', 'service', 'v', id]),
   invitations: (): KeyRange => rangeOf(['s', 'service', 'v']),
   reset: (accountId: string): Key => encodeKey(['s', 'service', 'w', accountId]),

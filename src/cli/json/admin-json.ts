@@ -42,9 +42,9 @@ export function serviceSettingsJson(settings: ServiceSettings) {
 }
 
 export function serviceInvitationJson(invitation: ServiceInvitation) {
-  const { id, creator, createTime, expireTime, maxUses, uses, role } = invitation;
+  const { id, creator, createTime, expireTime, maxUses, uses, role, groupIds } = invitation;
   const times = { create_time: iso(createTime), expire_time: iso(expireTime) };
-  return { id, creator, ...times, max_uses: maxUses, uses, role };
+  return { id, creator, ...times, max_uses: maxUses, uses, role, ...(groupIds && { group_ids: groupIds }) };
 }
 
 export function serviceReportJson(report: ServiceReport) {

@@ -5,6 +5,8 @@ import { Registration } from '../../api/holdfast/v1/account_pb.js';
 import { AdminService, SecondFactorRule, ServiceRole as ApiRole } from '../../api/holdfast/v1/admin_pb.js';
 import type * as api from '../../api/holdfast/v1/admin_pb.js';
 import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
+import type { ServiceSetup, SetupChange } from '../../model/service-setup.js';
+import { layouts } from '../../wire/layout-names.js';
 import {
   accountStates,
   auditActors,
@@ -37,6 +39,7 @@ import type {
   Time,
 } from '../types.js';
 import { partsOf } from './account-file.js';
+import { decodeServiceInfo } from './service-info.js';
 
 type Admin = Client<typeof AdminService>;
 type AdminCall<T> = (admin: Admin, options: RpcOptions) => Promise<T>;
@@ -304,18 +307,42 @@ export class AdminClient {
       readonly maxUses?: number | undefined;
       readonly expireTime?: Time | undefined;
       readonly role?: ServiceRole | undefined;
+      /** Groups that the new accounts join: ids, or handles with '#'. */
+      readonly groups?: readonly string[] | undefined;
     } = {},
     options: RequestOptions = {},
   ): Promise<ServiceInvitation & { readonly link: string }> {
-    const { maxUses = 0, expireTime, role } = request;
+    const { maxUses = 0, expireTime, role, groups = [] } = request;
     const query = {
+      groups: [...groups],
       maxUses,
       role: role ? serviceRoles.valueOf(role) : ApiRole.UNSPECIFIED,
       ...(expireTime !== undefined && { expireTime: timestampFromMs(expireTime) }),
     };
-    const reply = await this.repeat((admin, call) => admin.createServiceInvitation(query, call), options);
+    const reply = await this.repeat(async (admin, call) => {
+      // A server that would ignore the groups does not know this method.
+      if (groups.length > 0) await admin.getServiceSetup({}, call);
+      return admin.createServiceInvitation(query, call);
+    }, options);
     if (!reply.invitation) throw new Error('the server returned no invitation');
     return { ...decodeInvitation(reply.invitation), link: reply.link };
+  }
+
+  /** The service's name, default layout and default groups. */
+  async setup(options: RequestOptions = {}): Promise<ServiceSetup> {
+    return decodeSetup(await this.repeat((admin, call) => admin.getServiceSetup({}, call), options));
+  }
+
+  async updateSetup(
+    { name, defaultLayout, defaultGroups }: SetupChange,
+    options: RequestOptions = {},
+  ): Promise<ServiceSetup> {
+    const query = {
+      ...(name !== undefined && { name }),
+      ...(defaultLayout && { defaultLayout: layouts.valueOf(defaultLayout) }),
+      ...(defaultGroups && { defaultGroups: { groups: [...defaultGroups] } }),
+    };
+    return decodeSetup(await this.repeat((admin, call) => admin.updateServiceSetup(query, call), options));
   }
 
   /** Lists invitations that still work, latest first. */
@@ -484,10 +511,22 @@ function decodeSettings({
   };
 }
 
+function decodeSetup({ setup }: api.GetServiceSetupResponse | api.UpdateServiceSetupResponse): ServiceSetup {
+  if (!setup) throw new Error('the server returned no setup');
+  const defaultGroups = setup.defaultGroups.map(({ id, title, handle, effective }) => ({
+    id,
+    title,
+    handle,
+    effective,
+  }));
+  return { ...decodeServiceInfo(setup.name, setup.defaultLayout), defaultGroups };
+}
+
 function decodeInvitation(invitation: api.ServiceInvitation): ServiceInvitation {
-  const { id, creator, createTime, expireTime, maxUses, uses, role } = invitation;
+  const { id, creator, createTime, expireTime, maxUses, uses, role, groupIds } = invitation;
+  const groups = groupIds.length > 0 && { groupIds };
   const times = { createTime: decodeTime(createTime), expireTime: decodeTime(expireTime) };
-  return { id, creator, ...times, maxUses, uses, role: serviceRoles.nameOf(role) ?? 'member' };
+  return { id, creator, ...times, ...groups, maxUses, uses, role: serviceRoles.nameOf(role) ?? 'member' };
 }
 
 function decodeGroup(group: api.ManagedGroup): ManagedGroup {

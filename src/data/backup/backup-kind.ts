@@ -101,6 +101,7 @@ const kinds: readonly BackupKind[] = [
   { name: 't', part: 'tasks', record: records.task },
   { name: 'sr', part: 'service', record: records.staff },
   { name: 'sp', part: 'service', record: records.settings },
+  { name: 'sps', part: 'service', record: records.setup },
   { name: 'sv', part: 'service', record: records.serviceInvitation },
   { name: 'sw', part: 'service', record: records.reset },
   { name: 'so', part: 'service', record: records.order },

@@ -95,7 +95,8 @@ export class IdempotentWriter {
       if (!there) missing.push(entry);
       else if (Buffer.compare(there.value, entry.value) !== 0) {
         // A new service has settings before it has data, so that nobody signs up. Those of the file replace them.
-        if (Buffer.compare(entry.key, serviceKeys.settings()) !== 0) throw conflict();
+        const settings = [serviceKeys.settings(), serviceKeys.setup()];
+        if (settings.every((key) => Buffer.compare(entry.key, key) !== 0)) throw conflict();
         await this.discard(there);
         missing.push(entry);
       }

@@ -6,6 +6,7 @@ import type {
   ServiceInvitationSchema,
   ServiceReportSchema,
   ServiceSettingsSchema,
+  ServiceSetupSchema,
 } from '../../api/holdfast/v1/admin_pb.js';
 import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
 import type {
@@ -15,6 +16,8 @@ import type {
   ServiceReport,
   ServiceSettings,
 } from '../../chat/context/types.js';
+import type { ServiceSetup } from '../../model/service-setup.js';
+import { layouts } from '../../wire/layout-names.js';
 import {
   accountStates,
   auditActors,
@@ -59,14 +62,21 @@ export function encodeServiceSettings(
   };
 }
 
+export function encodeServiceSetup(setup: ServiceSetup): MessageInitShape<typeof ServiceSetupSchema> {
+  const { name = '', defaultLayout, defaultGroups } = setup;
+  return { name, defaultLayout: layouts.valueOf(defaultLayout), defaultGroups: [...defaultGroups] };
+}
+
 export function encodeServiceInvitation({
   createTime,
   expireTime,
   role,
+  groupIds = [],
   ...invitation
 }: ServiceInvitation): MessageInitShape<typeof ServiceInvitationSchema> {
   return {
     ...invitation,
+    groupIds: [...groupIds],
     createTime: timestampFromMs(createTime),
     expireTime: timestampFromMs(expireTime),
     role: serviceRoles.valueOf(role),

@@ -10,6 +10,7 @@ import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { serviceRoles } from '../import/service-roles.js';
+import { groupReference } from './admin-setup.js';
 
 const day = 86_400_000;
 /** The clocks of this machine and of the server can differ. */
@@ -37,7 +38,12 @@ type SettingOptions = {
   readonly maxUses?: number;
   readonly logDays?: number;
 };
-type InviteOptions = { readonly uses?: number; readonly days?: number; readonly role?: ServiceRole };
+type InviteOptions = {
+  readonly uses?: number;
+  readonly days?: number;
+  readonly role?: ServiceRole;
+  readonly group?: readonly string[];
+};
 
 /** Adds the commands that decide who gets in to `admin`. */
 export function addAccessCommands(admin: Command): void {
@@ -106,16 +112,23 @@ export function addAccessCommands(admin: Command): void {
     'print a link with which somebody can create an account',
     'invite',
     'invite --uses 20 --days 2',
+    "invite --role guest --group '#project'",
   )
     .option('--uses <count>', 'how many people can use it; by default one', countFrom1)
     .option('--days <count>', 'how long it is valid; by default 7', countFrom1)
     .addOption(new Option('--role <role>', 'their role; by default member').choices(serviceRoles))
+    .option('--group <groups...>', "groups that they join: each a '#handle' or an id")
     .action(
-      administrate<InviteOptions>(async ({ admin: calls, session }, _, { uses, days, role }) => {
+      administrate<InviteOptions>(async ({ admin: calls, session }, _, { uses, days, role, group }) => {
         // Any response tells the service's time.
         if (days !== undefined) await calls.settings();
         const expireTime = days === undefined ? undefined : serverClock.time() + days * day - margin;
-        const invitation = await calls.createInvitation({ maxUses: uses, expireTime, role });
+        const invitation = await calls.createInvitation({
+          maxUses: uses,
+          expireTime,
+          role,
+          groups: group?.map(groupReference),
+        });
         const { link, maxUses } = invitation;
         session.output.print(printable(link), { ...serviceInvitationJson(invitation), link });
         const who = maxUses === 1 ? 'One person' : `${maxUses} people`;

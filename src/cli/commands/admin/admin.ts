@@ -21,6 +21,7 @@ import { addGroupsCommand } from './admin-groups.js';
 import { addMailCommand } from './admin-mail.js';
 import { addModerationCommands } from './admin-moderation.js';
 import { addServiceReportsCommands } from './admin-reports.js';
+import { addSetupCommands } from './admin-setup.js';
 import { noteBotsOf } from './leaver-bots.js';
 
 const whose = "the account's username";
@@ -171,6 +172,7 @@ export function addAdminCommand(program: Command): void {
   addModerationCommands(admin);
   addClockCommand(admin);
   addAccessCommands(admin);
+  addSetupCommands(admin);
   addAuditCommand(admin);
   addLastBackupCommand(admin);
   addMailCommand(admin);

@@ -240,6 +240,7 @@ export function versionOf(line: ExportLine): FormatVersion {
   if (('client_message_id' in line && 'content' in line) || 'option_ids' in line) return 6;
   if (line.type === 'stickers' || line.type === 'sticker' || (line.type === 'file' && line.kind)) return 6;
   if ('files' in line && line.files?.some(({ kind }) => kind)) return 6;
+  if (line.type === 'service' && line.setup) return 6;
   if (line.type === 'scheduled' && isExtendedId(line.id)) return 6;
   if (line.type === 'scheduled' || ('section' in line && line.section)) return 5;
   if (hasThreads(line)) return 4;

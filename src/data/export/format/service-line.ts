@@ -1,14 +1,16 @@
 import { z } from 'zod';
 import type { ServiceSettings } from '../../../chat/context/types.js';
+import { cleanLabel } from '../../../chat/people/profile-text.js';
 import { records } from '../../../chat/records/records.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { decodeSettings } from '../../../chat/service/service-settings.js';
 import { Staff } from '../../../chat/service/staff.js';
 import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
+import { maxSelectedGroups, maxServiceName } from '../../../model/limits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import { conversationId, count, id, time, username } from './line-fields.js';
+import { conversationId, count, groupId, id, time, username } from './line-fields.js';
 import { readServiceReports, serviceReportRows, serviceReports } from './service-reports-field.js';
 
 /**
@@ -26,6 +28,16 @@ export const serviceLine = z.strictObject({
   log_days: count.min(1).max(3_650),
   /** Who needs a second factor, since when. Missing if it is optional. */
   second_factor: z.strictObject({ for: z.enum(['administrators', 'everybody']), since: time }).optional(),
+  /** Since version 6. Missing if none of it was ever set. */
+  setup: z
+    .strictObject({
+      name: z.string().refine((name) => name === '' || cleanLabel(name, maxServiceName) === name),
+      default_layout: z.enum(['bubbles', 'team']),
+      default_groups: z
+        .array(z.strictObject({ id: groupId, sponsor_id: id.optional() }))
+        .max(maxSelectedGroups),
+    })
+    .optional(),
   /** Missing if no messages are reported. */
   reports: serviceReports.optional(),
   /** Accounts and groups under a legal hold, with the times when the holds began. Missing if there are none. */
@@ -41,11 +53,15 @@ export type ServiceLine = z.infer<typeof serviceLine>;
 
 /** Undefined if there are no roles, settings, reports or holds. */
 export async function readServiceLine(reader: MomentReader): Promise<ServiceLine | undefined> {
-  const { results } = await reader.read([{ key: serviceKeys.staff() }, { key: serviceKeys.settings() }]);
-  const [staff, settings] = results.map(([entry]) => entry);
+  const { results } = await reader.read([
+    { key: serviceKeys.staff() },
+    { key: serviceKeys.settings() },
+    { key: serviceKeys.setup() },
+  ]);
+  const [staff, settings, setup] = results.map(([entry]) => entry);
   const reports = await readServiceReports(reader);
   const holds = await readHolds(reader);
-  if (!staff && !settings && reports.length === 0 && holds.length === 0) return undefined;
+  if (!staff && !settings && !setup && reports.length === 0 && holds.length === 0) return undefined;
   const { accountIds, usernames, roles } = Staff.from(staff).record;
   const { registration, invitationDays, invitationUses, logDays, ...rules } = decodeSettings(settings);
   const { secondFactor, secondFactorTime } = rules;
@@ -63,6 +79,7 @@ export async function readServiceLine(reader: MomentReader): Promise<ServiceLine
     ...(secondFactor !== 'optional' && {
       second_factor: { for: secondFactor, since: isoTime(secondFactorTime) },
     }),
+    ...(setup && { setup: setupField(setup.value) }),
     ...(reports.length > 0 && { reports }),
     ...(holds.length > 0 && { holds }),
   };
@@ -95,6 +112,7 @@ export function serviceRows(line: ServiceLine): readonly NewEntry[] {
     { key: serviceKeys.staff(), value: records.staff.encode(staff) },
     { key: serviceKeys.settings(), value: records.settings.encode(settings) },
     ...serviceReportRows(line.reports),
+    ...setupRows(line.setup),
     ...holdRows(line.holds),
   ];
 }
@@ -108,4 +126,27 @@ function holdRows(holds: ServiceLine['holds'] = []): readonly NewEntry[] {
     ending: holds.map(() => false),
   };
   return [{ key: serviceKeys.holds(), value: records.holds.encode(record) }];
+}
+
+function setupField(value: Uint8Array): NonNullable<ServiceLine['setup']> {
+  const { name, defaultLayout, defaultGroups } = records.setup.decode(value);
+  const groups = defaultGroups.map((one) => ({
+    id: one.groupId,
+    ...(one.sponsorId !== '' && { sponsor_id: one.sponsorId }),
+  }));
+  return { name, default_layout: defaultLayout, default_groups: groups };
+}
+
+function setupRows(setup: ServiceLine['setup']): readonly NewEntry[] {
+  if (!setup) return [];
+  const defaultGroups = setup.default_groups.map((one) => ({
+    groupId: one.id,
+    sponsorId: one.sponsor_id ?? '',
+  }));
+  const value = records.setup.encode({
+    name: setup.name,
+    defaultLayout: setup.default_layout,
+    defaultGroups,
+  });
+  return [{ key: serviceKeys.setup(), value }];
 }

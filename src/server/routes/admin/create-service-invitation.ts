@@ -16,6 +16,7 @@ export const createServiceInvitation = unary(
       maxUses: maxUses > 0 ? maxUses : undefined,
       expireTime: decodeTime(expireTime),
       role,
+      groups: request.groups,
     });
     return { invitation: encodeServiceInvitation(invitation), link: pageLink(call, 'signup', code) };
   },

@@ -15,6 +15,7 @@ import { exportManagedAccount } from './export-managed-account.js';
 import { getLastBackup } from './get-last-backup.js';
 import { getServiceRole } from './get-service-role.js';
 import { getServiceSettings } from './get-service-settings.js';
+import { getServiceSetup } from './get-service-setup.js';
 import { listAuditLog } from './list-audit-log.js';
 import { listLegalHolds } from './list-legal-holds.js';
 import { listManagedAccounts } from './list-managed-accounts.js';
@@ -33,6 +34,7 @@ import { setLogLevel } from './set-log-level.js';
 import { setServiceRole } from './set-service-role.js';
 import { silenceAccount } from './silence-account.js';
 import { updateServiceSettings } from './update-service-settings.js';
+import { updateServiceSetup } from './update-service-setup.js';
 
 /** The methods for administrators. */
 export const adminRoutes: readonly Route[] = [
@@ -49,6 +51,7 @@ export const adminRoutes: readonly Route[] = [
   exportManagedAccount,
   getServiceRole,
   getServiceSettings,
+  getServiceSetup,
   listAuditLog,
   listManagedAccounts,
   listManagedGroups,
@@ -70,4 +73,5 @@ export const adminRoutes: readonly Route[] = [
   setServiceRole,
   silenceAccount,
   updateServiceSettings,
+  updateServiceSetup,
 ];

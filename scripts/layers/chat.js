@@ -37,6 +37,7 @@ export const layers = {
       'saved-messages',
       'scheduled-messages',
       'search',
+      'teams',
     ],
     ['stickers'],
     ['account-export', 'bots', 'imports', 'moderation', 'packs', 'retention', 'single-sign-on'],

@@ -50,6 +50,7 @@ export const layers = {
       'sign-in',
       'sticker',
       'stream',
+      'team',
       'thread',
     ],
     ['.'],

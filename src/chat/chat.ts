@@ -47,6 +47,7 @@ import type { GroupSync } from './single-sign-on/identities/group-sync.js';
 import type { DirectoryLinking } from './single-sign-on/ldap/directory-linking.js';
 import type { SignIns } from './single-sign-on/oidc/sign-ins.js';
 import type { Stickers } from './stickers/stickers.js';
+import type { TeamStore } from './teams/team-store.js';
 import type { Threads } from './threads/threads.js';
 import type { ReadReceiptStore } from './unread/read-receipt-store.js';
 import type { ExecuteForwarded } from './writer/forwarding/remote-writer.js';
@@ -104,6 +105,7 @@ export interface Chat {
   readonly reports: Reports;
   readonly drafts: Drafts;
   readonly saved: SavedMessages;
+  readonly teams: TeamStore;
   readonly stickers: Stickers;
   readonly folders: Folders;
   readonly scheduled: Pick<ScheduledStore, 'schedule' | 'update' | 'cancel' | 'list'>;

@@ -56,6 +56,7 @@ import { readIncarnation } from './store-access/incarnation.js';
 import { RewindWatcher } from './store-access/rewind-watcher.js';
 import { UnfinishedTasks } from './tasks/unfinished-tasks.js';
 import type { TaskRunner } from './tasks/unfinished-tasks.js';
+import { TeamStore } from './teams/team-store.js';
 import { createThreads } from './threads/create-threads.js';
 import { createUnread } from './unread/create-unread.js';
 import { createWriter } from './writer/create-writer.js';
@@ -213,6 +214,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     messages: core.messages,
     changes: core.changes,
     threads: core.threads,
+    teams: new TeamStore(context, core.service, accesses, core.groups),
     files,
     stickers,
     folders: new FolderStore(context, accesses),

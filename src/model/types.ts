@@ -3,6 +3,7 @@
 import type { Content } from './content/content.js';
 import type { FileKind } from './content/file-kind.js';
 import type { Mention } from './markup/markup-node.js';
+import type { TeamMention } from './teams.js';
 import type { ThreadCounts } from './threads.js';
 
 /** Milliseconds since 1970-01-01 UTC. */
@@ -291,6 +292,8 @@ export type Message = {
   readonly deleted: boolean;
   /** Only in groups. Missing if there are none. */
   readonly mentions?: readonly Mention[];
+  /** The teams that the text mentions. Missing if there are none. */
+  readonly teams?: readonly TeamMention[];
   /** Only in groups: the message describes this change and has no text. */
   readonly event?: GroupEvent;
   /** Number of the message to which this one replies. That message may be deleted or hidden from the reader. */

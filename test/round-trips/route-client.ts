@@ -23,6 +23,7 @@ import type { SecurityService } from '../../src/api/holdfast/v1/security_pb.js';
 import type { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
 import type { SignInService } from '../../src/api/holdfast/v1/sign_in_pb.js';
 import type { StickerService } from '../../src/api/holdfast/v1/sticker_pb.js';
+import type { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import type { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
 import { nodeRoutes } from '../../src/server/routes/node/routes.js';
 import { routes } from '../../src/server/routes/routes.js';
@@ -51,6 +52,7 @@ type Methods = typeof AccountService.method &
   typeof QuietService.method &
   typeof ScheduledService.method &
   typeof StickerService.method &
+  typeof TeamService.method &
   typeof FolderService.method &
   typeof SecurityService.method &
   typeof SessionService.method &

@@ -16,6 +16,7 @@ import { toMessage } from '../message-log/to-message.js';
 import { emojiOfKey } from '../message-log/votes.js';
 import { decodeHours } from '../notifications/quiet-hours/quiet-changes.js';
 import { namesOf } from '../notifications/quiet-hours/quiet-store.js';
+import { teamsOf } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import { toFile } from '../records/attached-file.js';
 import type { FactorsRecord } from '../records/factor-records.js';
@@ -123,6 +124,7 @@ export class FileLines {
       lines.push({ type: 'sticker', files: [fileFields(toFile(records.sticker.decode(value).file))] });
     for (const { name, conversationIds } of (await readFolders(store, accountId)).folders)
       lines.push({ type: 'folder', name, conversation_ids: conversationIds });
+    for (const name of await teamsOf(store, accountId)) lines.push({ type: 'team', name });
     const people = await blockedPeople(store, blocks);
     for (const { username, createTime } of people)
       lines.push({ type: 'block', username, time: iso(createTime) });

@@ -19,6 +19,7 @@ import { applied, optimistically, readRecord } from '../store-access/optimistic.
 import { keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
 import { serviceKeys } from '../store-keys/service-keys.js';
+import { leaveTeams } from '../teams/team-members.js';
 
 /** Deletes an account, which spans partitions, in idempotent steps. */
 export class AccountDeletion {
@@ -70,6 +71,7 @@ export class AccountDeletion {
     await endSubscriptions(this.context.store, accountId);
     for (const range of [...mailKeys.of(accountId), serviceKeys.grantsOf(accountId)]) await this.clear(range);
     await forgetIdentities(this.context.store, accountId);
+    await leaveTeams(this.context.store, accountId);
     await forgetSuspension(this.context.store, accountId);
     await this.clear(keys.user(accountId));
     await this.freeName(accountId, task);

@@ -13,6 +13,7 @@ import { accountView, findProfile } from '../people/account-lookup.js';
 import { requireShortText } from '../people/people-search.js';
 import type { ProfileStore } from '../people/profile-store.js';
 import { cleanDisplayName } from '../people/profile-text.js';
+import { readTeams } from '../people/team-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
 import { hasFactor } from '../records/factor-records.js';
 import { records } from '../records/records.js';
@@ -104,8 +105,11 @@ export class AdminStore implements Administration {
     }
     const show = async (entries: readonly Entry[]) => {
       const accounts = entries.map(({ value }) => records.account.decode(value));
+      const reserved = accounts.flatMap(({ state, username }) => (state === 'reserved' ? [username] : []));
+      const teams = new Set((await readTeams(store, reserved)).map(({ name }) => name));
       const found = accounts.filter(
-        (account) => isFound(account) || foldName(account.username).includes(part),
+        (account) =>
+          !teams.has(account.username) && (isFound(account) || foldName(account.username).includes(part)),
       );
       const requests = found.flatMap(({ id }) => [
         { key: keys.factors(id) },
@@ -251,8 +255,11 @@ export class AdminStore implements Administration {
   }
 
   async release(actor: Actor, { username }: Subject): Promise<void> {
-    await this.decisions.place(username, {}, (draft, account) => {
+    validateAnyName(username);
+    const teamKey = serviceKeys.team(foldUsername(username));
+    await this.decisions.place(username, { reads: [teamKey] }, (draft, account) => {
       draft.staff.requireAdministrator(actor);
+      if (draft.read(teamKey, records.team)) throw new ChatError('TEAM_NAME_TAKEN');
       if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
       if (account.state !== 'reserved') throw new ChatError('ACCOUNT_NOT_DELETED');
       draft.log(actor, { action: 'username.release', subjectId: account.id, subject: account.username });

@@ -14,6 +14,7 @@ import { searchReasons } from './search-reasons.js';
 import { secondFactorReasons } from './second-factor-reasons.js';
 import { serviceReasons } from './service-reasons.js';
 import { signInReasons } from './sign-in-reasons.js';
+import { teamReasons } from './team-reasons.js';
 import { threadReasons } from './thread-reasons.js';
 
 /** The gRPC status codes that a refusal can have, by name. */
@@ -219,6 +220,7 @@ export const reasons = {
   INTERNAL: ['INTERNAL', 'The server failed; its log has the details.'],
   ...groupReasons,
   ...threadReasons,
+  ...teamReasons,
   ...profileReasons,
   ...changeReasons,
   ...fileReasons,

@@ -16,6 +16,7 @@ export const plainMessage = {
   alsoToGroup: false,
   title: '',
   content: undefined,
+  teams: undefined,
 } as const;
 
 /** A message with its record and revisions. */
@@ -78,6 +79,6 @@ export function putMessage(id: string, seq: number, record: MessageRecord): Put 
   const isPlain = replyTo === 0 && forwardedFrom === null && editTime === 0 && files.length === 0;
   // Use the oldest version that can hold the message, because older programs may read it.
   const untyped = record.thread > 0 || record.title !== '' ? 4 : isPlain ? (isGroupId(id) ? 2 : 1) : 3;
-  const value = records.message.encode(record, record.content ? 5 : untyped);
+  const value = records.message.encode(record, record.teams ? 6 : record.content ? 5 : untyped);
   return { type: 'put', key: keys.message(id, seq), value };
 }

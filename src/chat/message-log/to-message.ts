@@ -29,10 +29,18 @@ export function toMessage(
   if (event !== '') return { ...shown, text: '', event: toEvent(event, text, message.subjects.map(people)) };
   const isPlain = mentions.length === 0 && replyTo === 0 && forwardedFrom === null && editTime === 0;
   const content = contentIn(message);
-  if (isPlain && !content && files.length === 0 && thread === 0 && title === '') return shown;
+  if (isPlain && !content && !message.teams && files.length === 0 && thread === 0 && title === '')
+    return shown;
   return {
     ...shown,
     ...(mentions.length > 0 && { mentions: mentions.map((one) => toMention(one, people)) }),
+    ...(message.teams && {
+      teams: message.teams.map(([name, numbers, skippedCount]) => ({
+        name,
+        accountIds: numbers.map((one) => people(one).accountId),
+        skippedCount,
+      })),
+    }),
     // Clients without threads show an answer as a reply to the thread's first message.
     ...((replyTo > 0 || thread > 0) && { replyTo: replyTo || thread }),
     ...(thread > 0 && { threadSeq: thread }),

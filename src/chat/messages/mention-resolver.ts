@@ -1,17 +1,24 @@
+import { isBot } from '../../model/bots.js';
 import { mentionedIn, maxMentions, online } from '../../model/markup/mentions.js';
+import { maxMentionsWithTeams } from '../../model/teams.js';
+import { withLocalReads } from '../../storage/kv/read-barrier.js';
 import type { Store } from '../../storage/kv/store.js';
-import type { Caller } from '../context/types.js';
+import type { Append, MentionedTeam } from '../commits/messages/message-operations.js';
+import type { Caller, Message } from '../context/types.js';
 import type { Accesses, GroupAccess } from '../membership/access.js';
 import { mayMentionAll } from '../membership/group-permissions.js';
 import { memberPages } from '../membership/member-pages.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { readTeams, teamInGroup, toTeam } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
+import type { Writer } from '../people/usernames.js';
 import type { PresenceTracker } from '../presence/presence-tracker.js';
+import type { TeamRecord } from '../records/team-records.js';
 
 /**
  * Finds out whom a message in a group mentions. `@here` means the members who are online. That is not stored
  * anywhere, so it is resolved when the message is sent, as if each of them was mentioned by name. Editing the
- * message does not change this list.
+ * message does not change this list. The same holds for the members of a team.
  */
 export class MentionResolver {
   constructor(
@@ -21,9 +28,62 @@ export class MentionResolver {
     private readonly views: MessageViews,
   ) {}
 
-  /** Folded usernames, and '' for everybody. `seq`: number of the message if it is being edited. */
-  async in(caller: Caller, groupId: string, text: string, seq?: number): Promise<readonly string[]> {
-    const mentioned = mentionedIn(text);
+  /** `seq`: number of the message if it is being edited. */
+  async in(
+    caller: Caller & Writer,
+    groupId: string,
+    text: string,
+    seq?: number,
+  ): Promise<Pick<Append, 'mentioned' | 'teams'>> {
+    const written = mentionedIn(text);
+    if (written.length === 0) return { mentioned: written };
+    const found = await this.teamsAmong(caller, written);
+    const names = written.filter((one) => !found.some(({ name }) => name === one));
+    const mentioned = new Set(await this.people(caller, groupId, names, seq));
+    if (found.length === 0) return { mentioned: [...mentioned] };
+    const edited = seq === undefined ? undefined : await this.views.read(caller.accountId, groupId, [seq]);
+    const teams: MentionedTeam[] = [];
+    for (const record of found) {
+      const team = teamIn(edited?.[0], record.name) ?? (await this.present(caller, groupId, record));
+      for (const name of team.members) if (mentioned.size < maxMentionsWithTeams) mentioned.add(name);
+      const members = team.members.filter((name) => mentioned.has(name));
+      teams.push({
+        ...team,
+        members,
+        skippedCount: team.skippedCount + team.members.length - members.length,
+      });
+    }
+    return { mentioned: [...mentioned], teams };
+  }
+
+  private async teamsAmong(
+    { guest, folded }: Caller & Writer,
+    names: readonly string[],
+  ): Promise<readonly TeamRecord[]> {
+    // A guest could find out who is in any team by mentioning it.
+    if (guest && !isBot(folded)) return [];
+    // Mentions of people need no quorum read. Those of a team do, to see the latest change of a rota.
+    const known = await withLocalReads(async () => readTeams(this.store, names));
+    return known.length === 0 ? known : readTeams(this.store, names);
+  }
+
+  private async present(caller: Caller, groupId: string, record: TeamRecord): Promise<MentionedTeam> {
+    const { present } = await teamInGroup(this.store, await toTeam(this.store, record), groupId);
+    const others = present.filter(({ accountId }) => accountId !== caller.accountId);
+    return {
+      name: record.name,
+      members: others.map(({ username }) => foldUsername(username)),
+      skippedCount: 0,
+    };
+  }
+
+  /** Folded usernames, and '' for everybody. */
+  private async people(
+    caller: Caller,
+    groupId: string,
+    mentioned: readonly string[],
+    seq: number | undefined,
+  ): Promise<readonly string[]> {
     if (!mentioned.includes(online)) return mentioned;
     const names = mentioned.filter((name) => name !== online);
     const access = await this.accesses.requireGroup(caller, groupId);
@@ -56,4 +116,15 @@ export class MentionResolver {
     const active = await this.live.online(caller, [...names.keys()], maxMentions);
     return active.flatMap((accountId) => names.get(accountId) ?? []);
   }
+}
+
+/** The team as a message mentions it already. */
+function teamIn(message: Message | undefined, name: string): MentionedTeam | undefined {
+  const team = message?.teams?.find((one) => one.name === name);
+  if (!team) return undefined;
+  // The empty name of a deleted account would stand for everybody.
+  const members = (message?.mentions ?? [])
+    .filter(({ accountId, username }) => username !== '' && team.accountIds.includes(accountId))
+    .map(({ username }) => foldUsername(username));
+  return { name, members, skippedCount: team.skippedCount };
 }

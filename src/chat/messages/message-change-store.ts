@@ -62,7 +62,9 @@ export class MessageChangeStore implements MessageChanges {
     const ids = [clientEditId, base?.clientEditId ?? clientEditId];
     if (!ids.every((one) => clientIdPattern.test(one))) throw new ChatError('CLIENT_EDIT_ID_INVALID');
     const sender = await this.writerIn(caller, id);
-    const mentioned = isGroupId(id) ? await this.mentioned.in(caller, id, text, seq) : [];
+    const mentions = isGroupId(id)
+      ? await this.mentioned.in({ ...caller, ...sender }, id, text, seq)
+      : { mentioned: [] };
     const mark = markOf(clientEditId, text);
     const typed = await this.storesContent();
     return this.rewrite(caller, id, {
@@ -74,7 +76,7 @@ export class MessageChangeStore implements MessageChanges {
       typed,
       mark,
       base,
-      mentioned,
+      ...mentions,
     });
   }
 

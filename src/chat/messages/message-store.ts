@@ -118,12 +118,14 @@ export class MessageStore implements Messages {
     const isGroup = isGroupId(conversationId);
     const sender = { accountId, folded: isGroup ? await this.usernames.of(accountId) : '' };
     // Mentions in a forwarded text don't notify anybody again.
-    const mentioned =
-      isGroup && !request.forward ? await this.mentioned.in(caller, conversationId, content.text) : [];
+    const mentions =
+      isGroup && !request.forward
+        ? await this.mentioned.in({ ...caller, ...sender }, conversationId, content.text)
+        : { mentioned: [] };
     const opening = isGroup ? undefined : await this.openingOf(caller, conversationId, peerId);
     const message = {
       sender,
-      mentioned,
+      ...mentions,
       opening,
       clientMessageId,
       knownSeq,

@@ -65,9 +65,11 @@ export function defineRecord<T extends object>(
   );
   // In the order of the newest version, so that backups of the same data are identical.
   const defaults = Object.fromEntries(names.map((field) => [field, added[field]?.before])) as Partial<T>;
-  const optional = names.find((field) => added[field]?.since === version && defaults[field] === undefined);
+  const optional = versions.map((_, i) =>
+    names.find((field) => added[field]?.since === i + 1 && defaults[field] === undefined),
+  );
   const versionOf = (record: T): number =>
-    optional !== undefined && record[optional] === undefined ? version - 1 : version;
+    optional.findLastIndex((field) => field === undefined || record[field] !== undefined) + 1;
   return {
     encode: (record, as = versionOf(record)) =>
       pack([as, ...(versions[as - 1] ?? names).map((field) => markSafe(record[field]))]),

@@ -32,6 +32,8 @@ import { signInRecords } from './sign-in-records.js';
 import { stickerRecords } from './sticker-records.js';
 import { isStoredContent } from './stored-content.js';
 import type { StoredContent } from './stored-content.js';
+import { isStoredTeamMention, teamRecords } from './team-records.js';
+import type { StoredTeamMention } from './team-records.js';
 import { threadRecords } from './thread-records.js';
 
 const { text, number, flag, maybe, listOf, oneOf } = kinds;
@@ -44,7 +46,7 @@ export type AccountRecord = {
   readonly createTime: Time;
   /**
    * 'disabled': nobody can log in to the account or find it, but all data stays. 'reserved': the account was
-   * deleted, and its name can't be used again.
+   * deleted, and its name can't be used again; or the name is a team's.
    */
   readonly state: 'active' | 'deleting' | 'disabled' | 'reserved';
   /** Shown beside the username; '': none. */
@@ -207,6 +209,8 @@ export type MessageRecord = {
   readonly title: string;
   /** Since schema 6. Use `contentIn`: a poll or a call can also be stored as its text alone. */
   readonly content?: StoredContent | undefined;
+  /** Since schema 6: the mentioned teams, if any. Their members are in `mentions`, too. */
+  readonly teams?: readonly StoredTeamMention[] | undefined;
 };
 
 /**
@@ -257,6 +261,7 @@ export const records = {
   ...botRecords,
   ...scheduledRecords,
   ...stickerRecords,
+  ...teamRecords,
   ...folderRecords,
   account: defineRecord<AccountRecord>(
     'account',
@@ -377,7 +382,7 @@ export const records = {
   ),
   message: defineRecord<MessageRecord>(
     'message',
-    5,
+    6,
     {
       sender: number,
       ordinal: number,
@@ -396,7 +401,8 @@ export const records = {
       thread: number,
       alsoToGroup: flag,
       title: text,
-      content: isStoredContent,
+      content: (value): value is StoredContent | undefined => value === undefined || isStoredContent(value),
+      teams: listOf(isStoredTeamMention),
     },
     {
       mentions: { since: 2, before: [] },
@@ -411,6 +417,7 @@ export const records = {
       alsoToGroup: { since: 4, before: false },
       title: { since: 4, before: '' },
       content: { since: 5, before: undefined },
+      teams: { since: 6, before: undefined },
     },
   ),
   task: defineRecord<TaskRecord>(

@@ -29,6 +29,7 @@ export const firstSchemaWith = {
   mergedRows: 6,
   sideRows: 6,
   acme: 6,
+  teams: 6,
   fileKinds: 6,
   serviceSetup: 6,
   folders: 6,

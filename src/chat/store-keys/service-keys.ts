@@ -26,6 +26,8 @@ export const serviceKeys = {
   /** What a person has through its groups at a provider (src/chat/single-sign-on/identities/group-sync.ts). */
   grant: (accountId: string, source: string): Key => encodeKey(['s', 'service', 'g', accountId, source]),
   grantsOf: (accountId: string): KeyRange => rangeOf(['s', 'service', 'g', accountId]),
+  team: (name: string): Key => encodeKey(['s', 'service', 'tm', name]),
+  teams: (): KeyRange => rangeOf(['s', 'service', 'tm']),
   suspension: (accountId: string): Key => encodeKey(['s', 'service', 'u', accountId]),
   suspensions: (): KeyRange => rangeOf(['s', 'service', 'u']),
   report: (conversationId: string, seq: number): Key => encodeKey(['s', 'service', 'q', conversationId, seq]),

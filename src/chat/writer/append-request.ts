@@ -15,6 +15,7 @@ export type AppendRequest = Pick<Append, 'sender' | 'text' | 'clientMessageId' |
       | 'alsoToGroup'
       | 'title'
       | 'content'
+      | 'teams'
       | 'unavailable'
     >
   > & {
@@ -31,6 +32,7 @@ export function sendOperation(request: AppendRequest): SendOperation {
     text: request.text,
     clientMessageId: request.clientMessageId,
     mentioned: request.mentioned,
+    teams: request.teams,
     opening: request.opening,
     knownSeq: request.knownSeq,
     replyTo: request.replyTo ?? 0,

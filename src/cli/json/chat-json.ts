@@ -121,6 +121,13 @@ export function messageJson(message: Message) {
     create_time: iso(message.createTime),
     client_message_id: message.clientMessageId,
     deleted: message.deleted,
+    ...(message.teams && {
+      teams: message.teams.map(({ name, accountIds, skippedCount }) => ({
+        name,
+        account_ids: accountIds,
+        skipped_count: skippedCount,
+      })),
+    }),
     ...(message.mentions && { mentions: message.mentions.map(mentionJson) }),
     // In the events of watch, `event` has another meaning.
     ...(message.event && { group_event: groupEventJson(message.event) }),

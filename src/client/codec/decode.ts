@@ -184,6 +184,9 @@ export function decodeMessage(message: conversation.Message): Message {
     createTime: decodeTime(message.createTime),
     clientMessageId: message.clientMessageId,
     deleted: message.deleted,
+    ...(message.teams.length > 0 && {
+      teams: message.teams.map(({ name, accountIds, skippedCount }) => ({ name, accountIds, skippedCount })),
+    }),
     ...(mentions.length > 0 && { mentions: mentions.map(decodeMention) }),
     ...(event && { event: decodeGroupEvent(event) }),
     ...(replyToSeq > 0n && { replyTo: Number(replyToSeq) }),

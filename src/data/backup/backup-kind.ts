@@ -111,6 +111,7 @@ const kinds: readonly BackupKind[] = [
   { name: 'sq', part: 'service', record: records.serviceReport },
   { name: 'sqn', part: 'service', record: records.serviceReported },
   { name: 'sg', part: 'service', record: records.grant },
+  { name: 'stm', part: 'service', record: records.team },
   { name: 'su', part: 'service', record: records.suspension },
   { name: 'sm', part: 'service', record: records.importedPerson },
   { name: 'sh', part: 'service', record: records.logHead },

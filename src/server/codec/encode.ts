@@ -57,6 +57,7 @@ export function encodeMessage(message: Message): MessageInitShape<typeof Message
     createTime: timestamp(message.createTime),
     clientMessageId: message.clientMessageId,
     deleted: message.deleted,
+    teams: message.teams?.map((team) => ({ ...team, accountIds: [...team.accountIds] })) ?? [],
     mentions: mentions?.map((mention) => ({ ...mention })) ?? [],
     event: event && encodeGroupEvent(event),
     replyToSeq: BigInt(replyTo),

@@ -44,7 +44,7 @@ it.each(services)('lists the methods of $name, and no others, in its folder', as
   expect((lists as Route[][]).map(routed)).toEqual([declared([service])]);
 });
 
-it('offers only administration, imports, the authority, backups, certificates, join tokens and the status on the operator socket', () => {
+it('offers only administration, teams, imports, the authority, backups, certificates, join tokens and the status on the operator socket', () => {
   const offered = services.filter(({ name }) =>
     [
       'AdminService',
@@ -52,6 +52,7 @@ it('offers only administration, imports, the authority, backups, certificates, j
       'BackupService',
       'CertificateService',
       'ImportService',
+      'TeamService',
       'JoinTokenService',
     ].includes(name),
   );

@@ -26,6 +26,7 @@ import { sessionRoutes } from './session/routes.js';
 import { signInRoutes } from './sign-in/routes.js';
 import { stickerRoutes } from './sticker/routes.js';
 import { streamRoutes } from './stream/routes.js';
+import { teamRoutes } from './team/routes.js';
 import { threadRoutes } from './thread/routes.js';
 import { joinTokenRoutes } from './join-token/routes.js';
 
@@ -54,6 +55,7 @@ export const routes: readonly Route[] = [
   ...sessionRoutes,
   ...signInRoutes,
   ...streamRoutes,
+  ...teamRoutes,
   ...threadRoutes,
 ];
 
@@ -65,5 +67,6 @@ export const operatorRoutes: readonly Route[] = [
   ...authorityRoutes,
   ...backupRoutes,
   ...certificateRoutes,
+  ...teamRoutes,
   getStatus,
 ];

@@ -234,9 +234,9 @@ class DirectDraft extends LogCommitBuilder<DirectOperation, DirectState> {
     return number;
   }
 
-  protected editMentions({ sender, seq }: Edit): readonly number[] {
+  protected editMentions({ sender, seq }: Edit): { mentions: readonly number[] } {
     if (this.head) this.head = withEdited(this.head, sender.accountId, seq);
-    return [];
+    return { mentions: [] };
   }
 
   protected noteLogged(deletions: number): void {

@@ -310,6 +310,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       forwardedFrom,
       files,
       content: operation.content,
+      teams: this.storedTeams(operation.teams, mentions),
       ...place,
     });
     this.threads.add(seq, record);
@@ -330,7 +331,10 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     return this.actor(sender).role !== 'member';
   }
 
-  protected editMentions({ sender, mentioned }: Edit, { seq, record }: StoredMessage): readonly number[] {
+  protected editMentions(
+    { sender, mentioned, teams }: Edit,
+    { seq, record }: StoredMessage,
+  ): Pick<MessageRecord, 'mentions' | 'teams'> {
     const author = this.actor(sender);
     const { answered } = record;
     const named = [
@@ -347,7 +351,14 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       this.threads.mention(seq, { ...record, mentions }, added);
     const { head } = this;
     if (head && added.length > 0) this.head = { ...head, lastMention: Math.max(head.lastMention, seq) };
-    return mentions;
+    return { mentions, teams: this.storedTeams(teams, mentions) };
+  }
+
+  private storedTeams(teams: Append['teams'], mentions: readonly number[]): MessageRecord['teams'] {
+    return teams?.map(({ name, members, skippedCount }) => {
+      const numbers = members.flatMap((one) => this.member(one)?.number ?? []);
+      return [name, numbers.filter((one) => mentions.includes(one)), skippedCount] as const;
+    });
   }
 
   /** A title that was taken from the text changes with it. */

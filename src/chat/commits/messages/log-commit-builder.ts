@@ -87,8 +87,11 @@ export abstract class LogCommitBuilder<
    * message.
    */
   protected abstract changerOf(operation: MessageOperation): number;
-  /** The numbers of the people whom an edited message mentions. Also updates the marks of mentions. */
-  protected abstract editMentions(operation: Edit, message: StoredMessage): readonly number[];
+  /** The people and teams that an edited message mentions. Also updates the marks of mentions. */
+  protected abstract editMentions(
+    operation: Edit,
+    message: StoredMessage,
+  ): Pick<MessageRecord, 'mentions' | 'teams'>;
   /** Stores the number of the last change log entry in the head. */
   protected abstract noteLogged(number: number): void;
   protected abstract setEpoch(epoch: number): void;
@@ -269,7 +272,7 @@ export abstract class LogCommitBuilder<
         // Always later than the previous edit, whatever the clock says, because clients find the latest text
         // by this time.
         const time = Math.max(base.now, record.createTime, record.editTime + 1);
-        const change = { text, content, mentions, editTime: time, title: this.editedTitle(record, text) };
+        const change = { text, content, ...mentions, editTime: time, title: this.editedTitle(record, text) };
         if (versions < maxEdits) messages.edit(message, change);
         else messages.rewrite(message, change);
         this.log(seq);

@@ -16,6 +16,13 @@ import type { HeldCopies } from './held-messages.js';
  */
 export type Appended = { readonly message: Message } | { readonly sentAs: number } | 'again';
 
+/** A `TeamMention` before the commit. `members`: folded usernames, which are in `mentioned`, too. */
+export type MentionedTeam = {
+  readonly name: string;
+  readonly members: readonly string[];
+  readonly skippedCount: number;
+};
+
 export type Append = {
   readonly type: 'append';
   readonly sender: Writer;
@@ -23,6 +30,7 @@ export type Append = {
   readonly clientMessageId: string;
   /** In a group: folded usernames that the text mentions, and '' for everybody. */
   readonly mentioned: readonly string[];
+  readonly teams?: readonly MentionedTeam[] | undefined;
   /** Number of the message that this one replies to; 0: none. */
   readonly replyTo: number;
   /** Does not notify the author of that message. */
@@ -84,6 +92,7 @@ export type Edit = {
   readonly base: EditBase | undefined;
   /** In a group: as in `Append`. */
   readonly mentioned: readonly string[];
+  readonly teams?: readonly MentionedTeam[] | undefined;
   readonly resolve: (outcome: ChangedMessage) => void;
   readonly reject: (error: unknown) => void;
 };

@@ -31,6 +31,7 @@ import { scheduledLine } from './scheduled-line.js';
 import { serviceLine } from './service-line.js';
 import { stickerLines } from './sticker-line.js';
 import { suspensionField } from './suspension-field.js';
+import { teamField } from './team-field.js';
 import { hasThreads, threadLines } from './thread-line.js';
 
 export const formatName = 'holdfast-export';
@@ -118,6 +119,7 @@ export const exportLine = z.discriminatedUnion('type', [
     bot: botField.optional(),
     /** Since version 6. */
     suspension: suspensionField.optional(),
+    team: teamField.optional(),
     folders: foldersField.optional(),
     /** Since version 3: who the person is at providers of sign-ins. */
     sign_ins: z
@@ -233,6 +235,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
+  if ((line.type === 'account' && line.team) || (line.type === 'group_message' && line.teams)) return 6;
   if (line.type === 'account' && line.folders) return 6;
   if (line.type === 'account' && line.suspension) return 6;
   if (line.type === 'group' && (line.preview ?? line.read_only)) return 6;

@@ -15,6 +15,7 @@ import {
   username,
   section,
 } from './line-fields.js';
+import { teamMentionsField } from './team-field.js';
 import { threadFields } from './thread-line.js';
 
 /** A member's permanent number in the group. 23 bits, as in src/chat/records/sender-blocks.ts. */
@@ -137,6 +138,7 @@ export const groupLines = [
     text: text.or(z.literal('')).nullable(),
     /** Numbers of the mentioned members. 0 means everybody. */
     mentions: z.array(count).max(100),
+    teams: teamMentionsField.optional(),
     ...messageExtras,
     /**
      * Since version 3: number of the author of the message to which this one replies, if that person is

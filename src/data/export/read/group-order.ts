@@ -140,6 +140,11 @@ export class GroupOrder {
     this.lastTime = line.create_time;
     if (!this.knows([line.sender])) return 'is a message of someone else';
     const named = line.type === 'group_event' ? line.members : line.mentions;
+    if (
+      line.type === 'group_message' &&
+      line.teams?.some(({ members }) => members.some((one) => !named.includes(one)))
+    )
+      return 'has a team with people whom it does not mention';
     return this.knows(named) && new Set(named).size === named.length
       ? undefined
       : 'names people who are not there';

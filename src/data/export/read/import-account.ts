@@ -16,6 +16,7 @@ import { quietRow } from '../format/quiet-field.js';
 import { scheduledRows } from '../format/scheduled-line.js';
 import { stickerRow } from '../format/sticker-line.js';
 import { suspensionRow } from '../format/suspension-field.js';
+import { teamRow } from '../format/team-field.js';
 import { positionRows } from './import-threads.js';
 
 /** The rows of an account, without those about its conversations. */
@@ -34,7 +35,7 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
     hidesReading: hides.includes('reading'),
   });
   const row = { key: keys.account(foldUsername(username)), value: account };
-  if (state === 'reserved') return [row];
+  if (state === 'reserved') return line.team ? [row, teamRow(username, line.team)] : [row];
   const rows = [
     row,
     { key: keys.profile(id), value: records.profile.encode({ username, createTime, state }) },

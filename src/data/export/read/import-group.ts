@@ -106,7 +106,8 @@ export class ImportedGroup {
   private message(line: LineOf<'group_message'>): readonly NewEntry[] {
     const { sender, client_message_id: clientMessageId, mentions } = line;
     const { thread = 0, also_to_group: alsoToGroup = false, title = '', answered = 0 } = line;
-    const extras = { ...importedExtras(line), answered, thread, alsoToGroup, title };
+    const teams = line.teams?.map(({ name, members, skipped }) => [name, members, skipped] as const);
+    const extras = { ...importedExtras(line), teams, answered, thread, alsoToGroup, title };
     const rows = this.log(line, { clientMessageId, mentions, event: '', subjects: [], ...extras });
     const value = records.mention.encode({ sender });
     const { id } = this.group;

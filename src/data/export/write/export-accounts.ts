@@ -1,5 +1,6 @@
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Sectioned } from '../../../chat/membership/sections.js';
+import { readTeams } from '../../../chat/people/team-lookup.js';
 import { records } from '../../../chat/records/records.js';
 import type { AccountRecord, EntryRecord } from '../../../chat/records/records.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
@@ -18,6 +19,7 @@ import { exportQuiet } from '../format/quiet-field.js';
 import { exportScheduled } from '../format/scheduled-line.js';
 import { exportStickers } from '../format/sticker-line.js';
 import { exportSuspension } from '../format/suspension-field.js';
+import { exportTeam } from '../format/team-field.js';
 import { exportPositions } from './export-threads.js';
 
 /** Number of accounts per read. Each needs ten requests. */
@@ -57,11 +59,16 @@ export async function* exportAccounts(
       const line = accountLine(account, task?.[0], profile?.[0], [mail?.[0], quiet?.[0]], links);
       const secondFactor = line.deleting ? undefined : factorsOf(factors?.[0]);
       const bot = line.deleting || line.state === 'reserved' ? undefined : await botOf(id);
+      const [team] = await readTeams(
+        reader,
+        version >= 6 && line.state === 'reserved' ? [account.username] : [],
+      );
       const suspension = line.deleting ? undefined : suspensions.get(id);
       yield {
         ...line,
         ...(secondFactor && { second_factor: secondFactor }),
         ...(bot && { bot }),
+        ...(team && { team: exportTeam(team) }),
         ...(suspension && { suspension: exportSuspension(suspension) }),
       };
       for await (const entry of reader.entries(keys.entries(id), own)) yield entryLine(id, entry);

@@ -8,6 +8,7 @@ import type { Entry } from '../../../storage/kv/store.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { ExportLine, LineOf } from '../format/export-line.js';
+import { exportTeamMentions } from '../format/team-field.js';
 import { exportChanges, exportHeld, extrasOf } from './export-changes.js';
 import { deletionLines, messagesIn } from './export-log.js';
 import { exportThreads, placeOf } from './export-threads.js';
@@ -152,6 +153,7 @@ function messageLine(id: string, { seq, record }: StoredMessage): LineOf<'group_
     client_message_id: clientMessageId,
     // Deleting a text also deletes its mentions.
     mentions: text === null ? [] : [...mentions],
+    ...(record.teams && { teams: exportTeamMentions(record.teams) }),
     ...extrasOf(record),
     ...(record.answered > 0 && { answered: record.answered }),
     ...placeOf(record),

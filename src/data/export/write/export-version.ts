@@ -20,6 +20,7 @@ import { readServiceLine } from '../format/service-line.js';
 /** The version that the store's data needs. */
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
+  if ((await reader.page(serviceKeys.teams(), 1)).entries.length > 0) return 6;
   if (await hasFileKinds(reader)) return 6;
   if ((await reader.read([{ key: serviceKeys.setup() }])).results[0]?.[0]) return 6;
   const hasMail = (await reader.page(mailKeys.boxes(), 1)).entries.length > 0;

@@ -1,0 +1,190 @@
+import { createHash } from 'node:crypto';
+import { addedAtOnce } from '../../model/limits.js';
+import { maxTeamMembers, maxTeams } from '../../model/teams.js';
+import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
+import type { ChatContext } from '../context/chat-context.js';
+import type { Caller } from '../context/types.js';
+import { afterCommit } from '../errors/after-commit.js';
+import { ChatError } from '../errors/chat-error.js';
+import type { Groups } from '../groups/groups.js';
+import type { Accesses } from '../membership/access.js';
+import { encodeAccount } from '../people/account-lookup.js';
+import { requireMember } from '../people/restrictions.js';
+import { checkedTeamName, readAllTeams, resolveTeam, teamInGroup, toTeam } from '../people/team-lookup.js';
+import { foldUsername, validateUsername } from '../people/username.js';
+import { records } from '../records/records.js';
+import type { StoredTeamMember } from '../records/team-records.js';
+import { adminReader } from '../service/admin-reader.js';
+import type { ServiceStore } from '../service/service-store.js';
+import type { Actor } from '../service/staff.js';
+import { requireWhole } from '../store-access/import-state.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { keys } from '../store-keys/keys.js';
+import { serviceKeys } from '../store-keys/service-keys.js';
+import { putTeam, withoutMembers } from './team-members.js';
+
+type TeamRequest = { readonly name: string; readonly usernames: readonly string[] };
+type GroupRequest = { readonly name: string; readonly conversationId: string };
+
+/**
+ * Keeps the teams. A team holds its name with a reserved account record, so one key decides between a team and an
+ * account. The reservation outlasts the team, because scripts may still mention it.
+ */
+export class TeamStore {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly service: ServiceStore,
+    private readonly accesses: Accesses,
+    private readonly groups: Pick<Groups, 'addMembers'>,
+  ) {}
+
+  async list(reader: Caller | 'operator'): Promise<readonly TeamSummary[]> {
+    if (reader !== 'operator') requireMember(reader);
+    const teams = await readAllTeams(this.context.store);
+    return teams.map(({ name, members }) => ({ name, memberCount: members.length }));
+  }
+
+  async get(reader: Caller | 'operator', name: string): Promise<Team> {
+    if (reader !== 'operator') requireMember(reader);
+    return resolveTeam(this.context.store, name);
+  }
+
+  async create(actor: Actor, request: TeamRequest): Promise<Team> {
+    const { store } = this.context;
+    const members = await this.findPeople(actor, request.usernames);
+    const name = checkedTeamName(request.name);
+    await requireSchema(store, firstSchemaWith.teams);
+    await requireWhole(store);
+    if ((await store.count(serviceKeys.teams())) >= maxTeams) throw new ChatError('TEAMS_TOO_MANY');
+    const id = await this.reserve(name);
+    const [key, accountKey, orderKey] = [serviceKeys.team(name), keys.account(name), serviceKeys.order(name)];
+    const record = await this.service.change({
+      reads: [key, accountKey, orderKey],
+      adds: true,
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        const holder = draft.read(accountKey, records.account);
+        if (draft.read(key, records.team) || (holder && holder.id !== id))
+          throw new ChatError('TEAM_NAME_TAKEN');
+        // An administrator may be releasing the name.
+        if (!holder || draft.read(orderKey, records.order)) throw new ChatError('CONTENDED');
+        draft.log(actor, { action: 'team.create', subject: name });
+        if (members.length > 0)
+          draft.log(actor, { action: 'team.add', subject: name, after: namesOf(members) });
+        return putTeam(draft, name, members);
+      },
+    });
+    return afterCommit(async () => toTeam(store, record));
+  }
+
+  async update(
+    actor: Actor,
+    request: TeamRequest & { readonly change: TeamChange | undefined },
+  ): Promise<Team> {
+    const { change } = request;
+    const given = await this.findPeople(actor, request.usernames);
+    if (!change) throw new ChatError('TEAM_CHANGE_MISSING');
+    const name = checkedTeamName(request.name);
+    const key = serviceKeys.team(name);
+    const record = await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        const team = draft.read(key, records.team);
+        if (!team) throw new ChatError('TEAM_NOT_FOUND');
+        const others = withoutMembers(team.members, given);
+        const added = change === 'remove' ? [] : withoutMembers(given, team.members);
+        const removed = { add: [], remove: withoutMembers(team.members, others), set: others }[change];
+        if (added.length + removed.length === 0) return team;
+        if (added.length > 0) draft.log(actor, { action: 'team.add', subject: name, after: namesOf(added) });
+        if (removed.length > 0)
+          draft.log(actor, { action: 'team.remove', subject: name, before: namesOf(removed) });
+        return putTeam(draft, name, [...withoutMembers(team.members, removed), ...added]);
+      },
+    });
+    return afterCommit(async () => toTeam(this.context.store, record));
+  }
+
+  async delete(actor: Actor, given: string): Promise<void> {
+    const name = checkedTeamName(given);
+    const key = serviceKeys.team(name);
+    await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        if (!draft.read(key, records.team)) throw new ChatError('TEAM_NOT_FOUND');
+        draft.delete(key);
+        draft.log(actor, { action: 'team.delete', subject: name });
+      },
+    });
+  }
+
+  /** Usernames of the team's members who are not in a group of the caller. */
+  async listAbsent(caller: Caller, request: GroupRequest): Promise<readonly string[]> {
+    const { absent, banned } = await this.inGroup(caller, request);
+    return [...absent, ...banned].map(({ username }) => username);
+  }
+
+  /** Returns the usernames of the new members. `admit` gets their number first, and throws to refuse. */
+  async addToGroup(
+    caller: Caller,
+    request: GroupRequest & { readonly allHistory: boolean },
+    admit?: (count: number) => void,
+  ): Promise<readonly string[]> {
+    const { conversationId, allHistory } = request;
+    const names = (await this.inGroup(caller, request)).absent.map(({ username }) => username);
+    admit?.(names.length);
+    for (let at = 0; at < names.length; at += addedAtOnce) {
+      const usernames = names.slice(at, at + addedAtOnce);
+      const add = async () => this.groups.addMembers(caller, { conversationId, usernames, allHistory });
+      await (at === 0 ? add() : afterCommit(add));
+    }
+    return names;
+  }
+
+  private async inGroup(
+    caller: Caller,
+    { name, conversationId }: GroupRequest,
+  ): ReturnType<typeof teamInGroup> {
+    const team = await this.get(caller, name);
+    await this.accesses.requireGroup(caller, conversationId);
+    return teamInGroup(this.context.store, team, conversationId);
+  }
+
+  /** Reserves the name if it is free. The id follows from the name, so a later attempt recognises the reservation. */
+  private async reserve(name: string): Promise<string> {
+    const { store, now } = this.context;
+    const id = createHash('sha256').update(`team ${name}`).digest().subarray(0, 16).toString('base64url');
+    const key = keys.account(name);
+    const value = encodeAccount({
+      id,
+      username: name,
+      createTime: now(),
+      passwordHash: '',
+      state: 'reserved',
+    });
+    await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });
+    return id;
+  }
+
+  /** Throws ADMINISTRATORS_ONLY, TEAM_FULL, ACCOUNT_NOT_FOUND, or an error about a username. */
+  private async findPeople(actor: Actor, usernames: readonly string[]): Promise<readonly StoredTeamMember[]> {
+    if (usernames.length > maxTeamMembers) throw new ChatError('TEAM_FULL');
+    for (const name of usernames) validateUsername(name, true);
+    const names = [...new Set(usernames.map(foldUsername))];
+    const { results } = await adminReader(this.context.store, actor).read(
+      names.map((name) => ({ key: keys.account(name) })),
+    );
+    return names.map((about, i): StoredTeamMember => {
+      const entry = results[i]?.[0];
+      const account = entry && records.account.decode(entry.value);
+      if (!account || account.state === 'deleting' || account.state === 'reserved')
+        throw new ChatError('ACCOUNT_NOT_FOUND', { about });
+      return [account.id, account.username, ''];
+    });
+  }
+}
+
+function namesOf(members: readonly StoredTeamMember[]): string {
+  return members.map(([, username]) => username).join(', ');
+}

@@ -1,0 +1,33 @@
+export const maxTeams = 200;
+export const maxTeamMembers = 500;
+/**
+ * People whom a message with teams can mention. The first answer in a thread writes three rows for each of its
+ * mentions and two for each of the root's, in one commit of at most 512.
+ */
+export const maxMentionsWithTeams = 90;
+
+export type TeamMember = {
+  readonly accountId: string;
+  readonly username: string;
+  /** A directory or a provider has added the person, and can remove them. */
+  readonly synced: boolean;
+  /** The account is disabled. It is not mentioned or added to groups. */
+  readonly disabled: boolean;
+};
+
+/** Named people who are mentioned as `@name`. Names are in lower case. */
+export type Team = { readonly name: string; readonly members: readonly TeamMember[] };
+
+export type TeamSummary = { readonly name: string; readonly memberCount: number };
+
+/** 'set' replaces all members in one step. */
+export type TeamChange = 'add' | 'remove' | 'set';
+
+/** A team as a message has mentioned it. */
+export type TeamMention = {
+  readonly name: string;
+  /** The members who were notified. They are in the message's `mentions`, too. */
+  readonly accountIds: readonly string[];
+  /** Members in the group who were not notified because of `maxMentionsWithTeams`. */
+  readonly skippedCount: number;
+};

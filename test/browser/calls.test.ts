@@ -4,6 +4,7 @@ import { GroupPermission, NotificationLevel } from '../../src/api/holdfast/v1/co
 import { atRest, uncovered } from '../testkit/browser/at-rest.js';
 import { TestBrowser, phone } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { titleCount } from '../testkit/browser/title-count.js';
 import { violations } from '../testkit/browser/violations.js';
 import { connect, login } from '../testkit/client/api-client.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
@@ -303,7 +304,7 @@ it('leaves unread the messages that an answered video call covers', async () => 
   await atRest(ben.page);
   expect(await ben.page.title()).toContain('(2)');
   await button(ben, 'Show messages').click();
-  await expect.poll(() => ben.page.title()).toBe('Holdfast');
+  await expect.poll(() => titleCount(ben.page)).toBe(0);
 
   await button(ann, 'Hang up').click();
   await button(ben, 'Hang up').waitFor({ state: 'detached' });

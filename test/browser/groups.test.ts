@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { GroupJoin, NotificationLevel } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { TestBrowser, phone, refusedCall } from '../testkit/browser/browser.js';
 import type { Person } from '../testkit/browser/browser.js';
+import { titleCount } from '../testkit/browser/title-count.js';
 import { connect, join, login, password } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -92,7 +93,7 @@ it('carries three people through the life of a group', async () => {
   await ann.say('Night shift', 'one');
   await expect.poll(() => cleo.page.title()).toMatch(/^\(\d\) Holdfast$/);
   await row(cleo, /Night shift/).click();
-  await expect.poll(() => cleo.page.title()).toBe('Holdfast');
+  await expect.poll(() => titleCount(cleo.page)).toBe(0);
   await openDetails(cleo);
   await cleo.page.getByText('Nothing', { exact: true }).click();
   await cleo.page.getByText('8 hours').click();

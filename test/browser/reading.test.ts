@@ -4,6 +4,7 @@ import { ReadReceipts } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { onDevice } from '../testkit/browser/on-device.js';
+import { titleCount } from '../testkit/browser/title-count.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -39,10 +40,10 @@ it('leaves unread what an answer has jumped over, and leads back to it', async (
   await person.signUp(server().webAddress, 'ann');
   const ben = await from('ben');
   for (let i = 1; i <= 60; i += 1) await ben.send(`news ${i}`);
-  await expect.poll(() => page.title()).toBe('(60) Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(60);
   await page.getByRole('link', { name: /^ben/ }).click();
   await person.messages('ben').getByText('news 1', { exact: true }).waitFor();
-  await expect.poll(() => page.title()).not.toBe('(60) Holdfast');
+  await expect.poll(() => titleCount(page)).not.toBe(60);
   const title = await page.title();
   const left = Number(/\d+/.exec(title));
   expect(left).toBeGreaterThan(30);
@@ -59,7 +60,7 @@ it('leaves unread what an answer has jumped over, and leads back to it', async (
   expect((await first.boundingBox())?.y).toBeGreaterThan(0);
   // Whoever goes on from there to the newest is through with them.
   await page.getByRole('button', { name: /^\d+ new messages$/ }).click();
-  await expect.poll(() => page.title()).toBe('Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(0);
 });
 
 it('counts as read what has passed at the end before an answer, also if nobody touched the page meanwhile', async () => {
@@ -75,16 +76,16 @@ it('counts as read what has passed at the end before an answer, also if nobody t
   await person.logIn(server().webAddress, 'ida');
   await page.getByRole('link', { name: /^jon/ }).click();
   await person.messages('jon').getByText('first', { exact: true }).waitFor();
-  await expect.poll(() => page.title()).toBe('Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(0);
   // Ida only reads for more than a minute.
   await page.clock.fastForward('01:10');
   release();
   await backgroundParts(page);
   for (let i = 1; i <= 60; i += 1) await jon.send(`news ${i}`);
   await person.messages('jon').getByText('news 60', { exact: true }).waitFor();
-  await expect.poll(() => page.title()).toBe('(60) Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(60);
   await person.say('jon', 'I agree');
-  await expect.poll(() => page.title()).toBe('Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(0);
 });
 
 it('counts nothing that was taken back, also after a reload', async () => {
@@ -93,12 +94,12 @@ it('counts nothing that was taken back, also after a reload', async () => {
   const dan = await from('dan');
   const slip = await dan.send('a slip');
   await dan.send('meant');
-  await expect.poll(() => page.title()).toBe('(2) Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(2);
   await client.messages.deleteMessages({ ...slip, forEveryone: true }, dan.caller);
-  await expect.poll(() => page.title()).toBe('(1) Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(1);
   await page.reload();
   await person.loggedInAs('cat');
-  await expect.poll(() => page.title()).toBe('(1) Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(1);
 });
 
 /** Runs in the page: the first message in sight, and its distance from the top of the list. */
@@ -119,7 +120,7 @@ it('returns to where somebody was reading, and on another device to the first ne
   const open = async (name: string) => page.getByRole('link', { name: new RegExp(`^${name}`) }).click();
   await open('hal');
   await page.getByRole('button', { name: /^\d+ new messages$/ }).click();
-  await expect.poll(() => page.title()).toBe('(1) Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(1);
   await person.messages('hal').last().hover();
   const place = async () => page.evaluate<[number, number]>(firstInSight);
   await page.mouse.wheel(0, -2_500);
@@ -199,7 +200,7 @@ it('says what others have read who have looked, and in a group who they are', as
   await gus.page.evaluate("document.hasFocus = () => false; dispatchEvent(new Event('blur'));");
   await fay.say('gus', 'Hello?');
   await gus.messages('fay').getByText('Hello?').waitFor();
-  await expect.poll(() => gus.page.title()).toBe('(1) Holdfast');
+  await expect.poll(() => titleCount(gus.page)).toBe(1);
   const second = fay.messages('gus').filter({ hasText: 'Hello?' });
   await second.getByText('Sent').waitFor();
   expect(await second.getByText('Read', { exact: true }).count()).toBe(0);

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { pressAtRest } from '../testkit/browser/at-rest.js';
 import { TestBrowser, phone, refusedCall } from '../testkit/browser/browser.js';
 import { createLogin, storeLogin } from '../testkit/browser/stored-login.js';
+import { titleCount } from '../testkit/browser/title-count.js';
 import { violations } from '../testkit/browser/violations.js';
 import { TalkingGroup } from '../testkit/client/talking-group.js';
 import { shared } from '../testkit/lifetime.js';
@@ -62,7 +63,7 @@ it('leads somebody who is back after a day through five talks of thirty people, 
   await page.goto(server().webAddress);
   const row = page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: /Club/ });
   await row.getByText('5 threads with new replies').waitFor();
-  await expect.poll(() => page.title()).toBe('(6) Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(6);
   await row.click();
   const main = rowsOf(page, 'Messages in Club');
   await main.getByRole('link', { name: /70 replies.*67 unread/ }).waitFor();
@@ -91,7 +92,7 @@ it('leads somebody who is back after a day through five talks of thirty people, 
     await thread.getByRole('link', { name: `Next ${names[names.indexOf(name) + 1]}` }).waitFor();
     await pressAtRest(page, 'Control+.');
   }
-  await expect.poll(() => page.title()).toBe('Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(0);
   await expect.poll(() => page.getByText(/unread|new replies|mentioned/).count()).toBe(0);
   await expect
     .poll(async () => (await group.as('ann').getConversation({ conversationId })).group?.threadCounts)
@@ -226,7 +227,7 @@ it('has topics on a phone, where a thread fills the screen and what it covers st
     .poll(async () => (await other.threads.get({ conversationId, seqs: [threadSeq] }))[0]?.readSeq)
     .toBe(seq);
   expect((await other.getConversation({ conversationId })).group?.threadCounts?.unreadCount).toBe(1);
-  await expect.poll(() => page.title()).toBe('(1) Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(1);
   await page.goBack();
   await topic.getByRole('link', { name: '1 Antwort' }).waitFor();
   expect(await title.inputValue()).toBe('');
@@ -253,6 +254,6 @@ it('has topics on a phone, where a thread fills the screen and what it covers st
   await followed.filter({ hasText: /Sommerfest.*Team.*2 Antworten.*1 ungelesen/ }).waitFor();
   expect([await followed.count(), await violations(ida)]).toEqual([1, []]);
   await page.getByRole('button', { name: 'Alle als gelesen markieren' }).click();
-  await expect.poll(() => page.title()).toBe('Holdfast');
+  await expect.poll(() => titleCount(page)).toBe(0);
   await expect.poll(async () => (await other.threads.list({ unread: true })).items).toEqual([]);
 });

@@ -1,9 +1,9 @@
-// The theme, colour, text size, rows and layout of this device (src/ui/styles/appearance.ts), before anything is painted.
+// The theme, colour, text size and rows that were chosen on this device (src/ui/styles/appearance.ts), before anything is painted.
 // It is a script of its own because the page's scripts run later, and its policy allows none within the page.
 {
   const root = document.documentElement;
   const show = () => {
-    for (const name of ['theme', 'accent', 'text', 'rows', 'layout']) {
+    for (const name of ['theme', 'accent', 'text', 'rows']) {
       try {
         const value = localStorage.getItem(`holdfast/${name}`);
         if (value) root.dataset[name] = value;

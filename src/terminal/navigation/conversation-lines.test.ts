@@ -60,7 +60,7 @@ it('shows who wrote last in a group, mentions, and unread messages', () => {
   const mine = { group: ops, lastMessage: message('ann') };
   expect(shown(conversation('g', 'Ops', mine))).toBe(' #ops · you             ');
   const news = { group: { ...ops, mentionCount: 1 }, unreadCount: 100 };
-  expect(shown(conversation('g', 'Ops', news))).toBe(' *#ops* · ben      * @** 99+* ');
+  expect(shown(conversation('g', 'Ops', news))).toBe(' *#ops* · ben      * @* 99+ ');
   expect(shown(conversation('g', 'Night shift 夜勤の人', { group }))).toBe(' # Night shift 夜勤の人 ');
   expect(shown(conversation('p', 'ben', { unreadCount: 3 }))).toBe(' *ben*                 * 3* ');
   expect(shown(conversation('p', 'ben', { unreadCount: 150 }))).toBe(' *ben*               * 99+* ');

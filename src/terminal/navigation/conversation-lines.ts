@@ -19,6 +19,7 @@ export type ConversationLine = {
   readonly title: string;
   /** Who wrote the last message of a group; otherwise empty. */
   readonly writer: string;
+  readonly isGroup: boolean;
   readonly unread: number;
   /** The person has marked it as unread. */
   readonly marked: boolean;
@@ -50,6 +51,7 @@ const bare: People['nameOf'] = (person) => (typeof person === 'string' ? person 
 
 const unknown = {
   writer: '',
+  isGroup: false,
   unread: 0,
   marked: false,
   mentions: 0,
@@ -115,6 +117,7 @@ function newsOf(conversation: ListedConversation, accountId: string, now: Time, 
         : printable(nameOf({ accountId: senderId, username }));
   return {
     writer,
+    isGroup: group !== undefined,
     unread,
     marked: conversation.markedUnread ?? false,
     mentions: group?.mentionCount ?? 0,
@@ -150,17 +153,18 @@ export function lineRow(
 ): Row {
   const { unread, mentions, level, writer, counted } = line;
   const isMuted = level === 'none';
+  const isLoud = !line.isGroup && level === 'all';
   const marks: Span[] = [];
   if (line.section === 'pinned') marks.push({ text: ' ↑', dim: true });
   if (line.section === 'archive') marks.push({ text: ' ↓', dim: true });
   if (line.refused > 0) marks.push({ text: ' !', bold: true, tone: 'bad' });
   if (line.waiting > 0) marks.push({ text: ' …' });
   const { threadCount = 0, mentionCount = 0 } = line.threadNews ?? {};
-  if (threadCount > 0) marks.push({ text: ` ↳${unreadText(threadCount)}`, bold: !isMuted, dim: isMuted });
+  if (threadCount > 0) marks.push({ text: ` ↳${unreadText(threadCount)}`, dim: true });
   if (mentions + mentionCount > 0) marks.push({ text: ' @', bold: !isMuted, dim: isMuted });
   if (unread > 0) {
-    marks.push({ text: ` ${unreadText(unread)}`, bold: level === 'all', dim: level !== 'all' });
-  } else if (line.marked) marks.push({ text: ' •', bold: true });
+    marks.push({ text: ` ${unreadText(unread)}`, bold: isLoud, dim: !isLoud });
+  } else if (line.marked) marks.push({ text: ' •', bold: isLoud });
   const used = marks.reduce((sum, { text }) => sum + columnsOf(text), 0);
   const isMarked = isHere && hasFocus;
   const room = Math.max(1, columns - 2 - used);

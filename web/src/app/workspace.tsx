@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { ConversationPane } from '../conversation/conversation-pane.js';
+import { useLayoutAttribute } from '../session/layout.js';
 import { Sidebar } from '../sidebar/sidebar.js';
 import { neighbour, targetOf } from '../model/conversations/routes.js';
 import { useListed } from '../model/conversations/use-listed.js';
@@ -48,6 +49,7 @@ export function Workspace() {
   const [shortcuts, setShortcuts] = useState(false);
   const generation = useGeneration(asked);
   usePageTitle();
+  useLayoutAttribute();
   useLeaveWarning();
 
   const { conversations } = chat;

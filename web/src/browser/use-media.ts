@@ -3,6 +3,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 // The styles contain the same widths.
 const phone = matchMedia('(max-width: 720px)');
 const narrow = matchMedia('(max-width: 1140px)');
+const touch = matchMedia('(pointer: coarse)');
 
 /** The current value, without updates. */
 export function isPhone(): boolean {
@@ -16,6 +17,10 @@ export function usePhone(): boolean {
 /** Whether there is no space for a pane beside the conversation. */
 export function useNarrow(): boolean {
   return useMedia(narrow);
+}
+
+export function useTouch(): boolean {
+  return useMedia(touch);
 }
 
 function useMedia(media: MediaQueryList): boolean {

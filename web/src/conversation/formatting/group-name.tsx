@@ -18,7 +18,7 @@ export function GroupName({ text }: { readonly text: string }) {
   if (!own && !isOpen) return text;
   const route = own ? ({ page: 'conversation', id: own.id } as const) : ({ page: 'groups', handle } as const);
   return (
-    <a href={formatRoute(route)} className={styles.mention}>
+    <a href={formatRoute(route)} className={styles.link}>
       {text}
     </a>
   );

@@ -5,6 +5,8 @@ import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { oneLine } from '../../model/messages/preview.js';
 import type { Message } from '../../../../src/client/types.js';
 import { CallRow } from '../../calls/lazy.js';
+import { useLayout } from '../../session/layout.js';
+import { Byline } from './byline.js';
 import { HoverBar, MessageMenu, MessageQuote, Reactions, ReadReceipt } from './lazy.js';
 import { MessageFiles } from '../../files/lazy.js';
 import { ThreadFooter } from '../threads/thread-footer.js';
@@ -25,6 +27,7 @@ import { isFewEmoji } from '../../model/messages/characters.js';
 import { MessageText } from '../formatting/message-text.js';
 import { t } from '../../i18n/translate.js';
 import styles from './message-row.module.css';
+import team from './team-row.module.css';
 
 type MessageRowProps = {
   readonly message: Message;
@@ -61,7 +64,8 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const isBare = !deleted && hasMore === undefined && isFewEmoji(text);
   // One's own came in with its pending row.
   const [isNew] = useState(() => !own && serverClock.time() - createTime < newFor);
-  const isNamed = first && reader.inGroup && !own;
+  const isTeam = useLayout() === 'team';
+  const isNamed = !isTeam && first && reader.inGroup && !own;
   // The links can't be focused, so that the keys move from message to message.
   const place = isBot(sender)
     ? ({ page: 'conversation', id: message.conversationId, part: 'bots' } as const)
@@ -69,13 +73,14 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const withSender = name === '' ? undefined : formatRoute(place);
   const call = message.content?.type === 'call' ? message.content : undefined;
   const hasFoot = last || pinned || editTime !== undefined || call !== undefined;
-  const foot = hasFoot && <Foot {...{ message, reader, actions }} />;
+  const marks = hasFoot && <Foot {...{ message, reader, actions }} withTime={!isTeam} />;
+  const foot = !isTeam && marks;
   return (
     <li
       className={classes(
         styles.row,
-        own ? styles.own : styles.other,
-        first && styles.first,
+        isTeam ? team.row : own ? styles.own : styles.other,
+        first && (isTeam ? team.first : styles.first),
         last && styles.last,
         above && styles.above,
         seq === reader.threadSeq && styles.root,
@@ -98,12 +103,16 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
           aria-label={t('conversation.select', { who, time: clockTime(createTime) })}
         />
       )}
+      {isTeam && <Byline name={name} username={sender} href={withSender} time={createTime} first={first} />}
       {isNamed && (
         <a className={styles.face} href={withSender} tabIndex={-1} aria-hidden="true">
           <Avatar name={name} of={sender} size="small" />
         </a>
       )}
-      <div className={classes(styles.bubble, isBare && styles.bare, isNew && styles.new)} data-bubble>
+      <div
+        className={classes(styles.bubble, isTeam && team.body, isBare && styles.bare, isNew && styles.new)}
+        data-bubble
+      >
         {isNamed ? (
           <a
             href={withSender}
@@ -114,7 +123,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
             <span className="hidden-but-read">:</span>
           </a>
         ) : (
-          <span className="hidden-but-read">{who}: </span>
+          !(isTeam && first) && <span className="hidden-but-read">{who}: </span>
         )}
         {title && !deleted && !isTakenFrom(oneLine(text), title) && (
           <p className={styles.title} dir="auto">
@@ -164,7 +173,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
             // Nobody calls themselves.
             accountId={own ? undefined : reader.accountId}
             inGroup={reader.inGroup}
-            room={hasFoot ? roomFor(message, own) : undefined}
+            room={foot ? roomFor(message, own) : undefined}
           >
             {foot}
           </MessageText>
@@ -176,8 +185,9 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
         )}
         {reader.inGroup && !reader.threadSeq && <ThreadFooter message={message} />}
       </div>
+      {isTeam && marks}
       {!selecting && (
-        <div className={styles.side}>
+        <div className={classes(styles.side, isTeam && team.tools)}>
           <AskedMenu
             className={styles.more}
             label={t('conversation.whatToDo')}
@@ -191,9 +201,11 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
               <HoverBar message={message} reader={reader} actions={actions} />
             </LazyBoundary>
           )}
-          <time className={styles.exact} dateTime={new Date(createTime).toISOString()}>
-            {exactTime(createTime)}
-          </time>
+          {!isTeam && (
+            <time className={styles.exact} dateTime={new Date(createTime).toISOString()}>
+              {exactTime(createTime)}
+            </time>
+          )}
         </div>
       )}
       {point && (
@@ -215,8 +227,10 @@ function roomFor({ createTime, editTime, pinned }: Message, own: boolean): strin
   return `${pinned ? '000' : ''}${word}${clockTime(createTime)}${own ? ' 000' : ''}`;
 }
 
+type FootProps = Pick<MessageRowProps, 'message' | 'reader' | 'actions'> & { readonly withTime: boolean };
+
 /** The time of the message, and whether it was edited, pinned or read. */
-function Foot({ message, reader, actions }: Pick<MessageRowProps, 'message' | 'reader' | 'actions'>) {
+function Foot({ message, reader, actions, withTime }: FootProps) {
   const { createTime, deleted, editTime, pinned = false, senderId } = message;
   return (
     <span className={styles.foot}>
@@ -237,9 +251,11 @@ function Foot({ message, reader, actions }: Pick<MessageRowProps, 'message' | 'r
           {t('conversation.edited')}
         </button>
       )}
-      <time dateTime={new Date(createTime).toISOString()} title={exactTime(createTime)}>
-        {clockTime(createTime)}
-      </time>
+      {withTime && (
+        <time dateTime={new Date(createTime).toISOString()} title={exactTime(createTime)}>
+          {clockTime(createTime)}
+        </time>
+      )}
       {senderId === reader.accountId && !deleted && (
         <>
           <CheckIcon size={14} />

@@ -1,8 +1,10 @@
 import { memo, useState } from 'react';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
+import { useLayout } from '../../session/layout.js';
+import { Byline } from './byline.js';
 import { MessageQuote, PendingMenu } from './lazy.js';
 import { PendingFiles } from '../../files/lazy.js';
-import { useChat, usePersistence, useSession } from '../../session/session-context.js';
+import { useChat, usePeople, usePersistence, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { classes } from '../../ui/styles/classes.js';
 import { AlertIcon, ClockIcon } from '../../ui/icons/icons.js';
@@ -17,6 +19,7 @@ import { MessageText } from '../formatting/message-text.js';
 import { isDelayed } from '../../model/messages/is-delayed.js';
 import { t } from '../../i18n/translate.js';
 import styles from './message-row.module.css';
+import team from './team-row.module.css';
 
 type PendingRowProps = {
   readonly entry: OutboxEntry;
@@ -35,15 +38,21 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
   const isOnlyHere = usePersistence().forgettable.has(entry.key);
   const isBare = !refused && !entry.files && entry.replyTo === undefined && isFewEmoji(entry.text);
   const [isNew] = useState(() => Date.now() - entry.addTime < 1_000);
-  const state = !refused && <OnItsWay {...{ entry, waits, isOnlyHere }} />;
+  const isTeam = useLayout() === 'team';
+  const { username } = useSession().saved;
+  const name = usePeople().nameOf(username);
   // Longer notes stand below the text.
-  const room = refused || waits || isOnlyHere ? undefined : `${clockTime(entry.addTime)} 000`;
+  const isBrief = !refused && !waits && !isOnlyHere;
+  const isBeside = isTeam && isBrief;
+  const mark = !refused && <OnItsWay {...{ entry, waits, isOnlyHere }} withTime={!isBeside} />;
+  const state = !isBeside && mark;
+  const room = isBrief && !isTeam ? `${clockTime(entry.addTime)} 000` : undefined;
   return (
     <li
       className={classes(
         styles.row,
-        styles.own,
-        first && styles.first,
+        isTeam ? team.row : styles.own,
+        first && (isTeam ? team.first : styles.first),
         last && styles.last,
         refused && styles.refused,
       )}
@@ -51,7 +60,10 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
       data-pending={entry.state}
       tabIndex={focusable ? 0 : -1}
     >
-      <div className={classes(styles.bubble, isBare && styles.bare, isNew && styles.new)}>
+      {isTeam && <Byline {...{ name, username, first }} time={entry.addTime} />}
+      <div
+        className={classes(styles.bubble, isTeam && team.body, isBare && styles.bare, isNew && styles.new)}
+      >
         <span className="hidden-but-read">{t('conversation.you')} </span>
         {entry.title && (
           <p className={styles.title} dir="auto">
@@ -80,8 +92,9 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
         )}
         {refused && <Refusal entry={entry} onEdit={actions.edit} />}
       </div>
+      {isBeside && mark}
       {waits && !refused && (
-        <div className={styles.side}>
+        <div className={classes(styles.side, isTeam && team.tools)}>
           <AskedMenu
             className={styles.more}
             label={t('conversation.whatToDo')}
@@ -99,14 +112,15 @@ type OnItsWayProps = {
   readonly waits: boolean;
   /** The browser has not stored it. */
   readonly isOnlyHere: boolean;
+  readonly withTime: boolean;
 };
 
-function OnItsWay({ entry, waits, isOnlyHere }: OnItsWayProps) {
+function OnItsWay({ entry, waits, isOnlyHere, withTime }: OnItsWayProps) {
   const why = entry.problem?.message ?? '';
   return (
     <span className={styles.foot} title={why}>
       <span>
-        {waits ? t('conversation.waiting') : clockTime(entry.addTime)}
+        {waits ? t('conversation.waiting') : withTime && clockTime(entry.addTime)}
         {!waits && <span className="hidden-but-read"> {t('conversation.sending')}</span>}
         {isOnlyHere && t('conversation.inTabOnly')}
       </span>

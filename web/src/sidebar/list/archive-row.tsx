@@ -43,7 +43,11 @@ export function ArchiveRow() {
   }, [isOpen, hasMore, moreArchived, conversations.length, model]);
 
   const count = archived.filter(hasUnread).reduce((sum, one) => sum + Math.max(one.unreadCount, 1), 0);
-  const isLoud = archived.some((one) => countedUnread(one, now) > 0);
+  const isLoud = archived.some(
+    (one) =>
+      countedUnread(one, now) > 0 &&
+      (!one.group || one.group.mentionCount + (one.threadNews?.mentionCount ?? 0) > 0),
+  );
   return (
     <button
       ref={button}

@@ -8,6 +8,8 @@ import {
 import type { Time } from '../../../../src/client/types.js';
 import { unreadText } from '../../../../src/client/display-text/unread-text.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
+import { useLayout } from '../../session/layout.js';
+import { GroupIcon } from './group-icon.js';
 import { DeliveryTick, OnlineDot, TypingLine } from './lazy.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { ThreadIcon } from '../../ui/icons/thread-icon.js';
@@ -21,7 +23,7 @@ import { briefTime, exactTime } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';
 import styles from './conversation-row.module.css';
 import badges from '../../ui/styles/unread-badge.module.css';
-import { LastMessage } from './last-message.js';
+import { LastMessage, UnsentMark } from './last-message.js';
 import { routeOf } from '../../model/conversations/routes.js';
 
 type ConversationRowProps = {
@@ -33,7 +35,7 @@ type ConversationRowProps = {
   readonly now: Time;
 };
 
-/** A conversation in the list: its name, time, last message and unread count. */
+/** A conversation in the list: its name and unread count, and with bubbles its time and last message. */
 export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
   const { conversation, shown, inSight, now } = props;
   const { saved } = useSession();
@@ -48,22 +50,39 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   const level = notificationLevel(conversation, now);
   const isMuted = level !== 'all' && chosenNotifications(conversation, now) !== undefined;
   // Emphasise groups to which somebody has added the user, even large ones.
-  const isLoud = level === 'all' || (added !== undefined && !isMuted);
+  const isBold = level === 'all' || (added !== undefined && !isMuted);
+  const isLoud = !group && level === 'all';
+  const isTeam = useLayout() === 'team';
   return (
     <a
       href={formatRoute(routeOf(targetOfConversation(conversation)))}
       className={classes(
         styles.row,
+        isTeam && styles.line,
         shown && styles.shown,
-        ((isUnread && isLoud) || (threadCount > 0 && level !== 'none')) && styles.unread,
+        ((isUnread && isBold) || (threadCount > 0 && level !== 'none')) && styles.unread,
       )}
       aria-current={shown ? 'page' : undefined}
     >
-      <Avatar name={name} of={title} group={group !== undefined} picture={groupPicture(conversation)} />
+      {isTeam && group ? (
+        <GroupIcon open={group.join === 'open'} />
+      ) : (
+        <Avatar
+          name={name}
+          of={title}
+          group={group !== undefined}
+          picture={groupPicture(conversation)}
+          size={isTeam ? 'tiny' : 'normal'}
+        />
+      )}
       <span className={styles.text}>
         <span className={styles.top}>
           <span className={styles.name}>
-            {group && <span className="hidden-but-read">{t('common.group')} </span>}
+            {group && (
+              <span className="hidden-but-read">
+                {isTeam && group.join !== 'open' ? t('list.privateGroup') : t('common.group')}{' '}
+              </span>
+            )}
             {self ? t('common.notes') : name || t('common.deletedAccount')}
           </span>
           {inSight && !group && (
@@ -82,10 +101,12 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
               <span className="hidden-but-read">{t('list.muted')}</span>
             </span>
           )}
-          <LazyBoundary>
-            <DeliveryTick conversation={conversation} shown={shown} inSight={inSight} self={self} />
-          </LazyBoundary>
-          {activity > 0 && (
+          {!isTeam && (
+            <LazyBoundary>
+              <DeliveryTick conversation={conversation} shown={shown} inSight={inSight} self={self} />
+            </LazyBoundary>
+          )}
+          {!isTeam && activity > 0 && (
             <time
               className={styles.time}
               dateTime={new Date(activity).toISOString()}
@@ -96,12 +117,16 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           )}
         </span>
         <span className={styles.bottom}>
-          {!shown && (
+          {!shown && !isTeam && (
             <LazyBoundary>
               <TypingLine conversation={conversation} />
             </LazyBoundary>
           )}
-          <LastMessage conversation={conversation} shown={shown} self={self} />
+          {isTeam ? (
+            <UnsentMark conversation={conversation} shown={shown} />
+          ) : (
+            <LastMessage conversation={conversation} shown={shown} self={self} />
+          )}
           {group && group.mentionCount + mentionCount > 0 && (
             <span className={classes(badges.badge, level === 'none' ? badges.quiet : badges.called)}>
               <span aria-hidden="true">@</span>
@@ -109,7 +134,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
             </span>
           )}
           {threadCount > 0 && (
-            <span className={classes(badges.badge, badges.threads, level === 'none' && badges.quiet)}>
+            <span className={classes(badges.badge, badges.threads, badges.quiet)}>
               <ThreadIcon size={14} />
               {/* A second number would take the room of the last message. */}
               <span className={classes(isUnread && 'hidden-but-read')}>{unreadText(threadCount)}</span>

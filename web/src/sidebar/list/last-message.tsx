@@ -89,6 +89,19 @@ export function LastMessage({ conversation, shown, self }: LastMessageProps) {
   );
 }
 
+/** In a row without the last message: one word for a draft, or for a message that is stuck. */
+export function UnsentMark({ conversation, shown }: Omit<LastMessageProps, 'self'>) {
+  const draft = useDraft(conversation);
+  if (conversation.pending) return <PendingMark entry={conversation.pending} />;
+  return draft !== '' && !shown && <span className={styles.time}>{t('list.draftMark')}</span>;
+}
+
+function PendingMark({ entry }: { readonly entry: OutboxEntry }) {
+  const { connection } = useChat();
+  if (entry.state !== 'refused' && !isDelayed(entry, connection)) return null;
+  return <span className={classes(styles.time, styles.draft)}>{t('list.notSentMark')}</span>;
+}
+
 function PendingState({ entry }: { readonly entry: OutboxEntry }) {
   const { connection } = useChat();
   if (entry.state === 'refused') return <span className={styles.draft}>{t('list.notSent')} </span>;

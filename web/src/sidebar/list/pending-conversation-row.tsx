@@ -1,4 +1,5 @@
 import type { Beginning } from '../../../../src/client/state/chat-snapshot.js';
+import { useLayout } from '../../session/layout.js';
 import { usePeople } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
 import { classes } from '../../ui/styles/classes.js';
@@ -12,16 +13,17 @@ export function PendingConversationRow({
 }: {
   readonly beginning: Beginning;
 }) {
+  const isTeam = useLayout() === 'team';
   const route = useRoute();
   const name = usePeople().nameOf(username);
   const shown = route.page === 'with' && route.username.toLowerCase() === username.toLowerCase();
   return (
     <a
       href={formatRoute({ page: 'with', username })}
-      className={classes(styles.row, shown && styles.shown)}
+      className={classes(styles.row, isTeam && styles.line, shown && styles.shown)}
       aria-current={shown ? 'page' : undefined}
     >
-      <Avatar name={name} of={username} />
+      <Avatar name={name} of={username} size={isTeam ? 'tiny' : 'normal'} />
       <span className={styles.text}>
         <span className={styles.name}>{name}</span>
         <span className={classes(styles.last, styles.deleted)}>

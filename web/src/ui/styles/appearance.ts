@@ -7,8 +7,6 @@ type Choices = {
   readonly accent: '' | 'blue' | 'violet' | 'plum' | 'green' | 'graphite';
   readonly text: '' | 'small' | 'large' | 'huge';
   readonly rows: '' | 'compact';
-  /** A cache of the account's layout, for the first paint. */
-  readonly layout: '' | 'team';
 };
 
 /** Shows it at once, in all tabs: `public/appearance.js` writes it into the attributes that the styles look at. */

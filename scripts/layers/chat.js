@@ -10,7 +10,7 @@ export const layers = {
     // The core. First: stored messages, who people are, and what they may see.
     ['attachments', 'message-log', 'tasks'],
     ['people'],
-    ['membership', 'service'],
+    ['keywords', 'membership', 'service'],
     ['auth'],
     // Writing: `commits` turns operations into checks and writes; `writer` queues, forwards and commits them.
     ['commits'],
@@ -40,7 +40,7 @@ export const layers = {
       'teams',
     ],
     ['stickers'],
-    ['account-export', 'bots', 'imports', 'moderation', 'packs', 'retention', 'single-sign-on'],
+    ['account-export', 'activity', 'bots', 'imports', 'moderation', 'packs', 'retention', 'single-sign-on'],
     // Creating an account needs invitations, and deleting one clears the data of other features.
     ['accounts', 'blob-replication', 'row-merging'],
 

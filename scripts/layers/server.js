@@ -23,6 +23,7 @@ export const layers = {
   'src/server/routes': [
     [
       'account',
+      'activity',
       'admin',
       'authority',
       'backup',

@@ -1,6 +1,7 @@
 import type { Rewind } from '../model/rewind.js';
 import type { AccountFiles } from './account-export/account-file.js';
 import type { Accounts } from './accounts/accounts.js';
+import type { ActivityList } from './activity/activity-list.js';
 import type { Administration } from './admin/administration.js';
 import type { AuditLog } from './admin/audit-log.js';
 import type { GroupAdministration } from './admin/group-administration.js';
@@ -23,6 +24,7 @@ import type { Files } from './files/files.js';
 import type { Folders } from './folders/folder-store.js';
 import type { Groups } from './groups/groups.js';
 import type { ImportStore } from './imports/import-store.js';
+import type { KeywordStore } from './keywords/keyword-store.js';
 import type { LinkPreviews } from './link-previews/link-previews.js';
 import type { MessageChanges } from './messages/message-changes.js';
 import type { Messages } from './messages/messages.js';
@@ -105,6 +107,8 @@ export interface Chat {
   readonly reports: Reports;
   readonly drafts: Drafts;
   readonly saved: SavedMessages;
+  readonly activity: Pick<ActivityList, 'list'>;
+  readonly keywords: Pick<KeywordStore, 'list' | 'update'>;
   readonly teams: TeamStore;
   readonly stickers: Stickers;
   readonly folders: Folders;

@@ -1,5 +1,6 @@
 import { AccountFileStore } from './account-export/account-file.js';
 import { createAccounts } from './accounts/create-accounts.js';
+import { ActivityList } from './activity/activity-list.js';
 import { createAdmin } from './admin/create-admin.js';
 import { Attachments } from './attachments/attachments.js';
 import { createAuth } from './auth/create-auth.js';
@@ -23,6 +24,7 @@ import type { FileOptions } from './files/create-files.js';
 import { FolderStore } from './folders/folder-store.js';
 import { createGroups } from './groups/create-groups.js';
 import { createImports } from './imports/create-imports.js';
+import { KeywordStore } from './keywords/keyword-store.js';
 import { LinkPreviews } from './link-previews/link-previews.js';
 import type { LinkReader } from './link-previews/link-previews.js';
 import { createMembership } from './membership/create-membership.js';
@@ -186,7 +188,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const linkPreviews = new LinkPreviews(context, accesses, options.links);
   const notifications = createNotifications(core, options.push, options.mail);
   const { scheduled, scheduler } = createScheduledMessages(core);
-  const { indexer, ...search } = createSearch(core, options.search);
+  const { indexer, suggest, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots(core, options.hooks);
   const moderation = createModeration(core);
   const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
@@ -234,6 +236,8 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     push: notifications.push,
     mail: notifications.mail,
     quiet: notifications.quiet,
+    keywords: new KeywordStore(context.store),
+    activity: new ActivityList({ ...core, store: context.store }, suggest),
     delivery,
     live,
     rewind: () => given.knownRewind?.() ?? rewindWatcher.current(),

@@ -124,7 +124,8 @@ export type PageRequest = {
 
 /** An event of a subscription. */
 export type ChatEvent =
-  | { readonly type: 'message'; readonly message: Message }
+  /** `keywordHit`: somebody else has written one of the subscriber's keywords in a group. */
+  | { readonly type: 'message'; readonly message: Message; readonly keywordHit?: boolean }
   | {
       readonly type: 'messageDeleted';
       readonly conversationId: string;
@@ -192,6 +193,7 @@ export type ChatEvent =
   /** The account is used on a new device, or one was confirmed or logged out. */
   | { readonly type: 'devicesChanged' }
   | { readonly type: 'quietChanged' }
+  | { readonly type: 'keywordsChanged' }
   /** The second factors may have changed, for example because an administrator has removed them. */
   | { readonly type: 'securityChanged' }
   /** A person is typing. Show it for 15 s, or until a message from that person arrives. Only with `live`. */

@@ -179,6 +179,9 @@ export const conversationRows: readonly Row[] = [
     return { stickerId: '00000002' };
   }),
   reads('listStickers'),
+  reads('listActivity'),
+  reads('listKeywords'),
+  writes('updateKeywords', [2, 2], () => ({ add: ['outage'] })),
   writes('createFolder', [2, 2], () => ({ name: crypto.randomUUID() })),
   writes('updateFolder', [2, 2], async (f) => ({ folderId: await newFolder(f), collapsed: true })),
   writes('setFolder', [2, 2], async (f) => ({ ...f.group, folderId: await newFolder(f) })),

@@ -2,6 +2,7 @@ import { Readable } from 'node:stream';
 import { create, isMessage, toBinary } from '@bufbuild/protobuf';
 import type { DescMethod, Message, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import type { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
+import type { ActivityService } from '../../src/api/holdfast/v1/activity_pb.js';
 import type { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
 import type { BotService } from '../../src/api/holdfast/v1/bot_pb.js';
 import type { CallService } from '../../src/api/holdfast/v1/call_pb.js';
@@ -36,6 +37,7 @@ export const publicRoutes: readonly Route[] = routes.filter(
 );
 
 type Methods = typeof AccountService.method &
+  typeof ActivityService.method &
   typeof AdminService.method &
   typeof BotService.method &
   typeof CallService.method &

@@ -22,6 +22,10 @@ const limits = {
     ['Pinned messages in a conversation', 'maxPins'],
   ],
   'src/chat/commits/messages/reaction-change.ts': [['Different reactions to a message', 'maxEmojis']],
+  'src/chat/keywords/keyword-store.ts': [
+    ['Keywords of a person', 'maxKeywords'],
+    ['Characters of a keyword', 'maxKeywordLength'],
+  ],
   'src/chat/stickers/sticker-store.ts': [['Own stickers', 'maxStickers']],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],
   'src/chat/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],

@@ -1,4 +1,5 @@
 import { readableUpTo } from '../../chat/records/readable-ranges.js';
+import { byPlace } from '../../chat/search/search-index.js';
 import type {
   IndexResponse,
   IndexQuery,
@@ -209,13 +210,6 @@ function isWithin({ since = 0, until = Infinity, after }: IndexQuery, place: Pla
 function isBehind(known: IndexedPart, { last, changes, readable }: SearchedConversation): boolean {
   const oldest = readable[0] ?? Infinity;
   return known.last < last || known.changes < changes || (known.first > oldest && known.first > 1);
-}
-
-/** Sorts as `Place` says. */
-function byPlace(a: Place, b: Place): number {
-  if (a.time !== b.time) return b.time - a.time;
-  if (a.id !== b.id) return a.id < b.id ? 1 : -1;
-  return b.seq - a.seq;
 }
 
 /** The first of the places that are added. */

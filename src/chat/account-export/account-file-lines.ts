@@ -5,6 +5,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { FileInfo, Message, Time } from '../context/types.js';
 import { readFolders } from '../folders/stored-folders.js';
+import { readKeywords } from '../keywords/keyword-store.js';
 import type { Access, Accesses } from '../membership/access.js';
 import { notificationsOf } from '../membership/conversation-entries.js';
 import { decodeAnnotations, annotationRequests, withAnnotation } from '../message-log/annotations.js';
@@ -110,6 +111,8 @@ export class FileLines {
     const box = boxes?.[0] && records.mailBox.decode(boxes[0].value);
     if (box && box.address !== '') lines.push({ type: 'mail', address: box.address });
     if (quiets?.[0]) lines.push(await this.quietHours(records.quiet.decode(quiets[0].value)));
+    const { words } = await readKeywords(store, accountId);
+    if (words.length > 0) lines.push({ type: 'keywords', words });
     if (factors?.[0]) lines.push(...factorLines(records.factors.decode(factors[0].value)));
     for (const { value } of links) {
       const { provider, issuer, label, createTime } = records.link.decode(value);

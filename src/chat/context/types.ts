@@ -93,7 +93,8 @@ export type PageRequest = { readonly pageSize: number; readonly pageToken: strin
 
 /** An event without its resume token. */
 export type EventBody =
-  | { readonly type: 'message'; readonly message: Message }
+  /** `keywordHit`: somebody else has written one of the subscriber's keywords in a group. */
+  | { readonly type: 'message'; readonly message: Message; readonly keywordHit?: boolean }
   | {
       readonly type: 'messageDeleted';
       readonly conversationId: string;
@@ -147,6 +148,7 @@ export type EventBody =
   | { readonly type: 'foldersChanged' }
   | { readonly type: 'devicesChanged' }
   | { readonly type: 'quietChanged' }
+  | { readonly type: 'keywordsChanged' }
   /** The second factors may have changed, for example because an administrator has removed them. */
   | { readonly type: 'securityChanged' }
   /** The client should read the conversation again; `conversationId` undefined: everything. */

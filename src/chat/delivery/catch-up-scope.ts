@@ -35,6 +35,7 @@ export async function changedLists(
     lists.push({ body: { type: 'foldersChanged' }, key: folderKeys.head(accountId) });
     lists.push({ body: { type: 'devicesChanged' }, key: keys.devices(accountId) });
     lists.push({ body: { type: 'quietChanged' }, key: keys.quiet(accountId) });
+    lists.push({ body: { type: 'keywordsChanged' }, key: keys.keywords(accountId) });
     lists.push({ body: { type: 'securityChanged' }, key: keys.factors(accountId) });
   }
   const { results } = await context.store.read(lists.map(({ key }) => ({ key })));

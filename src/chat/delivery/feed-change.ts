@@ -68,6 +68,8 @@ export type FeedChange =
   | { readonly type: 'devices' }
   /** The subscriber's quiet hours have changed. */
   | { readonly type: 'quiet' }
+  /** The subscriber's keywords have changed. */
+  | { readonly type: 'keywords' }
   /** The subscriber's second factors have changed, or one was used. */
   | { readonly type: 'security' }
   /** The subscriber's list of blocked people has changed. */
@@ -123,6 +125,7 @@ export function decodeChange(change: Change, partition: Partition): FeedChange |
     if (kind === 'lh') return { type: 'folders' };
     if (kind === 'on') return { type: 'scheduled' };
     if (kind === 'q') return { type: 'quiet' };
+    if (kind === 'kw') return { type: 'keywords' };
     if (kind === 'y') return { type: 'security' };
     if (kind === 'c') return { type: 'entry', conversationId, record: records.entry.decode(change.value) };
     const record = groupEntryOf(change, partition);

@@ -12,7 +12,16 @@ import { wants } from './subscriber.js';
 import type { Subscriber } from './subscriber.js';
 
 /** Data of the user about which subscribers only learn that it has changed. */
-const personalLists = ['saved', 'scheduled', 'stickers', 'folders', 'devices', 'quiet', 'security'] as const;
+const personalLists = [
+  'saved',
+  'scheduled',
+  'stickers',
+  'folders',
+  'devices',
+  'quiet',
+  'keywords',
+  'security',
+] as const;
 
 export type LiveStep = Step & { readonly conversationId: string };
 

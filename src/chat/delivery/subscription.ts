@@ -8,6 +8,8 @@ import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { Caller, Event, EventBody, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { noKeywords } from '../keywords/keyword-matcher.js';
+import { readKeywords } from '../keywords/keyword-store.js';
 import type { Accesses } from '../membership/access.js';
 import { isReadable } from '../records/readable-ranges.js';
 import type { ThreadEvents } from '../threads/thread-events.js';
@@ -18,6 +20,7 @@ import type { SubscribeRequest, TakenStream, Taker } from './delivery.js';
 import type { FeedBatch, FeedChange } from './feed-change.js';
 import { FeedQueue } from './feed-queue.js';
 import type { Feed } from './feed.js';
+import { withKeywordHit } from './keyword-events.js';
 import { LiveSteps, preparedMessages } from './live-steps.js';
 import type { LiveStep } from './live-steps.js';
 import { ResumePosition } from './resume-position.js';
@@ -104,6 +107,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
   /** Created when needed, because most subscribers are idle. */
   private steps: LiveSteps | undefined;
   private position: ResumePosition | undefined;
+  private keywords = noKeywords;
   starts: Starts = {};
 
   constructor(
@@ -365,7 +369,11 @@ export class Subscription implements Subscriber, TakenStream<Event> {
   private event(body: EventBody, position: ResumePosition | undefined): Event {
     const { accountId } = this.caller;
     const resumeToken = position?.token(accountId, this.parts.incarnation(), this.starts) ?? '';
-    return { body, resumeToken };
+    return { body: withKeywordHit(body, accountId, this.keywords), resumeToken };
+  }
+
+  private async loadKeywords(): Promise<void> {
+    if (this.personal) this.keywords = await readKeywords(this.parts.context.store, this.caller.accountId);
   }
 
   private fallBehind(): void {
@@ -395,6 +403,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     const [{ conversations, revision }, lists] = await Promise.all([
       readOwn(this.parts, this),
       changedLists(this.parts, this),
+      this.loadKeywords(),
     ]);
     this.caughtUp = revision;
     // Keep the old position, so that these events are delivered again if the subscriber misses them.
@@ -438,6 +447,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
   }
 
   private async *live(batch: FeedBatch): AsyncGenerator<Event> {
+    if (batch.changes.some(({ type }) => type === 'keywords')) await this.loadKeywords();
     this.steps ??= new LiveSteps(this.parts, this);
     yield* this.eventsOf(batch, await this.steps.of(batch, this.caughtUp));
   }

@@ -132,6 +132,8 @@ export const reasons = {
   ],
   PERSON_BLOCKED: ['FAILED_PRECONDITION', 'You have blocked this person: unblock them to send a message.'],
   BLOCKED_YOURSELF: ['FAILED_PRECONDITION', "This is your own username: give another person's."],
+  KEYWORD_INVALID: ['INVALID_ARGUMENT', 'A keyword has 1 to 64 characters in one line: choose another one.'],
+  KEYWORDS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have at most 50 keywords: remove one first.'],
   FILE_KIND_INVALID: [
     'INVALID_ARGUMENT',
     'This file is not a valid sticker or voice message: send it as an ordinary file.',

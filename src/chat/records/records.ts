@@ -19,6 +19,7 @@ import { fileRecords } from './file-records.js';
 import { folderRecords } from './folder-records.js';
 import { groupRecords } from './group-records.js';
 import { importRecords } from './import-records.js';
+import { keywordRecords } from './keyword-records.js';
 import { mailRecords } from './mail-records.js';
 import { personalRecords } from './personal-records.js';
 import type { UnreadMark } from './personal-records.js';
@@ -255,6 +256,7 @@ export const records = {
   ...mailRecords,
   ...signInRecords,
   ...quietRecords,
+  ...keywordRecords,
   ...importRecords,
   ...threadRecords,
   ...factorRecords,

@@ -46,6 +46,7 @@ export type SearchModule = {
   readonly search: Search;
   readonly indexer: Indexer;
   readonly askIndex: (query: IndexQuery) => Promise<IndexResponse>;
+  readonly suggest: SearchStore['ask'];
 };
 
 export function createSearch(dependencies: SearchDependencies, options: SearchOptions = {}): SearchModule {
@@ -53,8 +54,17 @@ export function createSearch(dependencies: SearchDependencies, options: SearchOp
   const { index = noIndex, askOthers, ...indexing } = options;
   const indexer = new Indexer(context, index, indexing);
   const scope = new SearchScope(context, accesses, directs, handles);
+  const search = new SearchStore({
+    store: context.store,
+    scope,
+    indexer,
+    views,
+    blocks: blockCache,
+    askOthers,
+  });
   return {
-    search: new SearchStore({ store: context.store, scope, indexer, views, blocks: blockCache, askOthers }),
+    search,
+    suggest: async (query) => search.ask(query),
     indexer,
     askIndex: async (query) => orUnavailable(indexer.find(query)),
   };

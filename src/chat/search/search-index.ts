@@ -41,6 +41,13 @@ export type IndexWrite = {
 /** A message by its place in time. Later ones come first, and of the same time, higher ids and numbers. */
 export type Place = { readonly time: Time; readonly id: string; readonly seq: number };
 
+/** Sorts as `Place` says. */
+export function byPlace(a: Place, b: Place): number {
+  if (a.time !== b.time) return b.time - a.time;
+  if (a.id !== b.id) return a.id < b.id ? 1 : -1;
+  return b.seq - a.seq;
+}
+
 /** A conversation to search, as the reader sees it. */
 export type SearchedConversation = {
   readonly id: string;

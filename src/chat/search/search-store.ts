@@ -177,7 +177,8 @@ export class SearchStore implements Search {
     return { found, isCut, missingBefore, last: places.length < limit ? undefined : places.at(-1) };
   }
 
-  private async ask(query: IndexQuery): Promise<IndexResponse> {
+  /** The suggestions of this node's index, or of another one while it is behind. Throws SearchIndexError. */
+  async ask(query: IndexQuery): Promise<IndexResponse> {
     const { indexer, askOthers } = this.parts;
     const own = await indexer.find(query).catch((error: unknown) => {
       if (error instanceof SearchIndexError) return error;

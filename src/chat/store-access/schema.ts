@@ -31,6 +31,7 @@ export const firstSchemaWith = {
   acme: 6,
   teams: 6,
   fileKinds: 6,
+  keywords: 6,
   serviceSetup: 6,
   folders: 6,
   groupPreviews: 6,

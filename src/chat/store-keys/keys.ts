@@ -39,6 +39,7 @@ export const keys = {
   stickers: (accountId: string): KeyRange => rangeOf(['u', accountId, 'j']),
   stickerHead: (accountId: string): Key => encodeKey(['u', accountId, 'jn']),
   quiet: (accountId: string): Key => encodeKey(['u', accountId, 'q']),
+  keywords: (accountId: string): Key => encodeKey(['u', accountId, 'kw']),
   ownFile: (accountId: string, fileId: string): Key => encodeKey(['u', accountId, 'f', fileId]),
   ownFiles: (accountId: string): KeyRange => rangeOf(['u', accountId, 'f']),
   fileSpace: (accountId: string): Key => encodeKey(['u', accountId, 'fn']),

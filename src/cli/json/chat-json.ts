@@ -239,6 +239,8 @@ export function eventJson(event: ChatEvent) {
       return { event: 'call', conversation_id: event.conversationId, username: event.username };
     case 'devicesChanged':
       return { event: 'devices_changed' };
+    case 'keywordsChanged':
+      return { event: 'keywords_changed' };
     case 'quietChanged':
       return { event: 'quiet_changed' };
     case 'securityChanged':

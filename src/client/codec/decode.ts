@@ -234,10 +234,10 @@ export function decodeDraft({ conversationId, text, version, saveTime }: api.Dra
 }
 
 /** Undefined for heartbeats, and for events that only newer servers send. */
-export function decodeEvent({ event }: api.SubscribeResponse): ChatEvent | undefined {
+export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatEvent | undefined {
   switch (event.case) {
     case 'message':
-      return { type: 'message', message: decodeMessage(event.value) };
+      return { type: 'message', message: decodeMessage(event.value), ...(keywordHit && { keywordHit }) };
     case 'messageDeleted': {
       const { conversationId, seqs, forEveryone } = event.value;
       return { type: 'messageDeleted', conversationId, seqs: seqs.map(Number), forEveryone };
@@ -288,6 +288,7 @@ export function decodeEvent({ event }: api.SubscribeResponse): ChatEvent | undef
       if (draft) return { type: 'draft', draft: decodeDraft(draft) };
       if (devices) return { type: 'devicesChanged' };
       if (quietHours) return { type: 'quietChanged' };
+      if (event.value.keywords) return { type: 'keywordsChanged' };
       if (security) return { type: 'securityChanged' };
       if (scheduled) return { type: 'scheduledChanged' };
       if (event.value.stickers) return { type: 'stickersChanged' };

@@ -13,7 +13,11 @@ type Edit = Pick<Extract<ChatEvent, { type: 'messageChanged' }>, 'message' | 'me
 type Call = { readonly conversation: ListedConversation; readonly message: Message };
 type Seen = { readonly headSeq: number; readonly mentions: number; readonly unread: number };
 /** `isOver`: the message was deleted, or read in its thread. */
-type Told = Pick<Message, 'seq' | 'senderId' | 'threadSeq'> & { readonly isOver?: () => boolean };
+type Told = Pick<Message, 'seq' | 'senderId' | 'threadSeq'> & {
+  readonly isOver?: () => boolean;
+  /** A keyword hit in a thread that the user does not follow, which no count includes. */
+  readonly isUncounted?: boolean;
+};
 
 const noNews = { threadCount: 0, mentionCount: 0 };
 const nothing = { mentions: 0, unread: 0 };
@@ -52,8 +56,8 @@ export class Notifier {
   }
 
   /**
-   * The answer in an event that notifies the user, and its group: it is unread in a thread that the user follows. Only a
-   * muted group keeps it from that. Resolves once the thread is known. To be called with every event.
+   * The answer in an event that notifies the user, and its group: it is unread in a thread that the user follows, or has
+   * a keyword. Only a muted group keeps it from that. Resolves once the thread is known. To be called with every event.
    */
   async answerIn(
     event: ChatEvent,
@@ -75,12 +79,16 @@ export class Notifier {
     await model.threads.settled();
     const thread = model.threads.get(id, threadSeq);
     const conversation = model.getSnapshot().conversations.find((one) => one.id === id);
-    if (!conversation || !thread?.following || (!isEdit && seq <= thread.readSeq)) return undefined;
+    const isHit = event.type === 'message' && event.keywordHit === true;
+    const isUncounted = !thread?.following;
+    if (!conversation || (isUncounted && (!isHit || seq <= conversation.readSeq))) return undefined;
+    if (!isEdit && seq <= (thread?.readSeq ?? 0)) return undefined;
     const level = notificationLevel(conversation, now);
-    const isToldOfGroup = !this.isAside(message) && (level === 'all' || isFor(message, this.accountId));
+    const isToldOfGroup =
+      !this.isAside(message) && (level === 'all' || isHit || isFor(message, this.accountId));
     if (level === 'none' || isToldOfGroup || this.effect(message, now) === 'silent') return undefined;
-    const isOver = () => !isEdit && model.threads.get(id, threadSeq)?.unreadCount === 0;
-    this.told.set(id, { seq, senderId, threadSeq, isOver });
+    const isOver = () => !isEdit && !isUncounted && model.threads.get(id, threadSeq)?.unreadCount === 0;
+    this.told.set(id, { seq, senderId, threadSeq, isOver, isUncounted });
     this.settled.delete(id);
     return { conversation, message };
   }
@@ -111,7 +119,7 @@ export class Notifier {
 
   /**
    * The message in an event that notifies the user although `news` does not tell of it, and its conversation: an edit has
-   * mentioned the user, or the message comes through in quiet hours, when the next one may not.
+   * mentioned the user, or the message has a keyword, or it comes through in quiet hours, when the next one may not.
    */
   callIn(event: ChatEvent, model: Pick<ChatModel, 'getSnapshot'>, now: Time): Call | undefined {
     if (event.type !== 'messageChanged' && event.type !== 'message') return undefined;
@@ -120,7 +128,7 @@ export class Notifier {
     if (!conversation) return undefined;
     const isCall =
       event.type === 'message'
-        ? this.isThrough(message, conversation, now)
+        ? this.isThrough(event, conversation, now)
         : this.isCall(event, conversation, now);
     if (!isCall) return undefined;
     this.told.set(conversation.id, message);
@@ -138,12 +146,17 @@ export class Notifier {
     );
   }
 
-  private isThrough(message: Message, conversation: ListedConversation, now: Time): boolean {
+  private isThrough(
+    { message, keywordHit }: Extract<ChatEvent, { type: 'message' }>,
+    conversation: ListedConversation,
+    now: Time,
+  ): boolean {
     const { id, readSeq } = conversation;
     if (!this.seen || message.seq <= Math.max(readSeq, this.told.get(id)?.seq ?? 0)) return false;
     if (message.senderId === this.accountId || !this.isHeard(message)) return false;
     const level = notificationLevel(conversation, now);
     const isWanted = level === 'all' || (level === 'mentions' && isFor(message, this.accountId));
+    if (keywordHit && !isWanted) return level !== 'none' && this.effect(message, now) !== 'silent';
     return isWanted && this.effect(message, now) === 'through';
   }
 
@@ -194,10 +207,12 @@ export class Notifier {
     const { settled } = this;
     const now = new Map<string, 'read' | 'deleted'>();
     for (const id of this.seen?.keys() ?? []) now.set(id, 'read');
-    for (const { id, unreadCount, lastMessage, added, threadNews } of conversations) {
+    for (const { id, readSeq, unreadCount, lastMessage, added, threadNews } of conversations) {
       // Without `told`, the servers may have sent a notification of an answer.
       const told = this.told.get(id);
-      const isInThread = !!threadNews?.threadCount && (!told || told.threadSeq !== undefined);
+      const isInThread = told?.isUncounted
+        ? told.seq > readSeq
+        : !!threadNews?.threadCount && (!told || told.threadSeq !== undefined);
       if (unreadCount === 0 && !added && !isInThread) now.set(id, 'read');
       else if (lastMessage?.deleted !== false) now.set(id, 'deleted');
       else now.delete(id);

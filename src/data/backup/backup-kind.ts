@@ -54,6 +54,7 @@ const kinds: readonly BackupKind[] = [
   { name: 'ulf', part: 'users', record: records.folder },
   { name: 'ulh', part: 'users', record: records.folderHead },
   { name: 'uq', part: 'users', record: records.quiet },
+  { name: 'ukw', part: 'users', record: records.keywords },
   { name: 'uo', part: 'users', record: records.scheduled },
   { name: 'uon', part: 'users', record: records.scheduling },
   { name: 'uf', part: 'users', record: records.ownFile },

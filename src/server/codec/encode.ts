@@ -113,7 +113,8 @@ export function encodeDraft(draft: Draft): MessageInitShape<typeof DraftSchema> 
 type SubscribeReply = MessageInitShape<typeof SubscribeResponseSchema>;
 
 export function encodeEvent({ body, resumeToken }: Event): SubscribeReply {
-  return { event: encodeBody(body), resumeToken } as SubscribeReply;
+  const keywordHit = body.type === 'message' && body.keywordHit;
+  return { event: encodeBody(body), resumeToken, ...(keywordHit && { keywordHit }) } as SubscribeReply;
 }
 
 function encodeBody(body: EventBody) {
@@ -176,6 +177,8 @@ function encodeBody(body: EventBody) {
       return { case: 'personal', value: { scheduled: true } };
     case 'devicesChanged':
       return { case: 'personal', value: { devices: true } };
+    case 'keywordsChanged':
+      return { case: 'personal', value: { keywords: true } };
     case 'quietChanged':
       return { case: 'personal', value: { quietHours: true } };
     case 'securityChanged':

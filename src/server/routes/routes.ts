@@ -1,5 +1,6 @@
 import type { Route } from '../rpc/route.js';
 import { accountRoutes } from './account/routes.js';
+import { activityRoutes } from './activity/routes.js';
 import { adminRoutes } from './admin/routes.js';
 import { authorityRoutes } from './authority/routes.js';
 import { backupRoutes } from './backup/routes.js';
@@ -33,6 +34,7 @@ import { joinTokenRoutes } from './join-token/routes.js';
 /** The methods on the clients' ports. Each service has a folder that is named after its file in `proto/`. */
 export const routes: readonly Route[] = [
   ...accountRoutes,
+  ...activityRoutes,
   ...adminRoutes,
   ...botRoutes,
   ...callRoutes,

@@ -2,6 +2,7 @@ import { Code, ConnectError, createClient } from '@connectrpc/connect';
 import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
 import { ErrorInfoSchema } from '../../../src/api/google/rpc/error_details_pb.js';
 import { AccountService } from '../../../src/api/holdfast/v1/account_pb.js';
+import { ActivityService } from '../../../src/api/holdfast/v1/activity_pb.js';
 import { CallService } from '../../../src/api/holdfast/v1/call_pb.js';
 import { ClusterService } from '../../../src/api/holdfast/v1/cluster_pb.js';
 import { ConversationService } from '../../../src/api/holdfast/v1/conversation_pb.js';
@@ -36,6 +37,7 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     files: createClient(FileService, transport),
     push: createClient(PushService, transport),
     quiet: createClient(QuietService, transport),
+    activity: createClient(ActivityService, transport),
     stickers: createClient(StickerService, transport),
     folders: createClient(FolderService, transport),
     scheduled: createClient(ScheduledService, transport),

@@ -9,6 +9,8 @@ export type Heard = {
   readonly alsoToGroup: boolean;
   /** It mentions the member, or everybody. */
   readonly isCalled: boolean;
+  /** It is in a group, and contains one of the member's keywords. */
+  readonly hasKeyword?: boolean;
 };
 
 /**
@@ -16,13 +18,15 @@ export type Heard = {
  * have muted the group. One that is also in the conversation stops notifying once it is read in either place.
  */
 export function shouldNotify(
-  { seq, thread, alsoToGroup, isCalled }: Heard,
+  { seq, thread, alsoToGroup, isCalled, hasKeyword = false }: Heard,
   { level, readSeq }: { readonly level: NotificationLevel; readonly readSeq: number },
 ): boolean {
   if (level === 'none') return false;
-  const isWanted = level === 'all' || isCalled;
+  const isWanted = level === 'all' || isCalled || hasKeyword;
   if (!thread) return isWanted && seq > readSeq;
   if (seq <= thread.readSeq) return false;
+  // Only followers have unread replies, so the group's cursor ends a hit for the others.
+  if (hasKeyword && !thread.following) return seq > readSeq;
   return alsoToGroup ? seq > readSeq && (isWanted || thread.following) : thread.following;
 }
 

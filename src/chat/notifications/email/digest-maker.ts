@@ -8,6 +8,8 @@ import type { ChatContext } from '../../context/chat-context.js';
 import type { Conversation, Message, Time } from '../../context/types.js';
 import type { ConversationStore } from '../../conversations/conversation-store.js';
 import { ChatError } from '../../errors/chat-error.js';
+import type { KeywordMatcher } from '../../keywords/keyword-matcher.js';
+import { decodeKeywords } from '../../keywords/keyword-store.js';
 import type { Accesses } from '../../membership/access.js';
 import type { MessageViews } from '../../message-views/message-views.js';
 import type { ProfileStore } from '../../people/profile-store.js';
@@ -31,6 +33,12 @@ const longest = 200;
 /** Number of messages that are read at a time, from the newest one back, and the maximum, which holds for mentions apart. */
 const together = 50;
 const mostRead = 500;
+
+type Filters = {
+  readonly blocked: ReadonlySet<string>;
+  readonly keywords: KeywordMatcher;
+  readonly isLoud: (message: Message) => boolean;
+};
 
 export type DigestContent = { readonly listed: readonly Unread[]; readonly others: number };
 const unfollowed = { following: false, readSeq: 0 };
@@ -56,7 +64,7 @@ export class DigestMaker {
    */
   async since(accountId: string, away: Time, withText: boolean): Promise<DigestContent> {
     const { now } = this.context;
-    const { blocked, rules, username } = await this.wishesOf(accountId);
+    const { blocked, keywords, rules, username } = await this.wishesOf(accountId);
     const mayCome = rules.mentions || [rules.people, rules.words, rules.conversations].some(isFilled);
     if (quietEnd(rules, now()) !== undefined && !mayCome) return nothing;
     const isLoud = (message: Message) =>
@@ -71,26 +79,32 @@ export class DigestMaker {
         const isOld = (conversation.lastMessage?.createTime ?? Infinity) <= away;
         if (isOld && !hasMentions(conversation)) continue;
         const count = countedWithThreads(conversation, now());
-        if (count === 0) continue;
-        const found = await this.newest(accountId, conversation, away, { blocked, isLoud });
+        if (count === 0 && !(keywords.words.length > 0 && mayHaveHits(conversation, now()))) continue;
+        const found = await this.newest(accountId, conversation, away, { blocked, keywords, isLoud });
         if (!found) continue;
         const { last } = found;
         isDue ||= found.isLoud;
-        if (listed.length < mostListed) listed.push(await this.describe(conversation, count, last, withText));
+        if (listed.length < mostListed)
+          listed.push(await this.describe(conversation, Math.max(count, 1), last, withText));
         else others += 1;
       }
     }
     return isDue ? { listed, others } : nothing;
   }
 
-  /** Whom the person blocks, and the quiet hours now. */
+  /** Whom the person blocks, the keywords, and the quiet hours now. */
   private async wishesOf(accountId: string) {
     const { store, now } = this.context;
-    const own = [{ key: keys.quiet(accountId) }, { key: keys.profile(accountId) }];
-    const [blocks, quiet, profile] = (await store.read([keys.blocks(accountId), ...own])).results;
+    const own = [
+      { key: keys.quiet(accountId) },
+      { key: keys.profile(accountId) },
+      { key: keys.keywords(accountId) },
+    ];
+    const [blocks, quiet, profile, keywords] = (await store.read([keys.blocks(accountId), ...own])).results;
     const record = storedRecord(quiet?.[0], records.quiet)?.record ?? neverQuiet;
     return {
       blocked: decodeBlocked(blocks),
+      keywords: decodeKeywords(keywords?.[0]),
       rules: quietRules(record, now(), now()),
       username: storedRecord(profile?.[0], records.profile)?.record.username ?? '',
     };
@@ -104,7 +118,7 @@ export class DigestMaker {
     accountId: string,
     conversation: Conversation,
     away: Time,
-    { blocked, isLoud }: { blocked: ReadonlySet<string>; isLoud: (message: Message) => boolean },
+    { blocked, keywords, isLoud }: Filters,
   ): Promise<{ readonly last: Message; readonly isLoud: boolean } | undefined> {
     const { id, readSeq } = conversation;
     const level = notificationLevel(conversation, this.context.now());
@@ -117,7 +131,8 @@ export class DigestMaker {
         const isCalled = mentions.some((one) => one.everyone || one.accountId === accountId);
         const { seq, threadSeq, alsoToGroup = false } = message;
         const thread = threadSeq === undefined ? undefined : (threads.get(threadSeq) ?? unfollowed);
-        if (!shouldNotify({ seq, thread, alsoToGroup, isCalled }, { level, readSeq })) continue;
+        const hasKeyword = conversation.group !== undefined && keywords.find(message) !== undefined;
+        if (!shouldNotify({ seq, thread, alsoToGroup, isCalled, hasKeyword }, { level, readSeq })) continue;
         if (isLoud(message)) return { last: message, isLoud: true };
         last ??= message;
       }
@@ -196,6 +211,12 @@ export class DigestMaker {
 /** Whether an unread message or answer mentions the person. */
 function hasMentions({ group }: Conversation): boolean {
   return (group?.mentionCount ?? 0) + (group?.threadCounts?.news.mentionCount ?? 0) > 0;
+}
+
+/** No count includes keyword hits: any unread message of a group that is not muted can be one. */
+function mayHaveHits(conversation: Conversation, now: Time): boolean {
+  const { group, unreadCount } = conversation;
+  return group !== undefined && unreadCount > 0 && notificationLevel(conversation, now) !== 'none';
 }
 
 function unlessLeft(error: unknown): [] {

@@ -9,6 +9,7 @@ import type { ChatContext } from '../../context/chat-context.js';
 import { isGroupId } from '../../context/ids.js';
 import type { Message } from '../../context/types.js';
 import type { ConversationStore } from '../../conversations/conversation-store.js';
+import { decodeKeywords } from '../../keywords/keyword-store.js';
 import type { Access, Accesses } from '../../membership/access.js';
 import { notificationsOf } from '../../membership/conversation-entries.js';
 import { toMessage } from '../../message-log/to-message.js';
@@ -126,6 +127,7 @@ export class AlertMaker {
       { key: keys.quiet(accountId) },
       ...(await this.accesses.requests(accountId, id)),
       ...seqs.flatMap((seq) => [{ key: keys.message(id, seq) }, { key: keys.hidden(accountId, id, seq) }]),
+      { key: keys.keywords(accountId) },
       { key: keys.rewind() },
     ];
     const { results } = await this.context.store.read(requests);
@@ -134,6 +136,7 @@ export class AlertMaker {
     if (!session || !subscription || session.record.expireTime <= this.context.now()) return undefined;
     return {
       subscription: subscription.record,
+      keywords: decodeKeywords(isGroup ? results.at(-2)?.[0] : undefined),
       rewind: storedRecord(results.at(-1)?.[0], records.rewind)?.record,
       shown: storedRecord(results[2]?.[0], records.alert)?.record,
       blocked: decodeBlocked(results[3]),
@@ -162,7 +165,8 @@ export class AlertMaker {
       const called = access.kind === 'group' ? mentionedBy(record) : [];
       const isCalled = called.includes(0) || called.includes(access.self);
       const place = { thread: threads.get(record.thread), alsoToGroup: record.alsoToGroup };
-      const isHeard = shouldNotify({ seq, isCalled, ...place }, { level, readSeq });
+      const hasKeyword = found.keywords.find(record) !== undefined;
+      const isHeard = shouldNotify({ seq, isCalled, hasKeyword, ...place }, { level, readSeq });
       const isSaid =
         record.event === ''
           ? isHeard

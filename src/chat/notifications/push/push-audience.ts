@@ -1,8 +1,11 @@
 import { notificationLevel } from '../../../model/notification-level.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ReadRequest, Store } from '../../../storage/kv/store.js';
+import { LoadingCache } from '../../concurrency/loading-cache.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import { isGroupId } from '../../context/ids.js';
+import type { KeywordMatcher, MatchedMessage } from '../../keywords/keyword-matcher.js';
+import { decodeKeywords } from '../../keywords/keyword-store.js';
 import { notificationsOf } from '../../membership/conversation-entries.js';
 import { memberPages } from '../../membership/member-pages.js';
 import { readFollowers } from '../../message-log/reply-rows.js';
@@ -17,7 +20,7 @@ import type { MentionTargets, Device } from './push-events.js';
 /** A person with devices, and the number by which messages of the conversation refer to it. */
 export type Listener = { readonly accountId: string; readonly number: number };
 
-export type NewMessage = {
+export type NewMessage = MatchedMessage & {
   readonly seq: number;
   readonly sender: number;
   readonly called: MentionTargets;
@@ -28,7 +31,7 @@ export type NewMessage = {
   readonly alsoToGroup?: boolean;
 };
 
-/** Which new messages somebody may want to be told of. True: the message mentions the person. */
+/** Which new messages somebody may want to be told of. True: the message mentions the person, or has a keyword. */
 export type News = ReadonlyMap<number, boolean>;
 
 /** Number of groups whose listeners are remembered. */
@@ -40,6 +43,13 @@ export class PushAudience {
   private readonly devices = new Map<string, Set<string>>();
   private readonly members = lruCache<string, readonly string[]>(10_000);
   private readonly listeners = lruCache<string, readonly Listener[]>(most);
+  private readonly keywords = new LoadingCache<KeywordMatcher>(50_000, async (ids) => {
+    const rows = await readAll(
+      this.store,
+      ids.map((id) => ({ key: keys.keywords(id) })),
+    );
+    return new Map(ids.map((id, i) => [id, decodeKeywords(rows[i]?.[0])]));
+  });
   /** Increases when remembered listeners may have changed, so that an earlier read is not remembered. */
   private changes = 0;
 
@@ -64,6 +74,8 @@ export class PushAudience {
       return;
     }
     this.devices.set(accountId, new Set([sessionId]));
+    // Changes are not followed while nobody has a device.
+    this.forgetKeywords(accountId);
     this.changes += 1;
     this.listeners.clear();
   }
@@ -88,9 +100,14 @@ export class PushAudience {
     this.listeners.delete(groupId);
   }
 
+  forgetKeywords(accountId: string): void {
+    this.keywords.forget(accountId);
+  }
+
   clear(): void {
     this.changes += 1;
     this.devices.clear();
+    this.keywords.clear();
     this.listeners.clear();
   }
 
@@ -108,21 +125,24 @@ export class PushAudience {
       if (thread > 0 && !followers.has(thread))
         followers.set(thread, await readFollowers(this.store, conversationId, thread));
     }
+    const keywords = await this.keywords.all(
+      isGroupId(conversationId) ? listeners.map(({ accountId }) => accountId) : [],
+    );
     const found = new Map<string, News>();
     listeners.forEach(({ accountId, number }, i) => {
-      const news = messages.flatMap(
-        ({ seq, sender, called, isAddition = false, thread: root = 0, alsoToGroup = false }) => {
-          const isCalled = called.includes(0) || called.includes(number);
-          const thread =
-            root > 0 ? { following: followers.get(root)?.has(number) ?? false, readSeq: 0 } : undefined;
-          const isWanted = shouldNotify(
-            { seq, thread, alsoToGroup, isCalled },
-            { level: levels[i] ?? 'all', readSeq: 0 },
-          );
-          const isHeard = isAddition ? isCalled : isWanted;
-          return sender === number || !isHeard ? [] : [[seq, isCalled] as const];
-        },
-      );
+      const news = messages.flatMap((message) => {
+        const { seq, sender, called, isAddition = false, thread: root = 0, alsoToGroup = false } = message;
+        const hasKeyword = keywords.get(accountId)?.find(message) !== undefined;
+        const isCalled = called.includes(0) || called.includes(number);
+        const thread =
+          root > 0 ? { following: followers.get(root)?.has(number) ?? false, readSeq: 0 } : undefined;
+        const isWanted = shouldNotify(
+          { seq, thread, alsoToGroup, isCalled, hasKeyword },
+          { level: levels[i] ?? 'all', readSeq: 0 },
+        );
+        const isHeard = isAddition ? isCalled : isWanted;
+        return sender === number || !isHeard ? [] : [[seq, isCalled || hasKeyword] as const];
+      });
       if (news.length > 0) found.set(accountId, new Map(news));
     });
     return found;

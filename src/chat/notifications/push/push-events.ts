@@ -37,6 +37,8 @@ export type PushEvent =
       /** As in `MessageRecord`. */
       readonly thread: number;
       readonly alsoToGroup: boolean;
+      readonly text: string;
+      readonly title: string;
     }
   /** A message was edited or deleted. */
   | { readonly type: 'changed'; readonly conversationId: string }
@@ -51,6 +53,7 @@ export type PushEvent =
   | { readonly type: 'member'; readonly conversationId: string; readonly accountId: string }
   /** Somebody has blocked a person, or unblocked one. */
   | { readonly type: 'blocks'; readonly accountId: string }
+  | { readonly type: 'keywords'; readonly accountId: string }
   /** Somebody has read a conversation, or changed its settings. */
   | { readonly type: 'entry'; readonly conversationId: string; readonly accountId: string }
   | { readonly type: 'sessionEnded'; readonly device: Device }
@@ -97,6 +100,7 @@ function personalEvent(
     return type === 'put' ? undefined : { type: 'sessionEnded', device: { accountId, sessionId: id } };
   }
   if (kind === 'b') return { type: 'blocks', accountId };
+  if (kind === 'kw') return { type: 'keywords', accountId };
   return kind === 'c' || kind === 'g' ? { type: 'entry', conversationId: id, accountId } : undefined;
 }
 
@@ -132,5 +136,7 @@ function conversationEvent(
     isAddition,
     thread,
     alsoToGroup,
+    text,
+    title: message.title,
   };
 }

@@ -136,7 +136,7 @@ export class PushFanOut {
     }
     for (const { seq, number } of mentions) {
       // An edit has mentioned somebody.
-      const called = await audience.interested(id, [{ seq, sender: -1, called: [number] }]);
+      const called = await audience.interested(id, [{ seq, sender: -1, text: '', called: [number] }]);
       for (const [accountId, news] of called) {
         if (news.get(seq) !== true) continue;
         for (const device of audience.of(accountId)) sender.tell(device, id, revision, news);

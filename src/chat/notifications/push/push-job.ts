@@ -249,6 +249,9 @@ export class PushJob {
       case 'sessionEnded':
         if (audience.has(event.device)) this.parts.onGone(event.device);
         return;
+      case 'keywords':
+        audience.forgetKeywords(event.accountId);
+        return;
       case 'blocks':
         if (audience.of(event.accountId).length > 0) this.spreader.noteBlocks(event.accountId, revision);
         return;

@@ -12,6 +12,7 @@ import { fileLines } from './file-line.js';
 import { foldersField } from './folders-field.js';
 import { groupLines } from './group-line.js';
 import { importedPersonLine } from './imported-person-line.js';
+import { keywordsField } from './keywords-field.js';
 import {
   clientMessageId,
   conversationId,
@@ -114,6 +115,7 @@ export const exportLine = z.discriminatedUnion('type', [
       .optional(),
     /** Since version 3. */
     quiet: quietField.optional(),
+    keywords: keywordsField.optional(),
     second_factor: factorsField.optional(),
     /** Since version 4. */
     bot: botField.optional(),
@@ -235,6 +237,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
+  if (line.type === 'account' && line.keywords) return 6;
   if ((line.type === 'account' && line.team) || (line.type === 'group_message' && line.teams)) return 6;
   if (line.type === 'account' && line.folders) return 6;
   if (line.type === 'account' && line.suspension) return 6;

@@ -11,6 +11,7 @@ import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { botRows } from '../format/bot-field.js';
 import type { AccountPart, LineOf } from '../format/export-line.js';
 import { factorsRow } from '../format/factors-field.js';
+import { keywordsRow } from '../format/keywords-field.js';
 import { personalRows } from '../format/personal-line.js';
 import { quietRow } from '../format/quiet-field.js';
 import { scheduledRows } from '../format/scheduled-line.js';
@@ -41,6 +42,7 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
     { key: keys.profile(id), value: records.profile.encode({ username, createTime, state }) },
     ...(line.mail ? [mailRow(id, line.mail)] : []),
     ...(line.quiet ? [quietRow(id, line.quiet)] : []),
+    ...(line.keywords ? [keywordsRow(id, line.keywords)] : []),
     ...(line.second_factor ? [factorsRow(id, line.second_factor)] : []),
     ...(line.bot ? botRows({ id, username, createTime, silenced: line.silenced ?? false }, line.bot) : []),
     ...(line.sign_ins ?? []).flatMap((link) => linkRows(id, link)),

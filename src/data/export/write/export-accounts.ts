@@ -14,6 +14,7 @@ import type { MomentReader } from '../../store-io/moment-reader.js';
 import { readBots } from '../format/bot-field.js';
 import type { ExportLine, FormatVersion, LineOf } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
+import { exportKeywords } from '../format/keywords-field.js';
 import { exportPersonal } from '../format/personal-line.js';
 import { exportQuiet } from '../format/quiet-field.js';
 import { exportScheduled } from '../format/scheduled-line.js';
@@ -52,6 +53,7 @@ export async function* exportAccounts(
       }),
     );
     const suspensions = await readSuspensions(reader, version >= 6 ? accounts.map(({ id }) => id) : []);
+    const keywords = version >= 6 ? await exportKeywords(reader, accounts) : [];
     for (const [i, account] of accounts.entries()) {
       const { id } = account;
       const [task, profile, blocking, mail, quiet, factors, links, ...lists] = results.slice(10 * i);
@@ -68,6 +70,7 @@ export async function* exportAccounts(
         ...line,
         ...(secondFactor && { second_factor: secondFactor }),
         ...(bot && { bot }),
+        ...(!line.deleting && keywords[i] && { keywords: keywords[i] }),
         ...(team && { team: exportTeam(team) }),
         ...(suspension && { suspension: exportSuspension(suspension) }),
       };

@@ -55,7 +55,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   if (kind === 'bn' || kind === 'dn' || kind === 'kn' || kind === 'q') return 3;
   if (kind === 'y') return factorsOf({ key, value, revision: 0 }) ? 3 : 1;
   if (kind === 'tp' || kind === 'tm') return 4;
-  if (kind === 'jn') return 6;
+  if (kind === 'jn' || kind === 'kw') return 6;
   if (kind === 'lf') return 6;
   if (kind === 'o') return isExtendedId(String(id)) ? 6 : 5;
   if (kind === 'g') {

@@ -1,0 +1,71 @@
+import { LRUCache } from 'lru-cache';
+import type { ActivityItem, ActivityPage } from '../../model/activity.js';
+import { decodeBlocked } from '../blocking/ignored-senders.js';
+import type { Caller, PageRequest } from '../context/types.js';
+import { decodeKeywords } from '../keywords/keyword-store.js';
+import { readOwnGroups } from '../membership/own-groups.js';
+import { Paging } from '../paging/paging.js';
+import type { Place } from '../search/search-index.js';
+import { keys } from '../store-keys/keys.js';
+import { ActivityReader } from './activity-reader.js';
+import type { ReaderDependencies } from './activity-reader.js';
+import { ActivityScan } from './activity-scan.js';
+import type { Suggest } from './index-cursor.js';
+
+/** Sum of the sizes of all cached scans. A unit takes about 100 bytes. */
+const cacheSize = 200_000;
+/** Minimum number of places that are read at a time, because many in a row can be from a blocked person. */
+const minPlaces = 10;
+
+/**
+ * Lists a person's mentions, replies and keyword hits. Nothing is stored for it: a cached scan suggests places, and each
+ * call reads the memberships, the messages and the read cursors (G11, G12).
+ */
+export class ActivityList {
+  private readonly scans = new LRUCache<string, ActivityScan>({
+    maxSize: cacheSize,
+    sizeCalculation: ({ size }) => size,
+  });
+
+  constructor(
+    private readonly parts: ReaderDependencies,
+    private readonly suggest: Suggest,
+  ) {}
+
+  /** Throws the errors of `Paging`. */
+  async list({ accountId }: Caller, request: PageRequest): Promise<ActivityPage> {
+    const paging = new Paging(['activity', accountId], request, ['number', 'text', 'number']);
+    const reader = await this.readerOf(accountId);
+    if (reader.groups.size === 0) return { items: [], nextPageToken: '', incomplete: false };
+    // The scan leaves the cache while it is in use, so no other call sees it half updated.
+    const cached = this.scans.get(accountId);
+    this.scans.delete(accountId);
+    const scan = cached && (await cached.catchUp(reader)) ? cached : new ActivityScan(reader, this.suggest);
+    const { position, size } = paging;
+    let after: Place | undefined = position && { time: position[0], id: position[1], seq: position[2] };
+    const items: ActivityItem[] = [];
+    do {
+      const count = Math.max(size + 1 - items.length, minPlaces);
+      const places: readonly Place[] = await scan.next(reader, after, count);
+      items.push(...(await reader.show(places)));
+      after = places[count - 1];
+    } while (after && items.length <= size);
+    this.scans.set(accountId, scan);
+    const last = items.length > size ? items[size - 1]?.message : undefined;
+    return {
+      items: items.slice(0, size),
+      nextPageToken: last ? paging.tokenAt([last.createTime, last.conversationId, last.seq]) : '',
+      incomplete: scan.incomplete && reader.keywords.words.length > 0,
+    };
+  }
+
+  private async readerOf(accountId: string): Promise<ActivityReader> {
+    const { store, accesses } = this.parts;
+    const [{ groups }, { results }] = await Promise.all([
+      readOwnGroups(store, accesses, accountId),
+      store.read([{ key: keys.keywords(accountId) }, keys.blocks(accountId)]),
+    ]);
+    const byId = new Map(groups.map((own) => [own.id, own]));
+    return new ActivityReader(this.parts, byId, decodeKeywords(results[0]?.[0]), decodeBlocked(results[1]));
+  }
+}

@@ -1,0 +1,146 @@
+import type { ActivityItem, ActivityKind } from '../../model/activity.js';
+import type { Store } from '../../storage/kv/store.js';
+import type { Blocked } from '../blocking/ignored-senders.js';
+import type { KeywordMatcher } from '../keywords/keyword-matcher.js';
+import type { Accesses } from '../membership/access.js';
+import type { OwnGroup } from '../membership/own-groups.js';
+import { decodeMessage } from '../message-log/message-log.js';
+import { toMessage } from '../message-log/to-message.js';
+import { shouldNotify } from '../notifications/content/reply-alerts.js';
+import { readIn } from '../records/group-records.js';
+import { isImported } from '../records/imported-id.js';
+import { isReadable } from '../records/readable-ranges.js';
+import { records } from '../records/records.js';
+import type { MessageRecord } from '../records/records.js';
+import type { Place } from '../search/search-index.js';
+import { readAll } from '../store-access/read-all.js';
+import { keys } from '../store-keys/keys.js';
+import { threadKeys } from '../store-keys/thread-keys.js';
+import type { ThreadReader } from '../threads/thread-reader.js';
+import { forGroups } from '../threads/thread-readers.js';
+import type { ThreadReaders } from '../threads/thread-readers.js';
+
+export type ReaderDependencies = {
+  readonly store: Store;
+  readonly accesses: Accesses;
+  readonly threadReaders: ThreadReaders;
+};
+
+/** A message that may concern the person. */
+export type Candidate = Pick<Place, 'id' | 'seq'>;
+
+/** `kind` undefined: the message does not concern the person. */
+export type Examined = Place & {
+  readonly own: OwnGroup;
+  readonly record: MessageRecord;
+  readonly revision: number;
+  readonly keyword: string;
+  kind: ActivityKind | undefined;
+};
+
+/** Reads messages, and decides whether they concern one person. Serves one call. */
+export class ActivityReader {
+  constructor(
+    readonly parts: ReaderDependencies,
+    readonly groups: ReadonlyMap<string, OwnGroup>,
+    readonly keywords: KeywordMatcher,
+    private readonly blocked: Blocked,
+  ) {}
+
+  threadsIn(own: OwnGroup): ThreadReader {
+    return this.parts.threadReaders.of(own, this.blocked);
+  }
+
+  /** In the same order, without missing messages. Ignores blocks, so that the result can be cached. */
+  async examine(candidates: readonly Candidate[]): Promise<readonly Examined[]> {
+    const { store } = this.parts;
+    const rows = await readAll(
+      store,
+      candidates.map(({ id, seq }) => ({ key: keys.message(id, seq) })),
+    );
+    const replies: Examined[] = [];
+    const examined = candidates.flatMap(({ id, seq }, i) => {
+      const [own, row] = [this.groups.get(id), rows[i]?.[0]];
+      if (!own || !row) return [];
+      const { record, revision } = decodeMessage(row);
+      const { self, readable } = own.access;
+      const counts =
+        record.text !== null && record.event === '' && record.sender !== self && isReadable(readable, seq);
+      const keyword = counts ? (this.keywords.find(record) ?? '') : '';
+      const kind = counts ? kindOf(record, self, keyword) : undefined;
+      const one = { id, seq, time: record.createTime, own, record, revision, keyword, kind };
+      if (counts && !kind && record.thread > 0) replies.push(one);
+      return [one];
+    });
+    const follows = await readAll(
+      store,
+      replies.map(({ id, own, record }) => ({ key: threadKeys.follow(id, own.access.self, record.thread) })),
+    );
+    replies.forEach((reply, i) => {
+      const row = follows[i]?.[0];
+      if (row && reply.seq > records.follow.decode(row.value).since) reply.kind = 'thread';
+    });
+    return examined;
+  }
+
+  /** Those of the messages that the list shows now, in the same order. */
+  async show(candidates: readonly Candidate[]): Promise<ActivityItem[]> {
+    const hits = await this.withoutHidden((await this.examine(candidates)).filter(({ kind }) => kind));
+    const items = new Map<Examined, ActivityItem>();
+    await forGroups([...new Set(hits.map(({ own }) => own))], async (own) => {
+      const { id, access, entry } = own;
+      const some = hits.filter((hit) => hit.own === own);
+      const reader = this.threadsIn(own);
+      const roots = [...new Set(some.map(({ record }) => record.thread))].filter((root) => root > 0);
+      const threads = await reader.read(roots);
+      const people = await this.parts.accesses.membersIn(
+        access,
+        some.map(({ record }) => record),
+      );
+      // The person may have been removed before a message was written or edited (G11).
+      reader.isDoubtful ||= some.some(({ revision }) => revision > access.headRevision);
+      if (!(await this.parts.threadReaders.isStillIn(reader))) return;
+      const cursor = { level: 'all', readSeq: readIn(entry, access.member) } as const;
+      for (const hit of some) {
+        const { seq, record, kind, keyword } = hit;
+        const message = toMessage(id, seq, record, people);
+        if (!kind || this.blocked.has(message.senderId)) continue;
+        const thread = threads.find(({ root }) => root === record.thread);
+        const heard = {
+          seq,
+          thread,
+          alsoToGroup: record.alsoToGroup,
+          isCalled: true,
+          hasKeyword: keyword !== '',
+        };
+        items.set(hit, {
+          kind,
+          message,
+          keyword,
+          unread: !isImported(record) && shouldNotify(heard, cursor),
+        });
+      }
+    });
+    return hits.flatMap((hit) => items.get(hit) ?? []);
+  }
+
+  private async withoutHidden(hits: readonly Examined[]): Promise<readonly Examined[]> {
+    const doubtful = hits.filter(({ own, seq }) => own.entry.lastHidden >= seq);
+    const marks = await readAll(
+      this.parts.store,
+      doubtful.map(({ own, id, seq }) => ({ key: keys.hidden(own.access.member.accountId, id, seq) })),
+    );
+    const hidden = new Set(doubtful.filter((_, i) => marks[i]?.[0]));
+    return hits.filter((hit) => !hidden.has(hit));
+  }
+}
+
+function kindOf(
+  { answered, mentions }: MessageRecord,
+  self: number,
+  keyword: string,
+): ActivityKind | undefined {
+  if (answered === self) return 'reply';
+  if (mentions.includes(self) || mentions.includes(0)) return 'mention';
+  return keyword === '' ? undefined : 'keyword';
+}

@@ -1,0 +1,62 @@
+import type { KeywordChange } from '../../model/activity.js';
+import { foldWords } from '../../model/whole-words.js';
+import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Caller } from '../context/types.js';
+import { ChatError } from '../errors/chat-error.js';
+import { callerProfile, profileCheck } from '../people/account-lookup.js';
+import { records } from '../records/records.js';
+import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { keys } from '../store-keys/keys.js';
+import { KeywordMatcher, noKeywords } from './keyword-matcher.js';
+
+export const maxKeywords = 50;
+export const maxKeywordLength = 64;
+
+/** Stores people's keywords. Hits are never stored: streams, notifications and the activity list each find them. */
+export class KeywordStore {
+  constructor(private readonly store: Store) {}
+
+  async list({ accountId }: Caller): Promise<readonly string[]> {
+    await callerProfile(this.store, accountId);
+    return (await readKeywords(this.store, accountId)).words;
+  }
+
+  /** Returns all keywords. Throws UPGRADE_UNFINISHED, KEYWORD_INVALID or KEYWORDS_TOO_MANY. */
+  async update({ accountId }: Caller, { add = [], remove = [] }: KeywordChange): Promise<readonly string[]> {
+    const { store } = this;
+    if (Math.max(add.length, remove.length) > maxKeywords) throw new ChatError('KEYWORDS_TOO_MANY');
+    const added = add.map((word) => word.trim());
+    if (!added.every(isKeyword)) throw new ChatError('KEYWORD_INVALID');
+    await requireSchema(store, firstSchemaWith.keywords);
+    const key = keys.keywords(accountId);
+    return optimistically(async () => {
+      const profile = await callerProfile(store, accountId);
+      const stored = await readRecord(store, key, records.keywords);
+      const byFolded = new Map((stored?.record.words ?? []).map((word) => [foldWords(word), word]));
+      for (const word of remove) byFolded.delete(foldWords(word));
+      for (const word of added) byFolded.set(foldWords(word), word);
+      if (byFolded.size > maxKeywords) throw new ChatError('KEYWORDS_TOO_MANY');
+      const words = [...byFolded.values()];
+      const result = await store.commit({
+        checks: [profileCheck(accountId, profile), { key, revision: stored?.revision ?? null }],
+        writes: [{ type: 'put', key, value: records.keywords.encode({ words }), erase: true }],
+      });
+      return applied(result) && words;
+    });
+  }
+}
+
+export function isKeyword(word: string): boolean {
+  const isOneLine = !/[\p{Cc}\p{Cs}\u2028\u2029]/u.test(word);
+  return isOneLine && Array.from(word).length <= maxKeywordLength && foldWords(word) !== '';
+}
+
+/** `entry`: of `keys.keywords`. */
+export function decodeKeywords(entry: Entry | undefined): KeywordMatcher {
+  return entry ? new KeywordMatcher(records.keywords.decode(entry.value).words) : noKeywords;
+}
+
+export async function readKeywords(store: Pick<Store, 'read'>, accountId: string): Promise<KeywordMatcher> {
+  return decodeKeywords((await store.read([{ key: keys.keywords(accountId) }])).results[0]?.[0]);
+}

@@ -98,6 +98,8 @@ export const accountRows: readonly Row[] = [
   reads('signalPresence'),
   reads('getPresence', (f) => ({ accountIds: f.accountIds, active: true })),
   reads('getPrivacy'),
+  reads('getPreferences'),
+  writes('setLayout', [2, 2], () => ({})),
   writes('setPrivacy', [2, 2], () => ({ hideTyping: true })),
   writes('block', [3, 3], () => ({ username: 'ben' })),
   writes('unblock', [3, 3], () => ({ username: 'eve' })),

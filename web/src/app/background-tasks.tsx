@@ -4,6 +4,7 @@ import { watchChosen } from '../files/upload/chosen-files-store.js';
 import { VoiceBar } from '../files/audio/voice-bar.js';
 import { watchAttempts } from '../conversation/scheduled/watch-attempts.js';
 import { useCopySync } from '../offline-copy/use-copy-sync.js';
+import { watchPreferences } from '../session/watch-preferences.js';
 import { useImeEnter } from '../ui/input/use-ime-enter.js';
 import { useSession } from '../session/session-context.js';
 import { sharedDraftsOf } from '../session/shared-drafts.js';
@@ -24,6 +25,7 @@ export function BackgroundTasks() {
   useCopySync(open);
   // Drafts are shared whichever conversation is open.
   useEffect(() => void sharedDraftsOf(open), [open]);
+  useEffect(() => watchPreferences(client, open.model), [client, open]);
   useEffect(() => watchChosen(open), [open]);
   useEffect(() => watchAttempts(open.drafts, open.model), [open]);
   useEffect(() => {

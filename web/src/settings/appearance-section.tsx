@@ -6,6 +6,7 @@ import { AccentChoice } from './accent-choice.js';
 import { LanguageChoice } from './language-choice.js';
 import styles from '../ui/styles/settings-row.module.css';
 import { showPreviews, useShowsPreviews } from '../conversation/link-previews/preview-setting.js';
+import { LayoutChoice } from './layout-choice.js';
 
 /** The theme, the colour, the text size, the room of rows, the language and previews, as this device shows the page. */
 export function AppearanceSection() {
@@ -42,6 +43,7 @@ export function AppearanceSection() {
         ]}
         onValue={(rows) => choose('rows', rows)}
       />
+      <LayoutChoice />
       <LanguageChoice />
       <label className={styles.row}>
         <span className={styles.text}>

@@ -44,6 +44,7 @@ export const layers = {
       'personal',
       'preview',
       'push',
+      'preference',
       'quiet',
       'scheduled',
       'security',

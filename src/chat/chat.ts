@@ -35,6 +35,7 @@ import type { Mail } from './notifications/email/mail.js';
 import type { Push } from './notifications/push/push.js';
 import type { Quiet } from './notifications/quiet-hours/quiet.js';
 import type { Packer } from './packs/packer.js';
+import type { PreferenceStore } from './people/preference-store.js';
 import type { Profiles } from './people/profiles.js';
 import type { LiveSignals } from './presence/live-signals.js';
 import type { LegalHolds } from './retention/legal-holds.js';
@@ -111,6 +112,7 @@ export interface Chat {
   readonly keywords: Pick<KeywordStore, 'list' | 'update'>;
   readonly teams: TeamStore;
   readonly stickers: Stickers;
+  readonly preferences: Pick<PreferenceStore, 'get' | 'setLayout'>;
   readonly folders: Folders;
   readonly scheduled: Pick<ScheduledStore, 'schedule' | 'update' | 'cancel' | 'list'>;
   /** Sends the scheduled messages that are due. A started node does this by itself. */

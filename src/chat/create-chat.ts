@@ -38,6 +38,7 @@ import { Packs } from './packs/packs.js';
 import type { PacksOptions } from './packs/packs.js';
 import { ScanLimiter } from './paging/scan-limiter.js';
 import { createPeople } from './people/create-people.js';
+import { PreferenceStore } from './people/preference-store.js';
 import type { LiveShare } from './presence/live-signals.js';
 import { PresenceTracker } from './presence/presence-tracker.js';
 import { createRetention } from './retention/create-retention.js';
@@ -219,6 +220,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     teams: new TeamStore(context, core.service, accesses, core.groups),
     files,
     stickers,
+    preferences: new PreferenceStore(context.store),
     folders: new FolderStore(context, accesses),
     packer: packs.packer,
     rowMerger,

@@ -46,3 +46,6 @@ export const maxMembers = 50_000;
 export const maxServiceName = 100;
 /** Default groups of a service, and groups in one invitation to it. */
 export const maxSelectedGroups = 20;
+
+/** Replies that a list of threads shows of each thread. */
+export const maxLatestReplies = 3;

@@ -21,7 +21,12 @@ export type Thread = {
 };
 
 /** `root`: undefined if the member can't see it. */
-export type ListedThread = { readonly thread: Thread; readonly root: Message | undefined };
+export type ListedThread = {
+  readonly thread: Thread;
+  readonly root: Message | undefined;
+  /** Only on request. Oldest first. */
+  readonly latestReplies?: readonly Message[];
+};
 
 /** What is unread in the threads of one group that a member follows. 100 means 100 or more. */
 export type ThreadNews = {

@@ -57,6 +57,30 @@ it('thirty people hold five talks, and who comes back reads each from its place 
   expect([unreadCount, group?.threadCounts, await ann.unread()]).toEqual([0, nothing, []]);
 });
 
+it('lists the latest replies that each member may see', async () => {
+  const { chat, join, id, ann, ben, cleo, root } = await world();
+  const latest = async (who: ThreadCalls) =>
+    textsOf((await who.list({ conversationId: id, latestReplies: true }))[0]?.latestReplies ?? []);
+  await ann.answer(root, 'one');
+  await ben.answer(root, 'two');
+  const three = await cleo.answer(root, 'three');
+  const four = await cleo.answer(root, 'four');
+  expect(await latest(ann)).toEqual(['two', 'three', 'four']);
+  expect((await ann.list())[0]).not.toHaveProperty('latestReplies');
+  await cleo.delete([four.seq]);
+  await ann.delete([three.seq], false);
+  await chat.blocks.block(cleo.caller, 'ben');
+  expect(await latest(ann)).toEqual(['one', 'two']);
+  expect(await latest(ben)).toEqual(['one', 'two', 'three']);
+  expect(await latest(cleo)).toEqual(['one', 'three']);
+
+  await chat.groups.update(ann.caller, { conversationId: id, history: 'sinceJoining' });
+  const dan = new ThreadCalls(chat, await join('dan'), id);
+  await chat.groups.addMembers(ann.caller, { conversationId: id, usernames: ['dan'], allHistory: false });
+  await ann.answer(root, 'five');
+  expect(await latest(dan)).toEqual(['five']);
+});
+
 it('a client without threads sees answers as replies, answers in the thread, and clears all badges', async () => {
   const { chat, ann, ben, root } = await world();
   const stream = new Subscriber(chat, ann.caller, { kinds: ['group'] });

@@ -575,6 +575,8 @@ const rules: Record<string, Rule> = {
   'holdfast.v1.ActivityService.ListActivity': { may: loggedIn },
   'holdfast.v1.ActivityService.ListKeywords': { may: loggedIn },
   'holdfast.v1.ActivityService.UpdateKeywords': { may: loggedIn },
+  'holdfast.v1.PreferenceService.GetPreferences': { may: loggedIn },
+  'holdfast.v1.PreferenceService.SetLayout': { may: loggedIn },
   'holdfast.v1.StickerService.AddSticker': {
     // Only a reader learns that the file is no sticker.
     may: { ...fileReaders, member: 'InvalidArgument FILE_KIND_INVALID' },

@@ -16,6 +16,7 @@ import type { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
 import type { PeopleService } from '../../src/api/holdfast/v1/people_pb.js';
 import type { PersonalService } from '../../src/api/holdfast/v1/personal_pb.js';
+import type { PreferenceService } from '../../src/api/holdfast/v1/preference_pb.js';
 import type { PreviewService } from '../../src/api/holdfast/v1/preview_pb.js';
 import type { PushService } from '../../src/api/holdfast/v1/push_pb.js';
 import type { QuietService } from '../../src/api/holdfast/v1/quiet_pb.js';
@@ -51,6 +52,7 @@ type Methods = typeof AccountService.method &
   typeof PersonalService.method &
   typeof PreviewService.method &
   typeof PushService.method &
+  typeof PreferenceService.method &
   typeof QuietService.method &
   typeof ScheduledService.method &
   typeof StickerService.method &

@@ -27,6 +27,7 @@ import { records } from '../records/records.js';
 import type { EntryRecord } from '../records/records.js';
 import { scheduledKeys } from '../records/scheduled-records.js';
 import { Staff } from '../service/staff.js';
+import { readRecord } from '../store-access/optimistic.js';
 import { readAll, readRange } from '../store-access/read-all.js';
 import { hiddenRange, keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
@@ -128,6 +129,8 @@ export class FileLines {
     for (const { name, conversationIds } of (await readFolders(store, accountId)).folders)
       lines.push({ type: 'folder', name, conversation_ids: conversationIds });
     for (const name of await teamsOf(store, accountId)) lines.push({ type: 'team', name });
+    const layout = (await readRecord(store, keys.preferences(accountId), records.preferences))?.record.layout;
+    if (layout) lines.push({ type: 'preferences', layout });
     const people = await blockedPeople(store, blocks);
     for (const { username, createTime } of people)
       lines.push({ type: 'block', username, time: iso(createTime) });

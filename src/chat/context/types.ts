@@ -145,6 +145,7 @@ export type EventBody =
   | { readonly type: 'savedChanged' }
   | { readonly type: 'scheduledChanged' }
   | { readonly type: 'stickersChanged' }
+  | { readonly type: 'preferencesChanged' }
   | { readonly type: 'foldersChanged' }
   | { readonly type: 'devicesChanged' }
   | { readonly type: 'quietChanged' }

@@ -37,6 +37,7 @@ export async function changedLists(
     lists.push({ body: { type: 'quietChanged' }, key: keys.quiet(accountId) });
     lists.push({ body: { type: 'keywordsChanged' }, key: keys.keywords(accountId) });
     lists.push({ body: { type: 'securityChanged' }, key: keys.factors(accountId) });
+    lists.push({ body: { type: 'preferencesChanged' }, key: keys.preferences(accountId) });
   }
   const { results } = await context.store.read(lists.map(({ key }) => ({ key })));
   return lists.map(({ body }, i) => ({ body, changed: results[i]?.[0]?.revision ?? 0 }));

@@ -62,6 +62,8 @@ export type FeedChange =
   | { readonly type: 'scheduled' }
   /** The subscriber's stickers have changed. */
   | { readonly type: 'stickers' }
+  /** The subscriber's preferences have changed. */
+  | { readonly type: 'preferences' }
   /** The subscriber's folders have changed. */
   | { readonly type: 'folders' }
   /** The account is used on a new device, or one was confirmed or logged out. */
@@ -124,6 +126,7 @@ export function decodeChange(change: Change, partition: Partition): FeedChange |
     if (kind === 'jn') return { type: 'stickers' };
     if (kind === 'lh') return { type: 'folders' };
     if (kind === 'on') return { type: 'scheduled' };
+    if (kind === 'pf') return { type: 'preferences' };
     if (kind === 'q') return { type: 'quiet' };
     if (kind === 'kw') return { type: 'keywords' };
     if (kind === 'y') return { type: 'security' };

@@ -16,6 +16,7 @@ const personalLists = [
   'saved',
   'scheduled',
   'stickers',
+  'preferences',
   'folders',
   'devices',
   'quiet',

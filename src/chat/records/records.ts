@@ -23,6 +23,7 @@ import { keywordRecords } from './keyword-records.js';
 import { mailRecords } from './mail-records.js';
 import { personalRecords } from './personal-records.js';
 import type { UnreadMark } from './personal-records.js';
+import { preferenceRecords } from './preference-records.js';
 import { pushRecords } from './push-records.js';
 import { quietRecords } from './quiet-records.js';
 import type { Readable } from './readable-ranges.js';
@@ -263,6 +264,7 @@ export const records = {
   ...botRecords,
   ...scheduledRecords,
   ...stickerRecords,
+  ...preferenceRecords,
   ...teamRecords,
   ...folderRecords,
   account: defineRecord<AccountRecord>(

@@ -38,6 +38,7 @@ export const keys = {
   sticker: (accountId: string, fileId: string): Key => encodeKey(['u', accountId, 'j', fileId]),
   stickers: (accountId: string): KeyRange => rangeOf(['u', accountId, 'j']),
   stickerHead: (accountId: string): Key => encodeKey(['u', accountId, 'jn']),
+  preferences: (accountId: string): Key => encodeKey(['u', accountId, 'pf']),
   quiet: (accountId: string): Key => encodeKey(['u', accountId, 'q']),
   keywords: (accountId: string): Key => encodeKey(['u', accountId, 'kw']),
   ownFile: (accountId: string, fileId: string): Key => encodeKey(['u', accountId, 'f', fileId]),

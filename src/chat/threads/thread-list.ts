@@ -7,6 +7,7 @@ import { toMessage } from '../message-log/to-message.js';
 import { Paging } from '../paging/paging.js';
 import { closedBetween, isReadable } from '../records/readable-ranges.js';
 import { keys } from '../store-keys/keys.js';
+import { latestReplies } from './latest-replies.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 import { forGroups } from './thread-readers.js';
 import type { ThreadReaders } from './thread-readers.js';
@@ -36,7 +37,10 @@ export class ThreadList {
     const sorted = found.flat().sort((a, b) => compare(a.at, b.at));
     const page = sorted.slice(0, paging.size);
     const last = sorted.length > page.length ? page.at(-1) : undefined;
-    return { items: await this.show(caller, page), nextPageToken: last ? paging.tokenAt(last.at) : '' };
+    return {
+      items: await this.show(caller, page, request.latestReplies),
+      nextPageToken: last ? paging.tokenAt(last.at) : '',
+    };
   }
 
   /** At least the first `most` threads of a group after a position, if it has so many. */
@@ -71,7 +75,11 @@ export class ThreadList {
     return [...found.values()];
   }
 
-  private async show({ accountId }: Caller, page: readonly Found[]): Promise<ListedThread[]> {
+  private async show(
+    { accountId }: Caller,
+    page: readonly Found[],
+    withReplies = false,
+  ): Promise<ListedThread[]> {
     if (page.length === 0) return [];
     const marked = page.filter(({ reader, thread }) => reader.own.entry.lastHidden >= thread.root);
     const { messages, beside } = await readMessages(
@@ -92,13 +100,19 @@ export class ThreadList {
           ? root
           : undefined;
       });
-      const threads = await reader.show(indexes.flatMap((i) => page[i]?.thread ?? []));
+      const own = indexes.flatMap((i) => page[i]?.thread ?? []);
+      const threads = await reader.show(own);
+      const latest = withReplies ? await latestReplies(reader, this.accesses, own) : [];
       const records = roots.flatMap((root) => root?.record ?? []);
       const people = await this.accesses.membersIn(access, records);
       if (!(await this.readers.isStillIn(reader))) return;
       indexes.forEach((at, i) => {
-        const [thread, root] = [threads[i], roots[i]];
-        shown[at] = thread && { thread, root: root && toMessage(id, root.seq, root.record, people) };
+        const [thread, root, replies] = [threads[i], roots[i], latest[i]];
+        shown[at] = thread && {
+          thread,
+          root: root && toMessage(id, root.seq, root.record, people),
+          ...(replies && { latestReplies: replies }),
+        };
       });
     });
     return shown.filter((one) => one !== undefined);

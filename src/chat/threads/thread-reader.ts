@@ -62,7 +62,7 @@ export class ThreadReader {
     readonly store: Pick<Store, 'read' | 'count'>,
     private readonly people: GroupPeople,
     readonly own: OwnGroup,
-    blocked: Blocked,
+    readonly blocked: Blocked,
   ) {
     this.ignored = IgnoredSenders.of(people, own.id, blocked);
   }

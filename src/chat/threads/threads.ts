@@ -18,6 +18,7 @@ export type ListThreadsRequest = PageRequest & {
   readonly followed?: boolean;
   /** Only followed threads with unread answers. */
   readonly unread?: boolean;
+  readonly latestReplies?: boolean;
 };
 
 /** A thread, and what is unread in all followed threads of its group. */

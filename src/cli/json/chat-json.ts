@@ -231,6 +231,8 @@ export function eventJson(event: ChatEvent) {
       return { event: 'saved_changed' };
     case 'foldersChanged':
       return { event: 'folders_changed' };
+    case 'preferencesChanged':
+      return { event: 'preferences_changed' };
     case 'stickersChanged':
       return { event: 'stickers_changed' };
     case 'scheduledChanged':

@@ -291,6 +291,7 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       if (event.value.keywords) return { type: 'keywordsChanged' };
       if (security) return { type: 'securityChanged' };
       if (scheduled) return { type: 'scheduledChanged' };
+      if (event.value.preferences) return { type: 'preferencesChanged' };
       if (event.value.stickers) return { type: 'stickersChanged' };
       if (event.value.folders) return { type: 'foldersChanged' };
       return drafts ? { type: 'draftsChanged' } : saved ? { type: 'savedChanged' } : undefined;

@@ -21,6 +21,8 @@ export type ThreadQuery = {
   readonly followed?: boolean | undefined;
   /** Only followed threads with unread answers. */
   readonly unread?: boolean | undefined;
+  /** Adds the latest replies to each thread. Nodes of 0.3 return none. */
+  readonly latestReplies?: boolean | undefined;
 };
 
 /** A thread after a change, and what is unread in the threads of its group then. */
@@ -58,10 +60,14 @@ export class ThreadClient {
     request: ThreadQuery & PageRequest = {},
     options: RequestOptions = {},
   ): Promise<Page<ListedThread>> {
-    const { conversationId = '', followed = false, unread = false } = request;
-    const query = { conversationId, followed, unread, ...encodePage(request) };
+    const { conversationId = '', followed = false, unread = false, latestReplies = false } = request;
+    const query = { conversationId, followed, unread, latestReplies, ...encodePage(request) };
     const reply = await this.repeat((threads, call) => threads.listThreads(query, call), options);
-    return { items: reply.threads.map(listed), nextPageToken: reply.nextPageToken };
+    const items = reply.threads.map((one) => ({
+      ...listed(one),
+      ...(latestReplies && { latestReplies: one.latestReplies.map((message) => decodeMessage(message)) }),
+    }));
+    return { items, nextPageToken: reply.nextPageToken };
   }
 
   /** The threads of up to 200 messages. Messages without a thread are left out. */

@@ -1,3 +1,4 @@
+import { maxLatestReplies } from '../../model/limits.js';
 import { LoadQueue } from '../async/load-queue.js';
 import { Observable } from '../async/observable.js';
 import type { ChatClient } from '../chat-client.js';
@@ -9,6 +10,7 @@ import type { ThreadQuery } from '../rpc/thread-client.js';
 import { asDeleted } from '../rules/message-changes.js';
 import { threadKey } from '../rules/thread-key.js';
 import type { ChatEvent, ListedThread, Message, Thread } from '../types.js';
+import { repliesAfter } from './replies-after.js';
 
 export type ThreadListSnapshot = {
   /** Latest activity first. */
@@ -27,6 +29,7 @@ const pageSize = 50;
 /**
  * A list of threads, which events keep up to date from `start` to `close`. A thread stays in it when the user reads or
  * leaves it, so that nothing moves under the reader: user interfaces filter by `following` and `unreadCount`.
+ * They also leave out new `latestReplies` of blocked people, as in a timeline.
  */
 export class ThreadList {
   private readonly view = new Observable(() => this.build());
@@ -121,7 +124,9 @@ export class ThreadList {
       { ...this.query, pageSize, pageToken },
       { signal: this.stop.signal },
     );
-    const page = await people.with(asked, ({ root }) => (root ? peopleInMessage(root) : []));
+    const page = await people.with(asked, ({ root, latestReplies = [] }) =>
+      [root, ...latestReplies].flatMap((message) => (message ? peopleInMessage(message) : [])),
+    );
     threads.merge(
       page.items.map(({ thread }) => thread),
       mark,
@@ -133,7 +138,18 @@ export class ThreadList {
     for (const one of threads) this.all.set(keyOf(one.thread), one);
   }
 
+  private applyToReplies(event: ChatEvent): void {
+    for (const known of this.all.values()) {
+      const latestReplies = repliesAfter(known, event);
+      if (!latestReplies) continue;
+      this.add([{ ...known, latestReplies }]);
+      // An earlier reply takes the free place.
+      if (latestReplies.length < (known.latestReplies?.length ?? 0)) this.loadTop();
+    }
+  }
+
   private apply(event: ChatEvent): void {
+    if (this.query.latestReplies) this.applyToReplies(event);
     switch (event.type) {
       case 'threadChanged':
         if (!this.all.has(keyOf(event.thread)) && this.isAsked(event.thread)) this.loadOne(event.thread);
@@ -172,9 +188,12 @@ export class ThreadList {
   private loadOne({ conversationId, seq: threadSeq }: Thread): void {
     void this.queue.load('newer', async () => {
       if (this.all.has(threadKey(conversationId, threadSeq))) return;
-      const request = { conversationId, threadSeq, pageSize: 1 };
-      const { thread, root } = await this.client.threads.listAnswers(request, { signal: this.stop.signal });
-      this.add([{ thread, root }]);
+      const { latestReplies } = this.query;
+      const request = { conversationId, threadSeq, pageSize: latestReplies ? maxLatestReplies : 1 };
+      const { thread, root, items } = await this.client.threads.listAnswers(request, {
+        signal: this.stop.signal,
+      });
+      this.add([{ thread, root, ...(latestReplies && { latestReplies: [...items].reverse() }) }]);
     });
   }
 
@@ -199,8 +218,8 @@ export class ThreadList {
 
   private build(): ThreadListSnapshot {
     const threads = [...this.all.values()]
-      .map(({ thread, root }) => ({
-        root,
+      .map(({ thread, ...messages }) => ({
+        ...messages,
         thread: this.model.threads.get(thread.conversationId, thread.seq) ?? thread,
       }))
       .filter(({ thread, root }) => thread.answerCount > 0 || root?.title !== undefined)

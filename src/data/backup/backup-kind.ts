@@ -53,6 +53,7 @@ const kinds: readonly BackupKind[] = [
   { name: 'ule', part: 'users', record: records.folderEntry },
   { name: 'ulf', part: 'users', record: records.folder },
   { name: 'ulh', part: 'users', record: records.folderHead },
+  { name: 'upf', part: 'users', record: records.preferences },
   { name: 'uq', part: 'users', record: records.quiet },
   { name: 'ukw', part: 'users', record: records.keywords },
   { name: 'uo', part: 'users', record: records.scheduled },

@@ -171,6 +171,8 @@ function encodeBody(body: EventBody) {
       return { case: 'personal', value: { saved: true } };
     case 'foldersChanged':
       return { case: 'personal', value: { folders: true } };
+    case 'preferencesChanged':
+      return { case: 'personal', value: { preferences: true } };
     case 'stickersChanged':
       return { case: 'personal', value: { stickers: true } };
     case 'scheduledChanged':

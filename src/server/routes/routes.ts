@@ -18,6 +18,7 @@ import { messageRoutes } from './message/routes.js';
 import { nodeRoutes } from './node/routes.js';
 import { peopleRoutes } from './people/routes.js';
 import { personalRoutes } from './personal/routes.js';
+import { preferenceRoutes } from './preference/routes.js';
 import { previewRoutes } from './preview/routes.js';
 import { pushRoutes } from './push/routes.js';
 import { quietRoutes } from './quiet/routes.js';
@@ -52,6 +53,7 @@ export const routes: readonly Route[] = [
   ...quietRoutes,
   ...scheduledRoutes,
   ...stickerRoutes,
+  ...preferenceRoutes,
   ...folderRoutes,
   ...securityRoutes,
   ...sessionRoutes,

@@ -18,7 +18,11 @@ import { lineBelow, messageLine, shortened, table } from '../../output/lines.js'
 import { act, examples } from '../../session/command.js';
 import type { CliSession } from '../../session/session.js';
 
-type ListThreadsOptions = ListOptions & { readonly unread?: boolean; readonly followed?: boolean };
+type ListThreadsOptions = ListOptions & {
+  readonly unread?: boolean;
+  readonly followed?: boolean;
+  readonly replies?: boolean;
+};
 type ReadThreadOptions = ListOptions & {
   readonly unread?: boolean;
   readonly after?: number;
@@ -37,6 +41,7 @@ export function addThreadCommands(program: Command): void {
   withListOptions(thread.command('list').argument('[group]', `${groupHelp}: all its threads`), 50)
     .option('--unread', 'only threads that you follow and that have unread replies')
     .option('--followed', 'with a group: only threads that you follow')
+    .option('--replies', 'with the latest replies of each thread')
     .description('list the threads that you follow, latest reply first')
     .addHelpText('after', examples('holdfast thread list --unread', "holdfast thread list '#ops'"))
     .action(act<ListThreadsOptions>(async (session, [group], options) => list(session, group, options)));
@@ -128,28 +133,41 @@ async function list(
 ): Promise<void> {
   const { client } = await session.loggedIn();
   const { output } = session;
-  const { unread, followed, limit } = options;
+  const { unread, followed, replies, limit } = options;
   const conversationId = group === undefined ? undefined : (await groupFrom(client, group)).id;
   const { items, nextPageToken } = await collect(partOf(options), async (page) =>
-    client.threads.list({ ...page, conversationId, unread, followed }),
+    client.threads.list({ ...page, conversationId, unread, followed, latestReplies: replies }),
   );
   if (session.options.json) {
-    for (const { thread, root } of items)
-      output.print('', { ...threadJson(thread), root: root ? messageJson(root) : null });
+    for (const { thread, root, latestReplies } of items)
+      output.print('', {
+        ...threadJson(thread),
+        root: root ? messageJson(root) : null,
+        ...(latestReplies && { latest_replies: latestReplies.map((reply) => messageJson(reply)) }),
+      });
   } else if (items.length > 0) {
     const threads = items.map(({ thread }) => thread);
     const names = await namesOf(client, threads);
-    output.print(table(items.map((one, i) => row(one, names[i] ?? ''))), {});
+    output.print(table(items.flatMap((one, i) => [row(one, names[i] ?? ''), ...replyRows(one)])), {});
   } else if (options.page === undefined) {
     const none = group === undefined || followed ? 'You follow no threads.' : 'There are no threads.';
     output.note(unread ? 'No thread has unread replies.' : none);
   }
-  const words = [group && shellWord(group), unread && '--unread', followed && '--followed'].filter(Boolean);
+  const words = [
+    group && shellWord(group),
+    unread && '--unread',
+    followed && '--followed',
+    replies && '--replies',
+  ].filter(Boolean);
   output.more(['thread list', ...words, `--limit ${limit}`].join(' '), nextPageToken);
 }
 
 function row({ thread, root }: ListedThread, group: string): readonly string[] {
   return [group, String(thread.seq), threadSummary(thread), shortened(threadName(root), 60)];
+}
+
+function replyRows({ latestReplies = [] }: ListedThread): (readonly string[])[] {
+  return latestReplies.map((reply) => ['', '', '', shortened(`↳ ${reply.sender}: ${threadName(reply)}`, 60)]);
 }
 
 async function read(session: CliSession, group: string, name: ThreadName, options: ReadThreadOptions) {

@@ -93,6 +93,8 @@ export const exportLine = z.discriminatedUnion('type', [
     status: cleanText(cleanStatus).optional(),
     /** Since version 3: id of a file. */
     picture: id.optional(),
+    /** Since version 6. */
+    layout: z.enum(['bubbles', 'team']).optional(),
     hides: z
       .array(z.enum(['presence', 'typing', 'reading']))
       .min(1)
@@ -237,6 +239,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
+  if (line.type === 'account' && line.layout) return 6;
   if (line.type === 'account' && line.keywords) return 6;
   if ((line.type === 'account' && line.team) || (line.type === 'group_message' && line.teams)) return 6;
   if (line.type === 'account' && line.folders) return 6;

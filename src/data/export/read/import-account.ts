@@ -41,6 +41,9 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
     row,
     { key: keys.profile(id), value: records.profile.encode({ username, createTime, state }) },
     ...(line.mail ? [mailRow(id, line.mail)] : []),
+    ...(line.layout
+      ? [{ key: keys.preferences(id), value: records.preferences.encode({ layout: line.layout }) }]
+      : []),
     ...(line.quiet ? [quietRow(id, line.quiet)] : []),
     ...(line.keywords ? [keywordsRow(id, line.keywords)] : []),
     ...(line.second_factor ? [factorsRow(id, line.second_factor)] : []),

@@ -1,6 +1,7 @@
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Sectioned } from '../../../chat/membership/sections.js';
 import { readTeams } from '../../../chat/people/team-lookup.js';
+import { preferencesOf } from '../../../chat/records/preference-records.js';
 import { records } from '../../../chat/records/records.js';
 import type { AccountRecord, EntryRecord } from '../../../chat/records/records.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
@@ -52,6 +53,10 @@ export async function* exportAccounts(
         ];
       }),
     );
+    const preferences =
+      version >= 6 && accounts.length > 0
+        ? (await reader.read(accounts.map(({ id }) => ({ key: keys.preferences(id) })))).results
+        : [];
     const suspensions = await readSuspensions(reader, version >= 6 ? accounts.map(({ id }) => id) : []);
     const keywords = version >= 6 ? await exportKeywords(reader, accounts) : [];
     for (const [i, account] of accounts.entries()) {
@@ -70,6 +75,7 @@ export async function* exportAccounts(
         ...line,
         ...(secondFactor && { second_factor: secondFactor }),
         ...(bot && { bot }),
+        ...(!line.deleting && preferencesOf(preferences[i]?.[0])),
         ...(!line.deleting && keywords[i] && { keywords: keywords[i] }),
         ...(team && { team: exportTeam(team) }),
         ...(suspension && { suspension: exportSuspension(suspension) }),

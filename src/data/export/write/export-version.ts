@@ -1,4 +1,5 @@
 import { importKeys } from '../../../chat/records/import-records.js';
+import { preferencesOf } from '../../../chat/records/preference-records.js';
 import { records } from '../../../chat/records/records.js';
 import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
 import { keys } from '../../../chat/store-keys/keys.js';
@@ -53,6 +54,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   }
   // These rows remain after the last block has ended, because hidden messages stay hidden.
   if (kind === 'bn' || kind === 'dn' || kind === 'kn' || kind === 'q') return 3;
+  if (kind === 'pf') return preferencesOf({ value }).layout ? 6 : 1;
   if (kind === 'y') return factorsOf({ key, value, revision: 0 }) ? 3 : 1;
   if (kind === 'tp' || kind === 'tm') return 4;
   if (kind === 'jn' || kind === 'kw') return 6;

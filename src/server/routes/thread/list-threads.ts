@@ -8,9 +8,10 @@ export const listThreads = unary(ThreadService.method.listThreads, 'long', async
   const caller = await authenticate(call);
   const list = async () => call.chat.threads.list(caller, request);
   const { items, nextPageToken } = await call.limits.list(caller.accountId, list);
-  const threads = items.map(({ thread, root }) => ({
+  const threads = items.map(({ thread, root, latestReplies = [] }) => ({
     thread: encodeThread(thread),
     ...(root && { root: encodeMessage(root) }),
+    latestReplies: latestReplies.map((reply) => encodeMessage(reply)),
   }));
   return { threads, nextPageToken };
 });

@@ -24,7 +24,7 @@ type ThreadsPageProps = { readonly id: string | undefined; readonly thread: numb
 export function ThreadsPage({ id, thread: open }: ThreadsPageProps) {
   const { model, session } = useSession();
   const [onlyUnread, setOnlyUnread] = useState(false);
-  const list = useThreadList({ unread: onlyUnread });
+  const list = useThreadList({ unread: onlyUnread, latestReplies: true });
   const { busy, problem, run } = useAction();
   const threads = list.threads.filter(
     ({ thread }) => thread.following || (thread.conversationId === id && thread.seq === open),

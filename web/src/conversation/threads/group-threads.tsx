@@ -5,7 +5,7 @@ import { useThreadList } from './use-thread-list.js';
 
 /** All threads of a group, beside its conversation. */
 export function GroupThreads({ conversation: { id, group } }: { readonly conversation: Conversation }) {
-  const list = useThreadList({ conversationId: id });
+  const list = useThreadList({ conversationId: id, latestReplies: true });
   const label = group?.topics ? t('threads.topics') : t('threads.threads');
   return <ThreadRows {...list} label={label} empty={t('threads.noneInGroup')} />;
 }

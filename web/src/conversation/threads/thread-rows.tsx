@@ -65,14 +65,21 @@ export function ThreadRows({
   );
 }
 
-function ThreadRow({ thread, root, group }: ListedThread & { readonly group: string | undefined }) {
+function ThreadRow({
+  thread,
+  root,
+  latestReplies = [],
+  group,
+}: ListedThread & { readonly group: string | undefined }) {
   const { conversationId, seq, unreadCount } = thread;
   const { accountId } = useSession().saved;
   const { nameOf } = usePeople();
   const name = useThreadName()(root);
   const route = useRoute();
   const isOpen = route.page === 'threads' && route.id === conversationId && route.thread === seq;
-  const isFolded = useBlocked().has(root?.senderId ?? '');
+  const blocked = useBlocked();
+  const replies = latestReplies.filter(({ senderId }) => !blocked.has(senderId));
+  const isFolded = blocked.has(root?.senderId ?? '');
   const who = root && !root.deleted && !isFolded ? writerOf(root, accountId, true, nameOf) : undefined;
   const said = root?.title !== undefined && who !== undefined && saidIn(root);
   return (
@@ -94,6 +101,16 @@ function ThreadRow({ thread, root, group }: ListedThread & { readonly group: str
             </>
           )}
         </span>{' '}
+        {replies.length > 0 && (
+          <span className={styles.replies}>
+            {replies.map((reply) => (
+              <span key={reply.seq} className={styles.reply}>
+                <bdi className={styles.sender}>{writerOf(reply, accountId, true, nameOf)}</bdi>{' '}
+                <bdi>{saidIn(reply)}</bdi>{' '}
+              </span>
+            ))}
+          </span>
+        )}
         <ThreadFacts thread={thread} />
       </a>
     </li>

@@ -12,16 +12,19 @@ const never = () => () => undefined;
 const none = () => nothing;
 
 /** Keeps a list of threads up to date while the component is rendered. Loads nothing unless `isWanted`. */
-export function useThreadList({ conversationId, unread }: ThreadQuery, isWanted = true): OpenThreadList {
+export function useThreadList(
+  { conversationId, unread, latestReplies }: ThreadQuery,
+  isWanted = true,
+): OpenThreadList {
   const { model, session } = useSession();
   const [list, setList] = useState<ThreadList>();
   useEffect(() => {
     if (!isWanted) return undefined;
-    const opened = new ThreadList(model, session.client, { conversationId, unread });
+    const opened = new ThreadList(model, session.client, { conversationId, unread, latestReplies });
     opened.start();
     setList(opened);
     return () => opened.close();
-  }, [model, session, conversationId, unread, isWanted]);
+  }, [model, session, conversationId, unread, latestReplies, isWanted]);
   return { ...useSyncExternalStore(list?.subscribe ?? never, list?.getSnapshot ?? none), list };
 }
 

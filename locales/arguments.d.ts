@@ -44,6 +44,13 @@ export type MessageArguments = {
   'FILE_TOO_LARGE': { cause: string; size: number; unit: string };
   'MEMBER_BANNED': { hasSubject: boolean; subject: string };
   'GROUPS_TOO_MANY': { hasSubject: boolean; subject: string };
+  'teams.membersOf': { name: string };
+  'teams.size': { count: number };
+  'teams.synced': { names: string };
+  'teams.delete': { name: string };
+  'teams.deleteQuestion': { name: string };
+  'teams.nobodyNotified': { name: string };
+  'teams.skipped': { count: number; name: string };
   'admin.factorGrace': { date: string };
   'admin.invitationsLead': { days: number };
   'admin.used': { uses: number; max: number };
@@ -231,6 +238,10 @@ export type MessageArguments = {
   'log.sentences.account.newcomer': { before: string };
   'log.sentences.account.link': { after: string };
   'log.sentences.account.unlink': { before: string };
+  'log.sentences.team.create': { subject: string };
+  'log.sentences.team.add': { after: string; subject: string };
+  'log.sentences.team.remove': { before: string; subject: string };
+  'log.sentences.team.delete': { subject: string };
   'log.sentences.username.release': { subject: string };
   'log.sentences.message.delete': { inGroup: boolean; count: number; subject: string; group: string };
   'log.sentences.report.dismiss': { inGroup: boolean; count: number; subject: string; group: string };

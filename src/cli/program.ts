@@ -1,3 +1,4 @@
+import { addTeamCommands } from './commands/groups/team.js';
 import { addPollCommands } from './commands/messages/poll.js';
 import { Command } from 'commander';
 import type { ParseOptionsResult } from 'commander';
@@ -104,6 +105,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addOutboxCommand(program);
   program.commandsGroup('Groups:');
   addGroupCommands(program);
+  addTeamCommands(program);
   addBotCommands(program);
   addThreadCommands(program);
   program.commandsGroup('People and logins:');

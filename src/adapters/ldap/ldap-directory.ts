@@ -109,6 +109,19 @@ export class LdapDirectory implements Directory {
     return found;
   }
 
+  async groups(subjects: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
+    const found = new Map<string, readonly string[]>();
+    if (subjects.length === 0) return found;
+    await withDirectory(this.settings, 6, async (client) => {
+      const filters = subjects.map((subject) => this.isSubject(subject));
+      for (const entry of await this.search(client, new OrFilter({ filters }))) {
+        const groups = await groupsOf(client, this.settings, entry);
+        if (groups) found.set(this.subjectOf(entry), groups);
+      }
+    });
+    return found;
+  }
+
   async hasPeople(): Promise<boolean> {
     return withDirectory(
       this.settings,

@@ -7,6 +7,7 @@ import type {
   ProviderRequest,
   TokenCheck,
 } from '../../chat/single-sign-on/identities/sign-in-provider.js';
+import { namesTeams } from '../../chat/single-sign-on/identities/team-sync.js';
 import { describePerson, hasTooMany } from './claims.js';
 import type { Claims } from './claims.js';
 import type { OidcSettings } from './oidc-settings.js';
@@ -82,7 +83,6 @@ export class OidcConnection {
     answer: URLSearchParams,
     onMissing: (error: unknown) => void,
   ): Promise<ExternalPerson> {
-    const { clientId, usernameClaim: username, groupsClaim: groups, missingGroups } = this.settings;
     const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier };
     const url = new URL(`${redirect}?${answer.toString()}`);
     const requestTime = this.now();
@@ -90,6 +90,15 @@ export class OidcConnection {
       ...checks,
       idTokenExpected: true,
     });
+    return this.personOf(tokens, requestTime, onMissing);
+  }
+
+  private async personOf(
+    tokens: client.TokenEndpointResponse & client.TokenEndpointResponseHelpers,
+    requestTime: number,
+    onMissing: (error: unknown) => void,
+  ): Promise<ExternalPerson> {
+    const { clientId, usernameClaim: username, groupsClaim: groups, missingGroups } = this.settings;
     const claims = tokens.claims();
     if (!claims || tokens.id_token === undefined) throw new ChatError('SIGN_IN_FAILED');
     // The library trusts the connection instead.
@@ -111,8 +120,13 @@ export class OidcConnection {
     try {
       const requestTime = this.now();
       const tokens = await client.refreshTokenGrant(this.config, refreshToken);
+      // The old token may be used up, so a failure here must not lose the new one.
+      const person = namesTeams(this.settings.rules)
+        ? await this.personOf(tokens, requestTime, () => undefined).catch(() => undefined)
+        : undefined;
       return {
         result: 'valid',
+        ...(person?.groups && { groups: person.groups }),
         refreshToken: tokens.refresh_token,
         refreshExpireTime: refreshExpiry(tokens, requestTime),
       };

@@ -10,6 +10,7 @@ import type { ServiceStore } from '../service/service-store.js';
 import { GroupSync } from './identities/group-sync.js';
 import type { PasswordRule } from './identities/password-rule.js';
 import type { SignInRules } from './identities/sign-in-provider.js';
+import { TeamSync } from './identities/team-sync.js';
 import { createDirectory } from './ldap/create-directory.js';
 import type { DirectoryOptions } from './ldap/create-directory.js';
 import { DirectoryLinking } from './ldap/directory-linking.js';
@@ -52,8 +53,9 @@ export function createSingleSignOn(
 ): SingleSignOnModule {
   const { context, decisions, externalMembers, guard, handles } = dependencies;
   const { live, passwordRule, profiles, service, sessions, isMyTurn } = dependencies;
-  const outsideGroups = new GroupSync(context, service, decisions, handles, externalMembers);
-  const shared = { context, sessions, service, decisions, profiles, outsideGroups, isMyTurn };
+  const teamSync = new TeamSync(context, service);
+  const outsideGroups = new GroupSync(context, service, decisions, handles, externalMembers, teamSync);
+  const shared = { context, sessions, service, decisions, profiles, teamSync, outsideGroups, isMyTurn };
   const oidc = createSignIns({
     ...shared,
     rules,

@@ -1,4 +1,5 @@
 import { aliasesOfAll } from '../../model/markup/mentions.js';
+import type { TeamSummary } from '../../model/teams.js';
 import type { Person } from '../display-text/people-text.js';
 import type { People } from '../people.js';
 import { mentionedByAll } from '../rules/group-rights.js';
@@ -112,4 +113,9 @@ export function speakersIn(messages: readonly Message[]): readonly Person[] {
     if (event?.kind === 'removed') for (const member of event.members) speakers.delete(member.accountId);
   }
   return [...speakers.values()].reverse();
+}
+
+/** The first few teams whose names begin with what was typed. */
+export function suggestedTeams(query: string, teams: readonly TeamSummary[]): readonly TeamSummary[] {
+  return teams.filter(({ name }) => name.startsWith(query.toLowerCase())).slice(0, 4);
 }

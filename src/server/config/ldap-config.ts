@@ -44,6 +44,10 @@ export const ldapSchema = section(
               .enum(['owner', 'administrator'], { error: 'must be "owner" or "administrator"' })
               .optional(),
             group: filled.trim().optional(),
+            team: filled
+              .trim()
+              .regex(/^@?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the name of a team, such as "@oncall"' })
+              .optional(),
           },
           'must be {"role": …, "group": …}, or one of them',
         ),
@@ -95,9 +99,13 @@ export function readLdap(
 }
 
 function rulesOf(groups: z.infer<typeof ldapSchema>['groups']): LdapSettings['rules'] {
-  const rules = Object.entries(groups).map(([name, { role, group }]) => [
+  const rules = Object.entries(groups).map(([name, { role, group, team }]) => [
     name,
-    { ...(role !== undefined && { role }), ...(group !== undefined && { group }) },
+    {
+      ...(role !== undefined && { role }),
+      ...(group !== undefined && { group }),
+      ...(team !== undefined && { team }),
+    },
   ]);
   return Object.fromEntries(rules) as LdapSettings['rules'];
 }

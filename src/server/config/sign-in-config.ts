@@ -19,6 +19,10 @@ const flag = bare(z.boolean({ error: 'must be true or false' }));
 const meaning = section(
   {
     role: z.enum(['administrator', 'owner'], { error: 'must be "administrator" or "owner"' }).optional(),
+    team: filled
+      .trim()
+      .regex(/^@?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the name of a team, such as "@oncall"' })
+      .optional(),
     group: filled
       .trim()
       .regex(/^#?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the handle of a group, such as "#ops"' })

@@ -23,6 +23,7 @@ function start(names: readonly string[], { memberCount = 5, speakers = [] as rea
   };
   const said: string[] = [];
   const completion = new MentionCompletion({
+    teams: { list: async () => Promise.resolve([]) },
     client: { groups } as unknown as ChatClient,
     accountId: 'ann',
     people: { of: () => undefined, with: async (asked) => asked },

@@ -5,10 +5,12 @@ import {
   suggestedMentionsOfAll,
   suggestedGroups,
   suggestedMembers,
+  suggestedTeams,
 } from '../../client/input/name-suggestions.js';
 import { typedName } from '../../client/input/typed-name.js';
 import type { TypedName } from '../../client/input/typed-name.js';
 import type { People } from '../../client/people.js';
+import type { TeamClient } from '../../client/rpc/team-client.js';
 import type { GroupSummary } from '../../client/types.js';
 import type { Hint } from '../input/shortcut.js';
 import { sentence } from '../widgets/form.js';
@@ -45,6 +47,7 @@ export class MentionCompletion {
   constructor(
     private readonly parts: {
       readonly client: Pick<ChatClient, 'groups'>;
+      readonly teams: Pick<TeamClient, 'list'>;
       readonly accountId: string;
       readonly people: Pick<People, 'of' | 'with'>;
       /** The groups that the person is in. */
@@ -153,11 +156,14 @@ export class MentionCompletion {
     const { client, accountId: me, people } = this.parts;
     const { conversationId } = open.names;
     if (conversationId === undefined || !open.mayBeGroup) return [];
+    // Members can be completed without them.
+    const teams = this.parts.teams.list({ signal }).catch(() => []);
     const asked = client.groups.listMembers(memberRequest(conversationId, query), { signal });
     const { items: found } = await people.with(asked, ({ accountId }) => [accountId]);
     const { messages } = open.timeline.getSnapshot();
     const names = suggestedMembers(query, { messages, found, me, people });
-    return [...names, ...suggestedMentionsOfAll(query, open.group, names)];
+    const teamNames = suggestedTeams(query, await teams).map(({ name }) => name);
+    return [...names, ...teamNames, ...suggestedMentionsOfAll(query, open.group, names)];
   }
 
   /** The person's own ones first. */

@@ -1,3 +1,4 @@
+import { teamMentions } from '../../client/markup/team-mentions.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
 import { fallbackText } from '../../model/content/fallback.js';
 import type { Quote } from '../../client/conversations/quotes.js';
@@ -106,15 +107,16 @@ export function rowsAfter(
   return [cutRow(spans, columns)];
 }
 
-/** How a message of somebody else mentions a person: by their own name, with `@here` or with `@all`. */
+/** How a message of somebody else mentions a person: by their own name, by a team, with `@here` or with `@all`. */
 export function mentionsOfUser(
-  { mentions = [], senderId }: Pick<Message, 'mentions' | 'senderId'>,
+  { mentions = [], teams, senderId }: Pick<Message, 'mentions' | 'teams' | 'senderId'>,
   me: string,
 ): readonly Mention[] {
   if (senderId === me) return [];
   return mentions
     .filter(({ accountId, everyone }) => everyone || accountId === me)
-    .flatMap((one) => (one.everyone ? [one] : [one, { ...one, username: 'here' }]));
+    .flatMap((one) => (one.everyone ? [one] : [one, { ...one, username: 'here' }]))
+    .concat(teamMentions(teams, me).filter(({ accountId }) => accountId === me));
 }
 
 /** The title of a thread, above its first message. */

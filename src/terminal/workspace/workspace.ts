@@ -3,6 +3,7 @@ import type { ChatSession } from '../../client/chat-session.js';
 import type { ClientError } from '../../client/client-error.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { OutboxEvent } from '../../client/outbox/outbox-delivery.js';
+import { TeamClient } from '../../client/rpc/team-client.js';
 import { ConversationKeys } from '../actions/conversation-keys.js';
 import { ListKeys, listHints } from '../actions/list-keys.js';
 import { MessageActions } from '../actions/message-actions.js';
@@ -105,7 +106,15 @@ export class Workspace {
         .getSnapshot()
         .conversations.flatMap(({ title, group }) => (group ? [{ title, handle: group.handle }] : []));
     const { people } = model;
-    this.completion = new MentionCompletion({ client, accountId, people, ownGroups, redraw, say });
+    this.completion = new MentionCompletion({
+      client,
+      teams: TeamClient.of(client),
+      accountId,
+      people,
+      ownGroups,
+      redraw,
+      say,
+    });
     this.listKeys = new ListKeys(this, quit);
     this.sending = new MessageSending(panelOpener, {
       outbox,

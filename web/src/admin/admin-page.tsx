@@ -13,9 +13,18 @@ import { AuditLogTab } from './audit-log-tab.js';
 import { AccountsTab } from './accounts-tab.js';
 import { ReportsTab } from './reports-tab.js';
 import { ServersTab } from './servers-tab.js';
+import { TeamsTab } from './teams-tab.js';
 import { useReports } from './use-reports.js';
 
-const parts: readonly (AdminPart | undefined)[] = [undefined, 'reports', 'access', 'keep', 'servers', 'log'];
+const parts: readonly (AdminPart | undefined)[] = [
+  undefined,
+  'teams',
+  'reports',
+  'access',
+  'keep',
+  'servers',
+  'log',
+];
 
 /** The administration of the service. */
 export function AdminPage({ part }: { readonly part: AdminPart | undefined }) {
@@ -53,6 +62,7 @@ export function AdminPage({ part }: { readonly part: AdminPart | undefined }) {
           {role === undefined && <PaneLoading />}
           {role !== undefined && !runsService(role) && <Notice look="warn">{t('admin.staffOnly')}</Notice>}
           {runsService(role) && part === undefined && <AccountsTab isOwner={role === 'owner'} />}
+          {runsService(role) && part === 'teams' && <TeamsTab />}
           {runsService(role) && part === 'reports' && <ReportsTab reports={reports} />}
           {runsService(role) && part === 'access' && <AccessTab />}
           {runsService(role) && part === 'keep' && <RetentionTab />}

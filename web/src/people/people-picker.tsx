@@ -13,6 +13,7 @@ import { choosable } from './choosable.js';
 import { FullName } from './full-name.js';
 import { t } from '../i18n/translate.js';
 import styles from './people-picker.module.css';
+import { TeamChoices } from './team-choices.js';
 import { useMoreNearEnd, usePeopleSearch } from './use-name-search.js';
 
 const rowHeight = 52;
@@ -22,6 +23,8 @@ type PeoplePickerProps = {
   readonly chosen: readonly string[];
   readonly onChosen: (chosen: readonly string[]) => void;
   readonly autoFocus?: boolean;
+  /** The user can be chosen, too. */
+  readonly withSelf?: boolean;
   /**
    * Usernames that can't be chosen, for example because they are members already. They are only found by
    * their names, and marked.
@@ -38,6 +41,7 @@ const nobody: ReadonlySet<string> = new Set();
 export function PeoplePicker(props: PeoplePickerProps) {
   const { label, chosen, onChosen, autoFocus = false, already = nobody } = props;
   const { saved } = useSession();
+  const self = props.withSelf ? '' : saved.username;
   const { conversations } = useChat();
   const people = usePeople();
   const [query, setQuery] = useState('');
@@ -52,7 +56,7 @@ export function PeoplePicker(props: PeoplePickerProps) {
   const field = useRef<HTMLInputElement>(null);
   const known = query === '' ? conversations.flatMap((one) => personIn(one) ?? []) : [];
   const all = [...known, ...found.map(({ username }) => username)];
-  const { names, nobody: why } = choosable(all, { already, self: saved.username, isSearch: query !== '' });
+  const { names, nobody: why } = choosable(all, { already, self, isSearch: query !== '' });
   const { list, height, rows, styleOf } = useVirtualList(names.length, rowHeight);
   // The rows leave out some of those who were found.
   useMoreNearEnd(search, (rows.at(-1) ?? -1) + found.length - names.length);
@@ -61,6 +65,11 @@ export function PeoplePicker(props: PeoplePickerProps) {
   const toggle = (name: string) => {
     onChosen(chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name]);
     setQuery('');
+  };
+  const addAll = (members: readonly string[]) => {
+    onChosen([...new Set([...chosen, ...members.filter((name) => name !== self && !already.has(name))])]);
+    setQuery('');
+    field.current?.focus();
   };
   const takeFirst = useEffectEvent(() => {
     const first = names.find((name) => !already.has(name));
@@ -135,6 +144,7 @@ export function PeoplePicker(props: PeoplePickerProps) {
           onKeyDown={onKeyDown}
         />
       </div>
+      <TeamChoices query={query} onChosen={addAll} />
       <ul
         ref={list}
         className={styles.rows}

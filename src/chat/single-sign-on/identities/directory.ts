@@ -9,7 +9,10 @@ export interface Directory {
   readonly name: string;
   /** What its groups mean here. */
   readonly rules: Readonly<
-    Record<string, { readonly role?: 'owner' | 'administrator'; readonly group?: string }>
+    Record<
+      string,
+      { readonly role?: 'owner' | 'administrator'; readonly group?: string; readonly team?: string }
+    >
   >;
   /** Whether people without an account get one at their first sign-in. */
   readonly newAccounts: boolean;
@@ -19,6 +22,8 @@ export interface Directory {
   prove(name: string, password: string): Promise<DirectoryPerson | undefined>;
   /** Which of these people may still sign in. Throws DirectoryError unless the directory has answered about all of them. */
   present(subjects: readonly string[]): Promise<ReadonlySet<string>>;
+  /** The groups of these people, by subject. Leaves out those whose groups are unknown. Throws DirectoryError. */
+  groups?(subjects: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>>;
   /** Whether anybody at all may sign in. Throws DirectoryError. */
   hasPeople(): Promise<boolean>;
 }

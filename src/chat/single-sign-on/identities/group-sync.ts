@@ -12,15 +12,20 @@ import type { GrantRecord } from '../../records/service-records.js';
 import type { ServiceCommitBuilder, ServiceStore } from '../../service/service-store.js';
 import { readRecord } from '../../store-access/optimistic.js';
 import { serviceKeys } from '../../store-keys/service-keys.js';
+import type { TeamSync } from './team-sync.js';
 
 /**
  * What the groups of a provider or a directory mean here, by their names there. `role`: a role in the service. `group`:
- * the handle of a group that its people are added to, with or without '#'.
+ * the handle of a group that its people are added to, with or without '#'. `team`: the name of a team, with or without '@'.
  */
 export type GroupSyncRules = Readonly<
   Record<
     string,
-    { readonly role?: 'owner' | 'administrator' | undefined; readonly group?: string | undefined }
+    {
+      readonly role?: 'owner' | 'administrator' | undefined;
+      readonly group?: string | undefined;
+      readonly team?: string | undefined;
+    }
   >
 >;
 
@@ -50,11 +55,13 @@ export class GroupSync {
     private readonly decisions: Pick<AccountDecisions, 'place'>,
     private readonly handles: Pick<GroupHandles, 'require'>,
     private readonly members: ExternalMembers,
+    private readonly teams: TeamSync,
   ) {}
 
   /** Call this at each sign-in, before the session is opened. Writes only what has changed. Throws StoreError. */
   async refresh(person: ExternalMember, rules: GroupSyncRules): Promise<void> {
     if (!person.groups) return;
+    await this.teams.refresh(person, person.groups, rules);
     const given = person.groups.flatMap((name) => (Object.hasOwn(rules, name) ? [rules[name] ?? {}] : []));
     const key = serviceKeys.grant(person.accountId, person.source);
     const known = await readRecord(this.context.store, key, serviceRecords.grant);
@@ -67,6 +74,7 @@ export class GroupSync {
   /** Takes back everything that a person has through a provider, for example because it is no longer linked. */
   async withdraw(person: Omit<ExternalMember, 'groups'>): Promise<void> {
     await this.refresh({ ...person, groups: [] }, {});
+    await this.teams.withdraw(person);
   }
 
   private async setRole(person: ExternalMember, wanted: GrantRecord['role']): Promise<void> {

@@ -47,7 +47,13 @@ export type LogoutNotice = {
  * not answer, or something else. 'expired': refused, and the token itself says that its time is over.
  */
 export type TokenCheck =
-  | { readonly result: 'valid'; readonly refreshToken: string | undefined; readonly refreshExpireTime: Time }
+  | {
+      readonly result: 'valid';
+      readonly refreshToken: string | undefined;
+      readonly refreshExpireTime: Time;
+      /** Missing: unknown, or no team depends on them. */
+      readonly groups?: readonly string[];
+    }
   | { readonly result: 'refused' | 'expired' | 'unknown' };
 
 /** An organisation's provider of identities. */

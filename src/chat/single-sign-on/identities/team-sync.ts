@@ -85,3 +85,7 @@ function needsChange({ members }: TeamRecord, person: Person, belongs: boolean):
 function sourceHash({ source }: Person): string {
   return createHash('sha256').update(source).digest('base64url').slice(0, 11);
 }
+
+export function namesTeams(rules: TeamRules): boolean {
+  return Object.values(rules).some(({ team }) => team !== undefined);
+}

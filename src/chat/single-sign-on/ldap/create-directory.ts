@@ -7,6 +7,7 @@ import { AccountProvisioner } from '../identities/account-provisioner.js';
 import type { Directory } from '../identities/directory.js';
 import type { GroupSync } from '../identities/group-sync.js';
 import { IdentityLinks } from '../identities/identity-links.js';
+import type { TeamSync } from '../identities/team-sync.js';
 import { DirectoryAccounts } from './directory-accounts.js';
 import { DirectoryLogin } from './directory-login.js';
 import { DirectoryReconciler } from './directory-reconciler.js';
@@ -16,6 +17,7 @@ export type DirectoryOptions = { readonly directory: Directory; readonly every?:
 
 export type DirectoryDependencies = DirectoryOptions & {
   readonly context: ChatContext;
+  readonly teamSync: Pick<TeamSync, 'refresh'>;
   readonly sessions: Pick<SessionStore, 'endAll'>;
   readonly service: ServiceStore;
   readonly decisions: AccountDecisions;

@@ -12,10 +12,13 @@ import { signInKeys } from '../../store-keys/sign-in-keys.js';
 import { directoryId } from '../identities/directory.js';
 import type { Directory } from '../identities/directory.js';
 import type { Link } from '../identities/identity-links.js';
+import { namesTeams } from '../identities/team-sync.js';
+import type { TeamSync } from '../identities/team-sync.js';
 import type { DirectoryAccounts } from './directory-accounts.js';
 
 export type DirectoryReconcilerDependencies = {
   readonly context: ChatContext;
+  readonly teamSync: Pick<TeamSync, 'refresh'>;
   readonly directory: Directory;
   readonly accounts: Pick<DirectoryAccounts, 'disable' | 'enable'>;
   /** Whether this node is the one that asks. */
@@ -26,6 +29,8 @@ export type DirectoryReconcilerDependencies = {
 
 const defaultEvery = 15_000;
 const together = 500;
+/** Accounts whose groups are read in one round. Each takes several searches. */
+const groupsPerRound = 50;
 /** Milliseconds between two reports of the same trouble. */
 const reportEvery = 600_000;
 
@@ -38,6 +43,8 @@ export class DirectoryReconciler {
   private missing: ReadonlySet<string> = new Set();
   private reported: { readonly trouble: string; readonly until: number } | undefined;
   private readonly job: Job;
+  /** Position of the next account whose groups are read. */
+  private cursor = 0;
 
   constructor(private readonly parts: DirectoryReconcilerDependencies) {
     this.job = new Job({
@@ -87,8 +94,9 @@ export class DirectoryReconciler {
       if (!link.record.admitted && present.has(link.record.subject) && !this.job.closed)
         await accounts.enable(link);
     }
+    const remaining = admitted.filter(({ record }) => present.has(record.subject));
     const leavers = gone.filter((accountId) => before.has(accountId));
-    if (leavers.length === 0) return;
+    if (leavers.length === 0) return this.syncTeams(remaining);
     const isMany = gone.length > directory.mostLeavers || (gone.length > 2 && gone.length > known / 2);
     if (isMany || !(await directory.hasPeople())) {
       this.report(
@@ -96,11 +104,38 @@ export class DirectoryReconciler {
         { missing: gone.length, people: known },
         'the directory no longer finds so many people that nobody is disabled: check base and filter of sign_in.ldap; if they have really left, raise max_leavers or disable them by hand',
       );
-      return;
+      return this.syncTeams(remaining);
     }
     for (const accountId of leavers) {
       const own = admitted.filter((link) => link.accountId === accountId);
       if (!this.job.closed) await accounts.disable(accountId, own);
+    }
+  }
+
+  private async syncTeams(links: readonly Link[]): Promise<void> {
+    const { directory, teamSync } = this.parts;
+    if (!directory.groups || !namesTeams(directory.rules)) return;
+    const all = [...accountsOf(links)];
+    const start = this.cursor < all.length ? this.cursor : 0;
+    this.cursor = start + groupsPerRound;
+    const due = all.slice(start, this.cursor);
+    const subjectsOf = (id: string) =>
+      links.flatMap(({ accountId, record }) => (accountId === id ? [record.subject] : []));
+    try {
+      const found = await directory.groups(due.flatMap(subjectsOf));
+      for (const accountId of due) {
+        const subjects = subjectsOf(accountId);
+        if (this.job.closed || !subjects.every((one) => found.has(one))) continue;
+        const person = { accountId, source: directoryId, sourceName: directory.name };
+        await teamSync.refresh(
+          person,
+          subjects.flatMap((one) => found.get(one) ?? []),
+          directory.rules,
+        );
+      }
+    } catch (err) {
+      // A failed round would forget who is missing, and leavers would stay.
+      this.report('teams', { err }, 'teams could not be updated from the directory; their members stay');
     }
   }
 

@@ -8,6 +8,7 @@ import type { GroupSync } from '../identities/group-sync.js';
 import { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import type { SignInRules } from '../identities/sign-in-provider.js';
+import type { TeamSync } from '../identities/team-sync.js';
 import { ProviderLeavers } from './provider-leavers.js';
 import { ProviderSessions } from './provider-sessions.js';
 import { SessionReconciler } from './session-reconciler.js';
@@ -21,6 +22,7 @@ const defaultRecheckInterval = 40_000;
 
 export type SignInsDependencies = {
   readonly context: ChatContext;
+  readonly teamSync: Pick<TeamSync, 'refresh'>;
   readonly rules: SignInRules & { readonly recheckInterval?: number };
   readonly sessions: SessionStore;
   readonly service: ServiceStore;

@@ -44,6 +44,7 @@ async function start(count: number, { answer = () => 'valid', isInUse = () => tr
     return Promise.resolve({ result: answer(Number(token)) });
   };
   const reconciler = new SessionReconciler({
+    teamSync: { refresh: async () => Promise.resolve() },
     ...{ context, every: 40_000, isMyTurn: () => true, isInUse: (id: string) => isInUse(Number(id)) },
     providers: [{ id: 'work', check }],
     outsideSessions: new ProviderSessions(context, { revoke }),

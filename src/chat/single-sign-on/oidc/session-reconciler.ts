@@ -7,6 +7,7 @@ import { readAll } from '../../store-access/read-all.js';
 import { keys } from '../../store-keys/keys.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import type { SignInProvider, TokenCheck } from '../identities/sign-in-provider.js';
+import type { TeamSync } from '../identities/team-sync.js';
 import type { ProviderLeavers } from './provider-leavers.js';
 import type { ProviderSession, ProviderSessions } from './provider-sessions.js';
 import type { SignInFlows } from './sign-in-flows.js';
@@ -14,6 +15,7 @@ import type { TokenCipher } from './token-cipher.js';
 
 export type SessionReconcilerDependencies = {
   readonly context: ChatContext;
+  readonly teamSync: Pick<TeamSync, 'refresh'>;
   readonly providers: readonly SignInProvider[];
   readonly outsideSessions: ProviderSessions;
   readonly sessions: Pick<SessionStore, 'endAll'>;
@@ -209,6 +211,8 @@ export class SessionReconciler {
     const { refreshToken: next = token, refreshExpireTime } = answer;
     if (next !== token || refreshExpireTime > 0)
       await outsideSessions.renew(session, { refreshToken: await seal.close(next), refreshExpireTime });
+    const person = { accountId, source: record.issuer, sourceName: provider.name };
+    await this.parts.teamSync.refresh(person, answer.groups, provider.rules);
     return answer.result;
   }
 

@@ -5,6 +5,7 @@ import { ClientError } from '../../../client/client-error.js';
 import { roleTexts } from '../../../client/display-text/people-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { listOwnGroups } from '../../../client/lookup/find-group.js';
+import { TeamClient } from '../../../client/rpc/team-client.js';
 import { isSameName, parseGroupName } from '../../../client/rules/conversation-names.js';
 import { addedAtOnce, namePattern } from '../../../client/rules/limits.js';
 import type { Conversation, JoinTarget, MemberRole } from '../../../client/types.js';
@@ -101,16 +102,19 @@ export function addMemberCommands(group: Command): void {
   group
     .command('add')
     .argument('<group>', groupHelp)
-    .argument('<people...>', 'usernames')
+    .argument('<people...>', 'usernames, or teams such as @oncall')
     .option('--with-history', 'they can read everything that you can read')
     .description('add people to a group')
     .addHelpText('after', examples("holdfast group add '#ops' ben cleo"))
     .action(
-      act<{ withHistory?: boolean }>(async (session, [argument = '', ...usernames], options) => {
+      act<{ withHistory?: boolean }>(async (session, [argument = '', ...names], options) => {
         const { withHistory: allHistory = false } = options;
         const { client } = await session.loggedIn();
         let changed: Conversation = await groupFrom(client, argument);
         const { id: conversationId } = changed;
+        const teams = TeamClient.of(client);
+        const teamNames = new Set((await teams.list()).map(({ name }) => name));
+        const usernames = names.filter((name) => !teamNames.has(name.toLowerCase()));
         const known = await membersAmong(client, conversationId, usernames);
         for (let at = 0; at < usernames.length; at += addedAtOnce) {
           const some = usernames.slice(at, at + addedAtOnce);
@@ -124,7 +128,12 @@ export function addMemberCommands(group: Command): void {
               throw error;
             });
         }
-        const who = printable(usernames.filter((name) => !known.includes(name)).join(', '));
+        const added = usernames.filter((name) => !known.includes(name));
+        for (const name of names.filter((one) => !usernames.includes(one))) {
+          added.push(...(await teams.addToGroup({ name, conversationId, allHistory })));
+          changed = await client.getConversation({ conversationId });
+        }
+        const who = printable(added.join(', '));
         const count = changed.group?.memberCount ?? 0;
         session.output.print(
           `Added ${who || 'nobody'}. ${printable(nameOf(changed))} has ${count} members.`,

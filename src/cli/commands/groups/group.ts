@@ -5,6 +5,7 @@ import { printable } from '../../../client/display-text/printable.js';
 import { retentionText } from '../../../client/display-text/retention-text.js';
 import { wildcard } from '../../../client/input/wildcard.js';
 import { listOwnGroups, namedAlike } from '../../../client/lookup/find-group.js';
+import { TeamClient } from '../../../client/rpc/team-client.js';
 import { groupName, parseGroupName } from '../../../client/rules/conversation-names.js';
 import { nameMatcher } from '../../../client/rules/name-match.js';
 import type {
@@ -84,7 +85,11 @@ export function addGroupCommands(program: Command): void {
         const named = title.startsWith('#') ? parseGroupName(title) : { title };
         const settings = { title: 'title' in named ? named.title : named.handle, ...named };
         const created = await client.groups
-          .create({ ...settings, ...settingsIn(options), usernames })
+          .create({
+            ...settings,
+            ...settingsIn(options),
+            usernames: await TeamClient.of(client).expand(usernames),
+          })
           .catch((error: unknown) => {
             throw people.length > 0 ? withQuotesHint(error) : error;
           });

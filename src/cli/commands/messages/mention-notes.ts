@@ -1,7 +1,9 @@
+import { teamNotes } from '../../../client-node/team-notes.js';
 import type { ChatClient } from '../../../client/chat-client.js';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { findGroup } from '../../../client/lookup/find-group.js';
+import { TeamClient } from '../../../client/rpc/team-client.js';
 import { isFound } from '../../../client/rules/conversation-names.js';
 import {
   aliasesOfAll,
@@ -72,9 +74,13 @@ export async function tellUnmentioned(
   client: ChatClient,
   { target, message, me }: { readonly target: OutboxTarget; readonly message: Message; readonly me: string },
 ): Promise<void> {
-  if (session.options.json || target.group === undefined) return;
-  const { text, mentions = [] } = message;
-  const reached = [me, ...mentions.map(({ username }) => username)].map((name) => name.toLowerCase());
+  if (session.options.json) return;
+  for (const note of await teamNotes(TeamClient.of(client), message)) session.output.note(note);
+  if (target.group === undefined) return;
+  const { text, mentions = [], teams = [] } = message;
+  const reached = [me, ...teams.map(({ name }) => name), ...mentions.map(({ username }) => username)].map(
+    (name) => name.toLowerCase(),
+  );
   const isReached = (name: string) => reached.some((one) => one === name || bareName(one) === name);
   const names = mentionedIn(text);
   const word = mentionOfAll(names.filter((name) => name === '' || !isReached(name)));

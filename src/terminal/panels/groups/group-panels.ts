@@ -2,6 +2,7 @@ import type { ChatModel } from '../../../client/chat-model.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { retentionText } from '../../../client/display-text/retention-text.js';
+import { TeamClient } from '../../../client/rpc/team-client.js';
 import { personIn } from '../../../client/rules/conversation-names.js';
 import { rightsIn } from '../../../client/rules/group-rights.js';
 import type { Conversation } from '../../../client/types.js';
@@ -251,7 +252,7 @@ export class GroupPanels {
           fields: [{ label: 'People' }],
           doing: 'Adding them …',
           submit: async ([text = '']) => {
-            const usernames = namesIn(text);
+            const usernames = await TeamClient.of(client).expand(namesIn(text));
             await client.groups
               .addMembers({ conversationId: conversation.id, usernames, allHistory })
               .catch(async (error: unknown) => {

@@ -2,6 +2,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { parseMarkup, sourceOf } from '../../../../src/client/markup/parse-markup.js';
+import { teamMentions } from '../../../../src/client/markup/team-mentions.js';
 import type { Message } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import styles from './formatted-text.module.css';
@@ -47,6 +48,7 @@ export function FormattedText(props: FormattedTextProps) {
 
 function Text(props: FormattedTextProps) {
   const { text, mentions, accountId, inGroup, shownAtFirst, message } = props;
+  const teams = message?.teams;
   const [isUnfolded, setUnfolded] = useState(false);
   const isWhole = isUnfolded || text.length <= shownAtFirst;
   const all = useMemo(() => {
@@ -54,8 +56,8 @@ function Text(props: FormattedTextProps) {
     // `@here` mentions people without their names.
     const own = mentions?.find((one) => one.accountId === accountId);
     const here = { ...(own ?? { accountId: '', everyone: false }), username: 'here' };
-    return parseMarkup(text, [...(mentions ?? []), here]);
-  }, [text, mentions, accountId, inGroup]);
+    return parseMarkup(text, [...(mentions ?? []), ...teamMentions(teams, accountId), here]);
+  }, [text, mentions, teams, accountId, inGroup]);
   const nodes = useMemo(
     () => (isWhole ? all : truncateNodes(all, shownAtFirst)),
     [all, isWhole, shownAtFirst],

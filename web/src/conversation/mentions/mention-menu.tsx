@@ -4,11 +4,13 @@ import {
   memberRequest,
   suggestedMentionsOfAll,
   suggestedMembers,
+  suggestedTeams,
   typedFirst,
 } from '../../../../src/client/input/name-suggestions.js';
 import type { Person } from '../../../../src/client/display-text/people-text.js';
 import type { Conversation, Message } from '../../../../src/client/types.js';
 import { FullName } from '../../people/full-name.js';
+import { useTeams } from '../../people/use-teams.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
 import { PeopleIcon } from '../../ui/icons/secondary-icons.js';
@@ -30,6 +32,7 @@ export function MentionMenu({ conversation, messages, ...typing }: MentionMenuPr
   const { query } = typing;
   const { saved } = useSession();
   const people = usePeople();
+  const teams = suggestedTeams(query, useTeams());
   const members = useMembers(conversation?.id, query);
   const names = suggestedMembers(query, { messages, found: members, me: saved.accountId, people });
   const options = names.map((name): Suggestion => ({
@@ -44,8 +47,14 @@ export function MentionMenu({ conversation, messages, ...typing }: MentionMenuPr
   const group = conversation?.group;
   const called = group ? mentionedByAll(group) - 1 : 0;
   // `@all` and `@here` come after people, because without a letter, most users look for a person.
-  for (const name of suggestedMentionsOfAll(query, group, names)) {
-    const note = name === 'here' ? t('messages.allOnline') : t('messages.everybody', { others: called });
+  const several = [
+    ...teams.map(({ name, memberCount }) => ({ name, note: t('teams.size', { count: memberCount }) })),
+    ...suggestedMentionsOfAll(query, group, names).map((name) => ({
+      name,
+      note: name === 'here' ? t('messages.allOnline') : t('messages.everybody', { others: called }),
+    })),
+  ];
+  for (const { name, note } of several) {
     const view = (
       <>
         <span className={styles.all}>

@@ -13,6 +13,7 @@ export function mentionedNonMembers(
 ): readonly string[] {
   if (!group || !rightsIn(group).add || message?.senderId !== accountId || message.deleted) return [];
   const called = new Set(message.mentions?.map(({ username }) => username.toLowerCase()));
+  for (const { name } of message.teams ?? []) called.add(name);
   return mentionedIn(message.text).filter(
     (name) => name !== '' && name !== online && !aliasesOfAll.includes(name) && !called.has(name),
   );

@@ -5,8 +5,12 @@ import { usePeople, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { t } from '../../i18n/translate.js';
+import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
+import { lazy } from '../../ui/lazy/lazy-component.js';
 import styles from './non-member-note.module.css';
 import { mentionedNonMembers } from './mentioned-non-members.js';
+
+const TeamNote = lazy(async () => (await import('./team-note.js')).TeamNote);
 
 type NonMemberNoteProps = {
   readonly conversation: Conversation;
@@ -21,7 +25,17 @@ const most = 5;
 export function NonMemberNote({ conversation, message }: NonMemberNoteProps) {
   const { accountId } = useSession().saved;
   const names = mentionedNonMembers(message, conversation, accountId);
-  return names.length > 0 && <Offer conversationId={conversation.id} names={names} />;
+  return (
+    <>
+      {names.length > 0 && <Offer conversationId={conversation.id} names={names} />}
+      {message?.senderId === accountId &&
+        message.teams?.map((team) => (
+          <LazyBoundary key={`${message.seq} ${team.name}`}>
+            <TeamNote conversation={conversation} team={team} />
+          </LazyBoundary>
+        ))}
+    </>
+  );
 }
 
 type OfferProps = { readonly conversationId: string; readonly names: readonly string[] };

@@ -1,0 +1,16 @@
+import { useCallback, useMemo } from 'react';
+import { TeamClient } from '../../../src/client/rpc/team-client.js';
+import type { TeamSummary } from '../../../src/client/rpc/team-client.js';
+import { useSession } from '../session/session-context.js';
+import { useLoaded } from '../ui/feedback/use-loaded.js';
+
+export function useTeamClient(): TeamClient {
+  const { client } = useSession().session;
+  return useMemo(() => TeamClient.of(client), [client]);
+}
+
+/** The teams to suggest. Empty while they load, and if no server can tell. */
+export function useTeams(): readonly TeamSummary[] {
+  const client = useTeamClient();
+  return useLoaded(useCallback(async (signal: AbortSignal) => client.list({ signal }), [client])).value ?? [];
+}

@@ -371,11 +371,16 @@ export type MessageArguments = {
   'shortcuts.keys.code': { mod: string };
   'shortcuts.keys.findHere': { mod: string };
   'shortcuts.keys.nextThread': { mod: string };
+  'shortcuts.keys.unreadView': { mod: string };
   'threads.threadIn': { group: string };
   'threads.answers': { count: number };
   'threads.moveMessages': { count: number };
   'threads.moved': { count: number };
   'welcome.usernameInvalid': { hasSpaces: boolean; hasExample: boolean; example: string };
+  'unread.remaining': { count: number };
+  'unread.messagesIn': { name: string };
+  'unread.thread': { name: string };
+  'unread.nextMention': { count: number };
   'push.added': { name: string };
   'push.thread': { group: string };
   'push.picture': { count: number };

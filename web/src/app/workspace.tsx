@@ -36,6 +36,7 @@ const ReauthenticationDialog = lazy(
   async () => (await import('../two-factor/reauthentication-dialog.js')).ReauthenticationDialog,
 );
 const SettingsPage = lazy(async () => (await import('../settings/settings-page.js')).SettingsPage);
+const UnreadPage = lazy(async () => (await import('../unread/unread-page.js')).UnreadPage);
 const SharePage = lazy(async () => (await import('./share-page.js')).SharePage);
 const ShortcutsDialog = lazy(async () => (await import('./shortcuts-dialog.js')).ShortcutsDialog);
 
@@ -91,6 +92,7 @@ export function Workspace() {
           {route.page === 'join' && <JoinPage key={route.code} code={route.code} />}
           {route.page === 'signup' && <AcceptInvitationPage code={route.code} />}
           {route.page === 'admin' && <AdminPage part={route.part} />}
+          {route.page === 'unread' && <UnreadPage />}
           {route.page === 'share' && <SharePage />}
           {route.page === 'settings' && <SettingsPage part={route.part} />}
           {route.page === 'cluster' && <ClusterPage />}
@@ -142,6 +144,7 @@ function labelOf(page: Route['page']): string {
     groups: t('app.openGroups'),
     join: t('app.invitation'),
     threads: t('list.threads'),
+    unread: t('list.unreadView'),
   };
   return labels[page] ?? t('app.conversation');
 }

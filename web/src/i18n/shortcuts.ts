@@ -4,7 +4,22 @@ import { t } from './translate.js';
 export type ShortcutGroup = readonly [string, readonly (readonly [string, string])[]];
 
 const groups = [
-  ['anywhere', ['find', 'above', 'below', 'unreadAbove', 'unreadBelow', 'conversationMenu', 'undo', 'list']],
+  [
+    'anywhere',
+    [
+      'find',
+      'nextArea',
+      'previousArea',
+      'unreadView',
+      'above',
+      'below',
+      'unreadAbove',
+      'unreadBelow',
+      'conversationMenu',
+      'undo',
+      'list',
+    ],
+  ],
   [
     'writing',
     [
@@ -36,6 +51,7 @@ const groups = [
     ],
   ],
   ['messages', ['step', 'ends', 'findHere', 'select', 'messageMenu', 'stopSelecting']],
+  ['unread', ['readAndNext', 'skipUnread', 'openUnread']],
   ['threads', ['openThread', 'nextThread', 'closeThread']],
   ['pictures', ['browse', 'zoom']],
 ] as const;

@@ -1,3 +1,6 @@
+import { t } from '../i18n/translate.js';
+import { EyeIcon } from '../ui/icons/icons.js';
+import { ViewLink } from './view-link.js';
 import { ThreadsLink } from './threads-link.js';
 import styles from './view-links.module.css';
 
@@ -5,6 +8,7 @@ import styles from './view-links.module.css';
 export function ViewLinks() {
   return (
     <div className={styles.links}>
+      <ViewLink to={{ page: 'unread' }} label={t('list.unreadView')} icon={<EyeIcon />} />
       <ThreadsLink />
     </div>
   );

@@ -20,6 +20,7 @@ import type { MenuChoice, MenuItem } from '../../ui/menus/menu.js';
 import { formatRoute, go } from '../../navigation/route.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import { useNarrow } from '../../browser/use-media.js';
+import { markUnread } from '../../model/conversations/mark-unread.js';
 import { isEditable } from '../../model/messages/compose-target.js';
 import { BookmarkIcon, EditIcon, ForwardIcon, ReplyIcon } from '../../ui/icons/message-icons.js';
 import { MenuAnchor } from '../../ui/menus/menu-anchor.js';
@@ -63,9 +64,11 @@ export function MessageMenu({ trigger, message, reader, actions, onClosed }: Mes
       t('messages.stickers.notAdded'),
     );
   };
+  const unread = () =>
+    actions.attempt(markUnread(open, message.conversationId, true, message.seq), t('unread.notMarked'));
   const items = message.deleted
     ? [...ofThread.first, ...ofThread.more, ...itemsOfAll(message, reader, actions)]
-    : itemsOf(message, reader, actions, { save, collect }, ofThread);
+    : itemsOf(message, reader, actions, { unread, save, collect }, ofThread);
   const isPoint = 'left' in trigger;
   return (
     <Menu
@@ -101,7 +104,11 @@ function itemsOf(
   message: Message,
   reader: Reader,
   actions: RowActions,
-  { save, collect }: { readonly save: (message: Message) => void; readonly collect: () => void },
+  {
+    unread,
+    save,
+    collect,
+  }: { readonly save: (message: Message) => void; readonly collect: () => void; readonly unread: () => void },
   ofThread: ThreadItems,
 ): readonly MenuItem[] {
   const { conversationId, seq, text, pinned = false, editTime, files, withoutText } = message;
@@ -158,6 +165,7 @@ function itemsOf(
       onSelect: () => actions.open({ kind: 'forward', messages: [message] }),
     },
     { label: t('messages.save'), icon: <BookmarkIcon size={18} />, onSelect: () => save(message) },
+    !reader.threadSeq && { label: t('unread.fromHere'), icon: <EyeIcon size={18} />, onSelect: unread },
     reader.pins && {
       label: pinned ? t('messages.unpin') : t('messages.pin'),
       icon: <PinIcon size={18} />,

@@ -4,10 +4,16 @@ import { go } from '../../navigation/route.js';
 
 /**
  * Marks a conversation as unread. `shown`: it is open, so it must be closed, because it would be read at
- * once. Throws ClientError.
+ * once. `seq`: the first message that counts as unread again. Throws ClientError.
  */
-export async function markUnread({ model, session }: OpenSession, id: string, shown: boolean): Promise<void> {
+export async function markUnread(
+  { model, session }: OpenSession,
+  id: string,
+  shown: boolean,
+  seq?: number,
+): Promise<void> {
   await model.settleReading();
-  await PersonalClient.of(session.client).markUnread(id);
+  const personal = PersonalClient.of(session.client);
+  await (seq ? personal.markUnreadFrom({ conversationId: id, seq }) : personal.markUnread(id));
   if (shown) go({ page: 'home' });
 }

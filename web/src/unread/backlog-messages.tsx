@@ -1,0 +1,68 @@
+import { memo } from 'react';
+import { MessageText } from '../conversation/formatting/message-text.js';
+import { t } from '../i18n/translate.js';
+import { previewOf, saidIn, writerOf } from '../model/messages/preview.js';
+import { formatRoute } from '../navigation/route.js';
+import { usePeople, useSession } from '../session/session-context.js';
+import { exactTime } from '../ui/time/times.js';
+import { isMention } from './load-backlog.js';
+import type { Backlog, Excerpt } from './load-backlog.js';
+import styles from './unread-page.module.css';
+
+/** The unread messages of a conversation, and below them those of each thread. */
+export const BacklogMessages = memo(function BacklogMessages({ backlog }: { readonly backlog: Backlog }) {
+  const { accountId } = useSession().session.saved;
+  const { messages, threads, conversation } = backlog;
+  if (messages.length + threads.length === 0) return <p className={styles.note}>{t('unread.noMessages')}</p>;
+  return (
+    <>
+      <Messages excerpt={backlog} inGroup={conversation.group !== undefined} />
+      {threads.map((one) => (
+        <div key={one.thread.seq}>
+          <h3 className={styles.thread}>
+            {t('unread.thread', { name: previewOf(one.root, accountId) || '…' })}
+          </h3>
+          <Messages excerpt={one} inGroup />
+        </div>
+      ))}
+    </>
+  );
+});
+
+function Messages({ excerpt, inGroup }: { readonly excerpt: Excerpt; readonly inGroup: boolean }) {
+  const { accountId } = useSession().session.saved;
+  const people = usePeople();
+  return (
+    <ol className={styles.messages}>
+      {excerpt.messages.map((message) => {
+        const { conversationId: id, seq, threadSeq: thread, text, mentions, files, title } = message;
+        const mentionsUser = isMention(message, accountId);
+        return (
+          <li key={seq} className={styles.message} data-mention={mentionsUser || undefined}>
+            <p className={styles.byline}>
+              <strong dir="auto">
+                {writerOf(message, accountId, true, (person) => people.nameOf(person))}
+              </strong>
+              <a
+                href={formatRoute({ page: 'conversation', id, thread, at: seq })}
+                tabIndex={mentionsUser ? 0 : -1}
+              >
+                {exactTime(message.createTime)}
+              </a>
+              {mentionsUser && <span>{t('unread.mentionsYou')}</span>}
+            </p>
+            {title && <strong dir="auto">{title}</strong>}
+            {message.withoutText || message.content?.type === 'call' ? (
+              saidIn(message)
+            ) : (
+              <MessageText {...{ text, mentions, accountId, inGroup }} />
+            )}
+            {files && !message.withoutText && (
+              <p className={styles.byline}>{files.map(({ name }) => name).join(', ')}</p>
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,138 @@
+import { useCallback, useState } from 'react';
+import type { ListedConversation } from '../../../src/client/conversations/conversation-list.js';
+import { unreadText } from '../../../src/client/display-text/unread-text.js';
+import { allPages } from '../../../src/client/rpc/all-pages.js';
+import { withoutThreadReplies } from '../../../src/client/rules/group-changes.js';
+import type { Conversation } from '../../../src/client/types.js';
+import { PageHeader } from '../connection/page-header.js';
+import { t } from '../i18n/translate.js';
+import { partnerOf, shownName } from '../model/conversations/partner.js';
+import { usePeople, useSession } from '../session/session-context.js';
+import { Button } from '../ui/controls/button.js';
+import { Notice } from '../ui/feedback/notice.js';
+import { useLoaded } from '../ui/feedback/use-loaded.js';
+import { CheckIcon } from '../ui/icons/icons.js';
+import { classes } from '../ui/styles/classes.js';
+import badges from '../ui/styles/unread-badge.module.css';
+import { BacklogPane } from './backlog-pane.js';
+import { MarkAllDialog } from './mark-all-dialog.js';
+import styles from './unread-page.module.css';
+import { mentionsIn, useUnreadQueue } from './use-unread-queue.js';
+import type { QueueRow } from './use-unread-queue.js';
+
+/** All unread conversations, one after the other. */
+export function UnreadPage() {
+  const { model, session } = useSession();
+  const [attempt, setAttempt] = useState(0);
+  const { value: listed, problem } = useLoaded(
+    useCallback(
+      async (signal: AbortSignal) => {
+        await model.settleReading();
+        const all = await allPages(async (page) =>
+          session.client.listConversations({ ...page, kinds: ['direct', 'group'] }, { signal }),
+        );
+        return all.map(asListed);
+      },
+      [model, session, attempt],
+    ),
+  );
+  if (listed) return <Queue listed={listed} />;
+  return (
+    <div className={styles.page}>
+      <PageHeader title={t('list.unreadView')} />
+      <div className={styles.empty}>
+        {problem === '' ? (
+          t('common.loading')
+        ) : (
+          <>
+            <Notice look="bad">{problem}</Notice>
+            <Button onClick={() => setAttempt(attempt + 1)}>{t('common.tryAgain')}</Button>
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function asListed(conversation: Conversation): ListedConversation {
+  const threadNews = conversation.group?.threadCounts?.news;
+  const activity = conversation.lastMessage?.createTime ?? 0;
+  return { ...withoutThreadReplies(conversation), activity, ...(threadNews && { threadNews }) };
+}
+
+function Queue({ listed }: { readonly listed: readonly ListedConversation[] }) {
+  const { username } = useSession().session.saved;
+  const people = usePeople();
+  const { rows, current, turn, show, step, finish } = useUnreadQueue(listed);
+  const [isAsking, setAsking] = useState(false);
+  const count = rows.filter(({ isUnread }) => isUnread).length;
+  const nameOf = ({ conversation }: QueueRow): string =>
+    shownName(partnerOf(conversation, { conversationId: conversation.id }, username, people));
+  return (
+    <div className={styles.page}>
+      <PageHeader title={t('list.unreadView')} note={t('unread.remaining', { count })}>
+        <Button disabled={count === 0} onClick={() => setAsking(true)}>
+          {t('threads.readAll')}
+        </Button>
+      </PageHeader>
+      <div className={styles.columns}>
+        {current ? (
+          <BacklogPane
+            key={`${current.conversation.id} ${turn}`}
+            id={current.conversation.id}
+            name={nameOf(current)}
+            onStep={step}
+            onRead={(conversation) => finish([conversation])}
+          />
+        ) : (
+          <p className={styles.empty} role="status">
+            <CheckIcon size={32} />
+            {t('unread.done')}
+          </p>
+        )}
+        {rows.length > 0 && (
+          <ol className={styles.queue} aria-label={t('unread.queue')}>
+            {rows.map((row) => (
+              <li key={row.conversation.id} ref={row === current ? reveal : undefined}>
+                <button
+                  type="button"
+                  className={classes(styles.row, row.isUnread && styles.unread)}
+                  aria-current={row === current}
+                  tabIndex={row === (current ?? rows[0]) ? 0 : -1}
+                  onClick={() => show(row.conversation.id)}
+                >
+                  <bdi>{nameOf(row)}</bdi> <Badge {...row} />
+                </button>
+              </li>
+            ))}
+          </ol>
+        )}
+      </div>
+      {isAsking && (
+        <MarkAllDialog
+          onMarked={() => finish(rows.map(({ conversation }) => conversation))}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </div>
+  );
+}
+
+function reveal(row: HTMLElement | null): void {
+  row?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+}
+
+function Badge({ conversation, isUnread }: QueueRow) {
+  if (!isUnread) return <CheckIcon size={16} />;
+  const mentions = mentionsIn(conversation);
+  const count = mentions || conversation.unreadCount;
+  return (
+    <span
+      className={classes(badges.badge, mentions > 0 ? badges.called : conversation.group && badges.quiet)}
+    >
+      {mentions > 0 && '@ '}
+      {count > 0 ? unreadText(count) : '•'}
+      <span className="hidden-but-read"> {t('list.unread')}</span>
+    </span>
+  );
+}

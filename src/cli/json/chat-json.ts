@@ -176,6 +176,7 @@ export function conversationJson(conversation: Conversation) {
     closed,
     ...(conversation.blocked && { blocked: true }),
     ...(conversation.markedUnread && { marked_unread: true }),
+    ...(conversation.unreadFromSeq !== undefined && { unread_from_seq: conversation.unreadFromSeq }),
     ...(conversation.section && conversation.section !== 'main' && { section: conversation.section }),
     last_message: lastMessage ? messageJson(lastMessage) : null,
     notifications: notificationsJson(conversation.notifications),

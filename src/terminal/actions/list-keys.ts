@@ -65,6 +65,9 @@ export class ListKeys {
       case 't':
         panels.threads.showFollowed();
         return true;
+      case 'x':
+        panels.askToMarkAllRead();
+        return true;
       case 'u':
         panels.markUnread();
         return true;

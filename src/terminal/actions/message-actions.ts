@@ -57,6 +57,7 @@ export class MessageActions {
     if (message?.editTime === undefined) except.add('versions');
     if (!message?.files) except.add('files');
     if (isOwn) except.add('report');
+    if (open?.thread) except.add('unread');
     if (!open?.group || open.thread) except.add('thread');
     if (!open?.group || !(isOwn || rightsIn(open.group).moderate)) except.add('move');
     const hints = messageHints('sent', except);

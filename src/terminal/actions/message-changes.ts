@@ -46,6 +46,10 @@ export class MessageChanges {
       case 'readers':
         void this.showReaders(open, message);
         return false;
+      case 'unread':
+        if (open.thread) this.parts.say('A thread cannot be marked as unread.', 'bad');
+        else void this.markUnread(message);
+        return false;
       case 'save':
         void this.save(message);
         return false;
@@ -94,6 +98,16 @@ export class MessageChanges {
     try {
       await open.timeline.pin(message.seq, { remove: isPinned });
       say(isPinned ? 'It is no longer pinned.' : 'It is pinned for everybody.');
+    } catch (error) {
+      say(sentence(error), 'bad');
+    }
+  }
+
+  private async markUnread(message: Message): Promise<void> {
+    const { session, say } = this.parts;
+    try {
+      await PersonalClient.of(session.client).markUnreadFrom(message);
+      say('Unread from here, until you open the conversation again.');
     } catch (error) {
       say(sentence(error), 'bad');
     }

@@ -12,6 +12,7 @@ export type MessageAction =
   | 'forward'
   | 'report'
   | 'save'
+  | 'unread'
   | 'files'
   | 'versions'
   | 'readers'
@@ -46,6 +47,7 @@ const messageKeys: readonly MessageKey[] = [
   { key: 'v', action: 'versions', hint: 'earlier texts', help: 'see what it said before' },
   { key: 'w', action: 'readers', hint: 'who has read it', help: 'who has read it' },
   { key: 'm', action: 'move', hint: 'move', help: 'move it into a thread, or out of one' },
+  { key: 'u', action: 'unread', hint: 'unread', help: 'mark it and the later ones as unread' },
   { key: 'x', action: 'drop', hint: 'drop', help: 'drop an unsent message', of: 'unsent' },
 ];
 

@@ -1,5 +1,6 @@
 import type { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
+import type { Target } from '../../client/types.js';
 import { LostMessages } from '../../client/rewind/lost-messages.js';
 import { ConversationTitles } from '../conversation/conversation-titles.js';
 import type { TerminalDrafts } from '../conversation/terminal-drafts.js';
@@ -89,8 +90,8 @@ export class Panels {
 
   showPeople(): void {
     const { client } = this.parts.session;
-    const onChosen = (username: string, keys: readonly Key[]) => {
-      this.navigation.openTarget({ username });
+    const onChosen = (target: Target, keys: readonly Key[]) => {
+      this.navigation.openTarget(target);
       for (const key of keys) this.parts.onKey(key);
     };
     this.navigation.showPanel(
@@ -141,6 +142,10 @@ export class Panels {
   /** Pins or archives the chosen conversation, or puts it back. */
   toggleSection(section: 'pinned' | 'archive'): void {
     void this.personal.toggleSection(section);
+  }
+
+  askToMarkAllRead(): void {
+    this.personal.askToMarkAllRead();
   }
 
   /** Marks the chosen conversation as unread. */

@@ -6,6 +6,7 @@ import { unreadText } from '../../../client/display-text/unread-text.js';
 import { namedAlike } from '../../../client/lookup/find-group.js';
 import { chosenNotifications } from '../../../client/notifications/notification-level.js';
 import { groupNameOf } from '../../../client/rules/conversation-names.js';
+import { hasAnythingUnread } from '../../../client/rules/unread.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import { ScheduledClient } from '../../../client/rpc/scheduled-client.js';
 import type { Conversation, ConversationKind } from '../../../client/types.js';
@@ -68,7 +69,7 @@ export function addConversationCommands(program: Command): void {
     .command('mark-read')
     .argument('[who]', `${whoHelp}; omit it with --all`)
     .argument('[number]', 'up to this message; by default all messages', wholeNumber)
-    .option('--all', 'every conversation')
+    .option('--all', 'every conversation, with its threads')
     .option('--groups', 'with --all and --json: groups, too')
     .description('mark messages as read without showing them')
     .addHelpText(
@@ -138,7 +139,7 @@ async function unread(client: ChatClient, kinds: readonly ConversationKind[]): P
     client.listConversations({ ...page, kinds }),
   );
   return items
-    .filter(({ unreadCount, markedUnread }) => unreadCount > 0 || markedUnread)
+    .filter(hasAnythingUnread)
     .map((one) => ({ conversationId: one.id, seq: one.headSeq, title: nameOf(one) }));
 }
 

@@ -40,13 +40,16 @@ export function addPersonalCommands(program: Command): void {
   program
     .command('mark-unread')
     .argument('<who>', whoHelp)
+    .argument('[number]', 'count this message and the later ones as unread', countFrom1)
     .description('mark a conversation as unread until you read it or write in it')
-    .addHelpText('after', examples('holdfast mark-unread bob'))
+    .addHelpText('after', examples('holdfast mark-unread bob', 'holdfast mark-unread bob 12'))
     .action(
-      act(async (session, [who = '']) => {
+      act(async (session, [who = '', number]) => {
         const { client } = await session.loggedIn();
         const conversationId = await conversationOf(client, who);
-        await PersonalClient.of(client).markUnread(conversationId);
+        const personal = PersonalClient.of(client);
+        if (number === undefined) await personal.markUnread(conversationId);
+        else await personal.markUnreadFrom({ conversationId, seq: Number(number) });
         session.output.print('Marked as unread.', { conversation_id: conversationId, marked_unread: true });
       }),
     );

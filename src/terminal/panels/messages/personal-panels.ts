@@ -91,6 +91,25 @@ export class PersonalPanels {
     }
   }
 
+  askToMarkAllRead(): void {
+    const { navigation } = this;
+    navigation.showPanel(
+      new ChoicePanel(navigation.panelOpener, 'Mark all as read?', 'This includes threads and mentions.', [
+        { key: 'y', label: 'mark all as read', run: () => void this.markAllRead() },
+      ]),
+    );
+  }
+
+  private async markAllRead(): Promise<void> {
+    const { session, say } = this.parts;
+    try {
+      await PersonalClient.of(session.client).markAllRead();
+      say('Everything is marked as read.');
+    } catch (error) {
+      say(sentence(error), 'bad');
+    }
+  }
+
   async markUnread(): Promise<void> {
     const { navigation } = this;
     const { model, session, say } = this.parts;

@@ -1,9 +1,11 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import { wildcard } from '../../../client/input/wildcard.js';
+import { listOwnGroups } from '../../../client/lookup/find-group.js';
 import { findPeople } from '../../../client/lookup/find-people.js';
 import type { People } from '../../../client/people.js';
+import { groupNameOf, isSameName, targetOfConversation } from '../../../client/rules/conversation-names.js';
 import { nameMatcher } from '../../../client/rules/name-match.js';
-import type { Profile } from '../../../client/types.js';
+import type { Conversation, Profile, Target } from '../../../client/types.js';
 import type { Key } from '../../input/key-parser.js';
 import type { PanelHost } from '../../widgets/panel.js';
 import { SearchPanel, isPattern, textIn } from '../../widgets/search-panel.js';
@@ -13,8 +15,19 @@ export function isFoundBy(typed: string, person: Parameters<ReturnType<typeof na
   return isPattern(typed) ? wildcard(typed, person.username) : nameMatcher(typed)(person);
 }
 
-/** Finds people and opens a conversation with one of them. */
-export class PeoplePanel extends SearchPanel<Profile> {
+type Found = Profile | Conversation;
+
+/** A leading '#' finds only groups, and '@' only people. */
+function matches(found: Found, typed: string): boolean {
+  if ('username' in found) return !typed.startsWith('#') && isFoundBy(typed, found);
+  const names = { username: found.group?.handle || found.title, displayName: found.title };
+  return (
+    typed === '#' || (typed !== '' && !typed.startsWith('@') && isFoundBy(typed.replace(/^#/, ''), names))
+  );
+}
+
+/** Finds people and the user's groups, and opens the conversation with one of them. */
+export class PeoplePanel extends SearchPanel<Found> {
   constructor(
     host: PanelHost,
     {
@@ -25,27 +38,44 @@ export class PeoplePanel extends SearchPanel<Profile> {
       readonly client: ChatClient;
       readonly people: People;
       /** `keys`: typed after the choice, for the conversation. */
-      readonly onChosen: (username: string, keys: readonly Key[]) => void;
+      readonly onChosen: (target: Target, keys: readonly Key[]) => void;
     },
   ) {
+    let groups: readonly Conversation[] | undefined;
     super(host, {
-      title: 'Find people',
+      title: 'Find people and groups',
       hints: [
         ['↑↓', 'choose'],
         ['Enter', 'write'],
         ['Esc', 'back'],
       ],
       label: 'Name',
-      nothing: 'Nobody has such a name.',
-      load: async ({ pattern, ...page }, options) => {
-        const found = await findPeople(client, { ...page, text: textIn(pattern) || pattern }, options);
+      nothing: 'Nobody has such a name, and none of your groups.',
+      load: async ({ pattern, text, ...page }, options) => {
+        if (text !== '') groups ??= await listOwnGroups(client, options);
+        const own = page.pageToken ? [] : (groups ?? []).filter((group) => matches(group, text));
+        const found = text.startsWith('#')
+          ? { items: [], nextPageToken: '' }
+          : await findPeople(client, { ...page, text: textIn(pattern) || pattern }, options);
         people.learn(found.items);
-        return found;
+        // Enter takes the first, so a name that was typed in full comes before longer ones.
+        const all: readonly Found[] = [...found.items, ...own];
+        const exact = all.filter((one) =>
+          isSameName('username' in one ? one.username : one.group?.handle || one.title, textIn(pattern)),
+        );
+        return { items: [...new Set<Found>([...exact, ...own, ...all])], nextPageToken: found.nextPageToken };
       },
-      nameOf: ({ username }) => username,
-      matches: (person, text) => isFoundBy(text, person),
-      textOf: ({ username, status }) => [people.fullName(username), status].filter(Boolean).join(' · '),
-      choose: ({ username }, later) => onChosen(username, later()),
+      nameOf: (one) => ('username' in one ? one.username : one.id),
+      matches,
+      textOf: (one) => {
+        const parts =
+          'username' in one
+            ? [people.fullName(one.username), one.status]
+            : [groupNameOf(one), one.group?.handle && one.title];
+        return parts.filter(Boolean).join(' · ');
+      },
+      choose: (one, later) =>
+        onChosen('username' in one ? { username: one.username } : targetOfConversation(one), later()),
     });
   }
 }

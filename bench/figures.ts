@@ -1,5 +1,6 @@
 // All figures, in the order of measurement.
 import type { Figure } from './figure.js';
+import { activity } from './figures/activity.js';
 import { backups } from './figures/backups.js';
 import { busyGroup } from './figures/busy-group.js';
 import { busySites } from './figures/busy-sites.js';
@@ -20,6 +21,7 @@ import { files } from './figures/files.js';
 import { groupCosts } from './figures/group-costs.js';
 import { groupDelivery } from './figures/group-delivery.js';
 import { groupResume } from './figures/group-resume.js';
+import { keywords } from './figures/keywords.js';
 import { lists } from './figures/lists.js';
 import { longLink } from './figures/long-link.js';
 import { longRelay } from './figures/long-relay.js';
@@ -61,6 +63,8 @@ export const figures: readonly Figure[] = [
   changeCosts,
   threads,
   presence,
+  activity,
+  keywords,
   push,
   files,
   longLink,

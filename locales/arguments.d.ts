@@ -381,6 +381,8 @@ export type MessageArguments = {
   'unread.messagesIn': { name: string };
   'unread.thread': { name: string };
   'unread.nextMention': { count: number };
+  'activity.keyword': { keyword: string };
+  'activity.removeKeyword': { keyword: string };
   'push.added': { name: string };
   'push.thread': { group: string };
   'push.picture': { count: number };

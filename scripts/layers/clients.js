@@ -21,7 +21,7 @@ export const layers = {
     ['timeline.ts'],
     ['state'],
     ['chat-model.ts'],
-    ['drafts', 'folders', 'notifications', 'offline-copy', 'read-receipts', 'threads'],
+    ['activity', 'drafts', 'folders', 'notifications', 'offline-copy', 'read-receipts', 'threads'],
     ['worded.ts'],
     sourceAliases,
   ],

@@ -15,7 +15,7 @@ export const layers = {
     ['calls', 'search'],
     // Screens, which compose the features.
     ['cluster', 'conversation', 'login'],
-    ['admin', 'settings', 'unread'],
+    ['activity', 'admin', 'settings', 'unread'],
     ['sidebar'],
     // The shell chooses the screen for a route, and main.tsx starts the shell.
     ['app'],

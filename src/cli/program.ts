@@ -28,6 +28,7 @@ import { addScheduledCommands } from './commands/messages/scheduled.js';
 import { addSearchCommand } from './commands/messages/search.js';
 import { addMessageCommands } from './commands/messages/send-delete.js';
 import { addThreadCommands } from './commands/messages/thread.js';
+import { addActivityCommands } from './commands/notifications/activity.js';
 import { addMuteCommands } from './commands/notifications/mute.js';
 import { addQuietCommand } from './commands/notifications/quiet.js';
 import { addCertsCommand } from './commands/servers/certs.js';
@@ -98,6 +99,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addConversationCommands(program);
   addPersonalCommands(program);
   addScheduledCommands(program);
+  addActivityCommands(program);
   addMuteCommands(program);
   addQuietCommand(program);
   addReportCommand(program);

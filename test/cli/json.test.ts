@@ -182,6 +182,8 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('block', ['ben'], ['username', 'blocked']);
   await walkHere('blocked', [], ['account_id', 'username', 'create_time']);
   await walkHere('unblock', ['ben'], ['username', 'blocked']);
+  await walkHere('keywords', ['--add', rude.text], ['keywords']);
+  await walkHere('activity', [], ['kind', 'unread', 'keyword', 'message']);
   await walkHere('group leave', ['#ops'], ['left']);
   await walkHere('group create', ['Again'], group);
   await walkHere('group delete', ['#"Again"', '--yes'], ['deleted']);

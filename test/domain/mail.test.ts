@@ -82,6 +82,20 @@ async function comeAndGo(chat: Chat, { accountId }: Caller, pass: (time: number)
   await pass(hour);
 }
 
+it('tells of a keyword in a group that notifies only of mentions', async () => {
+  const { chat, server, ann, ben, pass } = await world();
+  const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));
+  await chat.conversations.setNotifications(ann, {
+    conversationId: id,
+    notifications: { level: 'mentions' },
+  });
+  await chat.keywords.update(ann, { add: ['outage'] });
+  await pass(minute);
+  for (const text of ['an outage', 'not for her']) await new ThreadCalls(chat, ben, id).send(text);
+  await pass(5 * hour);
+  expect((await server.received(1))[0]?.text).toContain('an outage');
+});
+
 it('tells of answers in followed threads only', async () => {
   const { chat, server, ann, ben, pass } = await world();
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));

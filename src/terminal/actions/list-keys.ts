@@ -56,6 +56,9 @@ export class ListKeys {
       case 'a':
         panels.showAccount();
         return true;
+      case 'i':
+        panels.showActivity();
+        return true;
       case 'm':
         panels.showSaved();
         return true;

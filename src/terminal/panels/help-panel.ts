@@ -32,6 +32,7 @@ export const helpLines: readonly Line[] = [
   ['u', 'mark it as unread, on all your devices'],
   ['x', 'mark all conversations as read'],
   ['p  e', 'pin it to the top, archive it; again: put it back'],
+  ['i', 'activity: mentions, replies and keyword hits'],
   ['m', 'messages that you have saved'],
   ['l', 'scheduled messages'],
   ['n  s  d  c  q', 'find people, settings, devices, cluster, quit'],

@@ -72,6 +72,7 @@ export class Panels {
         { key: 'f', label: 'search messages', run: () => this.showSearch() },
         { key: 'g', label: 'groups', run: () => this.showGroups() },
         { key: 't', label: 'threads that you follow', run: () => this.threads.showFollowed() },
+        { key: 'i', label: 'activity', run: () => this.showActivity() },
         { key: 'm', label: 'saved messages', run: () => this.showSaved() },
         { key: 'l', label: 'scheduled messages', run: () => this.scheduled.showList() },
         { key: 's', label: 'settings', run: () => this.showAccount() },
@@ -127,6 +128,10 @@ export class Panels {
     const { open } = this.navigation;
     if (open?.thread) this.threads.showOpen(open, () => this.groups.showConversation());
     else this.groups.showConversation();
+  }
+
+  showActivity(): void {
+    this.personal.showActivity();
   }
 
   /** Messages that the person has saved. */

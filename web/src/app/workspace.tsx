@@ -26,6 +26,7 @@ const AcceptInvitationPage = lazy(
   async () => (await import('../login/accept-invitation-page.js')).AcceptInvitationPage,
 );
 const BackgroundTasks = lazy(async () => (await import('./background-tasks.js')).BackgroundTasks);
+const ActivityPage = lazy(async () => (await import('../activity/activity-page.js')).ActivityPage);
 const AdminPage = lazy(async () => (await import('../admin/admin-page.js')).AdminPage);
 const ClusterPage = lazy(async () => (await import('../cluster/cluster-page.js')).ClusterPage);
 const JoinPage = lazy(async () => (await import('../groups/join-page.js')).JoinPage);
@@ -86,6 +87,7 @@ export function Workspace() {
               thread={route.thread}
             />
           )}
+          {route.page === 'activity' && <ActivityPage />}
           {route.page === 'threads' && <ThreadsPage id={route.id} thread={route.thread} />}
           {route.page === 'new' && <NewGroupPage key={route.username} username={route.username} />}
           {route.page === 'groups' && <OpenGroupsPage key={route.handle} handle={route.handle} />}
@@ -143,6 +145,7 @@ function labelOf(page: Route['page']): string {
     new: t('common.newGroup'),
     groups: t('app.openGroups'),
     join: t('app.invitation'),
+    activity: t('list.activity'),
     threads: t('list.threads'),
     unread: t('list.unreadView'),
   };

@@ -38,6 +38,7 @@ export type ConversationRoute =
 export type Route =
   | ConversationRoute
   | { readonly page: 'home' }
+  | { readonly page: 'activity' }
   | { readonly page: 'unread' }
   /** The threads that the user follows, and beside them one of the group with this id. */
   | ({ readonly page: 'threads'; readonly id?: string } & Omit<Within, 'part'>)
@@ -77,7 +78,8 @@ export function parseRoute(hash: string): Route {
     const found = settingsParts.find((one) => one === second);
     return { page: first, ...(found && { part: found }) };
   }
-  if (first === 'cluster' || first === 'share' || first === 'unread') return { page: first };
+  if (first === 'activity' || first === 'cluster' || first === 'share' || first === 'unread')
+    return { page: first };
   return { page: 'home' };
 }
 

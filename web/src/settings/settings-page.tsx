@@ -12,6 +12,7 @@ import { ExportSection } from './export-section.js';
 import { DeleteAccountSection } from './delete-account-section.js';
 import { DevicesSection } from './devices-section.js';
 import { EmailSection } from './email-section.js';
+import { KeywordsSection } from './keywords-section.js';
 import { NotificationsSection } from './notifications-section.js';
 import { OfflineSection } from './offline-section.js';
 import { PasswordSection } from './password-section.js';
@@ -91,6 +92,7 @@ export function SettingsPage({ part }: { readonly part?: SettingsPart | undefine
           <Beginning of="notifications">
             <NotificationsSection />
           </Beginning>
+          <KeywordsSection />
           <Beginning of="quiet">
             <QuietSection />
           </Beginning>

@@ -1,5 +1,6 @@
 import { t } from '../i18n/translate.js';
 import { EyeIcon } from '../ui/icons/icons.js';
+import { ActivityLink } from './activity-link.js';
 import { ViewLink } from './view-link.js';
 import { ThreadsLink } from './threads-link.js';
 import styles from './view-links.module.css';
@@ -9,6 +10,7 @@ export function ViewLinks() {
   return (
     <div className={styles.links}>
       <ViewLink to={{ page: 'unread' }} label={t('list.unreadView')} icon={<EyeIcon />} />
+      <ActivityLink />
       <ThreadsLink />
     </div>
   );

@@ -9,6 +9,7 @@ import type { Look } from '../../render/row.js';
 import { cut } from '../../render/text.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import { sentence } from '../../widgets/form.js';
+import { ActivityPanel } from './activity-panel.js';
 import { SavedPanel } from './saved-panel.js';
 
 export type PersonalPanelsDependencies = {
@@ -34,13 +35,29 @@ export class PersonalPanels {
         client: session.client,
         people,
         say,
-        titleOf: (id) => {
-          const conversation = model.getSnapshot().conversations.find((one) => one.id === id);
-          return conversation ? titleOf(conversation, people.nameOf) : '';
-        },
+        titleOf: (id) => this.titleOf(id),
         goTo: (saved) => navigation.openMessage(saved.message ?? saved),
       }),
     );
+  }
+
+  showActivity(): void {
+    const { navigation } = this;
+    const { model, session } = this.parts;
+    navigation.showPanel(
+      new ActivityPanel(navigation.panelOpener, {
+        client: session.client,
+        people: model.people,
+        titleOf: (id) => this.titleOf(id),
+        goTo: (message) => navigation.openMessage(message),
+      }),
+    );
+  }
+
+  private titleOf(id: string): string {
+    const { model } = this.parts;
+    const conversation = model.getSnapshot().conversations.find((one) => one.id === id);
+    return conversation ? titleOf(conversation, model.people.nameOf) : '';
   }
 
   showOtherDraft(): void {

@@ -1,0 +1,69 @@
+import type { Command } from 'commander';
+import { printable } from '../../../client/display-text/printable.js';
+import { ActivityClient } from '../../../client/rpc/activity-client.js';
+import type { ActivityItem } from '../../../client/rpc/activity-client.js';
+import { partOf, withListOptions } from '../../arguments/list-options.js';
+import type { ListOptions } from '../../arguments/list-options.js';
+import { collect } from '../../arguments/pages.js';
+import { messageJson } from '../../json/chat-json.js';
+import { namesOf } from '../../output/conversation-names.js';
+import { localTime, shortened, table } from '../../output/lines.js';
+import { act, examples } from '../../session/command.js';
+
+type KeywordOptions = { readonly add?: readonly string[]; readonly remove?: readonly string[] };
+
+export function addActivityCommands(program: Command): void {
+  withListOptions(program.command('activity'), 50)
+    .description('list mentions, replies and keyword hits, newest first')
+    .addHelpText('after', examples('holdfast activity'))
+    .action(
+      act<ListOptions>(async (session, _args, options) => {
+        const { client } = await session.loggedIn();
+        const { output } = session;
+        const incomplete: boolean[] = [];
+        const { items, nextPageToken } = await collect(partOf(options), async (request) => {
+          const page = await ActivityClient.of(client).list(request);
+          incomplete.push(page.incomplete);
+          return page;
+        });
+        if (session.options.json) {
+          for (const item of items) output.print('', { ...item, message: messageJson(item.message) });
+        } else if (items.length > 0) {
+          const names = await namesOf(
+            client,
+            items.map(({ message }) => message),
+          );
+          output.print(table(items.map((item, i) => activityRow(item, names[i] ?? ''))), {});
+        } else if (options.page === undefined) output.note('There are no mentions, replies or keyword hits.');
+        if (incomplete.includes(true))
+          output.note('Keyword hits may be missing: search is not fully available.');
+        output.more(`activity --limit ${options.limit}`, nextPageToken);
+      }),
+    );
+
+  program
+    .command('keywords')
+    .description('list or change the words that notify you like a mention')
+    .option('--add <words...>', 'add words; put a phrase in quotes')
+    .option('--remove <words...>', 'remove words')
+    .addHelpText(
+      'after',
+      examples("holdfast keywords --add outage 'release notes'", 'holdfast keywords --remove outage'),
+    )
+    .action(
+      act<KeywordOptions>(async (session, _args, { add = [], remove = [] }) => {
+        const calls = ActivityClient.of((await session.loggedIn()).client);
+        const keywords = await (add.length + remove.length > 0
+          ? calls.updateKeywords({ add, remove })
+          : calls.keywords());
+        if (keywords.length === 0 && !session.options.json) session.output.note('You have no keywords.');
+        else session.output.print(keywords.map((word) => printable(word)).join('\n'), { keywords });
+      }),
+    );
+}
+
+function activityRow({ kind, unread, message }: ActivityItem, name: string): readonly string[] {
+  const sender = message.senderDeleted ? '(deleted account)' : message.sender;
+  const said = shortened(printable(`${sender}: ${message.text}`), 100);
+  return [name, `${message.seq}`, localTime(message.createTime), unread ? `${kind}, unread` : kind, said];
+}

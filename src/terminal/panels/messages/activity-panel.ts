@@ -1,0 +1,60 @@
+import type { ChatClient } from '../../../client/chat-client.js';
+import { printable } from '../../../client/display-text/printable.js';
+import { peopleInMessage } from '../../../client/people.js';
+import type { People } from '../../../client/people.js';
+import { ActivityClient } from '../../../client/rpc/activity-client.js';
+import type { ActivityItem } from '../../../client/rpc/activity-client.js';
+import { isFoundIn } from '../../../client/rules/name-match.js';
+import type { Message } from '../../../client/types.js';
+import type { PanelOpener } from '../../widgets/panel.js';
+import { SearchPanel } from '../../widgets/search-panel.js';
+
+export type ActivityPanelDependencies = {
+  readonly client: ChatClient;
+  readonly people: People;
+  /** The name of a conversation; empty if it is not known. */
+  readonly titleOf: (conversationId: string) => string;
+  readonly goTo: (message: Message) => void;
+};
+
+/** Lists mentions, replies and keyword hits, and leads to their messages. */
+export class ActivityPanel extends SearchPanel<ActivityItem> {
+  constructor(host: PanelOpener, { client, people, titleOf, goTo }: ActivityPanelDependencies) {
+    const calls = ActivityClient.of(client);
+    let incomplete = false;
+    const textOf = ({ kind, unread, message }: ActivityItem): string => {
+      const { conversationId, sender: username, senderId: accountId, senderDeleted, text } = message;
+      const who = senderDeleted ? '(deleted account)' : people.nameOf({ accountId, username });
+      return printable(
+        `${unread ? 'new' : '   '} ${kind.padEnd(7)}  ${titleOf(conversationId)}  ${who}: ${text.replace(/\s+/g, ' ')}`,
+      );
+    };
+    const matches = (item: ActivityItem, text: string): boolean => isFoundIn(textOf(item), text);
+    super(host, {
+      title: 'Activity',
+      hints: [
+        ['↑↓', 'choose'],
+        ['Enter', 'go there'],
+        ['Esc', 'back'],
+      ],
+      label: 'With',
+      help: 'Mentions, replies and keyword hits in your groups.',
+      nothing: 'There are none.',
+      remark: () => (incomplete ? 'Keyword hits may be missing: search is not fully available.' : ''),
+      load: async ({ text, ...request }, options) => {
+        for (let pageToken = request.pageToken ?? ''; ;) {
+          const page = await calls.list({ ...request, pageToken }, options);
+          await people.with(Promise.resolve(page), ({ message }: ActivityItem) => peopleInMessage(message));
+          incomplete = page.incomplete;
+          pageToken = page.nextPageToken;
+          const items = page.items.filter((item) => matches(item, text));
+          if (items.length > 0 || pageToken === '') return { items, nextPageToken: pageToken };
+        }
+      },
+      nameOf: ({ message }) => `${message.conversationId} ${message.seq}`,
+      matches,
+      textOf,
+      choose: ({ message }) => goTo(message),
+    });
+  }
+}

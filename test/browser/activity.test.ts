@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { TestBrowser } from '../testkit/browser/browser.js';
+import { violations } from '../testkit/browser/violations.js';
+import { connect, join } from '../testkit/client/api-client.js';
+import { shared } from '../testkit/lifetime.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const browser = TestBrowser.use();
+const server = shared(() => startServer());
+
+it('lists mentions and keyword hits as they come, and opens them by keyboard', async () => {
+  const ann = await browser.person();
+  const { page } = ann;
+  await ann.signUp(server().webAddress, 'ann');
+  const client = connect(server().address);
+  const ben = await join(client, 'ben');
+  const { conversation } = await client.conversations.createGroup({ title: 'Ops', usernames: ['ann'] }, ben);
+  const target = { case: 'conversationId' as const, value: conversation?.id ?? '' };
+  await client.messages.sendMessage({ target, text: '@ann look', clientMessageId: 'one' }, ben);
+
+  await page.goto(`${server().webAddress}/#/settings/notifications`);
+  await page.getByLabel('New keyword').fill('outage, lunch');
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Remove lunch' }).click();
+  await expect.poll(() => page.getByRole('list', { name: 'Keywords' }).getByRole('listitem').count()).toBe(1);
+  expect(await violations(ann)).toEqual([]);
+
+  await page.getByRole('link', { name: 'Activity' }).click();
+  const list = page.getByRole('list', { name: 'Activity' });
+  await list.getByRole('link', { name: /Mention.*Ops.*unread.*look/ }).waitFor();
+  const { message } = await client.messages.sendMessage(
+    { target, text: 'An outage', clientMessageId: 'two' },
+    ben,
+  );
+  await list.getByRole('link', { name: /Keyword.*An outage/ }).waitFor();
+  expect(await violations(ann)).toEqual([]);
+  await page.keyboard.press('ArrowUp');
+  expect(await list.locator(':focus').getAttribute('href')).toBe(
+    `#/conversation/${target.value}/${String(message?.seq)}`,
+  );
+  await page.keyboard.press('Enter');
+  await page.getByRole('list', { name: 'Messages in Ops' }).getByText('An outage').waitFor();
+});

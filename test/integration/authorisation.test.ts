@@ -577,6 +577,31 @@ const rules: Record<string, Rule> = {
   'holdfast.v1.ActivityService.UpdateKeywords': { may: loggedIn },
   'holdfast.v1.PreferenceService.GetPreferences': { may: loggedIn },
   'holdfast.v1.PreferenceService.SetLayout': { may: loggedIn },
+  'holdfast.v1.TeamService.CreateTeam': {
+    may: { ...staff, member: 'AlreadyExists TEAM_NAME_TAKEN' },
+    request: () => ({ name: 'ann' }),
+  },
+  'holdfast.v1.TeamService.UpdateTeam': {
+    may: { ...staff, member: 'NotFound TEAM_NOT_FOUND' },
+    request: () => ({ name: 'oncall', change: 1 }),
+  },
+  'holdfast.v1.TeamService.DeleteTeam': {
+    may: { ...staff, member: 'NotFound TEAM_NOT_FOUND' },
+    request: () => ({ name: 'oncall' }),
+  },
+  'holdfast.v1.TeamService.ListTeams': { may: loggedIn },
+  'holdfast.v1.TeamService.GetTeam': {
+    may: loggedInBut('NotFound TEAM_NOT_FOUND'),
+    request: () => ({ name: 'oncall' }),
+  },
+  'holdfast.v1.TeamService.ListAbsentMembers': {
+    may: loggedInBut('NotFound TEAM_NOT_FOUND'),
+    request: () => ({ name: 'oncall' }),
+  },
+  'holdfast.v1.TeamService.AddTeamToGroup': {
+    may: loggedInBut('NotFound TEAM_NOT_FOUND'),
+    request: () => ({ name: 'oncall' }),
+  },
   'holdfast.v1.StickerService.AddSticker': {
     // Only a reader learns that the file is no sticker.
     may: { ...fileReaders, member: 'InvalidArgument FILE_KIND_INVALID' },
@@ -891,6 +916,10 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
     'ConversationService.JoinGroup',
     'ConversationService.ListGroups',
     'PeopleService.FindPeople',
+    'TeamService.ListTeams',
+    'TeamService.GetTeam',
+    'TeamService.ListAbsentMembers',
+    'TeamService.AddTeamToGroup',
   ],
   silenced: [
     'CallService.SignalCall',

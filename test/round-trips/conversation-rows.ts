@@ -5,6 +5,7 @@ import {
   MemberRole,
   NotificationLevel,
 } from '../../src/api/holdfast/v1/conversation_pb.js';
+import { TeamChange } from '../../src/api/holdfast/v1/team_pb.js';
 import {
   byId,
   byName,
@@ -179,6 +180,17 @@ export const conversationRows: readonly Row[] = [
     return { stickerId: '00000002' };
   }),
   reads('listStickers'),
+  writes('createTeam', [3, 3], () => ({ name: 'oncall', usernames: ['ben'] })),
+  writes('updateTeam', [2, 2], async (f) => ({
+    ...(await team(f, 'changed')),
+    change: TeamChange.SET,
+    usernames: ['ben'],
+  })),
+  writes('deleteTeam', [2, 2], async (f) => team(f, 'deleted')),
+  writes('addTeamToGroup', [3, 3], async (f) => ({ ...f.group, ...(await team(f, 'added')) })),
+  reads('listTeams'),
+  reads('getTeam', async (f) => team(f, 'shown')),
+  reads('listAbsentMembers', async (f) => ({ ...f.group, ...(await team(f, 'absent')) })),
   reads('listActivity'),
   reads('listKeywords'),
   writes('updateKeywords', [2, 2], () => ({ add: ['outage'] })),
@@ -207,4 +219,9 @@ export const conversationRows: readonly Row[] = [
 
 async function newFolder({ ann }: Fixture): Promise<string> {
   return (await ann.createFolder({ name: crypto.randomUUID() })).folderId;
+}
+
+async function team(f: Fixture, name: string): Promise<{ name: string }> {
+  await f.ann.createTeam({ name, usernames: ['dan'] });
+  return { name };
 }

@@ -26,6 +26,11 @@ const limits = {
     ['Keywords of a person', 'maxKeywords'],
     ['Characters of a keyword', 'maxKeywordLength'],
   ],
+  'src/model/teams.ts': [
+    ['Teams', 'maxTeams'],
+    ['Members of a team', 'maxTeamMembers'],
+    ['People whom a message with teams mentions', 'maxMentionsWithTeams'],
+  ],
   'src/chat/stickers/sticker-store.ts': [['Own stickers', 'maxStickers']],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],
   'src/chat/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],

@@ -1,9 +1,11 @@
 import { DraftFolder } from '../../client-node/draft-folder.js';
+import { teamNotes } from '../../client-node/team-notes.js';
 import type { ChatSession } from '../../client/chat-session.js';
 import type { ClientError } from '../../client/client-error.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { OutboxEvent } from '../../client/outbox/outbox-delivery.js';
 import { TeamClient } from '../../client/rpc/team-client.js';
+import type { Message } from '../../client/types.js';
 import { ConversationKeys } from '../actions/conversation-keys.js';
 import { ListKeys, listHints } from '../actions/list-keys.js';
 import { MessageActions } from '../actions/message-actions.js';
@@ -271,7 +273,14 @@ export class Workspace {
     if (marks.at > lines.length - 20) void this.data.loadMore();
   }
 
+  /** Tells whom the teams in a message have not reached. */
+  private async tellUnreached(message: Message): Promise<void> {
+    const notes = await teamNotes(TeamClient.of(this.parts.session.client), message);
+    if (notes.length > 0) this.say(notes.join(' '));
+  }
+
   private onOutbox(event: OutboxEvent): void {
+    if (event.type === 'sent' && event.message.teams) void this.tellUnreached(event.message);
     if (event.type !== 'changeStored' && event.type !== 'changeRefused') return;
     const { change } = event.changeEntry;
     if (event.type === 'changeRefused') {

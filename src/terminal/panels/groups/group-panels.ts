@@ -252,12 +252,20 @@ export class GroupPanels {
           fields: [{ label: 'People' }],
           doing: 'Adding them …',
           submit: async ([text = '']) => {
-            const usernames = await TeamClient.of(client).expand(namesIn(text));
-            await client.groups
-              .addMembers({ conversationId: conversation.id, usernames, allHistory })
-              .catch(async (error: unknown) => {
-                throw await withSimilarNames(client, error, text.trim());
-              });
+            const teams = TeamClient.of(client);
+            const teamNames = new Set((await teams.list()).map(({ name }) => name));
+            const named = namesIn(text).filter((name) => teamNames.has(name.toLowerCase()));
+            const usernames = namesIn(text).filter((name) => !named.includes(name));
+            if (usernames.length > 0 || named.length === 0)
+              await client.groups
+                .addMembers({ conversationId: conversation.id, usernames, allHistory })
+                .catch(async (error: unknown) => {
+                  throw await withSimilarNames(client, error, text.trim());
+                });
+            for (const name of named)
+              usernames.push(
+                ...(await teams.addToGroup({ name, conversationId: conversation.id, allHistory })),
+              );
             host.close();
             say(usernames.length === 1 ? 'One person is added.' : `${usernames.length} people are added.`);
           },

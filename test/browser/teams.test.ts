@@ -1,0 +1,41 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { TestBrowser } from '../testkit/browser/browser.js';
+import { violations } from '../testkit/browser/violations.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
+import { startServer } from '../testkit/server/running-server.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+const browser = TestBrowser.use();
+
+it('an owner creates a team, joins it and deletes it', async () => {
+  const home = await temporaryFolder();
+  const settings = { server_data: join(home, 'data') };
+  const { address, webAddress } = await startServer(settings);
+  const config = join(home, 'config.json');
+  await writeFile(config, JSON.stringify(settings));
+  const ann = await browser.person();
+  await ann.signUp(webAddress, 'ann');
+  const shell = new CommandLine(home, address);
+  await shell.run(['admin', 'role', 'ann', 'owner', '--config', config]);
+  const { page } = ann;
+  await page.reload();
+  await page.getByRole('button', { name: /^Account/ }).click();
+  await page.getByRole('menuitem', { name: 'Administration' }).click();
+  await page.getByRole('link', { name: 'Teams' }).click();
+  await page.getByRole('button', { name: 'New team' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox', { name: 'Name of the team' }).fill('oncall');
+  await dialog.getByRole('textbox', { name: 'Members' }).fill('ann,');
+  await dialog.getByRole('button', { name: /ann/ }).waitFor();
+  expect(await violations(page)).toEqual([]);
+  await dialog.getByRole('button', { name: 'Save' }).click();
+  const teams = page.getByRole('list', { name: 'Teams' });
+  await teams.getByText('1 person').waitFor();
+  expect(await violations(page)).toEqual([]);
+  expect((await shell.run(['team', 'show', '@oncall', '--config', config])).out).toBe('@oncall: ann\n');
+  await teams.getByRole('button', { name: /^Delete/ }).click();
+  await dialog.getByRole('button', { name: 'Delete' }).click();
+  await teams.waitFor({ state: 'detached' });
+});

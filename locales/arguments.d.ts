@@ -52,6 +52,7 @@ export type MessageArguments = {
   'teams.nobodyNotified': { name: string };
   'teams.skipped': { count: number; name: string };
   'admin.factorGrace': { date: string };
+  'admin.setup.ineffective': { title: string };
   'admin.invitationsLead': { days: number };
   'admin.used': { uses: number; max: number };
   'admin.until': { time: string };

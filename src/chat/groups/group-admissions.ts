@@ -89,6 +89,7 @@ export class GroupAdmissions {
       if (sponsor?.state !== 'in') throw new ChatError(isOpen ? 'GROUP_NOT_JOINED' : 'GROUP_NOT_FOUND');
       authorize(sponsor, 'add', group);
     }
+    if (group.readOnly) throw new ChatError('GROUP_ARCHIVED');
     return { groupId, sponsorId: isOpen ? '' : sponsorId };
   }
 
@@ -133,11 +134,12 @@ export class GroupAdmissions {
 }
 
 function admits(group: GroupRecord, sponsor: MemberRecord | undefined): boolean {
+  if (group.readOnly) return false;
   return group.join === 'open' || (sponsor?.state === 'in' && !refusal(sponsor, 'add', group));
 }
 
 /** A full store counts too: an order that waits for space would keep administrators from deleting the account. */
 function isPermanent(error: unknown): boolean {
-  if (error instanceof StoreError) return error.code === 'FULL';
+  if (error instanceof StoreError) return error.code === 'OUT_OF_SPACE';
   return error instanceof ChatError && (error.code === 'NOT_FOUND' || error.code === 'FAILED_PRECONDITION');
 }

@@ -10,22 +10,22 @@ import { Section } from '../ui/layout/section.js';
 import { comingTime } from '../ui/time/long-times.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { TwoFactorPolicy } from './two-factor-policy.js';
+import { InvitationForm } from './invitation-form.js';
 import { LinkDialog } from './link-dialog.js';
 import type { ShownLink } from './link-dialog.js';
+import { SetupSection } from './setup-section.js';
 import { useAdmin } from './use-admin.js';
 import { useConfirmation } from './use-confirmation.js';
 
 type Registration = ServiceSettings['registration'];
 
 const ways: readonly Registration[] = ['open', 'invited', 'closed'];
-const uses = [1, 10, 50];
 
 /** Settings for who can create an account, and the invitations for it. */
 export function AccessTab() {
   const admin = useAdmin();
   const [settings, setSettings] = useState<ServiceSettings>();
   const [invitations, setInvitations] = useState<readonly ServiceInvitation[]>([]);
-  const [maxUses, setMaxUses] = useState('1');
   const [shown, setShown] = useState<ShownLink>();
   const { busy, problem, run } = useAction();
   const { ask, dialog } = useConfirmation();
@@ -36,13 +36,6 @@ export function AccessTab() {
   }, [admin]);
   useEffect(() => void run(read), [read]);
   if (!settings) return problem === '' ? <PaneLoading /> : <Notice look="bad">{problem}</Notice>;
-  const invite = () =>
-    run(async () => {
-      const most = settings.invitationUses || Infinity;
-      const made = await admin.createInvitation({ maxUses: Math.min(Number(maxUses), most) });
-      setShown(made);
-      setInvitations((before) => [made, ...before]);
-    });
   const revoke = (id: string) =>
     ask(
       { title: t('admin.endInvitationQuestion'), text: t('admin.endInvitationText'), yes: t('admin.endIt') },
@@ -76,15 +69,13 @@ export function AccessTab() {
         title={t('admin.invitations')}
         lead={t('admin.invitationsLead', { days: settings.invitationDays })}
       >
-        <RadioGroup
-          label={t('forms.letsIn')}
-          value={maxUses}
-          options={uses.map((count) => [String(count), t('common.people', { count })])}
-          onValue={setMaxUses}
+        <InvitationForm
+          settings={settings}
+          onCreated={(made) => {
+            setShown(made);
+            setInvitations((before) => [made, ...before]);
+          }}
         />
-        <Button look="main" busy={busy} onClick={() => void invite()}>
-          {t('admin.createInvitation')}
-        </Button>
         {invitations.length > 0 && (
           <ul className={rows.list} aria-label={t('admin.invitations')}>
             {invitations.map((one) => (
@@ -101,6 +92,7 @@ export function AccessTab() {
           </ul>
         )}
       </Section>
+      <SetupSection />
       {dialog}
       {shown && <LinkDialog shown={shown} onClose={() => setShown(undefined)} />}
     </>

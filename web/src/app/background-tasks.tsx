@@ -8,6 +8,7 @@ import { watchPreferences } from '../session/watch-preferences.js';
 import { useImeEnter } from '../ui/input/use-ime-enter.js';
 import { useSession } from '../session/session-context.js';
 import { sharedDraftsOf } from '../session/shared-drafts.js';
+import { useLanding } from './use-landing.js';
 import { useAreaKeys } from './use-area-keys.js';
 
 const signs = ['pointerdown', 'keydown', 'focus'] as const;
@@ -22,6 +23,7 @@ export function BackgroundTasks() {
   const { presence } = open.model;
   const { client } = open.session;
   useImeEnter();
+  useLanding();
   useFormatKeys();
   useAreaKeys();
   useCopySync(open);

@@ -6,8 +6,8 @@ import { onReturn } from '../browser/on-return.js';
 import { localStore } from '../browser/page-storage.js';
 import { SessionContext, useApp } from './session-context.js';
 
-const nameKey = 'holdfast.service-name';
-const layoutKey = 'holdfast.service-layout';
+const nameKey = 'holdfast/service-name';
+const layoutKey = 'holdfast/service-layout';
 
 const view = new Observable((): ServiceInfo => {
   const name = localStore.getItem(nameKey);

@@ -1,3 +1,6 @@
+import { useState } from 'react';
+import { FirstStepsOffer } from '../admin/first-steps-offer.js';
+import { useNarrow } from '../browser/use-media.js';
 import { findPeople } from '../search/find-people.js';
 import { useChat, usePeople, useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
@@ -11,11 +14,16 @@ export function EmptyPane() {
   const name = usePeople().nameOf(useSession().saved.username);
   const { conversations, loaded } = useChat();
   const first = loaded && conversations.length === 0;
+  // The first steps create a group, and stay until they are complete.
+  const [wasFirst, setWasFirst] = useState(false);
+  if (first && !wasFirst) setWasFirst(true);
+  const isNarrow = useNarrow();
   return (
     <div className={styles.pane}>
       <Logo size={64} />
       <h2 className={styles.title}>{first ? t('menus.hello', { name }) : t('menus.pick')}</h2>
       <p className={styles.text}>{first ? t('menus.helloText') : t('menus.pickText')}</p>
+      {wasFirst && !isNarrow && <FirstStepsOffer />}
       <div className={styles.ways}>
         <Button look="main" onClick={findPeople}>
           {t('menus.findPeople')}

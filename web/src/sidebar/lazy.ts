@@ -4,6 +4,7 @@ const chunk = async () => import('./sidebar-chunk.js');
 
 export const ArchiveUndo = lazy(async () => (await chunk()).ArchiveUndo);
 export const EmptyPane = lazy(async () => (await chunk()).EmptyPane);
+export const InviteButton = lazy(async () => (await chunk()).InviteButton);
 export const NoStorageLine = lazy(async () => (await chunk()).NoStorageLine);
 export const ListFilters = lazy(async () => (await chunk()).ListFilters);
 export const NewNodesLine = lazy(async () => (await chunk()).NewNodesLine);

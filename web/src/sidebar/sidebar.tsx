@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import {
   ArchiveUndo,
+  InviteButton,
   NoStorageLine,
   ListFilters,
   NewNodesLine,
@@ -163,6 +164,9 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
           <NotificationOffer />
         </LazyBoundary>
       </div>
+      <LazyBoundary>
+        <InviteButton />
+      </LazyBoundary>
       <ConnectionLine />
     </div>
   );

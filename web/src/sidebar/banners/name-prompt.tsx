@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { ProfileForm } from '../../settings/profile-form.js';
 import { localStore } from '../../browser/page-storage.js';
+import { arrivalGroup } from '../../model/conversations/arrival.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import styles from './name-prompt.module.css';
 
@@ -13,10 +14,11 @@ export function NamePrompt({ hidden }: { readonly hidden: boolean }) {
   const people = usePeople();
   const [isSkipped, setSkipped] = useState(() => localStore.getItem(skippedKey) === accountId);
   const [isNew, setNew] = useState(false);
-  const isEmpty = loaded && conversations.length === 0;
+  const hasArrived =
+    loaded && (conversations.length === 0 || arrivalGroup(conversations, accountId) !== undefined);
   useEffect(() => {
-    if (isEmpty) setNew(true);
-  }, [isEmpty]);
+    if (hasArrived) setNew(true);
+  }, [hasArrived]);
   if (!isNew || isSkipped || people.of(accountId)?.displayName !== '') return null;
   const skip = () => {
     localStore.setItem(skippedKey, accountId);

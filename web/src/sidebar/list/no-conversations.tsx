@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { FirstStepsOffer } from '../../admin/first-steps-offer.js';
 import { useOpenGroups } from '../../groups/use-found-groups.js';
 import { MissingPeople } from '../../search/people/missing-people.js';
 import { groupResult, personResult, ResultLink } from '../../search/people/result.js';
@@ -32,6 +33,7 @@ export function NoConversations() {
   const me = people.of(accountId) ?? found.find((one) => one.accountId === accountId);
   return (
     <div className={styles.none}>
+      {isOwner && isNarrow && <FirstStepsOffer />}
       {isOwner && (
         <p className={styles.owner}>
           <LinkedText text={t('menus.ownerHint')} href={formatRoute({ page: 'admin' })} />

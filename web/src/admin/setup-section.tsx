@@ -1,0 +1,77 @@
+import { useCallback, useState } from 'react';
+import type { ServiceInfo, ServiceSetup } from '../../../src/model/service-setup.js';
+import { t } from '../i18n/translate.js';
+import { setServiceInfo } from '../session/service-info.js';
+import { Button } from '../ui/controls/button.js';
+import { Notice } from '../ui/feedback/notice.js';
+import { useAction } from '../ui/feedback/use-action.js';
+import { useLoaded } from '../ui/feedback/use-loaded.js';
+import { Section } from '../ui/layout/section.js';
+import styles from './fields.module.css';
+import { GroupChoice } from './group-choice.js';
+import type { ChosenGroup } from './group-choice.js';
+import { ServiceFields } from './service-fields.js';
+import { useAdmin } from './use-admin.js';
+
+/** The service's name, default layout and default groups. Empty with servers that have none of these. */
+export function SetupSection() {
+  const admin = useAdmin();
+  const { value } = useLoaded(useCallback(async (signal: AbortSignal) => admin.setup({ signal }), [admin]));
+  return (
+    value && (
+      <Section title={t('admin.setup.title')}>
+        <SetupForm initial={value} />
+      </Section>
+    )
+  );
+}
+
+function SetupForm({ initial }: { readonly initial: ServiceSetup }) {
+  const admin = useAdmin();
+  const [saved, setSaved] = useState(initial);
+  // Undefined until edited, so that saving keeps what another administrator has changed meanwhile.
+  const [info, setInfo] = useState<ServiceInfo>();
+  const [groups, setGroups] = useState<readonly ChosenGroup[]>();
+  const { busy, problem, run } = useAction();
+  const save = async () => {
+    const next = await admin.updateSetup({
+      name: info?.name?.trim(),
+      defaultLayout: info?.defaultLayout,
+      defaultGroups: groups?.map(({ id }) => id),
+    });
+    setServiceInfo(next);
+    setSaved(next);
+    setInfo((now) => (now === info ? undefined : now));
+    setGroups((now) => (now === groups ? undefined : now));
+  };
+  return (
+    <form
+      className={styles.fields}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void run(save);
+      }}
+    >
+      <ServiceFields value={info ?? saved} onValue={setInfo} />
+      <GroupChoice
+        label={t('admin.setup.groups')}
+        hint={t('admin.setup.groupsHint')}
+        value={groups ?? saved.defaultGroups}
+        onValue={setGroups}
+      />
+      {saved.defaultGroups.map(
+        ({ id, title, effective }) =>
+          !effective && (
+            <Notice key={id} look="warn">
+              {t('admin.setup.ineffective', { title })}
+            </Notice>
+          ),
+      )}
+      {problem !== '' && <Notice look="bad">{problem}</Notice>}
+      {saved !== initial && !info && !groups && <Notice look="good">{t('admin.setup.saved')}</Notice>}
+      <Button type="submit" busy={busy}>
+        {t('common.save')}
+      </Button>
+    </form>
+  );
+}

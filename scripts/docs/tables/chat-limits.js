@@ -9,6 +9,8 @@ const hour = 3_600_000;
  */
 const limits = {
   'src/model/limits.ts': [
+    ['Characters in the name of the service', 'maxServiceName'],
+    ['Default groups, or groups in an invitation to the service', 'maxSelectedGroups'],
     ['Characters in a username or handle', 'maxNameLength'],
     ['Characters in a display name', 'maxDisplayName'],
     ['Characters in a group or thread title', 'maxTitle'],

@@ -29,11 +29,11 @@ it('an owner creates a team, joins it and deletes it', async () => {
   await dialog.getByRole('textbox', { name: 'Name of the team' }).fill('oncall');
   await dialog.getByRole('textbox', { name: 'Members' }).fill('ann,');
   await dialog.getByRole('button', { name: /ann/ }).waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await violations(ann)).toEqual([]);
   await dialog.getByRole('button', { name: 'Save' }).click();
   const teams = page.getByRole('list', { name: 'Teams' });
   await teams.getByText('1 person').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await violations(ann)).toEqual([]);
   expect((await shell.run(['team', 'show', '@oncall', '--config', config])).out).toBe('@oncall: ann\n');
   await teams.getByRole('button', { name: /^Delete/ }).click();
   await dialog.getByRole('button', { name: 'Delete' }).click();

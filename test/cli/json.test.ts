@@ -245,6 +245,11 @@ it('every command prints one object a line with --json, and nothing else', async
 
   const managed = [...account, 'role', 'state', 'silenced'];
   const here = ['--config', join(folder, 'config.json')];
+  for (const verb of ['create', 'remove', 'add', 'set'])
+    await walkHere(`team ${verb}`, ['oncall', 'ben', ...here], ['name', 'members']);
+  await walkHere('team show', ['oncall', ...here], ['name', 'members']);
+  await walkHere('team list', here, ['name', 'member_count']);
+  await walkHere('team delete', ['oncall', '--yes', ...here], ['deleted']);
   const run = async (
     name: string,
     args: readonly string[],

@@ -280,7 +280,7 @@ export class Workspace {
   }
 
   private onOutbox(event: OutboxEvent): void {
-    if (event.type === 'sent' && event.message.teams) void this.tellUnreached(event.message);
+    if (event.type === 'stored' && event.message.teams) void this.tellUnreached(event.message);
     if (event.type !== 'changeStored' && event.type !== 'changeRefused') return;
     const { change } = event.changeEntry;
     if (event.type === 'changeRefused') {

@@ -195,6 +195,14 @@ const rules: Record<string, Rule> = {
       { may: { ...staff, member: 'InvalidArgument IMPORT_INVALID' } },
     ]),
   ),
+  'holdfast.v1.AdminService.ArchiveGroup': {
+    may: { ...staff, member: 'NotFound GROUP_NOT_FOUND' },
+    request: () => ({ group: { case: 'handle', value: 'nothing' } }),
+  },
+  'holdfast.v1.AdminService.AssignGroupOwner': {
+    may: { ...staff, member: 'NotFound GROUP_NOT_FOUND' },
+    request: () => ({ group: { case: 'handle', value: 'nothing' } }),
+  },
   'holdfast.v1.AdminService.SetGroupRetention': {
     may: { ...staff, member: 'NotFound GROUP_NOT_FOUND' },
     request: () => ({ group: { case: 'handle', value: 'nothing' } }),

@@ -77,6 +77,9 @@ export const adminRows: readonly Row[] = [
   writes('setLegalHold', [2, 2], () => ({ subject: byName('ben'), held: true })),
   reads('listLegalHolds'),
   reads('listManagedGroups'),
+  writes('archiveGroup', [3, 3], (f) => ({ group: byId(f.group.conversationId), readOnly: true })),
+  // Repeated for somebody who is an owner already.
+  reads('assignGroupOwner', (f) => ({ group: byId(f.group.conversationId), username: 'ann' })),
   writes('setGroupRetention', [3, 3], (f) => ({ group: byId(f.group.conversationId), retentionDays: 30 })),
 
   writes('importPeople', [7, 7], () => people),

@@ -55,7 +55,10 @@ export class GroupDeletion {
       return undefined;
     } catch (error) {
       const refused =
-        error instanceof ChatError && (error.code === 'PERMISSION_DENIED' || error.code === 'NOT_FOUND');
+        error instanceof ChatError &&
+        (error.code === 'PERMISSION_DENIED' ||
+          error.code === 'NOT_FOUND' ||
+          error.reason === 'GROUP_ARCHIVED');
       if (refused) return error;
       throw error;
     }

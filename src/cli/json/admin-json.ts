@@ -32,7 +32,8 @@ export function managedAccountJson(account: ManagedAccount) {
 export function managedGroupJson(group: ManagedGroup) {
   const { id, title, handle, memberCount, createTime, retentionDays, retentionFixed, held } = group;
   const kept = { retention_days: retentionDays, retention_fixed: retentionFixed, held };
-  return { id, title, handle, member_count: memberCount, create_time: iso(createTime), ...kept };
+  const state = { ...(group.readOnly && { read_only: true }), ...(group.orphaned && { orphaned: true }) };
+  return { id, title, handle, member_count: memberCount, create_time: iso(createTime), ...kept, ...state };
 }
 
 export function serviceSettingsJson(settings: ServiceSettings) {

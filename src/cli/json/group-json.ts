@@ -16,6 +16,8 @@ export function groupJson(group: Group) {
     read_receipts: group.readReceipts ?? 'off',
     adding: group.adding,
     topics: group.topics ?? false,
+    ...(group.preview && { preview: true }),
+    ...(group.readOnly && { read_only: true }),
     role: group.role,
     mention_count: group.mentionCount,
     retention_days: group.retentionDays ?? 0,
@@ -24,8 +26,8 @@ export function groupJson(group: Group) {
   };
 }
 
-export function summaryJson({ id, handle, title, topic, memberCount, joined }: GroupSummary) {
-  return { id, handle, title, topic, member_count: memberCount, joined };
+export function summaryJson({ id, handle, title, topic, memberCount, joined, preview }: GroupSummary) {
+  return { id, handle, title, topic, member_count: memberCount, joined, ...(preview && { preview }) };
 }
 
 export function memberJson({ accountId, username, role }: Member) {

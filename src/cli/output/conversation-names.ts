@@ -28,6 +28,10 @@ async function nameOf(client: ChatClient, conversationId: string): Promise<strin
   } catch (error) {
     // The user is no longer in it.
     if (!(error instanceof ClientError && error.final)) throw error;
+    if (error.reason === 'GROUP_NOT_JOINED') {
+      const open = await client.groups.findOpen(conversationId).catch(() => undefined);
+      if (open?.preview) return shownName(`#${open.handle}`);
+    }
   }
   return `id:${conversationId}`;
 }

@@ -171,6 +171,7 @@ export class OpenConversation {
   get closedBecause(): string | undefined {
     const { conversation, left } = this.timeline.getSnapshot();
     if (left) return 'you are no longer in this group';
+    if (this.group?.readOnly) return 'an administrator has made this group read-only';
     if (this.group) return rightsIn(this.group).post ? undefined : 'only moderators write here';
     if (conversation?.closed) return 'closed: this account was deleted';
     return this.isBlocked ? 'you block this person: Ctrl-G unblocks' : undefined;

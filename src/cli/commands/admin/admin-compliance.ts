@@ -11,7 +11,7 @@ import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
-const anyGroup = `a group: '#ops', '#"Night shift"', or id: and its id`;
+export const anyGroup = `a group: '#ops', '#"Night shift"', or id: and its id`;
 
 /** Adds the commands that laws ask for to `admin`. */
 export function addComplianceCommands(admin: Command): void {

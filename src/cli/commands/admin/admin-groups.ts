@@ -1,5 +1,7 @@
 import type { Command } from 'commander';
 import { membersText } from '../../../client/display-text/people-text.js';
+import { printable } from '../../../client/display-text/printable.js';
+import { findManagedGroup } from '../../../client/lookup/find-managed.js';
 import { groupName } from '../../../client/rules/conversation-names.js';
 import type { ManagedGroup } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
@@ -10,6 +12,7 @@ import { shownName } from '../../arguments/target.js';
 import { managedGroupJson } from '../../json/admin-json.js';
 import { table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
+import { anyGroup } from './admin-compliance.js';
 
 export function addGroupsCommand(admin: Command): void {
   withListOptions(
@@ -33,11 +36,44 @@ export function addGroupsCommand(admin: Command): void {
       session.output.more(`admin groups${words} --limit ${options.limit}`, nextPageToken);
     }),
   );
+  commandsOf(admin)(
+    'archive-group',
+    'make a group read-only for everybody, or reopen it',
+    "archive-group '#ops'",
+    "archive-group '#ops' --reopen",
+  )
+    .argument('<group>', anyGroup)
+    .option('--reopen', 'let its members write again')
+    .action(
+      administrate<{ readonly reopen?: boolean }>(
+        async ({ admin: calls, session }, [name = ''], { reopen }) => {
+          await calls.archiveGroup(await findManagedGroup(calls, name), !reopen);
+          const line = reopen ? `${name} is no longer read-only.` : `${name} is read-only for everybody.`;
+          session.output.print(printable(line), { name, read_only: !reopen });
+        },
+      ),
+    );
+  commandsOf(admin)('group-owner', 'give an owner to a group that nobody can run', "group-owner '#ops' ben")
+    .argument('<group>', anyGroup)
+    .argument('<username>', 'the new owner; in a private group, one of its members')
+    .action(
+      administrate(async ({ admin: calls, session }, [name = '', username = '']) => {
+        await calls.assignGroupOwner(await findManagedGroup(calls, name), username);
+        session.output.print(printable(`${username} is an owner of ${name}.`), { name, username });
+      }),
+    );
 }
 
 function row(group: ManagedGroup): readonly string[] {
   const { id, memberCount, retentionDays, held } = group;
   const kept = retentionDays === 0 ? '' : `keeps messages ${retentionDays} days`;
-  const notes = [kept, held ? 'held' : ''].filter(Boolean).join(', ');
+  const notes = [
+    kept,
+    held ? 'held' : '',
+    group.readOnly ? 'read-only' : '',
+    group.orphaned ? 'no active owner' : '',
+  ]
+    .filter(Boolean)
+    .join(', ');
   return [shownName(groupName(group)), `id:${id}`, membersText(memberCount), notes];
 }

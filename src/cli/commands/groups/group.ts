@@ -41,6 +41,7 @@ type SettingOptions = {
   readonly history?: 'all' | 'since-joining';
   readonly posting?: 'all' | 'moderators';
   readonly adding?: 'all' | 'moderators';
+  readonly preview?: 'on' | 'off';
   readonly titles?: 'required' | 'optional';
 };
 type CreateOptions = SettingOptions & { readonly with?: string };
@@ -263,6 +264,12 @@ function withSettings(command: Command): Command {
     .addOption(
       new Option('--history <messages>', 'what new members can read').choices(['all', 'since-joining']),
     )
+    .addOption(
+      new Option('--preview <state>', 'whether people can read an open group before joining').choices([
+        'on',
+        'off',
+      ]),
+    )
     .addOption(new Option('--posting <who>', 'who can send messages').choices(['all', 'moderators']))
     .addOption(new Option('--adding <who>', 'who can add and invite people').choices(['all', 'moderators']))
     .addOption(
@@ -281,6 +288,7 @@ function settingsIn(options: SettingOptions): Partial<GroupSettings> {
     ...(open && { join: 'open' }),
     ...(history && { history: history === 'all' ? 'all' : 'sinceJoining' }),
     ...(posting && { posting }),
+    ...(options.preview && { preview: options.preview === 'on' }),
     ...(adding && { adding }),
     ...(titles && { topics: titles === 'required' }),
   };
@@ -313,7 +321,11 @@ function settingRows(conversation: Conversation): readonly (readonly string[])[]
     ['you are', group.role],
     ['join', group.join === 'open' ? 'open to everybody' : 'by invitation'],
     ['new members read', group.history === 'all' ? 'all messages' : texts.sinceJoining],
-    ['send messages', texts[group.posting]],
+    ['before joining', group.preview ? 'members of the service can read it' : ''],
+    [
+      'send messages',
+      group.readOnly ? 'nobody: an administrator has made the group read-only' : texts[group.posting],
+    ],
     ['add people', texts[group.adding]],
     ['titles', group.topics ? 'required: every new message begins a topic' : ''],
     ['see who has read', receipts[group.readReceipts ?? 'off']],

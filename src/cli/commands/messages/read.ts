@@ -7,8 +7,10 @@ import { shellWord } from '../../../platform/text/shell-word.js';
 import { partOf } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
 import { collect, eachOf } from '../../arguments/pages.js';
+import { findReadableTarget } from '../../arguments/readable-target.js';
+import type { ReadableTarget } from '../../arguments/readable-target.js';
 import { shownKinds } from '../../arguments/shown-kinds.js';
-import { findTarget, quotesHint, whoHelp } from '../../arguments/target.js';
+import { quotesHint, whoHelp } from '../../arguments/target.js';
 import { countFrom1, wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson } from '../../json/chat-json.js';
@@ -30,7 +32,7 @@ type ReadOptions = ListOptions & {
 };
 
 /** The conversation to read. `who`: as typed, quoted for a shell. */
-type ReadTarget = { readonly who: string; readonly target: Target };
+type ReadTarget = ReadableTarget & { readonly who: string };
 
 export function addReadCommand(program: Command): void {
   program
@@ -75,16 +77,22 @@ export function addReadCommand(program: Command): void {
         const { client, saved } = await session.loggedIn();
         await sendAll(session, await session.outbox(client, saved));
         const shown = new Shown(session, options.changes ?? process.stdout.isTTY);
+        let isPreview = false;
         if (who === undefined) await readUnread(session, client, options, shown);
         else {
-          const place = { who: shellWord(who), target: await findTarget(client, who) };
+          const place = { who: shellWord(who), ...(await findReadableTarget(client, who)) };
+          isPreview = place.preview;
           if (isRead(options)) await tellReceipts(session, client, place.target);
           await readerFor(options)(session, client, place, options, shown);
         }
         if (shown.first === undefined) {
           session.output.note(options.unread ? 'Nothing is unread.' : 'There are no messages.');
         }
-        if (isRead(options)) await shown.markRead(client);
+        if (isPreview)
+          session.output.note(
+            `To take part: ${session.output.commandLine(`group join ${shellWord(who ?? '')}`)}`,
+          );
+        else if (isRead(options)) await shown.markRead(client);
       }),
     );
 }
@@ -174,11 +182,11 @@ async function readUnread(
 async function readLatest(
   session: CliSession,
   client: ChatClient,
-  { who, target }: ReadTarget,
+  { who, target, preview }: ReadTarget,
   { limit, before }: ReadOptions,
   shown: Shown,
 ): Promise<void> {
-  const query = { target, beforeSeq: before };
+  const query = { target, preview, beforeSeq: before };
   const { items, nextPageToken } = await collect({ limit }, (page) =>
     client.listMessages({ ...query, ...page }),
   );
@@ -207,18 +215,18 @@ async function readAround(
 async function readOn(
   session: CliSession,
   client: ChatClient,
-  { who, target }: ReadTarget,
+  { who, target, preview }: ReadTarget,
   { limit, all, after = 0 }: ReadOptions,
   shown: Shown,
 ): Promise<void> {
   // Not if messages go to the same terminal, because the progress line would break them.
   const drawn = all === true && process.stderr.isTTY && !process.stdout.isTTY && !session.options.json;
   const progress = new ProgressLine(process.stderr, drawn, () => performance.now());
-  const end = drawn ? await lastSeq(client, target) : 0;
+  const end = drawn ? await lastSeq(client, { target, preview }) : 0;
   try {
     const next = await eachOf(
       { limit: all ? Infinity : limit },
-      (page) => client.listMessages({ target, afterSeq: after, ...page }),
+      (page) => client.listMessages({ target, preview, afterSeq: after, ...page }),
       (message) => {
         shown.print(message);
         progress.update('reading', Math.min(1, (message.seq - after) / Math.max(1, end - after)));
@@ -233,7 +241,7 @@ async function readOn(
   }
 }
 
-async function lastSeq(client: ChatClient, target: Target): Promise<number> {
-  const { items } = await client.listMessages({ target, pageSize: 1 });
+async function lastSeq(client: ChatClient, place: ReadableTarget): Promise<number> {
+  const { items } = await client.listMessages({ ...place, pageSize: 1 });
   return items[0]?.seq ?? 0;
 }

@@ -14,7 +14,8 @@ import { shellWord } from '../../../platform/text/shell-word.js';
 import { partOf, withListOptions } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
-import { findTarget, parseTarget, whoHelp } from '../../arguments/target.js';
+import { findReadableTarget } from '../../arguments/readable-target.js';
+import { parseTarget, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { searchHitJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
@@ -162,7 +163,7 @@ async function placeOf(
   if (who === undefined) return { query };
   const { username } = parseTarget(who);
   if (username !== undefined) return { query: `in:${username} ${query}` };
-  return { query, conversationId: (await findTarget(client, who)).conversationId };
+  return { query, conversationId: (await findReadableTarget(client, who)).target.conversationId };
 }
 
 /** The only person or group in the filters that a refusal can be about. */

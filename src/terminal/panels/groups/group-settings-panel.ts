@@ -74,6 +74,15 @@ export class GroupSettingsPanel extends ChoicePanel {
         label: `every new message begins a topic, with a title: ${group.topics ? 'yes' : 'no'}`,
         run: () => this.change({ topics: !group.topics }),
       },
+      ...(join === 'open'
+        ? [
+            {
+              key: 'v',
+              label: `can be read before joining: ${group.preview ? 'yes' : 'no'}`,
+              run: () => this.change({ preview: !group.preview }),
+            },
+          ]
+        : []),
       {
         key: 'd',
         label: `messages are deleted: ${group.retentionDays ? `after ${retentionText(group)}` : 'as the service does'}`,

@@ -59,6 +59,7 @@ async function placeCalled(client: ChatClient, name: string): Promise<OutboxTarg
   try {
     if (!isGroup) return { username: (await client.getAccount(name, { patience })).username };
     const found = await findGroup(client, name, { patience });
+    if (found.group?.readOnly) throw new Error('This group is read-only.');
     if (found.group && !rightsIn(found.group).post) throw new Error('Only moderators write in this group.');
     return targetOfConversation(found);
   } catch (error) {

@@ -70,6 +70,8 @@ export type MessageArguments = {
   'admin.newPasswordFor': { username: string };
   'admin.messageFrom': { name: string };
   'admin.edited': { time: string };
+  'admin.archiveQuestion': { title: string };
+  'admin.ownerOf': { title: string };
   'admin.keepsFor': { time: string };
   'admin.endHoldQuestion': { name: string };
   'admin.endHoldOf': { name: string };
@@ -201,6 +203,7 @@ export type MessageArguments = {
   'groups.invitesYou': { members: string; name: string };
   'groups.openThis': { title: string };
   'groups.joinThis': { title: string };
+  'directory.readThis': { title: string };
   'links.accountReady': { username: string };
   'list.account': { username: string };
   'list.threadsWithNews': { count: number };
@@ -220,6 +223,9 @@ export type MessageArguments = {
   'log.sentences.hold.begin': { subject: string };
   'log.sentences.hold.end': { subject: string };
   'log.sentences.group.retention': { subject: string; after: string; before: string };
+  'log.sentences.group.archive': { subject: string };
+  'log.sentences.group.reopen': { subject: string };
+  'log.sentences.group.owner': { after: string; subject: string };
   'log.sentences.account.end-sessions': { subject: string };
   'log.sentences.account.second-factor-reset': { subject: string };
   'log.sentences.account.silence': { subject: string };

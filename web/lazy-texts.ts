@@ -5,7 +5,9 @@ import type { Plugin } from 'vite';
 
 /** The first parts of keys in locales/page that the first page does not use. */
 const areas =
-  'activity admin bots cluster details links log search security settings shortcuts unread teams'.split(' ');
+  'activity admin bots cluster details directory links log search security settings shortcuts unread teams'.split(
+    ' ',
+  );
 const prefix = 'texts-';
 
 const path = (name: string) => normalizePath(fileURLToPath(new URL(name, import.meta.url)));

@@ -32,7 +32,7 @@ export const layers = {
     ['composer', 'details', 'header', 'message'],
     ['timeline'],
     // A thread and a conversation each put a timeline above a composer.
-    ['thread-view'],
+    ['preview', 'thread-view'],
     ['.'],
   ],
   'web/src/files': [

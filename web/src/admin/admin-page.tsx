@@ -11,6 +11,7 @@ import styles from './admin-page.module.css';
 import { RetentionTab } from './retention-tab.js';
 import { AuditLogTab } from './audit-log-tab.js';
 import { AccountsTab } from './accounts-tab.js';
+import { GroupsTab } from './groups-tab.js';
 import { ReportsTab } from './reports-tab.js';
 import { ServersTab } from './servers-tab.js';
 import { TeamsTab } from './teams-tab.js';
@@ -18,6 +19,7 @@ import { useReports } from './use-reports.js';
 
 const parts: readonly (AdminPart | undefined)[] = [
   undefined,
+  'groups',
   'teams',
   'reports',
   'access',
@@ -63,6 +65,7 @@ export function AdminPage({ part }: { readonly part: AdminPart | undefined }) {
           {role !== undefined && !runsService(role) && <Notice look="warn">{t('admin.staffOnly')}</Notice>}
           {runsService(role) && part === undefined && <AccountsTab isOwner={role === 'owner'} />}
           {runsService(role) && part === 'teams' && <TeamsTab />}
+          {runsService(role) && part === 'groups' && <GroupsTab />}
           {runsService(role) && part === 'reports' && <ReportsTab reports={reports} />}
           {runsService(role) && part === 'access' && <AccessTab />}
           {runsService(role) && part === 'keep' && <RetentionTab />}

@@ -135,7 +135,8 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
   const rights = conversation?.group && rightsIn(conversation.group);
   const barred = closed
     ? t('conversation.accountDeleted')
-    : rights?.post === false && t('conversation.onlyModerators');
+    : rights?.post === false &&
+      (conversation?.group?.readOnly ? t('conversation.readOnly') : t('conversation.onlyModerators'));
   const blocked = isBlocked && !barred;
   const mayCall = hasDetails && !barred && !blocked;
   const head = (

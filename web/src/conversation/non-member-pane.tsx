@@ -8,11 +8,14 @@ import { useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { PaneLoading } from '../ui/layout/pane-loading.js';
+import { lazy } from '../ui/lazy/lazy-component.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { useLoaded } from '../ui/feedback/use-loaded.js';
 import { t } from '../i18n/translate.js';
 import { GonePane } from './gone-pane.js';
 import styles from './non-member-pane.module.css';
+
+const PreviewPane = lazy(async () => (await import('./preview/preview-pane.js')).PreviewPane);
 
 /** Shown in place of a conversation that the user is not in. An open group can be joined here, at the same address. */
 export function NonMemberPane({ timeline }: { readonly timeline: Timeline }): ReactNode {
@@ -51,6 +54,7 @@ export function NonMemberPane({ timeline }: { readonly timeline: Timeline }): Re
     // A timeline that has seen the user leave loads again by itself.
     if (timeline.getSnapshot().problem) await timeline.showUnread();
   };
+  if (group.preview) return <PreviewPane group={group} join={join} />;
   const offer = (
     <div className={styles.offer}>
       <About group={group} creator="" />

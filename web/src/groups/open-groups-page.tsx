@@ -81,6 +81,15 @@ function GroupCard({ group }: { readonly group: GroupSummary }) {
         </p>
         <p className={styles.note}>{problem === '' ? topic : problem}</p>
       </div>
+      {!joined && group.preview && (
+        <a
+          className={styles.open}
+          href={formatRoute({ page: 'conversation', id })}
+          aria-label={t('directory.readThis', { title })}
+        >
+          {t('directory.read')}
+        </a>
+      )}
       {joined ? (
         <a
           className={styles.open}

@@ -73,7 +73,7 @@ export function GroupOverview({ conversation, group, messages }: GroupOverviewPr
           <PicturesIcon />
           {t('details.files')}
         </a>
-        {rights.moderate && (
+        {rights.moderate && !group.readOnly && (
           <a className={styles.way} href={to('settings')}>
             <SettingsIcon />
             {t('details.settings')}

@@ -42,6 +42,7 @@ export function GroupSettingsForm({ conversation, group, onDone }: GroupSettings
     readReceipts = 'off',
     retentionDays = 0,
     topics = false,
+    preview = false,
   } = {
     ...group,
     title: conversation.title,
@@ -84,7 +85,9 @@ export function GroupSettingsForm({ conversation, group, onDone }: GroupSettings
             label={t('groups.whoJoins')}
             value={join}
             options={(['invited', 'open'] as const).map((one) => [one, t(`groups.joins.${one}`)])}
-            onValue={(value) => change({ join: value })}
+            onValue={(value) =>
+              change({ join: value, ...(value === 'invited' && preview && { preview: false }) })
+            }
           />
           <HandleField
             hint={join === 'open' ? t('details.handleHint') : t('details.handleHintInvited')}
@@ -98,6 +101,15 @@ export function GroupSettingsForm({ conversation, group, onDone }: GroupSettings
             hint={t('details.fromNowOn')}
             onValue={(value) => change({ history: value })}
           />
+          {join === 'open' && (
+            <RadioGroup
+              label={t('details.preview')}
+              value={preview ? 'on' : 'off'}
+              options={(['off', 'on'] as const).map((one) => [one, t(`details.previews.${one}`)])}
+              hint={t('details.previewHint')}
+              onValue={(value) => change({ preview: value === 'on' })}
+            />
+          )}
           <RadioGroup
             label={t('details.whoWrites')}
             value={posting}

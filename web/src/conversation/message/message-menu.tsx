@@ -119,7 +119,12 @@ function itemsOf(
     formatRoute({ page: 'conversation', id: conversationId, thread: message.threadSeq, at: seq });
   const sticker = soleKind(message)?.type === 'sticker';
   const items: readonly (MenuItem | false)[] = [
-    sticker && { label: t('messages.stickers.add'), icon: <PlusIcon size={18} />, onSelect: collect },
+    sticker &&
+      !reader.isPreview && {
+        label: t('messages.stickers.add'),
+        icon: <PlusIcon size={18} />,
+        onSelect: collect,
+      },
     files !== undefined &&
       !sticker && {
         label: files.length > 1 ? t('messages.openFiles') : t('messages.openFile'),
@@ -158,13 +163,17 @@ function itemsOf(
       onSelect: () => void copyText(text),
     },
     { label: t('messages.copyLink'), icon: <LinkIcon size={18} />, onSelect: () => void copyText(link) },
-    {
+    !reader.isPreview && {
       label: t('messages.askToForward'),
       icon: <ForwardIcon size={18} />,
       opens: true,
       onSelect: () => actions.open({ kind: 'forward', messages: [message] }),
     },
-    { label: t('messages.save'), icon: <BookmarkIcon size={18} />, onSelect: () => save(message) },
+    !reader.isPreview && {
+      label: t('messages.save'),
+      icon: <BookmarkIcon size={18} />,
+      onSelect: () => save(message),
+    },
     !reader.threadSeq && { label: t('unread.fromHere'), icon: <EyeIcon size={18} />, onSelect: unread },
     reader.pins && {
       label: pinned ? t('messages.unpin') : t('messages.pin'),
@@ -196,6 +205,7 @@ function itemsOf(
 
 /** Actions that are also possible on deleted messages. */
 function itemsOfAll(message: Message, reader: Reader, actions: RowActions): readonly MenuItem[] {
+  if (reader.isPreview) return [];
   const { seq, deleted, sender: username, senderId, senderDeleted } = message;
   const own = senderId === reader.accountId;
   const items: readonly (MenuItem | false)[] = [
@@ -221,7 +231,7 @@ function itemsOfAll(message: Message, reader: Reader, actions: RowActions): read
       danger: true,
       onSelect: () => actions.remove(message, false),
     },
-    (own || reader.moderates) &&
+    ((own && !reader.readOnly) || reader.moderates) &&
       !deleted && {
         label: own ? t('common.deleteForEveryone') : t('messages.askToDelete'),
         icon: <TrashIcon size={18} />,

@@ -134,10 +134,10 @@ function useVotes(message: Message | undefined): Votes {
   const waits = useChanges().delayed.some(
     ({ change }) => change.kind === 'vote' && affects(change, { conversationId, seq }),
   );
-  const isClosed = useSyncExternalStore(
-    model.subscribe,
-    () => model.getSnapshot().conversations.find(({ id }) => id === conversationId)?.closed,
-  );
+  const isClosed = useSyncExternalStore(model.subscribe, () => {
+    const listed = model.getSnapshot().conversations.find(({ id }) => id === conversationId);
+    return !listed || listed.closed || listed.group?.readOnly;
+  });
   if (!message || isClosed) return { waits, toggle: undefined };
   const toggle: Votes['toggle'] = ({ id: optionId, own: remove }) => {
     session.outbox

@@ -133,7 +133,9 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
       {trouble && <ActionErrorBar trouble={trouble} onClose={tools.forgive} />}
       {rights?.post === false ? (
         <div className={styles.closed}>
-          <Notice>{t('conversation.onlyModerators')}</Notice>
+          <Notice>
+            {conversation?.group?.readOnly ? t('conversation.readOnly') : t('conversation.onlyModerators')}
+          </Notice>
         </div>
       ) : (
         <Composer

@@ -20,6 +20,10 @@ export type Reader = {
   readonly writes: boolean;
   readonly pins: boolean;
   readonly reacts: boolean;
+  /** Reads a group without having joined it. */
+  readonly isPreview?: boolean;
+  /** An administrator has archived the group. */
+  readonly readOnly: boolean;
   /** The group shows who has read a message. */
   readonly seesReaders: boolean;
   /** Returns another function when a name changes. */
@@ -37,7 +41,8 @@ export function useReader(conversation: Conversation | undefined, threadSeq?: nu
   const rights = conversation?.group && rightsIn(conversation.group);
   const moderates = rights?.moderate === true;
   const seesReaders = conversation?.group?.readReceipts !== undefined;
-  const reacts = conversation?.closed === false;
+  const readOnly = conversation?.group?.readOnly === true;
+  const reacts = conversation?.closed === false && !readOnly;
   const writes = reacts && rights?.post !== false;
   const pins = reacts && rights?.moderate !== false;
   const topics = !threadSeq && conversation?.group?.topics === true;
@@ -45,6 +50,7 @@ export function useReader(conversation: Conversation | undefined, threadSeq?: nu
   return useMemo(
     () => ({
       ...{ accountId, inGroup, threadSeq, topics, moderates, writes, pins, reacts, seesReaders, today },
+      readOnly,
       nameOf: (person) => people.nameOf(person),
     }),
     [
@@ -56,6 +62,7 @@ export function useReader(conversation: Conversation | undefined, threadSeq?: nu
       writes,
       pins,
       reacts,
+      readOnly,
       seesReaders,
       people,
       names,

@@ -81,3 +81,14 @@ it('people who are muted before their first message stay so', async () => {
   const found = await moved.conversations.get(ann2, { username: 'ben' }, { unopened: true });
   expect(found).toMatchObject({ title: 'ben', headSeq: 0, notifications });
 });
+
+it('keywords move with their people', async () => {
+  const { chat, store, join } = await startChat();
+  const keywords = await chat.keywords.update(await join('ann'), { add: ['Outage', '障害'] });
+  const text = await exportText(store);
+  expect(text).toContain('"version":6');
+  const empty = await openStore();
+  await importText(empty, text);
+  const { chat: moved } = await startChat({ store: empty });
+  expect(await moved.keywords.list(await login(moved, 'ann'))).toEqual(keywords);
+});

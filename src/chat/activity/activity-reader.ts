@@ -4,6 +4,7 @@ import type { Blocked } from '../blocking/ignored-senders.js';
 import type { KeywordMatcher } from '../keywords/keyword-matcher.js';
 import type { Accesses } from '../membership/access.js';
 import type { OwnGroup } from '../membership/own-groups.js';
+import { countedAfter } from '../membership/unread-marks.js';
 import { decodeMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { shouldNotify } from '../notifications/content/reply-alerts.js';
@@ -100,7 +101,10 @@ export class ActivityReader {
       // The person may have been removed before a message was written or edited (G11).
       reader.isDoubtful ||= some.some(({ revision }) => revision > access.headRevision);
       if (!(await this.parts.threadReaders.isStillIn(reader))) return;
-      const cursor = { level: 'all', readSeq: readIn(entry, access.member) } as const;
+      const cursor = {
+        level: 'all',
+        readSeq: readIn({ readSeq: countedAfter(entry) }, access.member),
+      } as const;
       for (const hit of some) {
         const { seq, record, kind, keyword } = hit;
         const message = toMessage(id, seq, record, people);

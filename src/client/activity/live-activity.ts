@@ -117,7 +117,7 @@ const broadChanges: readonly ChatEvent['type'][] = [
   'messageChanged',
   'conversation',
   'threadsStale',
-  'left',
+  'conversationLeft',
   'accountDeleted',
   'blocksChanged',
   'keywordsChanged',

@@ -160,3 +160,21 @@ it('takes back what it told of somebody who is blocked since', () => {
   expect(notifier.over([conversation('a', 2)])).toEqual(['a']);
   expect(notifier.over([conversation('a', 2)])).toEqual([]);
 });
+
+it('tells once of a keyword hit, unless the group is muted or tells of all messages anyway', () => {
+  const calls = (level: string, keywordHit: boolean) => {
+    const notifier = new Notifier('ann');
+    const one = group(2, 0, { readSeq: 0, notifications: { level } });
+    notifier.news([one], 0);
+    const model = { getSnapshot: () => ({ conversations: [one] }) as never };
+    const message = { ...one.lastMessage, conversationId: 'g' } as Message;
+    return [0, 1].filter((now) => notifier.callIn({ type: 'message', message, keywordHit }, model, now))
+      .length;
+  };
+  expect([
+    calls('mentions', true),
+    calls('mentions', false),
+    calls('none', true),
+    calls('all', true),
+  ]).toEqual([1, 0, 0, 0]);
+});

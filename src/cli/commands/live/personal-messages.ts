@@ -9,7 +9,7 @@ import { serverClock } from '../../../client/transport/server-clock.js';
 import type { ChatEvent, Conversation, Message, SavedSession } from '../../../client/types.js';
 
 /**
- * Finds the messages of others that are for the user: those to the user alone, and those that mention the user. Not in muted
+ * Finds the messages of others that are for the user: those to the user alone, and those with a mention or a keyword. Not in muted
  * conversations and in quiet hours, as on all other devices.
  */
 export class PersonalMessages {
@@ -47,7 +47,9 @@ export class PersonalMessages {
     await this.loaded;
     if (this.blocked.has(message.senderId)) return false;
     const isEdit = event.type === 'messageChanged';
-    const isCalled = isFor(isEdit ? { mentions: event.mentioned } : message, this.accountId);
+    const isCalled = isEdit
+      ? isFor({ mentions: event.mentioned }, this.accountId)
+      : event.keywordHit === true || isFor(message, this.accountId);
     if (!isCalled && (isEdit || !(await this.isAlone(message)))) return false;
     const now = serverClock.time();
     const conversation = await this.find(message.conversationId);

@@ -18,6 +18,7 @@ import type { Thread, ThreadNews } from '../model/threads.js';
 import type { CallSignal } from '../model/calls.js';
 
 export type { Rewind };
+export type { DefaultGroup, ServiceInfo, ServiceSetup, SetupChange } from '../model/service-setup.js';
 export type { ListedThread, Thread, ThreadNews } from '../model/threads.js';
 export type {
   Account,

@@ -6,7 +6,7 @@ import { AdminService, SecondFactorRule, ServiceRole as ApiRole } from '../../ap
 import type * as api from '../../api/holdfast/v1/admin_pb.js';
 import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
 import type { ServiceSetup, SetupChange } from '../../model/service-setup.js';
-import { layouts } from '../../wire/layout-names.js';
+import { layouts } from '../../wire/layouts.js';
 import {
   accountStates,
   auditActors,

@@ -17,7 +17,7 @@ import type {
   ServiceSettings,
 } from '../../chat/context/types.js';
 import type { ServiceSetup } from '../../model/service-setup.js';
-import { layouts } from '../../wire/layout-names.js';
+import { layouts } from '../../wire/layouts.js';
 import {
   accountStates,
   auditActors,

@@ -1,4 +1,4 @@
-import type { ServiceInfo } from '../../../src/model/service-setup.js';
+import type { ServiceInfo } from '../../../src/client/types.js';
 import { t } from '../i18n/translate.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
 import { TextField } from '../ui/controls/text-field.js';

@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react';
-import type { ServiceInfo, ServiceSetup } from '../../../src/model/service-setup.js';
+import type { ServiceInfo, ServiceSetup } from '../../../src/client/types.js';
 import { t } from '../i18n/translate.js';
 import { setServiceInfo } from '../session/service-info.js';
 import { Button } from '../ui/controls/button.js';

@@ -1,7 +1,7 @@
 import { useContext, useEffect, useSyncExternalStore } from 'react';
 import { Observable } from '../../../src/client/async/observable.js';
 import { serviceInfoOf } from '../../../src/client/rpc/service-info.js';
-import type { ServiceInfo } from '../../../src/model/service-setup.js';
+import type { ServiceInfo } from '../../../src/client/types.js';
 import { onReturn } from '../browser/on-return.js';
 import { localStore } from '../browser/page-storage.js';
 import { SessionContext, useApp } from './session-context.js';

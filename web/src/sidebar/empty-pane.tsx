@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { FirstStepsOffer } from '../admin/first-steps-offer.js';
+import { FirstStepsOffer } from './onboarding/first-steps-offer.js';
 import { useNarrow } from '../browser/use-media.js';
 import { findPeople } from '../search/find-people.js';
 import { useChat, usePeople, useSession } from '../session/session-context.js';

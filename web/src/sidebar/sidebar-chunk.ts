@@ -1,7 +1,7 @@
 // The components of the sidebar that load together, after the first page.
 export { ArchiveUndo } from './list/archive-undo.js';
 export { EmptyPane } from './empty-pane.js';
-export { InviteButton } from './invite-button.js';
+export { InviteButton } from './onboarding/invite-button.js';
 export { NoStorageLine } from './banners/no-storage-line.js';
 export { ListFilters } from './list/list-filters.js';
 export { NewNodesLine } from './banners/new-nodes-line.js';

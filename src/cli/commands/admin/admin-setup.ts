@@ -1,13 +1,12 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import type { Layout } from '../../../model/layout.js';
-import type { DefaultGroup } from '../../../model/service-setup.js';
+import type { DefaultGroup, ServiceInfo } from '../../../client/types.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 
-type ServiceOptions = { readonly name?: string; readonly layout?: Layout };
+type ServiceOptions = { readonly name?: string; readonly layout?: ServiceInfo['defaultLayout'] };
 
 /** Adds the commands for the service's name, default layout and default groups to `admin`. */
 export function addSetupCommands(admin: Command): void {

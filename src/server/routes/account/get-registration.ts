@@ -1,5 +1,5 @@
 import { AccountService } from '../../../api/holdfast/v1/account_pb.js';
-import { layouts } from '../../../wire/layout-names.js';
+import { layouts } from '../../../wire/layouts.js';
 import { registrations } from '../../../wire/service-names.js';
 import { unary } from '../../rpc/route.js';
 

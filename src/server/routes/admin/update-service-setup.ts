@@ -1,5 +1,5 @@
 import { AdminService } from '../../../api/holdfast/v1/admin_pb.js';
-import { layouts } from '../../../wire/layout-names.js';
+import { layouts } from '../../../wire/layouts.js';
 import { actorOf } from '../../auth/admin-actor.js';
 import { encodeServiceSetup } from '../../codec/encode-admin.js';
 import { unary } from '../../rpc/route.js';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { FirstStepsOffer } from '../../admin/first-steps-offer.js';
+import { FirstStepsOffer } from '../onboarding/first-steps-offer.js';
 import { useOpenGroups } from '../../groups/use-found-groups.js';
 import { MissingPeople } from '../../search/people/missing-people.js';
 import { groupResult, personResult, ResultLink } from '../../search/people/result.js';

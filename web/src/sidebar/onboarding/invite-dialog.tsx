@@ -1,13 +1,13 @@
 import { useCallback, useState } from 'react';
-import { t } from '../i18n/translate.js';
-import { Notice } from '../ui/feedback/notice.js';
-import { useLoaded } from '../ui/feedback/use-loaded.js';
-import { Dialog } from '../ui/layout/dialog.js';
-import { PaneLoading } from '../ui/layout/pane-loading.js';
-import { InvitationForm } from './invitation-form.js';
-import { LinkDialog } from './link-dialog.js';
-import type { ShownLink } from './link-dialog.js';
-import { useAdmin } from './use-admin.js';
+import { t } from '../../i18n/translate.js';
+import { Notice } from '../../ui/feedback/notice.js';
+import { useLoaded } from '../../ui/feedback/use-loaded.js';
+import { Dialog } from '../../ui/layout/dialog.js';
+import { PaneLoading } from '../../ui/layout/pane-loading.js';
+import { InvitationForm } from '../../admin/invitation-form.js';
+import { LinkDialog } from '../../admin/link-dialog.js';
+import type { ShownLink } from '../../admin/link-dialog.js';
+import { useAdmin } from '../../admin/use-admin.js';
 
 /** Creates an invitation to the service, then shows its link. */
 export function InviteDialog({ onClose }: { readonly onClose: () => void }) {

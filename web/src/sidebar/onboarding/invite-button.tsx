@@ -1,13 +1,13 @@
 import { useState } from 'react';
-import { runsService, useServiceRole } from '../session/service-role.js';
-import { t } from '../i18n/translate.js';
-import { Button } from '../ui/controls/button.js';
-import { PeopleIcon } from '../ui/icons/secondary-icons.js';
-import { LazyBoundary } from '../ui/lazy/lazy-boundary.js';
-import { lazy } from '../ui/lazy/lazy-component.js';
+import { runsService, useServiceRole } from '../../session/service-role.js';
+import { t } from '../../i18n/translate.js';
+import { Button } from '../../ui/controls/button.js';
+import { PeopleIcon } from '../../ui/icons/secondary-icons.js';
+import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
+import { lazy } from '../../ui/lazy/lazy-component.js';
 import styles from './invite-button.module.css';
 
-const InviteDialog = lazy(async () => (await import('../admin/invite-dialog.js')).InviteDialog);
+const InviteDialog = lazy(async () => (await import('./invite-dialog.js')).InviteDialog);
 
 /** Lets owners and administrators invite people from every page. */
 export function InviteButton() {

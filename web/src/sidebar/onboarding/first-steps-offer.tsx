@@ -1,7 +1,7 @@
-import { useServiceInfo } from '../session/service-info.js';
-import { useServiceRole } from '../session/service-role.js';
-import { LazyBoundary } from '../ui/lazy/lazy-boundary.js';
-import { lazy } from '../ui/lazy/lazy-component.js';
+import { useServiceInfo } from '../../session/service-info.js';
+import { useServiceRole } from '../../session/service-role.js';
+import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
+import { lazy } from '../../ui/lazy/lazy-component.js';
 
 const FirstSteps = lazy(async () => (await import('./first-steps.js')).FirstSteps);
 

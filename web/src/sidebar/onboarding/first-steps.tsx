@@ -1,18 +1,18 @@
 import { useState } from 'react';
-import type { ServiceInfo } from '../../../src/model/service-setup.js';
-import { suggestedHandle } from '../groups/suggestions.js';
-import { t } from '../i18n/translate.js';
-import { go } from '../navigation/route.js';
-import { setServiceInfo } from '../session/service-info.js';
-import { useSession } from '../session/session-context.js';
-import { Button } from '../ui/controls/button.js';
-import { TextField } from '../ui/controls/text-field.js';
-import { Notice } from '../ui/feedback/notice.js';
-import { useAction } from '../ui/feedback/use-action.js';
-import { Section } from '../ui/layout/section.js';
+import type { ServiceInfo } from '../../../../src/client/types.js';
+import { suggestedHandle } from '../../groups/suggestions.js';
+import { t } from '../../i18n/translate.js';
+import { go } from '../../navigation/route.js';
+import { setServiceInfo } from '../../session/service-info.js';
+import { useSession } from '../../session/session-context.js';
+import { Button } from '../../ui/controls/button.js';
+import { TextField } from '../../ui/controls/text-field.js';
+import { Notice } from '../../ui/feedback/notice.js';
+import { useAction } from '../../ui/feedback/use-action.js';
+import { Section } from '../../ui/layout/section.js';
 import styles from './first-steps.module.css';
-import { ServiceFields } from './service-fields.js';
-import { useAdmin } from './use-admin.js';
+import { ServiceFields } from '../../admin/service-fields.js';
+import { useAdmin } from '../../admin/use-admin.js';
 
 /** Lets the owner of a new service name it and create its first default group. */
 export function FirstSteps() {

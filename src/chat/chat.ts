@@ -20,6 +20,7 @@ import type { Calls } from './calls/calls.js';
 import type { Conversations } from './conversations/conversations.js';
 import type { Delivery } from './delivery/delivery.js';
 import type { Drafts } from './drafts/drafts.js';
+import type { EmojiStore } from './emoji/emoji-store.js';
 import type { Files } from './files/files.js';
 import type { Folders } from './folders/folder-store.js';
 import type { Groups } from './groups/groups.js';
@@ -38,6 +39,8 @@ import type { Packer } from './packs/packer.js';
 import type { PreferenceStore } from './people/preference-store.js';
 import type { Profiles } from './people/profiles.js';
 import type { LiveSignals } from './presence/live-signals.js';
+import type { ReminderJob } from './reminders/reminder-job.js';
+import type { ReminderStore } from './reminders/reminder-store.js';
 import type { LegalHolds } from './retention/legal-holds.js';
 import type { RowMerger } from './row-merging/row-merger.js';
 import type { SavedMessages } from './saved-messages/saved-messages.js';
@@ -117,6 +120,10 @@ export interface Chat {
   readonly scheduled: Pick<ScheduledStore, 'schedule' | 'update' | 'cancel' | 'list'>;
   /** Sends the scheduled messages that are due. A started node does this by itself. */
   readonly scheduler: Pick<ScheduledJob, 'round'>;
+  readonly reminders: Pick<ReminderStore, 'set' | 'list' | 'remove'>;
+  /** Delivers the reminders that are due. A started node does this by itself. */
+  readonly reminderJob: Pick<ReminderJob, 'round'>;
+  readonly emoji: Pick<EmojiStore, 'add' | 'list' | 'remove'>;
   readonly calls: Pick<Calls, 'settings' | 'signal'>;
   readonly linkPreviews: Pick<LinkPreviews, 'get'>;
   readonly push: Push;

@@ -19,6 +19,7 @@ import { createConversations } from './conversations/create-conversations.js';
 import { createDelivery } from './delivery/create-delivery.js';
 import type { DeliveryHooks } from './delivery/create-delivery.js';
 import { DraftStore } from './drafts/draft-store.js';
+import { EmojiStore } from './emoji/emoji-store.js';
 import { createFiles, noFiles } from './files/create-files.js';
 import type { FileOptions } from './files/create-files.js';
 import { FolderStore } from './folders/folder-store.js';
@@ -41,6 +42,8 @@ import { createPeople } from './people/create-people.js';
 import { PreferenceStore } from './people/preference-store.js';
 import type { LiveShare } from './presence/live-signals.js';
 import { PresenceTracker } from './presence/presence-tracker.js';
+import { ReminderJob } from './reminders/reminder-job.js';
+import { ReminderStore } from './reminders/reminder-store.js';
 import { createRetention } from './retention/create-retention.js';
 import type { RetentionOptions } from './retention/retention.js';
 import { RowMerger } from './row-merging/row-merger.js';
@@ -186,9 +189,12 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const { orders, decisions, ...admin } = createAdmin(core);
   const { files, collector } = createFiles(core, fileOptions);
   const stickers = new StickerStore(context, { ...core, files });
+  const emoji = new EmojiStore(context, core.service, core.attachments);
   const linkPreviews = new LinkPreviews(context, accesses, options.links);
   const notifications = createNotifications(core, options.push, options.mail);
   const { scheduled, scheduler } = createScheduledMessages(core);
+  const reminders = new ReminderStore(context, core.views);
+  const reminderJob = new ReminderJob({ ...core, reminders, push: notifications.reminderPush });
   const { indexer, suggest, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots(core, options.hooks);
   const moderation = createModeration(core);
@@ -206,7 +212,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     profiles: core.profiles,
     settings: core.settings,
     holds,
-    imports: createImports({ ...core, decisions }, fileOptions),
+    imports: createImports({ ...core, emoji, decisions }, fileOptions),
     sessions,
     outsideGroups: sso.outsideGroups,
     signIns: sso.signIns,
@@ -233,6 +239,9 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     saved: new SavedStore(context, core.views),
     scheduled,
     scheduler,
+    reminders,
+    reminderJob,
+    emoji,
     calls: new Calls(context, accesses, async (signal) => live.spread(signal), options.calls),
     linkPreviews,
     push: notifications.push,
@@ -262,6 +271,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       hookJob?.start();
       notifications.mailJob?.start();
       scheduler.start();
+      reminderJob.start();
       sso.sessionReconciler?.start();
       sso.directoryReconciler?.start();
     },
@@ -289,6 +299,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         hookJob?.close(),
         notifications.mailJob?.close(),
         scheduler.close(),
+        reminderJob.close(),
         sso.sessionReconciler?.close(),
         sso.directoryReconciler?.close(),
         notifications.notices.close(),

@@ -190,6 +190,8 @@ export type ChatEvent =
   | { readonly type: 'savedChanged' }
   | { readonly type: 'scheduledChanged' }
   | { readonly type: 'stickersChanged' }
+  | { readonly type: 'remindersChanged' }
+  | { readonly type: 'emojiChanged' }
   | { readonly type: 'preferencesChanged' }
   | { readonly type: 'foldersChanged' }
   /** The account is used on a new device, or one was confirmed or logged out. */

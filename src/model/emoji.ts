@@ -1,3 +1,5 @@
+import { nameInShortcode } from './custom-emoji.js';
+
 const emojiStyle = '\ufe0f';
 
 /**
@@ -26,6 +28,11 @@ export function parseEmoji(text: string): string | undefined {
   if (parsed.size >= mostParsed) parsed.clear();
   parsed.set(text, emoji);
   return emoji;
+}
+
+/** As `parseEmoji`, but also takes the shortcode of a custom emoji, whether that exists or not. */
+export function parseReaction(text: string): string | undefined {
+  return nameInShortcode(text) === undefined ? parseEmoji(text) : text;
 }
 
 function parse(text: string): string | undefined {

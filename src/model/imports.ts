@@ -98,6 +98,14 @@ export type ImportFile = {
   readonly data: Uint8Array;
 };
 
+/** `ownerId`: the account that owns the file. With '' for the file, nothing is changed. */
+export type ImportEmoji = {
+  readonly source: string;
+  readonly name: string;
+  readonly fileId: string;
+  readonly ownerId: string;
+};
+
 export type FileOutcome = {
   readonly fileId: string;
   readonly storedBytes: number;
@@ -186,6 +194,7 @@ export interface ImportTarget {
   get(request: GetImported): Promise<ImportedPart>;
   group(request: ImportGroup): Promise<void>;
   file(request: ImportFile): Promise<FileOutcome>;
+  emoji(request: ImportEmoji): Promise<{ readonly existed: boolean }>;
   messages(request: ImportMessages): Promise<MessagesOutcome>;
   changes(request: ImportChanges): Promise<ChangesOutcome>;
   members(request: ImportMembers): Promise<MembersOutcome>;

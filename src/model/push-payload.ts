@@ -30,6 +30,8 @@ export type PushPayload = {
   readonly files?: { readonly count: number; readonly kind: 'picture' | 'video' | 'file' };
   /** Somebody has logged in to the account on this new device. Then `id` is 'device' and `seq` the time. */
   readonly device?: { readonly name: string; readonly address: string };
+  /** A reminder about this message is due. Then `id` is its tag and `seq` its time. */
+  readonly reminder?: { readonly conversationId: string; readonly seq: number };
   /** The author has put the user into the group. */
   readonly added?: true;
   /** Number of unread messages in all conversations, as in the title of the page. Missing: not counted now. */

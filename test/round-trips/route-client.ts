@@ -8,6 +8,7 @@ import type { BotService } from '../../src/api/holdfast/v1/bot_pb.js';
 import type { CallService } from '../../src/api/holdfast/v1/call_pb.js';
 import type { ClusterService } from '../../src/api/holdfast/v1/cluster_pb.js';
 import type { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
+import type { EmojiService } from '../../src/api/holdfast/v1/emoji_pb.js';
 import type { FileService } from '../../src/api/holdfast/v1/file_pb.js';
 import type { FolderService } from '../../src/api/holdfast/v1/folder_pb.js';
 import type { ImportService } from '../../src/api/holdfast/v1/import_pb.js';
@@ -20,6 +21,7 @@ import type { PreferenceService } from '../../src/api/holdfast/v1/preference_pb.
 import type { PreviewService } from '../../src/api/holdfast/v1/preview_pb.js';
 import type { PushService } from '../../src/api/holdfast/v1/push_pb.js';
 import type { QuietService } from '../../src/api/holdfast/v1/quiet_pb.js';
+import type { ReminderService } from '../../src/api/holdfast/v1/reminder_pb.js';
 import type { ScheduledService } from '../../src/api/holdfast/v1/scheduled_pb.js';
 import type { SecurityService } from '../../src/api/holdfast/v1/security_pb.js';
 import type { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
@@ -56,6 +58,8 @@ type Methods = typeof AccountService.method &
   typeof QuietService.method &
   typeof ScheduledService.method &
   typeof StickerService.method &
+  typeof ReminderService.method &
+  typeof EmojiService.method &
   typeof TeamService.method &
   typeof FolderService.method &
   typeof SecurityService.method &

@@ -29,8 +29,10 @@ import { scheduledKeys } from '../records/scheduled-records.js';
 import { Staff } from '../service/staff.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { readAll, readRange } from '../store-access/read-all.js';
+import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { hiddenRange, keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
+import { reminderKeys } from '../store-keys/reminder-keys.js';
 import { serviceKeys } from '../store-keys/service-keys.js';
 import { signInKeys } from '../store-keys/sign-in-keys.js';
 import { threadLines } from './thread-lines.js';
@@ -126,6 +128,14 @@ export class FileLines {
     }
     for (const { value } of await readRange(store, keys.stickers(accountId)))
       lines.push({ type: 'sticker', files: [fileFields(toFile(records.sticker.decode(value).file))] });
+    for (const { value } of isOwn ? await readRange(store, reminderKeys.all(accountId)) : []) {
+      const { conversationId, seq, remindTime } = records.messageReminder.decode(value);
+      lines.push({ type: 'reminder', conversation_id: conversationId, seq, remind_time: iso(remindTime) });
+    }
+    for (const { value } of await readRange(store, emojiKeys.all())) {
+      const { name, creatorId } = records.emoji.decode(value);
+      if (creatorId === accountId) lines.push({ type: 'emoji', name });
+    }
     for (const { name, conversationIds } of (await readFolders(store, accountId)).folders)
       lines.push({ type: 'folder', name, conversation_ids: conversationIds });
     for (const name of await teamsOf(store, accountId)) lines.push({ type: 'team', name });

@@ -145,6 +145,8 @@ export type EventBody =
   | { readonly type: 'savedChanged' }
   | { readonly type: 'scheduledChanged' }
   | { readonly type: 'stickersChanged' }
+  | { readonly type: 'remindersChanged' }
+  | { readonly type: 'emojiChanged' }
   | { readonly type: 'preferencesChanged' }
   | { readonly type: 'foldersChanged' }
   | { readonly type: 'devicesChanged' }

@@ -6,8 +6,10 @@ import { readEntryPages } from '../membership/conversation-entries.js';
 import { readOwnDirects } from '../membership/own-directs.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import { scheduledKeys } from '../records/scheduled-records.js';
+import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { folderKeys } from '../store-keys/folder-keys.js';
 import { keys } from '../store-keys/keys.js';
+import { reminderKeys } from '../store-keys/reminder-keys.js';
 import type { Feed } from './feed.js';
 import type { Subscriber } from './subscriber.js';
 
@@ -32,6 +34,8 @@ export async function changedLists(
     lists.push({ body: { type: 'savedChanged' }, key: keys.saving(accountId) });
     lists.push({ body: { type: 'scheduledChanged' }, key: scheduledKeys.count(accountId) });
     lists.push({ body: { type: 'stickersChanged' }, key: keys.stickerHead(accountId) });
+    lists.push({ body: { type: 'remindersChanged' }, key: reminderKeys.head(accountId) });
+    lists.push({ body: { type: 'emojiChanged' }, key: emojiKeys.head() });
     lists.push({ body: { type: 'foldersChanged' }, key: folderKeys.head(accountId) });
     lists.push({ body: { type: 'devicesChanged' }, key: keys.devices(accountId) });
     lists.push({ body: { type: 'quietChanged' }, key: keys.quiet(accountId) });

@@ -62,6 +62,8 @@ export type FeedChange =
   | { readonly type: 'scheduled' }
   /** The subscriber's stickers have changed. */
   | { readonly type: 'stickers' }
+  | { readonly type: 'reminders' }
+  | { readonly type: 'emoji' }
   /** The subscriber's preferences have changed. */
   | { readonly type: 'preferences' }
   /** The subscriber's folders have changed. */
@@ -124,6 +126,7 @@ export function decodeChange(change: Change, partition: Partition): FeedChange |
     if (kind === 'sd') return { type: 'devices' };
     if (kind === 'kn') return { type: 'saved' };
     if (kind === 'jn') return { type: 'stickers' };
+    if (kind === 'rmn') return { type: 'reminders' };
     if (kind === 'lh') return { type: 'folders' };
     if (kind === 'on') return { type: 'scheduled' };
     if (kind === 'pf') return { type: 'preferences' };

@@ -12,6 +12,7 @@ import type { PrivacyStore } from '../people/privacy-store.js';
 import { everything } from '../records/readable-ranges.js';
 import type { Readable } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
+import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { partitionOf } from '../store-keys/partition.js';
 import type { Partition } from '../store-keys/partition.js';
 import { decodeThreadChange } from '../threads/thread-events.js';
@@ -21,6 +22,7 @@ import { FeedListeners, Offers } from './feed-listeners.js';
 import type { FeedListener } from './feed-listeners.js';
 
 const retryDelays = [50, 200, 1_000];
+const emojiHead = Buffer.from(emojiKeys.head());
 
 /**
  * Follows the store's change feed once for the whole node and passes each change to the subscribers
@@ -222,6 +224,8 @@ export class Feed {
     // added get all.
     for (const change of changes) {
       if (isAccount(change)) this.followAccount(change, revision);
+      if (change.key.length === emojiHead.length && emojiHead.equals(change.key))
+        offers.add([...this.joined.keys()], { type: 'emoji' });
       if (isMemberRow(change))
         act(change, (partition) => this.followMember(change, partition, revision, offers));
     }

@@ -16,6 +16,8 @@ const personalLists = [
   'saved',
   'scheduled',
   'stickers',
+  'reminders',
+  'emoji',
   'preferences',
   'folders',
   'devices',

@@ -139,6 +139,23 @@ export const reasons = {
     'This file is not a valid sticker or voice message: send it as an ordinary file.',
   ],
   STICKERS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have at most 500 stickers: remove some of them first.'],
+  EMOJI_NAME_INVALID: [
+    'INVALID_ARGUMENT',
+    'Name the emoji with 1 to 64 of these characters: a-z, 0-9, _, + and -.',
+  ],
+  EMOJI_NAME_TAKEN: ['ALREADY_EXISTS', 'An emoji has this name already: choose another name.'],
+  EMOJI_PICTURE_INVALID: [
+    'INVALID_ARGUMENT',
+    'Choose a PNG, GIF, JPEG or WebP picture of up to 1 MB and 2048 pixels a side.',
+  ],
+  EMOJI_TOO_MANY: [
+    'FAILED_PRECONDITION',
+    'The service can have at most 10000 emoji: remove some of them first.',
+  ],
+  REMINDERS_TOO_MANY: [
+    'FAILED_PRECONDITION',
+    'You can have at most 100 reminders: remove some of them first.',
+  ],
   FOLDER_NAME_INVALID: [
     'INVALID_ARGUMENT',
     'The name of a folder has 1 to 64 characters in one line: choose another one.',

@@ -25,7 +25,7 @@ import { FileLinks } from './file-links.js';
 import type { FileQuota } from './file-quota.js';
 import type { FilePlace, Files, NewFileRequest, OpenedFile, PreviewPixels } from './files.js';
 import type { Pictures } from './pictures.js';
-import { isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
+import { isEmojiPicture, isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
 import { contentOf, fileView, readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
 import { Transfers } from './transfers.js';
@@ -259,15 +259,15 @@ export class FileStore implements Files {
     const isShown = info !== undefined || (await this.isPicture(caller, place));
     const file = await readFile(this.context.store, fileId);
     const isElsewhere = (place.message ?? place.groupId ?? place.accountId) !== undefined;
-    if (!file || !(isShown || (!isElsewhere && (await this.isOwn(file, accountId)))))
+    if (!file || !(isShown || (!isElsewhere && (await this.isReadableById(file, accountId)))))
       throw new ChatError('FILE_NOT_FOUND');
     return { file, ...(info && { info }) };
   }
 
-  private async isOwn({ id, record }: StoredFile, accountId: string): Promise<boolean> {
+  private async isReadableById({ id, record }: StoredFile, accountId: string): Promise<boolean> {
     return record.useTime === 0
       ? record.ownerId === accountId
-      : hasSticker(this.context.store, accountId, id);
+      : (await isEmojiPicture(this.context.store, id)) || hasSticker(this.context.store, accountId, id);
   }
 
   /** The file, if the caller can read this message and it has the file. */

@@ -3,7 +3,7 @@ import type { StoredKind } from '../records/stored-kind.js';
 
 /**
  * Names a file: one of a message that the caller can read, or the picture of a group or a person. Without any of
- * these, it is one of the caller's own files that was not sent yet, or one of the caller's stickers.
+ * these, it is one of the caller's own files that was not sent yet, one of the caller's stickers, or a custom emoji.
  */
 export type FilePlace = {
   readonly fileId: string;

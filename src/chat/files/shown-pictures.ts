@@ -4,6 +4,7 @@ import { isGroupId } from '../context/ids.js';
 import { foldUsername } from '../people/username.js';
 import { records } from '../records/records.js';
 import { readRecord } from '../store-access/optimistic.js';
+import { emojiKeys, emojiUse } from '../store-keys/emoji-keys.js';
 import { keys } from '../store-keys/keys.js';
 
 /** Whether a file is the picture of a person. */
@@ -29,8 +30,15 @@ export async function isGroupsPicture(
   return group?.record.picture === fileId;
 }
 
-/** The same for either, and for a person's stickers. `user`: as in `Attachments.attachPicture`. */
+/** Whether a file is the picture of one of the service's emoji. */
+export async function isEmojiPicture(store: Pick<Store, 'read'>, fileId: string): Promise<boolean> {
+  const { results } = await store.read([{ ...emojiKeys.withFile(fileId), limit: 1 }]);
+  return results[0]?.[0] !== undefined;
+}
+
+/** The same for any of these, and for a person's stickers. `user`: as in `Attachments.attachPicture`. */
 export async function isPicture(store: Pick<Store, 'read'>, user: string, fileId: string): Promise<boolean> {
+  if (user === emojiUse) return isEmojiPicture(store, fileId);
   if (isGroupId(user)) return isGroupsPicture(store, user, fileId);
   const accountId = user.slice(1);
   if (user !== ownPicture(accountId)) return false;

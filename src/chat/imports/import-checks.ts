@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { parseEmoji } from '../../model/emoji.js';
+import { parseReaction } from '../../model/emoji.js';
 import { maxFiles } from '../../model/file-name.js';
 import { importLimits, rowsOf } from '../../model/imports.js';
 import type {
@@ -84,7 +84,7 @@ function checkReactions(reactions: readonly ImportedReaction[], people: number):
   if (reactions.length === 0) return;
   requireValid(reactions.length <= importLimits.emojis && areDistinct(reactions.map(({ emoji }) => emoji)));
   for (const { emoji, people: who } of reactions) {
-    requireValid(parseEmoji(emoji) === emoji && who.length > 0 && areDistinct(who));
+    requireValid(parseReaction(emoji) === emoji && who.length > 0 && areDistinct(who));
     requireValid(who.every((one) => one < people));
   }
   requireValid(reactions.reduce((sum, one) => sum + one.people.length, 0) <= importLimits.reactions);

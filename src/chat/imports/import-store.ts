@@ -6,6 +6,7 @@ import { lruCache } from '../concurrency/lru-cache.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId, isId } from '../context/ids.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
+import type { EmojiStore } from '../emoji/emoji-store.js';
 import type { Uploads } from '../files/uploads.js';
 import type { ProfileStore } from '../people/profile-store.js';
 import type { ServiceStore } from '../service/service-store.js';
@@ -44,6 +45,7 @@ export type ImportStoreDependencies = {
   readonly handles: GroupHandles;
   readonly attachments: Attachments;
   readonly uploads: Uploads;
+  readonly emoji: EmojiStore;
   readonly maxFileBytes: number;
 };
 
@@ -102,6 +104,10 @@ export class ImportStore {
       file: async (request) => {
         await this.authorize(actor, request.source, true);
         return this.files.store(request);
+      },
+      emoji: async (request) => {
+        await this.authorize(actor, request.source, request.fileId !== '');
+        return { existed: await this.parts.emoji.addImported(request, request.ownerId) };
       },
       messages: async (request) => {
         await this.authorize(actor, request.place.source, true);

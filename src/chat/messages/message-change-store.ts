@@ -1,5 +1,6 @@
 import { fallbackText } from '../../model/content/fallback.js';
-import { parseEmoji } from '../../model/emoji.js';
+import { nameInShortcode } from '../../model/custom-emoji.js';
+import { parseReaction } from '../../model/emoji.js';
 import { clientIdPattern } from '../../model/limits.js';
 import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
@@ -31,6 +32,7 @@ import { isReadable } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
 import type { MessageRecord } from '../records/records.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
+import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { keys, reactorRange } from '../store-keys/keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';
@@ -116,9 +118,15 @@ export class MessageChangeStore implements MessageChanges {
   async react(caller: Caller, request: Parameters<MessageChanges['react']>[1]): Promise<void> {
     const { conversationId: id, seq, remove } = request;
     if (!remove) assertNotSilenced(caller);
-    const emoji = parseEmoji(request.emoji);
+    const emoji = parseReaction(request.emoji);
     if (emoji === undefined) throw new ChatError('EMOJI_INVALID');
     const sender = await this.writerIn(caller, id);
+    const name = nameInShortcode(emoji);
+    // A reaction can be taken back after its emoji was removed.
+    if (name !== undefined && !remove) {
+      const { results } = await this.context.store.read([{ key: emojiKeys.emoji(name) }]);
+      if (!results[0]?.[0]) throw new ChatError('EMOJI_INVALID');
+    }
     const typed = isVoteKey(emoji) && (await this.storesContent());
     await this.writers.get(id).toggle({ type: 'react', sender, seq, emoji, remove, typed });
   }
@@ -137,7 +145,7 @@ export class MessageChangeStore implements MessageChanges {
   ): Promise<Page<Member>> {
     const { conversationId: id, seq } = request;
     checkConversationId(id);
-    const emoji = parseEmoji(request.emoji);
+    const emoji = parseReaction(request.emoji);
     if (emoji === undefined) throw new ChatError('EMOJI_INVALID');
     if (!isVoteKey(emoji)) return this.listByKey(caller, request, emoji);
     const { results } = await this.accesses.read(

@@ -19,6 +19,7 @@ import { PushStore } from './push/push-store.js';
 import type { Push } from './push/push.js';
 import { QuietStore } from './quiet-hours/quiet-store.js';
 import type { Quiet } from './quiet-hours/quiet.js';
+import { ReminderPush } from './reminder-push.js';
 
 export type MailOptions = Pick<MailJobDependencies, 'service' | 'pages' | 'patience' | 'interval'>;
 
@@ -39,6 +40,7 @@ export type NotificationsModule = {
   readonly mail: Mail;
   readonly quiet: Quiet;
   readonly notices: NewDeviceNotices;
+  readonly reminderPush: ReminderPush | undefined;
   readonly pushJob: PushJob | undefined;
   readonly mailJob: MailJob | undefined;
 };
@@ -59,6 +61,7 @@ export function createNotifications(
     push,
     mail: new MailStore(context, mail?.service),
     quiet: new QuietStore(context),
+    reminderPush: services && new ReminderPush(context, services, keys),
     notices: new NewDeviceNotices({ context, push: services && { services, keys }, mail }),
     pushJob:
       services &&

@@ -14,6 +14,7 @@ import type { AttachedFile } from './attached-file.js';
 import { blockRecords } from './block-records.js';
 import { botRecords } from './bot-records.js';
 import { changeRecords } from './change-records.js';
+import { emojiRecords } from './emoji-records.js';
 import { factorRecords } from './factor-records.js';
 import { fileRecords } from './file-records.js';
 import { folderRecords } from './folder-records.js';
@@ -28,6 +29,7 @@ import { pushRecords } from './push-records.js';
 import { quietRecords } from './quiet-records.js';
 import type { Readable } from './readable-ranges.js';
 import { defineRecord, kinds } from './record.js';
+import { reminderRecords } from './reminder-records.js';
 import { scheduledRecords } from './scheduled-records.js';
 import { serviceRecords } from './service-records.js';
 import { signInRecords } from './sign-in-records.js';
@@ -264,6 +266,8 @@ export const records = {
   ...botRecords,
   ...scheduledRecords,
   ...stickerRecords,
+  ...emojiRecords,
+  ...reminderRecords,
   ...preferenceRecords,
   ...teamRecords,
   ...folderRecords,

@@ -5,6 +5,7 @@ import { checkConversationId } from '../context/ids.js';
 import type { Caller, Message, Page, PageRequest, SavedMessage, MessageRequest } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { requireMessage } from '../message-views/require-message.js';
 import { Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
 import { records } from '../records/records.js';
@@ -34,7 +35,7 @@ export class SavedStore implements SavedMessages {
     const { conversationId: id, seq, remove } = request;
     checkConversationId(id);
     await requireSchema(store, 3);
-    if (!remove) await this.requireMessage(accountId, request);
+    if (!remove) await requireMessage(store, this.views, accountId, request);
     const [key, savingKey] = [keys.saved(accountId, id, seq), keys.saving(accountId)];
     await optimistically(async () => {
       const profile = await callerProfile(store, accountId);
@@ -76,19 +77,6 @@ export class SavedStore implements SavedMessages {
       items: await this.show(accountId, page),
       nextPageToken: more ? paging.tokenAt([last.order]) : '',
     };
-  }
-
-  /** Throws CONVERSATION_NOT_FOUND, MESSAGE_NOT_FOUND, MESSAGE_DELETED or EVENT_NOT_CHANGEABLE. */
-  private async requireMessage(accountId: string, { conversationId, seq }: MessageRequest): Promise<void> {
-    const found = await this.views.read(accountId, conversationId, [seq]);
-    if (!found) {
-      await callerProfile(this.context.store, accountId);
-      throw new ChatError('CONVERSATION_NOT_FOUND');
-    }
-    const [message] = found;
-    if (!message) throw new ChatError('MESSAGE_NOT_FOUND');
-    if (message.deleted) throw new ChatError('MESSAGE_DELETED');
-    if (message.event) throw new ChatError('EVENT_NOT_CHANGEABLE');
   }
 
   private async show(accountId: string, page: readonly SavedRow[]): Promise<SavedMessage[]> {

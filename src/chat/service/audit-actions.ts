@@ -37,6 +37,7 @@ export const auditActions = {
   'authority.rotate': "a rotation of the cluster's authority began",
   'import.run': 'an import from another chat began',
   'import.person': 'an import assigned a person to an existing account',
+  'emoji.remove': "somebody else's custom emoji is removed",
   'team.create': 'a team was created',
   'team.add': 'people were added to a team',
   'team.remove': 'people were removed from a team',

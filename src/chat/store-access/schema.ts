@@ -32,6 +32,8 @@ export const firstSchemaWith = {
   acme: 6,
   teams: 6,
   fileKinds: 6,
+  customEmoji: 6,
+  reminders: 6,
   keywords: 6,
   serviceSetup: 6,
   folders: 6,

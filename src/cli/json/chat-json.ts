@@ -236,6 +236,10 @@ export function eventJson(event: ChatEvent) {
       return { event: 'preferences_changed' };
     case 'stickersChanged':
       return { event: 'stickers_changed' };
+    case 'remindersChanged':
+      return { event: 'reminders_changed' };
+    case 'emojiChanged':
+      return { event: 'emoji_changed' };
     case 'scheduledChanged':
       return { event: 'scheduled_changed' };
     case 'call':

@@ -293,6 +293,8 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       if (scheduled) return { type: 'scheduledChanged' };
       if (event.value.preferences) return { type: 'preferencesChanged' };
       if (event.value.stickers) return { type: 'stickersChanged' };
+      if (event.value.reminders) return { type: 'remindersChanged' };
+      if (event.value.emoji) return { type: 'emojiChanged' };
       if (event.value.folders) return { type: 'foldersChanged' };
       return drafts ? { type: 'draftsChanged' } : saved ? { type: 'savedChanged' } : undefined;
     }

@@ -75,6 +75,11 @@ export class ImportClient implements model.ImportTarget {
     await this.call((imports, call) => imports.importGroup(query, call));
   }
 
+  async emoji(request: model.ImportEmoji): Promise<{ readonly existed: boolean }> {
+    const { existed } = await this.call((imports, call) => imports.importEmoji(request, call));
+    return { existed };
+  }
+
   async file(request: model.ImportFile): Promise<model.FileOutcome> {
     const query = { ...request, size: BigInt(request.size), offset: BigInt(request.offset) };
     const { fileId, storedBytes, complete } = await this.call((imports, call) =>

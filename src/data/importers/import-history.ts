@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { shortcodeOf } from '../../model/custom-emoji.js';
 import type { ImportTarget } from '../../model/imports.js';
 import { maxMembers } from '../../model/limits.js';
 import { loadEmojiNames } from '../../model/slack/emoji-names.js';
@@ -6,6 +7,7 @@ import { ConversationImport } from './conversation-import.js';
 import type { ImportDependencies, Outcome } from './conversation-import.js';
 import { planConversation, planHandles } from './conversation-plan.js';
 import type { Accounts, ConversationPlan } from './conversation-plan.js';
+import { importEmoji } from './emoji-import.js';
 import { FileTransfer } from './file-transfer.js';
 import { PlanError, createPeople, isUndecided, planPeople } from './people-plan.js';
 import type { PlannedPerson, Sayings } from './people-plan.js';
@@ -90,12 +92,25 @@ export async function importHistory(
   const handles = await planHandles(target, sourceName, read.conversations);
   const formerKeys = formerKeysOf(people);
   const storedKeys = await storedChatKeys(target, sourceName, source, formerKeys);
+  const files = new FileTransfer({ target, sourceName, archive, maxBytes, download, pauses, signal });
+  const [owner] = accounts.values();
+  const customEmoji = await importEmoji(source.emoji ?? [], {
+    target,
+    sourceName,
+    files,
+    owner,
+    dryRun,
+    signal,
+  });
+  const standardEmoji = await loadEmojiNames();
   const names = {
     person: (key: string) => accounts.get(key)?.username,
     group: (key: string) => handles.get(key),
-    emoji: await loadEmojiNames(),
+    emoji: (name: string) => {
+      const custom = customEmoji.names.get(name);
+      return custom === undefined ? standardEmoji(name) : shortcodeOf(custom);
+    },
   };
-  const files = new FileTransfer({ target, sourceName, archive, maxBytes, download, pauses, signal });
   const plans = read.conversations.map((one) =>
     planConversation(one, { source, sourceName, accounts, handles, storedKeys, names, closed }),
   );
@@ -120,7 +135,14 @@ export async function importHistory(
   conversations.sort(
     (a, b) => Number(a.kind === 'direct') - Number(b.kind === 'direct') || (a.label < b.label ? -1 : 1),
   );
-  return { program: source.program, dryRun, people, conversations, others, notes: source.notes ?? [] };
+  return {
+    program: source.program,
+    dryRun,
+    people,
+    conversations,
+    others,
+    notes: [...(source.notes ?? []), ...customEmoji.notes],
+  };
 }
 
 /** In a dry run, people without an account get an id that no account has. */

@@ -1,4 +1,4 @@
-import { parseEmoji } from '../../model/emoji.js';
+import { parseEmoji, parseReaction } from '../../model/emoji.js';
 import { maxFiles } from '../../model/file-name.js';
 import { importLimits } from '../../model/imports.js';
 import type { ImportedAccount } from '../../model/imports.js';
@@ -58,7 +58,7 @@ export function keptReactions(
 ): readonly Reaction[] {
   const kept = new Map<string, Map<string, ImportedAccount>>();
   for (const { name, people, unnamed = 0 } of all) {
-    const emoji = parseEmoji(names(name) ?? name);
+    const emoji = parseReaction(names(name) ?? '') ?? parseEmoji(name);
     if (emoji === undefined || (!kept.has(emoji) && kept.size >= importLimits.emojis)) {
       tally.leave('reactions', emoji === undefined ? 'custom_emoji' : 'too_many', people.length + unnamed);
       continue;

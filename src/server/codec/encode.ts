@@ -16,6 +16,7 @@ import type {
   Profile,
   Session,
 } from '../../chat/context/types.js';
+import { nameInShortcode } from '../../model/custom-emoji.js';
 import { encodeContent } from '../../wire/content.js';
 import { clientKinds, presences, sections } from '../../wire/names.js';
 import { encodeFile } from './encode-files.js';
@@ -64,7 +65,7 @@ export function encodeMessage(message: Message): MessageInitShape<typeof Message
     forwardedFrom: message.forwardedFrom,
     edited: editTime !== undefined,
     editTime: editTime === undefined ? undefined : timestamp(editTime),
-    reactions: reactions?.map((reaction) => ({ ...reaction })) ?? [],
+    reactions: reactions?.map(withCustomEmoji) ?? [],
     pinned: message.pinned ?? false,
     files: files?.map(encodeFile) ?? [],
     withoutText: message.withoutText ?? false,
@@ -137,8 +138,8 @@ function encodeBody(body: EventBody) {
       const { conversationId, seq, pinned, reactions, reacted } = body;
       const value = {
         ...{ conversationId, seq: BigInt(seq), pinned },
-        reactions: reactions.map((reaction) => ({ ...reaction })),
-        reacted: reacted.map((one) => ({ ...one })),
+        reactions: reactions.map(withCustomEmoji),
+        reacted: reacted.map(withCustomEmoji),
         tallies: [...(body.tallies ?? [])],
       };
       return { case: 'messageMarked', value };
@@ -175,6 +176,10 @@ function encodeBody(body: EventBody) {
       return { case: 'personal', value: { preferences: true } };
     case 'stickersChanged':
       return { case: 'personal', value: { stickers: true } };
+    case 'remindersChanged':
+      return { case: 'personal', value: { reminders: true } };
+    case 'emojiChanged':
+      return { case: 'personal', value: { emoji: true } };
     case 'scheduledChanged':
       return { case: 'personal', value: { scheduled: true } };
     case 'devicesChanged':
@@ -202,4 +207,8 @@ function encodeBody(body: EventBody) {
     case 'heartbeat':
       return { case: 'heartbeat', value: {} };
   }
+}
+
+function withCustomEmoji<T extends { readonly emoji: string }>(reaction: T): T & { customEmoji: string } {
+  return { ...reaction, customEmoji: nameInShortcode(reaction.emoji) ?? '' };
 }

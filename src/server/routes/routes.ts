@@ -10,6 +10,7 @@ import { certificateRoutes } from './certificate/routes.js';
 import { getStatus } from './cluster/get-status.js';
 import { clusterRoutes } from './cluster/routes.js';
 import { conversationRoutes } from './conversation/routes.js';
+import { emojiRoutes } from './emoji/routes.js';
 import { fileRoutes } from './file/routes.js';
 import { folderRoutes } from './folder/routes.js';
 import { importRoutes } from './import/routes.js';
@@ -22,6 +23,7 @@ import { preferenceRoutes } from './preference/routes.js';
 import { previewRoutes } from './preview/routes.js';
 import { pushRoutes } from './push/routes.js';
 import { quietRoutes } from './quiet/routes.js';
+import { reminderRoutes } from './reminder/routes.js';
 import { scheduledRoutes } from './scheduled/routes.js';
 import { securityRoutes } from './security/routes.js';
 import { sessionRoutes } from './session/routes.js';
@@ -53,6 +55,8 @@ export const routes: readonly Route[] = [
   ...quietRoutes,
   ...scheduledRoutes,
   ...stickerRoutes,
+  ...reminderRoutes,
+  ...emojiRoutes,
   ...preferenceRoutes,
   ...folderRoutes,
   ...securityRoutes,

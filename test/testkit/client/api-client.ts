@@ -6,12 +6,14 @@ import { ActivityService } from '../../../src/api/holdfast/v1/activity_pb.js';
 import { CallService } from '../../../src/api/holdfast/v1/call_pb.js';
 import { ClusterService } from '../../../src/api/holdfast/v1/cluster_pb.js';
 import { ConversationService } from '../../../src/api/holdfast/v1/conversation_pb.js';
+import { EmojiService } from '../../../src/api/holdfast/v1/emoji_pb.js';
 import { FileService } from '../../../src/api/holdfast/v1/file_pb.js';
 import { FolderService } from '../../../src/api/holdfast/v1/folder_pb.js';
 import { MessageService } from '../../../src/api/holdfast/v1/message_pb.js';
 import { PeopleService } from '../../../src/api/holdfast/v1/people_pb.js';
 import { PushService } from '../../../src/api/holdfast/v1/push_pb.js';
 import { QuietService } from '../../../src/api/holdfast/v1/quiet_pb.js';
+import { ReminderService } from '../../../src/api/holdfast/v1/reminder_pb.js';
 import { ScheduledService } from '../../../src/api/holdfast/v1/scheduled_pb.js';
 import { SecurityService } from '../../../src/api/holdfast/v1/security_pb.js';
 import { SessionService } from '../../../src/api/holdfast/v1/session_pb.js';
@@ -39,6 +41,8 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     quiet: createClient(QuietService, transport),
     activity: createClient(ActivityService, transport),
     stickers: createClient(StickerService, transport),
+    reminders: createClient(ReminderService, transport),
+    emoji: createClient(EmojiService, transport),
     folders: createClient(FolderService, transport),
     scheduled: createClient(ScheduledService, transport),
     calls: createClient(CallService, transport),

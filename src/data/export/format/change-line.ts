@@ -3,12 +3,12 @@ import { maxEdits } from '../../../chat/commits/messages/log-commit-builder.js';
 import { maxEmojis } from '../../../chat/commits/messages/reaction-change.js';
 import { isVoteKey } from '../../../chat/message-log/votes.js';
 import { pollLimits } from '../../../model/content/content.js';
-import { parseEmoji } from '../../../model/emoji.js';
+import { parseReaction } from '../../../model/emoji.js';
 import { contentField, optionId } from './content-field.js';
 import { filesOfMessage } from './file-line.js';
 import { conversationId, count, id, seq, text, time, username } from './line-fields.js';
 
-const emoji = z.string().refine((given) => parseEmoji(given) === given || isVoteKey(given));
+const emoji = z.string().refine((given) => parseReaction(given) === given || isVoteKey(given));
 /** Each edit of a poll can replace all of its options. */
 const maxKeys = maxEmojis + (maxEdits + 1) * pollLimits.maxOptions;
 

@@ -7,6 +7,7 @@ import { isBot } from '../../../model/bots.js';
 import { blockLines, blocks } from './block-line.js';
 import { botField } from './bot-field.js';
 import { changeLines, messageExtras } from './change-line.js';
+import { emojiLine } from './emoji-line.js';
 import { factorsField } from './factors-field.js';
 import { fileLines } from './file-line.js';
 import { foldersField } from './folders-field.js';
@@ -28,6 +29,7 @@ import {
 } from './line-fields.js';
 import { personalLines } from './personal-line.js';
 import { quietField } from './quiet-field.js';
+import { reminderLine } from './reminder-line.js';
 import { scheduledLine } from './scheduled-line.js';
 import { serviceLine } from './service-line.js';
 import { stickerLines } from './sticker-line.js';
@@ -190,6 +192,8 @@ export const exportLine = z.discriminatedUnion('type', [
   ...personalLines,
   scheduledLine,
   ...stickerLines,
+  reminderLine,
+  emojiLine,
   ...fileLines,
   importedPersonLine,
   serviceLine,
@@ -217,6 +221,7 @@ export type AccountPart = LineOf<
   | 'personal'
   | 'draft'
   | 'scheduled'
+  | 'reminder'
   | 'stickers'
   | 'sticker'
 >;
@@ -239,6 +244,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
+  if (line.type === 'emoji' || line.type === 'reminder') return 6;
   if (line.type === 'account' && line.layout) return 6;
   if (line.type === 'account' && line.keywords) return 6;
   if ((line.type === 'account' && line.team) || (line.type === 'group_message' && line.teams)) return 6;

@@ -3,6 +3,7 @@ import { isAttachedFile } from '../../../chat/records/attached-file.js';
 import type { AttachedFile } from '../../../chat/records/attached-file.js';
 import { isStoredKind } from '../../../chat/records/stored-kind.js';
 import type { StoredKind } from '../../../chat/records/stored-kind.js';
+import { emojiUse } from '../../../chat/store-keys/emoji-keys.js';
 import { cleanFileName, maxFiles } from '../../../model/file-name.js';
 import { count, conversationId, id, time } from './line-fields.js';
 
@@ -40,7 +41,9 @@ export const fileLines = [
     /** Private details of pictures were kept on purpose. */
     keeps_details: z.literal(true).optional(),
     /** Conversations with messages that have the file. `@` and an account: it is a picture or sticker of that person. */
-    conversation_ids: z.array(conversationId.or(z.string().regex(/^@[A-Za-z0-9_-]{22}$/))).min(1),
+    conversation_ids: z
+      .array(conversationId.or(z.string().regex(/^@[A-Za-z0-9_-]{22}$/)).or(z.literal(emojiUse)))
+      .min(1),
   }),
   /** The next part of the file's content. `data` is null, and the content ends, if it could not be read. */
   z.strictObject({ type: z.literal('content'), file_id: id, data: z.base64().nullable() }),

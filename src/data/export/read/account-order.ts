@@ -3,6 +3,8 @@ import { foldUsername } from '../../../chat/people/username.js';
 import type { AccountPart, LineOf } from '../format/export-line.js';
 import { ascends } from '../format/line-fields.js';
 import { PersonalOrder } from '../format/personal-line.js';
+import { followsReminder } from '../format/reminder-line.js';
+import type { ReminderLine } from '../format/reminder-line.js';
 import { followsScheduled } from '../format/scheduled-line.js';
 import type { ScheduledLine } from '../format/scheduled-line.js';
 import { stickerProblem } from '../format/sticker-line.js';
@@ -26,6 +28,7 @@ export class AccountOrder {
   private readonly personal = new PersonalOrder();
   private scheduled: ScheduledLine | undefined;
   private sticker: StickerLine | undefined;
+  private reminder: ReminderLine | undefined;
 
   constructor({ id, username }: LineOf<'account'>) {
     this.id = id;
@@ -34,6 +37,11 @@ export class AccountOrder {
 
   /** Undefined if the line may come here. Otherwise a problem that completes "line 12 …". */
   accept(line: AccountPart): string | undefined {
+    if (line.type === 'reminder') {
+      const follows = followsReminder(this.reminder, line);
+      this.reminder = line;
+      return follows ? this.end() : 'is a reminder out of order';
+    }
     if (line.type === 'stickers' || line.type === 'sticker') {
       const problem = this.end() ?? stickerProblem(this.sticker, line);
       this.sticker = line;

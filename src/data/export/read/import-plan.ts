@@ -2,6 +2,7 @@ import { records } from '../../../chat/records/records.js';
 import { keys } from '../../../chat/store-keys/keys.js';
 import { Commits } from '../../store-io/commits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
+import { emojiRows } from '../format/emoji-line.js';
 import type { ExportLine, LineOf } from '../format/export-line.js';
 import { importedPersonRow } from '../format/imported-person-line.js';
 import { serviceRows } from '../format/service-line.js';
@@ -91,6 +92,7 @@ export class ImportPlan {
       case 'personal':
       case 'draft':
       case 'scheduled':
+      case 'reminder':
       case 'stickers':
       case 'sticker':
         return accountPartRows(line);
@@ -106,6 +108,8 @@ export class ImportPlan {
         return [unopenedRow(line)];
       case 'deleted_group':
         return [deletedGroupRow(line)];
+      case 'emoji':
+        return emojiRows(line);
       case 'imported_person':
         return [importedPersonRow(line)];
       case 'service':

@@ -16,6 +16,8 @@ export class LineOrder {
   private serviceDone = false;
   /** The last `imported_person`; '': none has come. */
   private person = '';
+  /** The name of the last `emoji`; '': none has come. */
+  private emoji = '';
   /** The last file, and how many bytes of its content have not come yet. */
   private file: { readonly id: string; left: number } | undefined;
   /** Folded handles of groups. */
@@ -41,6 +43,12 @@ export class LineOrder {
       return this.endConversation() ?? this.endFile();
     }
     if (this.person !== '' && line.type !== 'trailer') return 'follows the people of other chats';
+    if (line.type === 'emoji') {
+      if (line.name <= this.emoji) return 'is an emoji out of order';
+      this.emoji = line.name;
+      return this.endConversation() ?? this.endFile();
+    }
+    if (this.emoji !== '' && line.type !== 'trailer') return 'follows the emoji';
     if (line.type === 'file') return this.acceptFile(line);
     if (line.type === 'content') return this.acceptContent(line);
     if (this.file && line.type !== 'trailer') return 'follows the files';
@@ -54,6 +62,7 @@ export class LineOrder {
       line.type === 'personal' ||
       line.type === 'draft' ||
       line.type === 'scheduled' ||
+      line.type === 'reminder' ||
       line.type === 'stickers' ||
       line.type === 'sticker'
     ) {

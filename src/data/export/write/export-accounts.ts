@@ -18,6 +18,7 @@ import { factorsOf } from '../format/factors-field.js';
 import { exportKeywords } from '../format/keywords-field.js';
 import { exportPersonal } from '../format/personal-line.js';
 import { exportQuiet } from '../format/quiet-field.js';
+import { exportReminders } from '../format/reminder-line.js';
 import { exportScheduled } from '../format/scheduled-line.js';
 import { exportStickers } from '../format/sticker-line.js';
 import { exportSuspension } from '../format/suspension-field.js';
@@ -94,6 +95,7 @@ export async function* exportAccounts(
       if (version >= 3) yield* exportPersonal(reader, id);
       if (version >= 5) yield* exportScheduled(reader, id);
       if (version >= 6) yield* exportStickers(reader, id);
+      if (version >= 6) yield* exportReminders(reader, id);
     }
   }
 }

@@ -2,11 +2,13 @@ import { importKeys } from '../../../chat/records/import-records.js';
 import { preferencesOf } from '../../../chat/records/preference-records.js';
 import { records } from '../../../chat/records/records.js';
 import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
+import { emojiUse } from '../../../chat/store-keys/emoji-keys.js';
 import { keys } from '../../../chat/store-keys/keys.js';
 import { mailKeys } from '../../../chat/store-keys/mail-keys.js';
 import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
 import { signInKeys } from '../../../chat/store-keys/sign-in-keys.js';
 import { isBot } from '../../../model/bots.js';
+import { nameInShortcode } from '../../../model/custom-emoji.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -22,7 +24,7 @@ import { readServiceLine } from '../format/service-line.js';
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.teams(), 1)).entries.length > 0) return 6;
-  if (await hasFileKinds(reader)) return 6;
+  if (await hasFileKindsOrEmoji(reader)) return 6;
   if ((await reader.read([{ key: serviceKeys.setup() }])).results[0]?.[0]) return 6;
   const hasMail = (await reader.page(mailKeys.boxes(), 1)).entries.length > 0;
   const hasLinks = (await reader.page(signInKeys.links(), 1)).entries.length > 0;
@@ -57,7 +59,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   if (kind === 'pf') return preferencesOf({ value }).layout ? 6 : 1;
   if (kind === 'y') return factorsOf({ key, value, revision: 0 }) ? 3 : 1;
   if (kind === 'tp' || kind === 'tm') return 4;
-  if (kind === 'jn' || kind === 'kw') return 6;
+  if (kind === 'jn' || kind === 'rm' || kind === 'kw') return 6;
   if (kind === 'lf') return 6;
   if (kind === 'o') return isExtendedId(String(id)) ? 6 : 5;
   if (kind === 'g') {
@@ -91,14 +93,18 @@ async function versionOfChanges(
   const { results } = await reader.read(ids.map((id) => ({ ...keys.annotations(id), limit: 1 })));
   const changed = ids.filter((_, i) => results[i]?.[0]);
   for (const id of changed)
-    for await (const { value } of reader.entries(keys.annotations(id)))
-      if (records.annotation.decode(value).optionIds) return 6;
+    for await (const { value } of reader.entries(keys.annotations(id))) {
+      const { optionIds, emojis } = records.annotation.decode(value);
+      if (optionIds || emojis.some((emoji) => nameInShortcode(emoji) !== undefined)) return 6;
+    }
   return changed.length > 0 ? 3 : 1;
 }
 
-async function hasFileKinds(reader: MomentReader): Promise<boolean> {
-  for await (const { key, value } of reader.entries(keys.files()))
-    if (decodeKey(key)[2] === 'i' && records.file.decode(value).kind) return true;
+async function hasFileKindsOrEmoji(reader: MomentReader): Promise<boolean> {
+  for await (const { key, value } of reader.entries(keys.files())) {
+    const [, , kind, use] = decodeKey(key);
+    if (use === emojiUse || (kind === 'i' && records.file.decode(value).kind)) return true;
+  }
   return false;
 }
 

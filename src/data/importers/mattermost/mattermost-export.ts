@@ -19,6 +19,7 @@ import { stranger } from '../source/source.js';
 import type {
   Source,
   SourceChannel,
+  SourceEmoji,
   SourceFile,
   SourceMessage,
   SourcePerson,
@@ -31,7 +32,6 @@ import { fromMattermostMarkup } from './mattermost-markup.js';
 const webhook = 'webhook ';
 const imported = new Set(['team', 'channel', 'user', 'bot', 'direct_channel', 'post', 'direct_post']);
 const others = new Map([
-  ['emoji', 'custom emoji'],
   ['role', 'roles'],
   ['scheme', 'permission schemes'],
 ]);
@@ -82,6 +82,7 @@ function parseLine(line: string): Fields {
 }
 
 class MattermostReader {
+  private readonly emoji: SourceEmoji[] = [];
   private readonly people: (SourcePerson & { readonly teams: readonly string[] })[] = [];
   private readonly channels = new Map<string, SourceChannel & { readonly team: string }>();
   /** Whether everybody may join, by the team's name. */
@@ -106,6 +107,7 @@ class MattermostReader {
     const fields = imported.has(type) ? objectIn(line, type) : {};
     if (type === 'team') this.teams.set(keyIn(fields, 'name'), isOpenTeam(fields));
     else if (type === 'channel') this.channel(fields);
+    else if (type === 'emoji') this.customEmoji(line.emoji);
     else if (type === 'user' || type === 'bot') this.person(fields, type === 'bot');
     else if (type === 'direct_channel') this.chat(membersOf(fields), textIn(fields, 'header'));
     else if (type === 'post')
@@ -144,6 +146,7 @@ class MattermostReader {
       people,
       channels,
       rekey,
+      emoji: this.emoji,
       stranger: (key) => {
         const name = key.slice(webhook.length);
         return key.startsWith(webhook)
@@ -159,6 +162,14 @@ class MattermostReader {
         });
       },
     };
+  }
+
+  /** An emoji without its picture is only counted. */
+  private customEmoji(value: unknown): void {
+    const { name, image }: Fields = isFields(value) ? value : {};
+    const path = typeof image === 'string' ? this.file(image).path : undefined;
+    if (typeof name === 'string' && path !== undefined) this.emoji.push({ name, path });
+    else this.sink.other('custom emoji');
   }
 
   private channel(fields: Fields): void {

@@ -17,6 +17,7 @@ import type { Fields } from '../source/json-values.js';
 import { SourceError } from '../source/source-error.js';
 import { stranger } from '../source/source.js';
 import type { Source, SourceChannel, SourcePerson, SourceSink } from '../source/source.js';
+import { readSlackEmoji } from './slack-emoji.js';
 import { isNotice, readSlackMessage, timeIn } from './slack-message.js';
 import type { SlackSurroundings } from './slack-message.js';
 
@@ -95,6 +96,7 @@ export async function readSlack(archive: Archive, root: string, sink: SourceSink
   await readDays(archive, root, listed, authors, sink);
   return {
     program: 'Slack',
+    emoji: readSlackEmoji(archive, root, sink),
     notes: isShared
       ? ['Public channels become private: the export does not say which workspaces could read them.']
       : [],

@@ -27,11 +27,13 @@ export function openFolder(path: string): Archive {
   return new FolderArchive(path, filesBelow(path, ''));
 }
 
-/** One file, and the folder `data` beside it, where Mattermost has the files of messages. */
+/** One file, and the folders beside it where Mattermost has the files of messages and the pictures of emoji. */
 export function openSingle(path: string): Archive {
   const folder = dirname(path);
-  const hasData = statSync(join(folder, 'data'), { throwIfNoEntry: false })?.isDirectory();
-  return new FolderArchive(folder, [basename(path), ...(hasData ? filesBelow(folder, 'data/') : [])]);
+  const beside = ['data/', 'exported_emoji/'].filter((name) =>
+    statSync(join(folder, name.slice(0, -1)), { throwIfNoEntry: false })?.isDirectory(),
+  );
+  return new FolderArchive(folder, [basename(path), ...beside.flatMap((name) => filesBelow(folder, name))]);
 }
 
 /** Does not follow links. */

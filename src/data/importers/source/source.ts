@@ -99,12 +99,16 @@ export type Names = {
 /** The keys under which renamed people were imported, by their present keys. */
 export type FormerKeys = ReadonlyMap<string, readonly string[]>;
 
+/** A custom emoji, and the path of its picture in the archive. */
+export type SourceEmoji = { readonly name: string; readonly path: string };
+
 export type Source = {
   readonly program: 'Slack' | 'Mattermost';
   /** Sentences for the report about the export as a whole. */
   readonly notes?: readonly string[];
   readonly people: readonly SourcePerson[];
   readonly channels: readonly SourceChannel[];
+  readonly emoji?: readonly SourceEmoji[];
   /** Only where keys are made of usernames: the keys that a message or a chat of renamed people can have had. */
   readonly rekey?:
     | {

@@ -1,6 +1,7 @@
 import type { Route } from '../../rpc/route.js';
 import { getImported } from './get-imported.js';
 import { importChanges } from './import-changes.js';
+import { importEmoji } from './import-emoji.js';
 import { importFile } from './import-file.js';
 import { importGroup } from './import-group.js';
 import { importMembers } from './import-members.js';
@@ -11,6 +12,7 @@ import { importPeople } from './import-people.js';
 export const importRoutes: readonly Route[] = [
   getImported,
   importChanges,
+  importEmoji,
   importFile,
   importGroup,
   importMembers,

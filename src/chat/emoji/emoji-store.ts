@@ -1,0 +1,124 @@
+import {
+  emojiMediaTypes,
+  isEmojiName,
+  maxCustomEmoji,
+  maxEmojiBytes,
+  maxEmojiSide,
+} from '../../model/custom-emoji.js';
+import type { CustomEmoji } from '../../model/custom-emoji.js';
+import { loadEmojiNames } from '../../model/slack/emoji-names.js';
+import { keyAfter } from '../../storage/kv/key-codec.js';
+import type { Attachments } from '../attachments/attachments.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { isId } from '../context/ids.js';
+import type { Caller, Page } from '../context/types.js';
+import { ChatError } from '../errors/chat-error.js';
+import { readFile } from '../files/stored-file.js';
+import { assertNotSilenced, requireMember } from '../people/restrictions.js';
+import type { EmojiRecord } from '../records/emoji-records.js';
+import { records } from '../records/records.js';
+import type { ServiceStore } from '../service/service-store.js';
+import type { Actor } from '../service/staff.js';
+import { readRecord } from '../store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { emojiKeys, emojiUse } from '../store-keys/emoji-keys.js';
+
+const pageSize = 1_000;
+
+export type NewEmoji = Pick<CustomEmoji, 'name' | 'fileId'>;
+
+/** The service's own emoji. Each is a row that refers to an ordinary file, and keeps that file from the collector. */
+export class EmojiStore {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly service: ServiceStore,
+    private readonly attachments: Attachments,
+  ) {}
+
+  async add(caller: Caller, { name, fileId }: NewEmoji): Promise<void> {
+    requireMember(caller);
+    assertNotSilenced(caller);
+    const { accountId } = caller;
+    const existing =
+      (await this.find(name)) ?? (await this.create({ name, fileId, creatorId: accountId }, accountId));
+    if (existing && existing.fileId !== fileId) throw new ChatError('EMOJI_NAME_TAKEN');
+  }
+
+  /** For an authorised import, whose files belong to `ownerId`. Returns whether the name existed. No file: only checks. */
+  async addImported({ name, fileId }: NewEmoji, ownerId: string): Promise<boolean> {
+    if (await this.find(name)) return true;
+    return fileId !== '' && (await this.create({ name, fileId, creatorId: '' }, ownerId)) !== undefined;
+  }
+
+  async list({ accountId }: Caller, pageToken = ''): Promise<Page<CustomEmoji>> {
+    if (pageToken !== '' && !isEmojiName(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
+    const range = { start: keyAfter(emojiKeys.emoji(pageToken)), end: emojiKeys.all().end, limit: pageSize };
+    const [entries = []] = (await this.context.store.read([range])).results;
+    const items = entries.map(({ value }): CustomEmoji => {
+      const { name, fileId, creatorId } = records.emoji.decode(value);
+      return { name, fileId, own: creatorId === accountId };
+    });
+    return { items, nextPageToken: items[pageSize - 1]?.name ?? '' };
+  }
+
+  /** False if there is no such emoji. Throws ADMINISTRATORS_ONLY for somebody else's. */
+  async remove(actor: Actor, name: string): Promise<boolean> {
+    if (!isEmojiName(name)) throw new ChatError('EMOJI_NAME_INVALID');
+    const key = emojiKeys.emoji(name);
+    return this.service.change({
+      reads: [key],
+      apply: (commit) => {
+        const emoji = commit.read(key, records.emoji);
+        if (!emoji) return false;
+        if (actor.kind !== 'account' || actor.accountId !== emoji.creatorId) {
+          commit.staff.requireAdministrator(actor);
+          commit.log(actor, { action: 'emoji.remove', before: name });
+        }
+        commit.delete(key);
+        commit.delete(emojiKeys.file(emoji.fileId, name));
+        commit.put(emojiKeys.head(), records.emojiHead.encode({}));
+        return true;
+      },
+    });
+  }
+
+  /** Throws if no emoji can have this name. */
+  private async find(name: string): Promise<EmojiRecord | undefined> {
+    const { store } = this.context;
+    if (!isEmojiName(name)) throw new ChatError('EMOJI_NAME_INVALID');
+    if ((await loadEmojiNames())(name) !== undefined) throw new ChatError('EMOJI_NAME_TAKEN');
+    await requireSchema(store, firstSchemaWith.customEmoji);
+    return (await readRecord(store, emojiKeys.emoji(name), records.emoji))?.record;
+  }
+
+  /** Returns the emoji that has taken the name meanwhile, if any. Concurrent additions can pass the limit by a few. */
+  private async create(emoji: EmojiRecord, ownerId: string): Promise<EmojiRecord | undefined> {
+    const { name, fileId } = emoji;
+    await this.requirePicture(fileId, ownerId);
+    if ((await this.context.store.count(emojiKeys.all())) >= maxCustomEmoji)
+      throw new ChatError('EMOJI_TOO_MANY');
+    await this.attachments.attach(ownerId, emojiUse, [fileId]);
+    const key = emojiKeys.emoji(name);
+    return this.service.change({
+      reads: [key],
+      adds: true,
+      apply: (commit) => {
+        const existing = commit.read(key, records.emoji);
+        if (existing) return existing;
+        commit.put(key, records.emoji.encode(emoji));
+        commit.put(emojiKeys.file(fileId, name), records.emojiFile.encode({}));
+        commit.put(emojiKeys.head(), records.emojiHead.encode({}));
+        return undefined;
+      },
+    });
+  }
+
+  private async requirePicture(fileId: string, ownerId: string): Promise<void> {
+    const file = isId(fileId) ? await readFile(this.context.store, fileId) : undefined;
+    if (file?.record.ownerId !== ownerId) throw new ChatError('FILE_NOT_FOUND');
+    const { state, type, size, width, height } = file.record;
+    if (state !== 'complete') throw new ChatError('FILE_INCOMPLETE');
+    if (!emojiMediaTypes.includes(type) || size > maxEmojiBytes || Math.max(width, height) > maxEmojiSide)
+      throw new ChatError('EMOJI_PICTURE_INVALID');
+  }
+}

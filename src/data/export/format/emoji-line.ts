@@ -1,0 +1,35 @@
+import { z } from 'zod';
+import { records } from '../../../chat/records/records.js';
+import { emojiKeys } from '../../../chat/store-keys/emoji-keys.js';
+import { isEmojiName } from '../../../model/custom-emoji.js';
+import type { NewEntry } from '../../store-io/idempotent-writer.js';
+import type { MomentReader } from '../../store-io/moment-reader.js';
+import { id } from './line-fields.js';
+
+/** One of the service's own emoji. Since version 6. These lines follow the files, ordered by name. */
+export const emojiLine = z.strictObject({
+  type: z.literal('emoji'),
+  name: z.string().refine(isEmojiName),
+  file_id: id,
+  creator_id: id.optional(),
+});
+
+type EmojiLine = z.infer<typeof emojiLine>;
+
+export async function* exportEmoji(reader: MomentReader): AsyncGenerator<EmojiLine> {
+  for await (const { value } of reader.entries(emojiKeys.all())) {
+    const { name, fileId, creatorId } = records.emoji.decode(value);
+    yield { type: 'emoji', name, file_id: fileId, ...(creatorId !== '' && { creator_id: creatorId }) };
+  }
+}
+
+export function emojiRows({
+  name,
+  file_id: fileId,
+  creator_id: creatorId = '',
+}: EmojiLine): readonly NewEntry[] {
+  return [
+    { key: emojiKeys.emoji(name), value: records.emoji.encode({ name, fileId, creatorId }) },
+    { key: emojiKeys.file(fileId, name), value: records.emojiFile.encode({}) },
+  ];
+}

@@ -174,7 +174,8 @@ function itemsOf(
       icon: <BookmarkIcon size={18} />,
       onSelect: () => save(message),
     },
-    !reader.threadSeq && { label: t('unread.fromHere'), icon: <EyeIcon size={18} />, onSelect: unread },
+    !reader.isPreview &&
+      !reader.threadSeq && { label: t('unread.fromHere'), icon: <EyeIcon size={18} />, onSelect: unread },
     reader.pins && {
       label: pinned ? t('messages.unpin') : t('messages.pin'),
       icon: <PinIcon size={18} />,

@@ -1,10 +1,10 @@
 import { useCallback, useEffect, useState } from 'react';
 import { peopleInMessage } from '../../../../src/client/people.js';
+import { threadKey } from '../../../../src/client/rules/thread-key.js';
 import type { Message } from '../../../../src/client/types.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
-import { threadKey } from '../../../../src/client/thread-key.js';
 
 /** `at`: number of the message to begin with. Default: the latest. */
 export type PreviewPlace = {

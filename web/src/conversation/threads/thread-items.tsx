@@ -34,6 +34,7 @@ export function useThreadItems(message: Message, reader: Reader, actions: RowAct
   };
   const more: readonly (MenuItem | false)[] = [
     isBegun &&
+      !reader.isPreview &&
       !reader.threadSeq && {
         label: leave ? t('threads.leaveThread') : t('threads.followThread'),
         icon: <BellIcon size={18} />,

@@ -1,0 +1,62 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { GroupJoin } from '../../src/api/holdfast/v1/conversation_pb.js';
+import { TestBrowser } from '../testkit/browser/browser.js';
+import { violations } from '../testkit/browser/violations.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
+import { connect, join as signUp } from '../testkit/client/api-client.js';
+import { startServer } from '../testkit/server/running-server.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+const browser = TestBrowser.use();
+
+it('somebody reads and searches an open group, joins it, and archives it as an administrator', async () => {
+  const home = await temporaryFolder();
+  const settings = { server_data: join(home, 'data') };
+  const { address, webAddress } = await startServer(settings);
+  const config = join(home, 'config.json');
+  await writeFile(config, JSON.stringify(settings));
+  const client = connect(address);
+  const mia = await signUp(client, 'mia');
+  const { conversation } = await client.conversations.createGroup(
+    { title: 'Ops', handle: 'ops', join: GroupJoin.OPEN, preview: true },
+    mia,
+  );
+  const target = { case: 'conversationId' as const, value: conversation?.id ?? '' };
+  const { message } = await client.messages.sendMessage(
+    { target, text: 'What broke?', clientMessageId: 'a' },
+    mia,
+  );
+  await client.messages.sendMessage(
+    { target, text: 'The kettle', clientMessageId: 'b', threadSeq: message?.seq ?? 0n },
+    mia,
+  );
+
+  const ann = await browser.person();
+  // The group's timeline is refused before the preview loads, which a browser notes.
+  ann.nodesFail = true;
+  await ann.signUp(webAddress, 'ann');
+  const { page } = ann;
+  await page.getByRole('link', { name: 'Browse', exact: true }).click();
+  await page.getByRole('link', { name: 'Read Ops' }).click();
+  await page.getByText('What broke?').waitFor();
+  expect(await violations(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Find in this conversation' }).click();
+  await page.locator('input:focus').fill('kettle');
+  await page.getByText('The kettle').waitFor();
+  await page.getByRole('button', { name: 'Join the group' }).click();
+  await page.getByText('This is a preview.').waitFor({ state: 'detached' });
+
+  await new CommandLine(home, address).run(['admin', 'role', 'ann', 'owner', '--config', config]);
+  await page.goto(new URL('#/admin/groups', page.url()).href);
+  await page.reload();
+  const groups = page.getByRole('list', { name: 'Groups', exact: true });
+  await groups.getByRole('button', { name: 'What to do with Ops' }).click();
+  await page.getByRole('menuitem', { name: 'Archive for everybody' }).click();
+  await page.getByRole('button', { name: 'Make read-only' }).click();
+  await groups.getByText('Read-only').waitFor();
+  expect(await violations(page)).toEqual([]);
+  await page.goto(new URL(`#/conversation/${target.value}`, page.url()).href);
+  await page.getByText('An administrator has made this group read-only.').waitFor();
+});

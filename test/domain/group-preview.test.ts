@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest';
+import type { Caller } from '../../src/chat/context/types.js';
+import { joinAs, operator, reasonOf } from '../testkit/domain/admin.js';
+import { startWithKinds } from '../testkit/domain/file-kinds.js';
+import { groupOf, write } from '../testkit/domain/group-requests.js';
+import { startChat } from '../testkit/domain/test-chat.js';
+
+const page = { pageSize: 0, pageToken: '', beforeSeq: undefined, afterSeq: 0 };
+const hidden = 'CONVERSATION_NOT_FOUND';
+
+/** Ann's group with a file and an answer to it, which Ben has not joined. */
+async function start() {
+  const started = await startWithKinds();
+  const { chat, ann, upload, send } = started;
+  const { id: conversationId } = await chat.groups.create(
+    ann,
+    groupOf({ handle: 'ops', join: 'open', preview: true }),
+  );
+  const target = { conversationId };
+  const { id: fileId } = await upload(ann, 'plan.png');
+  const { seq } = await send(ann, '', { target, text: 'public root', fileIds: [fileId] });
+  await send(ann, '', { target, text: 'public answer', threadSeq: seq });
+  const thread = { ...page, conversationId, threadSeq: seq, preview: true };
+  const file = { fileId, message: { conversationId, seq } };
+  /** The distinct outcomes of all ways to read. */
+  const outcomes = async (caller: Caller) => {
+    const reads = [
+      chat.messages.list(caller, { ...page, target, preview: true }),
+      chat.messages.list(caller, { ...page, target, preview: true, threads: true }),
+      chat.threads.listAnswers(caller, thread),
+      chat.changes.get(caller, { conversationId, seqs: [seq] }),
+      chat.files.get(caller, file),
+    ];
+    return [...new Set(await Promise.all(reads.map(reasonOf)))];
+  };
+  return { ...started, target, thread, file, seq, outcomes };
+}
+
+const refused = [hidden, 'FILE_NOT_FOUND'];
+
+it('shows what joining would show, and nothing from a time of private history', async () => {
+  const { chat, ann, ben, send, target, thread, seq, outcomes } = await start();
+  await chat.groups.update(ann, { ...target, history: 'sinceJoining' });
+  await write(chat, ann, target.conversationId, 'secret');
+  await send(ann, '', { target, text: 'secret answer', threadSeq: seq });
+  await chat.groups.update(ann, { ...target, history: 'all' });
+  expect(await outcomes(ben)).toEqual(['none']);
+  const { items } = await chat.messages.list(ben, { ...page, target, preview: true });
+  expect(items.filter(({ event }) => !event).map(({ text }) => text)).toEqual([
+    'public root',
+    'public answer',
+  ]);
+  expect(await chat.threads.listAnswers(ben, thread)).toMatchObject({
+    items: [{ text: 'public answer' }],
+    thread: { answerCount: 1, unreadCount: 0 },
+  });
+  await chat.groups.join(ben, target);
+  expect((await chat.messages.list(ben, { ...page, target })).items.slice(0, -1)).toEqual(items);
+});
+
+it('needs the flag, and permits neither writing nor unread state', async () => {
+  const { chat, ben, target, seq } = await start();
+  expect(await reasonOf(chat.messages.list(ben, { ...page, target }))).toBe(hidden);
+  expect(await reasonOf(write(chat, ben, target.conversationId, 'hello'))).toBe(hidden);
+  expect(await reasonOf(chat.changes.react(ben, { ...target, seq, emoji: '👍', remove: false }))).toBe(
+    hidden,
+  );
+  expect(await reasonOf(chat.threads.markRead(ben, { ...target, threadSeq: seq, seq }))).toBe(hidden);
+  expect((await chat.messages.listUnread(ben, { ...page, kinds: ['group'] })).items).toEqual([]);
+});
+
+it('is not for guests, bots or banned people', async () => {
+  const started = await start();
+  const { chat, ann, ben, target, outcomes } = started;
+  expect(await outcomes(await joinAs(started, 'gus', 'guest'))).toEqual(refused);
+  expect(await outcomes({ ...ben, scope: 'read' })).toEqual(refused);
+  await chat.groups.removeMember(ann, { ...target, username: 'ben', ban: true });
+  expect(await outcomes(ben)).toEqual(refused);
+});
+
+it.each([{ preview: false }, { join: 'invited' } as const])(
+  'ends at once after %o on another node',
+  async (change) => {
+    const { store, ann, ben, target, outcomes } = await start();
+    const other = await startChat({ store });
+    expect(await outcomes(ben)).toEqual(['none']);
+    expect((await other.chat.groups.update(ann, { ...target, ...change })).group?.preview).toBeUndefined();
+    expect(await outcomes(ben)).toEqual(refused);
+  },
+);
+
+it('is not for archived or private groups', async () => {
+  const { chat, ann, ben, target, outcomes } = await start();
+  await chat.groupAdministration.setReadOnly(operator, target, true);
+  expect(await outcomes(ben)).toEqual(refused);
+  expect(await reasonOf(chat.groups.create(ann, groupOf({ preview: true })))).toBe('GROUP_NOT_OPEN');
+});

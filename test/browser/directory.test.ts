@@ -41,7 +41,7 @@ it('somebody reads and searches an open group, joins it, and archives it as an a
   await page.getByRole('link', { name: 'Browse', exact: true }).click();
   await page.getByRole('link', { name: 'Read Ops' }).click();
   await page.getByText('What broke?').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await violations(ann)).toEqual([]);
   await page.getByRole('button', { name: 'Find in this conversation' }).click();
   await page.locator('input:focus').fill('kettle');
   await page.getByText('The kettle').waitFor();
@@ -56,7 +56,7 @@ it('somebody reads and searches an open group, joins it, and archives it as an a
   await page.getByRole('menuitem', { name: 'Archive for everybody' }).click();
   await page.getByRole('button', { name: 'Make read-only' }).click();
   await groups.getByText('Read-only').waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await violations(ann)).toEqual([]);
   await page.goto(new URL(`#/conversation/${target.value}`, page.url()).href);
   await page.getByText('An administrator has made this group read-only.').waitFor();
 });

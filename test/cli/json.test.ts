@@ -270,7 +270,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await run('retention', ['#ops', '30'], ['name', 'retention_days']);
   await run('archive-group', ['#ops'], ['name', 'read_only']);
   await run('archive-group', ['#ops', '--reopen'], ['name', 'read_only']);
-  await run('group-owner', ['#ops', 'ann'], ['name', 'username']);
+  await run('group-owner', ['#ops', 'ben'], ['name', 'username']);
   await run('export', ['eve', join(home, 'eve.jsonl')], exported);
   await run('disable', ['eve']);
   await run('enable', ['eve']);

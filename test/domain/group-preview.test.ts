@@ -78,6 +78,17 @@ it('is not for guests, bots or banned people', async () => {
   expect(await outcomes(ben)).toEqual(refused);
 });
 
+it("does not keep a removed guest's link to a file working", async () => {
+  const started = await start();
+  const { chat, ann, ben, target, file } = started;
+  const gus = await joinAs(started, 'gus', 'guest');
+  await chat.groups.addMembers(ann, { ...target, usernames: ['gus'], allHistory: false });
+  const links = [await chat.files.createLink(gus, file), await chat.files.createLink(ben, file)];
+  await chat.groups.removeMember(ann, { ...target, username: 'gus', ban: false });
+  const opened = links.map(async ({ token }) => reasonOf(chat.files.openLink(token)));
+  expect(await Promise.all(opened)).toEqual(['FILE_NOT_FOUND', 'none']);
+});
+
 it.each([{ preview: false }, { join: 'invited' } as const])(
   'ends at once after %o on another node',
   async (change) => {

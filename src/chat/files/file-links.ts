@@ -2,6 +2,7 @@ import { SharedSecret } from '../auth/secrets/shared-secret.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { previewFor } from '../membership/access.js';
 import { unknownToken } from '../store-access/import-state.js';
 import type { FilePlace } from './files.js';
 
@@ -22,14 +23,16 @@ export class FileLinks {
   }
 
   async create(
-    { accountId, sessionId }: Caller,
+    caller: Caller,
     { fileId, message, groupId = '', accountId: personId = '' }: FilePlace,
   ): Promise<{ readonly token: string; readonly expireTime: Time }> {
+    const { accountId, sessionId } = caller;
     const expireTime = this.context.now() + lifetime;
     const { conversationId = '', seq = 0 } = message ?? {};
     const token = await this.secret.seal('file', [
       ...[accountId, sessionId, fileId, conversationId, seq, expireTime],
       ...[groupId, personId],
+      previewFor(caller).preview ? 1 : 0,
     ]);
     return { token, expireTime };
   }
@@ -38,19 +41,13 @@ export class FileLinks {
   async read(token: string): Promise<{ readonly caller: Caller; readonly place: FilePlace }> {
     const parts = await this.secret.open('file', token);
     if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
-    const [accountId, sessionId, fileId, conversationId, seq, expireTime, groupId, personId] = parts as [
-      string,
-      string,
-      string,
-      string,
-      number,
-      Time,
-      string,
-      string,
-    ];
+    const [accountId, sessionId, fileId, conversationId, seq, expireTime, groupId, personId, mayPreview] =
+      parts as [string, string, string, string, number, Time, string, string, number?];
     if (this.context.now() >= expireTime) throw new ChatError('FILE_LINK_ENDED');
     const message = conversationId === '' ? undefined : { conversationId, seq };
     const picture = { groupId: groupId || undefined, accountId: personId || undefined };
-    return { caller: { accountId, sessionId }, place: { fileId, message, ...picture } };
+    // The link of a guest or a bot ends with its membership, even in a group with previews.
+    const caller: Caller = { accountId, sessionId, ...(mayPreview !== 1 && { guest: true }) };
+    return { caller, place: { fileId, message, ...picture } };
   }
 }

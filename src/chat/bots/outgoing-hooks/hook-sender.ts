@@ -92,7 +92,7 @@ export class HookSender {
     if (head.seq > from) {
       const seq = Math.min(from + together, head.seq);
       const seqs = Array.from({ length: seq - from }, (_, i) => from + 1 + i);
-      const found = await this.choose(hook, bot, await changes.get(bot, { conversationId, seqs }));
+      const found = await this.choose(hook, bot, await changes.get(asReader(bot), { conversationId, seqs }));
       const isSame = found.queue.length === 0 && found.botRun === record.botRun;
       if (isSame && seq - record.seq < together) this.looked.set(name, { revision: hook.revision, seq });
       else await this.save(hook, { ...found, seq });
@@ -101,7 +101,7 @@ export class HookSender {
     }
     if (!record.events.includes('changes') || head.deletions <= record.change) return Infinity;
     try {
-      const { messages, next } = await changes.list(bot, { conversationId, after: record.change });
+      const { messages, next } = await changes.list(asReader(bot), { conversationId, after: record.change });
       // A message that has come meanwhile goes first.
       if (messages.some(({ seq }) => seq > from)) return 0;
       const queue = messages.filter((one) => isReported(record, one, true)).map(({ seq }) => -seq);
@@ -144,7 +144,7 @@ export class HookSender {
     const { groupId: conversationId, record } = hook;
     const [next = 0, ...queue] = record.queue;
     const done = { queue, lastNumber: record.lastNumber + 1, failTime: 0, retryTime: 0 };
-    const [message] = await changes.get(bot, { conversationId, seqs: [Math.abs(next)] });
+    const [message] = await changes.get(asReader(bot), { conversationId, seqs: [Math.abs(next)] });
     const isCommand = record.command !== '';
     // Deleting or editing a command takes it back.
     if (!message || (isCommand && (message.editTime ?? argumentsIn(record, message) === undefined))) {
@@ -249,4 +249,9 @@ function nameOf({ url }: HookRecord): string {
 
 function problemOf({ status, problem }: HookResponse): string {
   return status === 0 ? problem : `the receiver answers with status ${status}`;
+}
+
+/** The scope marks the caller as a bot, which gets no preview after its removal. */
+function asReader(bot: Caller): Caller {
+  return { ...bot, scope: 'read' };
 }

@@ -244,3 +244,15 @@ describe('groups', () => {
     expect(list.get('ops')?.title).toBe('Again');
   });
 });
+
+it('keeps a mark from a message against older cursors and pages', () => {
+  const read = conversation('ben', 1, { readSeq: 5, unreadCount: 0 });
+  const list = new ConversationList('me');
+  list.merge([read]);
+  list.merge([{ ...read, unreadCount: 3, unreadFromSeq: 3, markVersion: 1 }]);
+  list.apply({ type: 'read', conversationId: 'ben', readSeq: 5 });
+  list.merge([read]);
+  expect(list.get('ben')).toMatchObject({ readSeq: 2, unreadCount: 3 });
+  list.merge([{ ...read, markVersion: 1 }]);
+  expect(list.get('ben')).toMatchObject({ readSeq: 5, unreadCount: 0 });
+});

@@ -5,7 +5,7 @@ import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { Dialog } from '../ui/layout/dialog.js';
-import form from '../ui/styles/form.module.css';
+import choice from '../ui/styles/choice.module.css';
 
 type MarkAllDialogProps = { readonly onMarked: () => void; readonly onClose: () => void };
 
@@ -18,16 +18,13 @@ export function MarkAllDialog({ onMarked, onClose }: MarkAllDialogProps) {
     onClose();
   };
   return (
-    <Dialog title={t('threads.readAll')} onClose={onClose}>
-      <div className={form.form}>
-        <p>{t('unread.markAllWarning')}</p>
-        {problem !== '' && <Notice look="bad">{problem}</Notice>}
-        <div className={form.buttons}>
-          <Button onClick={onClose}>{t('common.cancel')}</Button>
-          <Button look="main" busy={busy} onClick={() => void run(mark)}>
-            {t('menus.markRead')}
-          </Button>
-        </div>
+    <Dialog title={t('threads.readAll')} description={t('unread.markAllWarning')} onClose={onClose}>
+      {problem !== '' && <Notice look="bad">{problem}</Notice>}
+      <div className={choice.choice}>
+        <Button onClick={onClose}>{t('common.cancel')}</Button>
+        <Button look="main" busy={busy} onClick={() => void run(mark)}>
+          {t('menus.markRead')}
+        </Button>
       </div>
     </Dialog>
   );

@@ -112,19 +112,16 @@ export class PersonalPanels {
     const { navigation } = this;
     navigation.showPanel(
       new ChoicePanel(navigation.panelOpener, 'Mark all as read?', 'This includes threads and mentions.', [
-        { key: 'y', label: 'mark all as read', run: () => void this.markAllRead() },
+        { key: 'y', label: 'mark all as read', run: async () => this.markAllRead() },
       ]),
     );
   }
 
   private async markAllRead(): Promise<void> {
     const { session, say } = this.parts;
-    try {
-      await PersonalClient.of(session.client).markAllRead();
-      say('Everything is marked as read.');
-    } catch (error) {
-      say(sentence(error), 'bad');
-    }
+    await PersonalClient.of(session.client).markAllRead();
+    this.navigation.panelOpener.back();
+    say('Everything is marked as read.');
   }
 
   async markUnread(): Promise<void> {

@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest';
+import { PersonalClient } from '../../src/client/rpc/personal-client.js';
+import { fetchedParts } from '../testkit/browser/background-parts.js';
+import { TestBrowser } from '../testkit/browser/browser.js';
+import { violations } from '../testkit/browser/violations.js';
+import { TalkingGroup } from '../testkit/client/talking-group.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const browser = TestBrowser.use();
+
+async function start() {
+  const { address, webAddress } = await startServer();
+  const ann = await browser.person();
+  await ann.signUp(webAddress, 'ann');
+  await fetchedParts(ann.page, 'background-tasks');
+  const group = await TalkingGroup.create(address, 'Club', ['ben'], ['ann']);
+  const unread = async () =>
+    (await group.as('ann').listUnread({ kinds: ['group'], threads: true })).items.length;
+  return { ann, page: ann.page, group, unread };
+}
+
+it('stops at mentions deep in a backlog, in a thread, and at one that arrives meanwhile', async () => {
+  const { ann, page, group, unread } = await start();
+  const threadSeq = await group.say('ben', '@ann deep');
+  for (let i = 0; i < 220; i += 1) await group.say('ben', `line ${i}`);
+  await group.say('ben', '@ann in a thread', { threadSeq });
+  const pane = page.getByRole('region', { name: 'Unread messages: Club' });
+  const sees = async (text: string) => {
+    const row = await pane.locator('[data-mention]', { hasText: text }).boundingBox();
+    const box = await pane.boundingBox();
+    expect(row && box && row.y >= box.y && row.y < box.y + box.height, text).toBe(true);
+  };
+  await page.keyboard.press('Control+j');
+  await sees('deep');
+  expect(await violations(ann)).toEqual([]);
+  await group.say('ben', '@ann meanwhile');
+  for (const text of ['in a thread', 'meanwhile']) {
+    await page.keyboard.press('Enter');
+    await sees(text);
+  }
+  await page.keyboard.press('Enter');
+  await page.getByText('You are all caught up.').waitFor();
+  expect(await unread()).toBe(0);
+});
+
+it('moves between areas with F6, keeps a mark of another device, and marks all as read', async () => {
+  const { page, group, unread } = await start();
+  const seq = await group.say('ben', 'one');
+  const row = page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: 'Club' });
+  const messages = page.locator('[data-row=message]');
+  const field = page.getByRole('textbox', { name: 'Message to Club' });
+  await row.click();
+  await expect.poll(unread).toBe(0);
+  await field.focus();
+  for (const area of [row, messages.last(), field]) {
+    await page.keyboard.press('F6');
+    await area.and(page.locator(':focus')).waitFor();
+  }
+
+  await PersonalClient.of(group.as('ann')).markUnreadFrom({ conversationId: group.id, seq });
+  await group.say('ben', 'two');
+  await messages.getByText('two').waitFor();
+  await page.getByRole('link', { name: 'Unread', exact: true }).click();
+  await page.getByText('1 conversation left').waitFor();
+  expect(await unread()).toBe(2);
+
+  await page.getByRole('button', { name: 'Mark all as read' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Mark as read' }).click();
+  await page.getByText('You are all caught up.').waitFor();
+  expect(await unread()).toBe(0);
+});

@@ -230,6 +230,7 @@ export type MessageArguments = {
   'log.sentences.account.second-factor-reset': { subject: string };
   'log.sentences.account.silence': { subject: string };
   'log.sentences.import.run': { before: string };
+  'log.sentences.emoji.remove': { before: string };
   'log.sentences.import.person': { subject: string; before: string };
   'log.sentences.bot.create': { subject: string; after: string };
   'log.sentences.bot.remove': { subject: string; after: string };
@@ -390,6 +391,9 @@ export type MessageArguments = {
   'unread.nextMention': { count: number };
   'activity.keyword': { keyword: string };
   'activity.removeKeyword': { keyword: string };
+  'customEmoji.remove': { name: string };
+  'reminders.set': { time: string };
+  'reminders.dueCount': { count: number };
   'push.added': { name: string };
   'push.thread': { group: string };
   'push.picture': { count: number };

@@ -24,10 +24,13 @@ export const layers = {
   'web/src/calls': [['signaling'], ['media'], ['.']],
   'web/src/conversation': [
     // Features of messages. None of them knows the timeline or the composer.
+    ['custom-emoji'],
     ['editing', 'link-previews', 'mentions', 'reactions', 'stickers', 'threads'],
     ['emoji', 'polls'],
     ['formatting'],
-    ['message-actions', 'pinned', 'scheduled'],
+    ['pinned', 'scheduled'],
+    ['reminders'],
+    ['message-actions'],
     // The areas of the screen.
     ['composer', 'details', 'header', 'message'],
     ['timeline'],

@@ -1,4 +1,5 @@
 import { addTeamCommands } from './commands/groups/team.js';
+import { addEmojiCommands } from './commands/messages/emoji.js';
 import { addPollCommands } from './commands/messages/poll.js';
 import { Command } from 'commander';
 import type { ParseOptionsResult } from 'commander';
@@ -24,6 +25,7 @@ import { addChangeCommands } from './commands/messages/edit-react-pin.js';
 import { addFileCommands } from './commands/messages/files.js';
 import { addOutboxCommand } from './commands/messages/outbox.js';
 import { addReadCommand } from './commands/messages/read.js';
+import { addReminderCommands } from './commands/messages/remind.js';
 import { addScheduledCommands } from './commands/messages/scheduled.js';
 import { addSearchCommand } from './commands/messages/search.js';
 import { addMessageCommands } from './commands/messages/send-delete.js';
@@ -99,6 +101,8 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addConversationCommands(program);
   addPersonalCommands(program);
   addScheduledCommands(program);
+  addReminderCommands(program);
+  addEmojiCommands(program);
   addActivityCommands(program);
   addMuteCommands(program);
   addQuietCommand(program);

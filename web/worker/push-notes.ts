@@ -62,6 +62,10 @@ function seqOf(note: Notification): number {
 }
 
 function textOf(payload: PushPayload): { title: string; body: string } {
+  if (payload.reminder) {
+    const hasContent = (payload.text ?? payload.files ?? payload.summary) !== undefined;
+    return { title: t('push.reminder'), body: hasContent ? saidIn(payload) : '' };
+  }
   const { group, thread, sender = '', device, added } = payload;
   if (device)
     return { title: t('push.device'), body: [device.name, device.address].filter(Boolean).join(', ') };
@@ -84,8 +88,10 @@ function apart(text: string): string {
 }
 
 /** As `formatRoute` in web/src/navigation/route.ts. */
-function hashOf({ id, thread, device, with: username = '' }: PushPayload): string {
+function hashOf({ id, thread, device, reminder, with: username = '' }: PushPayload): string {
   if (device) return '#/settings/devices';
+  if (reminder)
+    return `#/conversation/${reminder.conversationId}/${thread ? `thread/${thread}/` : ''}${reminder.seq}`;
   if (thread) return `#/conversation/${id}/thread/${thread}`;
   return username === '' ? `#/conversation/${id}` : `#/with/${encodeURIComponent(username)}`;
 }

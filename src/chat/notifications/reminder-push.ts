@@ -61,6 +61,7 @@ function payloadOf(reminder: Reminder, withText: boolean): PushPayload {
     id: reminderTag(reminder),
     seq: remindTime,
     reminder: { conversationId, seq },
+    ...(message?.threadSeq !== undefined && { thread: message.threadSeq }),
     // Workers of 0.3 show this as the title.
     sender: 'Reminder',
     ...(message && !message.deleted && pushContent(message, withText)),

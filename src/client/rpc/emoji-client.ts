@@ -5,6 +5,15 @@ import type { CustomEmoji } from '../../model/custom-emoji.js';
 import { allPages } from './all-pages.js';
 import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
 
+export {
+  emojiMediaTypes,
+  isEmojiName,
+  maxEmojiBytes,
+  nameInShortcode,
+  shortcodeOf,
+  splitShortcodes,
+  typedEmojiName,
+} from '../../model/custom-emoji.js';
 export type { CustomEmoji } from '../../model/custom-emoji.js';
 
 /** The service's own emoji. The event `emojiChanged` tells of changes. Methods throw as those of `ChatClient`. */

@@ -7,6 +7,7 @@ import { decodeTime } from '../codec/decode-time.js';
 import { decodeMessage } from '../codec/decode.js';
 import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
 
+export { reminderTag } from '../../model/reminder.js';
 export type { Reminder, ReminderRequest, ReminderTarget } from '../../model/reminder.js';
 
 /** Reminders about messages. The event `remindersChanged` tells of changes. Methods throw as those of `ChatClient`. */

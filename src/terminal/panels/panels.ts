@@ -75,6 +75,7 @@ export class Panels {
         { key: 'i', label: 'activity', run: () => this.showActivity() },
         { key: 'm', label: 'saved messages', run: () => this.showSaved() },
         { key: 'l', label: 'scheduled messages', run: () => this.scheduled.showList() },
+        { key: 'e', label: 'reminders', run: () => this.personal.showReminders() },
         { key: 's', label: 'settings', run: () => this.showAccount() },
         { key: 'h', label: 'quiet hours', run: () => this.showQuiet() },
         { key: 'd', label: 'devices', run: () => this.showSessions() },

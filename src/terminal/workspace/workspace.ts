@@ -22,6 +22,7 @@ import type { Layout } from '../navigation/layout.js';
 import { Navigation } from '../navigation/navigation.js';
 import { NewDeviceNotice } from '../panels/account/new-device-notice.js';
 import { HelpPanel } from '../panels/help-panel.js';
+import { DueRemindersNotice } from '../panels/messages/due-reminders-notice.js';
 import { FilePanels } from '../panels/messages/file-panels.js';
 import { UnsentScheduledNotice } from '../panels/messages/unsent-scheduled-notice.js';
 import { Panels } from '../panels/panels.js';
@@ -67,6 +68,7 @@ export class Workspace {
   private readonly sending: MessageSending;
   private readonly newDevices: NewDeviceNotice;
   private readonly unsentScheduled: UnsentScheduledNotice;
+  private readonly dueReminders: DueRemindersNotice;
   private readonly stop = new AbortController();
   private readonly listKeys: ListKeys;
   private readonly conversationKeys: ConversationKeys;
@@ -93,6 +95,7 @@ export class Workspace {
     });
     this.newDevices = new NewDeviceNotice({ client: session.client, model, say });
     this.unsentScheduled = new UnsentScheduledNotice({ client: session.client, model, say });
+    this.dueReminders = new DueRemindersNotice(session.client, model, say);
     const { panelOpener } = this.navigation;
     const { client, outbox, saved } = session;
     this.attention = new Attention(client.clock);
@@ -150,6 +153,7 @@ export class Workspace {
     this.parts.session.outbox.on((event) => this.onOutbox(event));
     void this.drafts.start();
     this.unsentScheduled.start();
+    this.dueReminders.start();
     this.data.start();
     this.newDevices.start();
     const { navigation, data, panels, parts } = this;
@@ -177,6 +181,7 @@ export class Workspace {
   /** Sends what was submitted, saves drafts, and ends all running work. */
   async close(): Promise<void> {
     this.unsentScheduled.close();
+    this.dueReminders.close();
     this.alarm.close();
     this.newDevices.close();
     this.stop.abort();

@@ -11,5 +11,6 @@ export const NewNodesLine = lazy(async () => (await chunk()).NewNodesLine);
 export const NotificationOffer = lazy(async () => (await chunk()).NotificationOffer);
 export const QuietLine = lazy(async () => (await chunk()).QuietLine);
 export const RefusedNote = lazy(async () => (await chunk()).RefusedNote);
+export const DueReminders = lazy(async () => (await chunk()).DueReminders);
 export const SecurityLine = lazy(async () => (await chunk()).SecurityLine);
 export const UnsentLine = lazy(async () => (await chunk()).UnsentLine);

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import {
   ArchiveUndo,
+  DueReminders,
   InviteButton,
   NoStorageLine,
   ListFilters,
@@ -149,6 +150,7 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
         </LazyBoundary>
         <LazyBoundary>
           <RefusedNote />
+          <DueReminders />
         </LazyBoundary>
         <LazyBoundary>
           <UnsentLine />

@@ -10,6 +10,7 @@ import { cut } from '../../render/text.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import { sentence } from '../../widgets/form.js';
 import { ActivityPanel } from './activity-panel.js';
+import { RemindersPanel } from './reminders-panel.js';
 import { SavedPanel } from './saved-panel.js';
 
 export type PersonalPanelsDependencies = {
@@ -38,6 +39,15 @@ export class PersonalPanels {
         titleOf: (id) => this.titleOf(id),
         goTo: (saved) => navigation.openMessage(saved.message ?? saved),
       }),
+    );
+  }
+
+  showReminders(): void {
+    const { navigation } = this;
+    navigation.showPanel(
+      new RemindersPanel(navigation.panelOpener, this.parts.session.client, (message) =>
+        navigation.openMessage(message),
+      ),
     );
   }
 

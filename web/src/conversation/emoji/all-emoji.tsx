@@ -1,6 +1,8 @@
 import words from 'emojilib';
 import { namedEmoji } from '../../../../src/client/input/emoji-search.js';
 import type { NamedEmoji } from '../../../../src/client/input/emoji-search.js';
+import { shortcodeOf } from '../../../../src/client/rpc/emoji-client.js';
+import { matchingEmoji, useCustomEmoji } from '../custom-emoji/use-custom-emoji.js';
 import { inUnicodeOrder, searchEmoji } from './emoji-codes.js';
 import { commonEmoji } from './emoji-common.js';
 import { EmojiSection } from './emoji-section.js';
@@ -53,9 +55,14 @@ type AllEmojiProps = { readonly query: string; readonly onPick: (emoji: string) 
 
 /** All emoji by category, or those whose names match `query`. */
 function AllEmoji({ query, onPick }: AllEmojiProps) {
+  const { items = [] } = useCustomEmoji();
+  const custom = matchingEmoji(items, query)
+    .slice(0, most)
+    .map(({ name }) => shortcodeOf(name));
   if (query === '') {
     return (
       <>
+        {custom.length > 0 && <EmojiSection name={t('customEmoji.title')} emoji={custom} onPick={onPick} />}
         {sections.map(({ kind, emoji }) => (
           <EmojiSection key={kind} name={t(`messages.emojiKinds.${kind}`)} emoji={emoji} onPick={onPick} />
         ))}
@@ -63,7 +70,7 @@ function AllEmoji({ query, onPick }: AllEmojiProps) {
       </>
     );
   }
-  const found = searchEmoji(all, query).slice(0, most);
+  const found = [...searchEmoji(all, query).slice(0, most), ...custom];
   if (found.length === 0) return <p className={styles.none}>{t('messages.noEmoji')}</p>;
   return <EmojiSection name={t('messages.found')} emoji={found} onPick={onPick} />;
 }

@@ -1,4 +1,5 @@
 import type { NamedEmoji } from '../../../../src/client/input/emoji-search.js';
+import { EmojiView } from '../custom-emoji/emoji-view.js';
 import styles from './emoji-menu.module.css';
 import { inTone } from '../../../../src/client/input/emoji-tones.js';
 import { useTone } from './emoji-preferences.js';
@@ -28,7 +29,7 @@ export function EmojiSection({ name, emoji, onPick }: EmojiSectionProps) {
               title={isNamed ? (one.name ?? one.words[0]) : undefined}
               onClick={() => onPick(text)}
             >
-              {text}
+              <EmojiView emoji={text} />
             </button>
           );
         })}

@@ -1,8 +1,11 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { RefObject } from 'react';
 import type { NamedEmoji } from '../../../../src/client/input/emoji-search.js';
+import { shortcodeOf } from '../../../../src/client/rpc/emoji-client.js';
 import { typeInto } from '../../ui/input/typing.js';
 import { t } from '../../i18n/translate.js';
+import { EmojiView } from '../custom-emoji/emoji-view.js';
+import { matchingEmoji, useCustomEmoji } from '../custom-emoji/use-custom-emoji.js';
 import { codeOf, emojiNamed, suggestedEmoji } from './emoji-codes.js';
 import { inTone } from '../../../../src/client/input/emoji-tones.js';
 import { completedCode } from './emoji-typing.js';
@@ -16,6 +19,8 @@ type EmojiSuggestionsProps = {
   readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly typed: TypedCode;
 };
+
+const maxCustom = 4;
 
 /** The words for all emoji, once somebody has typed a name. Until they are loaded, the short codes are enough. */
 let known: readonly NamedEmoji[] = [];
@@ -32,7 +37,16 @@ export function EmojiSuggestions({ field, typed: { from, query } }: EmojiSuggest
       })
       .catch(() => undefined);
   }, []);
-  const found = useMemo(() => suggestedEmoji(query, named), [query, named]);
+  const { items } = useCustomEmoji();
+  const found = useMemo(() => {
+    const custom = matchingEmoji(items ?? [], query)
+      .slice(0, maxCustom)
+      .map(({ name }) => ({ emoji: shortcodeOf(name), name: shortcodeOf(name) }));
+    const exact = shortcodeOf(query.toLowerCase());
+    return [...custom, ...suggestedEmoji(query, named)].sort(
+      (a, b) => Number(b.name === exact) - Number(a.name === exact),
+    );
+  }, [items, query, named]);
   if (isDismissed) return null;
   const options = found.map(({ emoji, name }): Suggestion => {
     const toned = inTone(emoji, chosenTone());
@@ -41,7 +55,10 @@ export function EmojiSuggestions({ field, typed: { from, query } }: EmojiSuggest
     const code = name.startsWith(':') ? name : codeOf(emoji);
     const view = (
       <>
-        <span className={styles.emoji}>{toned}</span> <bdi className={styles.code}>{local ?? name}</bdi>
+        <span className={styles.emoji}>
+          <EmojiView emoji={toned} />
+        </span>{' '}
+        <bdi className={styles.code}>{local ?? name}</bdi>
         {local !== undefined && code !== undefined && (
           <>
             {' '}

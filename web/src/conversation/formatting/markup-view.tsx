@@ -5,6 +5,7 @@ import { t } from '../../i18n/translate.js';
 import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { classes } from '../../ui/styles/classes.js';
 import { formatRoute } from '../../navigation/route.js';
+import { TextWithEmoji } from '../custom-emoji/emoji-picture.js';
 import { CodeBlock } from './code-block.js';
 import { GroupName } from './group-name.js';
 import { HorizontalScroller } from './horizontal-scroller.js';
@@ -88,7 +89,7 @@ const inLine = { bold: 'strong', italic: 'em', strike: 's' } as const;
 function NodeView({ node, accountId }: Reader & { readonly node: Exclude<MarkupNode, { kind: 'task' }> }) {
   switch (node.kind) {
     case 'text':
-      return node.text;
+      return <TextWithEmoji text={node.text} />;
     case 'mark':
       return <span hidden>{node.text}</span>;
     case 'number':
@@ -178,7 +179,9 @@ function NodeView({ node, accountId }: Reader & { readonly node: Exclude<MarkupN
     case 'code':
       return (
         <code className={styles.code} dir="auto" data-marked>
-          <Nodes nodes={node.parts} accountId={accountId} />
+          {node.parts.map((part, at) =>
+            part.kind === 'text' ? part.text : <Nodes key={at} nodes={[part]} accountId={accountId} />,
+          )}
         </code>
       );
     case 'quote':

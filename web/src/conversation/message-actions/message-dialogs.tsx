@@ -1,3 +1,4 @@
+import { RemindDialog } from '../reminders/remind-dialog.js';
 import { DeleteMessagesDialog } from './delete-messages-dialog.js';
 import { EmojiPicker } from '../emoji/emoji-picker.js';
 import { AttachmentViewer } from '../../files/attachments/attachment-viewer.js';
@@ -34,6 +35,7 @@ export function MessageDialogs({ dialog, messages, actions, onClose }: MessageDi
   if (kind === 'readers') return <ReadersDialog message={message} onClose={onClose} />;
   if (kind === 'title') return <TitleDialog message={message} onClose={onClose} />;
   if (kind === 'report') return <ReportDialog message={message} onClose={onClose} />;
+  if (kind === 'remind') return <RemindDialog target={message} onClose={onClose} />;
   if (kind === 'closePoll') return <ClosePollDialog message={message} onClose={onClose} />;
   if (kind === 'editPoll') {
     const current = messages.find(({ seq }) => seq === message.seq) ?? message;

@@ -48,7 +48,7 @@ export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
       <ul className={styles.list} aria-busy={!shown && trouble === ''}>
         {shown?.map((saved) => (
           <li key={`${saved.conversationId} ${saved.seq}`} className={styles.item}>
-            <Place saved={saved} onClose={onClose} />
+            <MessagePlace saved={saved} onClose={onClose} />
             <IconButton
               label={t('menus.remove')}
               disabled={busy}
@@ -65,7 +65,13 @@ export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function Place({ saved, onClose }: { readonly saved: SavedMessage; readonly onClose: () => void }) {
+type MessagePlaceProps = {
+  readonly saved: Omit<SavedMessage, 'saveTime'>;
+  readonly heading?: string;
+  readonly onClose: () => void;
+};
+
+export function MessagePlace({ saved, heading, onClose }: MessagePlaceProps) {
   const { model, saved: me } = useSession();
   const people = usePeople();
   const { conversationId, seq, message } = saved;
@@ -81,6 +87,7 @@ function Place({ saved, onClose }: { readonly saved: SavedMessage; readonly onCl
       href={formatRoute({ page: 'conversation', id: conversationId, at: seq })}
       onClick={onClose}
     >
+      {heading !== undefined && <strong>{heading}</strong>}
       <span className={styles.about} title={exactTime(createTime)}>
         {title && title !== who ? t('menus.whoIn', { who, title }) : who}, {briefTime(createTime, Date.now())}
       </span>

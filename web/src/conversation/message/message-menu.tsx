@@ -176,6 +176,12 @@ function itemsOf(
     },
     !reader.isPreview &&
       !reader.threadSeq && { label: t('unread.fromHere'), icon: <EyeIcon size={18} />, onSelect: unread },
+    !reader.isPreview && {
+      label: t('reminders.ask'),
+      icon: <ClockIcon size={18} />,
+      opens: true,
+      onSelect: () => actions.open({ kind: 'remind', message }),
+    },
     reader.pins && {
       label: pinned ? t('messages.unpin') : t('messages.pin'),
       icon: <PinIcon size={18} />,

@@ -6,6 +6,7 @@ import { classes } from '../../ui/styles/classes.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { t } from '../../i18n/translate.js';
 import styles from '../../ui/styles/message-dialogs.module.css';
+import { EmojiView } from '../custom-emoji/emoji-view.js';
 import { PeopleList, maxNames } from './people-list.js';
 
 type ReactionsDialogProps = {
@@ -37,7 +38,10 @@ export function ReactionsDialog({ message, emoji, onClose }: ReactionsDialogProp
             aria-pressed={one.emoji === chosen}
             onClick={() => setChosen(one.emoji)}
           >
-            <span className={styles.emoji}>{one.emoji}</span> {one.count}
+            <span className={styles.emoji}>
+              <EmojiView emoji={one.emoji} />
+            </span>{' '}
+            {one.count}
           </button>
         ))}
       </div>

@@ -9,6 +9,7 @@ import { usePhone } from '../../browser/use-media.js';
 import { onHold } from '../../ui/input/long-press.js';
 import { plainReactions } from '../../../../src/client/rules/poll-changes.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
+import { EmojiView } from '../custom-emoji/emoji-view.js';
 import styles from './reactions.module.css';
 import type { Reader } from '../../model/messages/use-reader.js';
 
@@ -86,7 +87,9 @@ function ReactionButton({ message, reaction, disabled, actions }: ReactionButton
         if (!disabled) actions.react(message, emoji);
       }}
     >
-      <span className={styles.emoji}>{emoji}</span>
+      <span className={styles.emoji}>
+        <EmojiView emoji={emoji} />
+      </span>
       {count}
     </button>
   );

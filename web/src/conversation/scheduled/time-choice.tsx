@@ -16,12 +16,15 @@ type TimeChoiceProps = {
   /** What the fields begin with. Default: a full hour soon. */
   readonly time?: Time | undefined;
   readonly busy: boolean;
+  /** A further choice, before the usual ones. `delay`: in milliseconds. */
+  readonly soon?: { readonly label: string; readonly delay: number };
+  readonly confirmLabel?: string;
   readonly onChoose: (time: Time) => void;
   readonly onCancel: () => void;
 };
 
 /** The usual times for a message, and fields for any other. */
-export function TimeChoice({ time, busy, onChoose, onCancel }: TimeChoiceProps) {
+export function TimeChoice({ time, busy, soon, confirmLabel, onChoose, onCancel }: TimeChoiceProps) {
   const now = serverClock.time();
   const [fields, setFields] = useState(() =>
     time !== undefined && time > now ? fieldsOf(time) : fieldsOf(new Date(now + 2 * hour).setMinutes(0)),
@@ -49,6 +52,11 @@ export function TimeChoice({ time, busy, onChoose, onCancel }: TimeChoiceProps) 
       }}
     >
       <div className={styles.usual}>
+        {soon && (
+          <button type="button" aria-disabled={busy} onClick={() => choose(serverClock.time() + soon.delay)}>
+            {soon.label} <span>{clockTime(now + soon.delay)}</span>
+          </button>
+        )}
         {usualTimes(now).map((one) => (
           <button
             key={one.kind}
@@ -87,7 +95,7 @@ export function TimeChoice({ time, busy, onChoose, onCancel }: TimeChoiceProps) 
       <div className={choice.choice}>
         <Button onClick={onCancel}>{t('common.cancel')}</Button>
         <Button type="submit" look="main" busy={busy}>
-          {t('messages.scheduled.confirm')}
+          {confirmLabel ?? t('messages.scheduled.confirm')}
         </Button>
       </div>
     </form>

@@ -21,6 +21,7 @@ const goneReasons = ['FILE_NOT_FOUND', 'MESSAGE_NOT_FOUND', 'CONVERSATION_NOT_FO
 const cache = new BlobCache();
 /** On their own, so that pictures in messages do not displace them. */
 const faces = new BlobCache({ bytes: 20_000_000, atOnce: 2 });
+const emoji = new BlobCache({ bytes: 30_000_000, atOnce: 2 });
 
 export function placeOf({ file, conversationId, seq }: FileInMessage): FilePlace {
   return { fileId: file.id, conversationId, seq };
@@ -75,6 +76,18 @@ export function takePicture(
 /** The same for the picture of a person or a group, as it is shown beside names. */
 export function takeAvatar(calls: FileClient<Blob>, place: FilePlace): ReturnType<BlobCache['take']> {
   return faces.take(place.fileId, async (signal) => load(calls, { place, preview: 'small' }, signal));
+}
+
+/** The same for a custom emoji. Previews do not move, so they serve those who want less motion. */
+export function takeEmoji(calls: FileClient<Blob>, fileId: string): ReturnType<BlobCache['take']> {
+  const preview = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'small' : undefined;
+  const place = { fileId };
+  return emoji.take(`${fileId} ${preview ?? ''}`, async (signal) =>
+    load(calls, { place, preview }, signal).catch(async (error: unknown) => {
+      if (!hasNoPreview(error)) throw error;
+      return load(calls, { place }, signal);
+    }),
+  );
 }
 
 /** The content of a file, with its type. */

@@ -4,7 +4,11 @@ import type { Message } from '../../../../src/client/types.js';
 /** A dialog about messages that opens over the conversation. */
 export type MessageDialog =
   | { readonly kind: 'forward' | 'move'; readonly messages: readonly Message[] }
-  | { readonly kind: 'editPoll' | 'closePoll'; readonly message: Message; readonly emoji?: undefined }
+  | {
+      readonly kind: 'editPoll' | 'closePoll' | 'remind';
+      readonly message: Message;
+      readonly emoji?: undefined;
+    }
   /** Shows this file of the message, or its first one. */
   | { readonly kind: 'files'; readonly message: Message; readonly fileId?: string }
   /**

@@ -1,5 +1,7 @@
 import { useState } from 'react';
 import type { ReactElement } from 'react';
+import { CustomEmojiDialog } from '../../conversation/custom-emoji/custom-emoji-dialog.js';
+import { RemindersDialog } from '../../conversation/message-actions/reminders-dialog.js';
 import { BookmarkIcon, EditIcon } from '../../ui/icons/message-icons.js';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { OwnQuietHours } from '../../../../src/client/state/own-quiet-hours.js';
@@ -11,7 +13,7 @@ import { useScheduled } from '../../conversation/scheduled/scheduled-list.js';
 import { Standing, runsService, useStanding } from '../../session/service-role.js';
 import { useSession } from '../../session/session-context.js';
 import { hasKeys } from '../../ui/input/focus.js';
-import { ClockIcon } from '../../ui/icons/icons.js';
+import { ClockIcon, SmileIcon } from '../../ui/icons/icons.js';
 import {
   BellIcon,
   ClusterIcon,
@@ -42,6 +44,7 @@ export function AccountItems({ trigger, onShortcuts, onLogOut }: AccountItemsPro
   const { role, openReports = 0 } = useStanding() ?? {};
   const [isSaved, setIsSaved] = useState(false);
   const [isScheduled, setIsScheduled] = useState(false);
+  const [dialog, setDialog] = useState<'reminders' | 'emoji'>();
   const { messages: scheduled = [] } = useScheduled();
   const [isAsking, setIsAsking] = useState(false);
   const { quiet } = useQuiet();
@@ -64,6 +67,18 @@ export function AccountItems({ trigger, onShortcuts, onLogOut }: AccountItemsPro
       count: scheduled.filter(({ refusal }) => refusal).length,
       opens: true,
       onSelect: () => setIsScheduled(true),
+    },
+    {
+      label: t('reminders.title'),
+      icon: <BellIcon size={18} />,
+      opens: true,
+      onSelect: () => setDialog('reminders'),
+    },
+    {
+      label: t('customEmoji.title'),
+      icon: <SmileIcon size={18} />,
+      opens: true,
+      onSelect: () => setDialog('emoji'),
     },
     isQuiet
       ? { label: t('quiet.wake'), icon: <BellIcon size={18} />, onSelect: () => void wake(quiet) }
@@ -103,6 +118,8 @@ export function AccountItems({ trigger, onShortcuts, onLogOut }: AccountItemsPro
       {isAsking && <QuietDialog onClose={() => setIsAsking(false)} />}
       {isScheduled && <ScheduledDialog onClose={() => setIsScheduled(false)} />}
       {isSaved && <SavedDialog onClose={() => setIsSaved(false)} />}
+      {dialog === 'reminders' && <RemindersDialog onClose={() => setDialog(undefined)} />}
+      {dialog === 'emoji' && <CustomEmojiDialog onClose={() => setDialog(undefined)} />}
     </>
   );
 }

@@ -1,0 +1,67 @@
+import { Observable } from '../async/observable.js';
+import { ClientError } from '../client-error.js';
+import type { ChatEvent } from '../types.js';
+import type { ChatSnapshot } from './chat-snapshot.js';
+
+type Model = {
+  readonly getSnapshot: () => ChatSnapshot;
+  readonly subscribe: (listener: () => void) => () => void;
+  readonly on: (listener: (event: ChatEvent) => void) => () => void;
+};
+
+/** `items`: undefined until a server has listed them. `error`: of the last attempt. */
+export type LiveListSnapshot<T> = { readonly items?: readonly T[]; readonly error?: ClientError };
+
+/** A list that is loaded again after each connection and after an event, one request at a time. */
+export class LiveList<T> {
+  private state: LiveListSnapshot<T> = {};
+  private readonly view = new Observable(() => this.state);
+  readonly subscribe = this.view.subscribe;
+  readonly getSnapshot = this.view.getSnapshot;
+  private readonly closing = new AbortController();
+  private unsubscribe: readonly (() => void)[] = [];
+  private changes = 0;
+  private isLoading = false;
+
+  constructor(private readonly list: (signal: AbortSignal) => Promise<readonly T[]>) {}
+
+  start(model: Model, changed: ChatEvent['type']): void {
+    let wasConnected = false;
+    const onChange = () => {
+      const isConnected = model.getSnapshot().connection.state === 'connected';
+      if (isConnected && !wasConnected) void this.load();
+      wasConnected = isConnected;
+    };
+    this.unsubscribe = [
+      model.subscribe(onChange),
+      model.on((event) => {
+        const isStale = event.type === 'resync' && event.conversationId === undefined;
+        if (isStale || event.type === changed) void this.load();
+      }),
+    ];
+    onChange();
+  }
+
+  close(): void {
+    for (const stop of this.unsubscribe) stop();
+    this.closing.abort();
+  }
+
+  private async load(): Promise<void> {
+    const changes = (this.changes += 1);
+    if (this.isLoading) return;
+    const { signal } = this.closing;
+    this.isLoading = true;
+    try {
+      this.state = { items: await this.list(signal) };
+    } catch (error) {
+      if (signal.aborted) return;
+      if (!(error instanceof ClientError)) throw error;
+      this.state = { ...this.state, error };
+    } finally {
+      this.isLoading = false;
+    }
+    this.view.changed();
+    if (changes !== this.changes) void this.load();
+  }
+}

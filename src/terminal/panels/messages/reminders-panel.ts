@@ -1,0 +1,71 @@
+import type { ChatClient } from '../../../client/chat-client.js';
+import { reminderText } from '../../../client/display-text/reminder-text.js';
+import { ReminderClient, reminderTag } from '../../../client/rpc/reminder-client.js';
+import type { Reminder } from '../../../client/rpc/reminder-client.js';
+import { isFoundIn } from '../../../client/rules/name-match.js';
+import { serverClock } from '../../../client/transport/server-clock.js';
+import type { Message } from '../../../client/types.js';
+import { dateAndTime } from '../../render/dates.js';
+import { cut } from '../../render/text.js';
+import { ChoicePanel } from '../../widgets/choice-panel.js';
+import type { PanelOpener } from '../../widgets/panel.js';
+import { SearchPanel, textIn } from '../../widgets/search-panel.js';
+
+/** Lists the person's reminders, and leads to their messages. */
+export class RemindersPanel extends SearchPanel<Reminder> {
+  constructor(host: PanelOpener, client: ChatClient, goTo: (message: Message) => void) {
+    const reminders = ReminderClient.of(client);
+    const choose = (reminder: Reminder) => {
+      const { message, due } = reminder;
+      const remove = async () => {
+        await reminders.remove(reminder);
+        host.close();
+      };
+      const snooze = async () => {
+        await reminders.set({ ...reminder, remindTime: serverClock.time() + 3_600_000 });
+        host.close();
+      };
+      host.show(
+        new ChoicePanel(host, 'Reminder', cut(textOf(reminder), 400), [
+          ...(message && !message.deleted
+            ? [
+                { key: 'g', label: 'go there', run: () => goTo(message) },
+                { key: 'h', label: 'remind me in an hour', run: snooze },
+              ]
+            : []),
+          { key: 'x', label: due ? 'done' : 'cancel it', run: remove },
+          { key: 'n', label: 'back', run: () => host.back() },
+        ]),
+      );
+    };
+    super(host, {
+      title: 'Reminders',
+      hints: [
+        ['↑↓', 'choose'],
+        ['Enter', 'go there, done'],
+        ['Esc', 'back'],
+      ],
+      label: 'With',
+      nothing: 'There are none. The command holdfast remind sets one.',
+      load: async ({ pattern }, options) => {
+        const text = textIn(pattern) || pattern.replace('*', '');
+        return {
+          items: (await reminders.list(options)).filter((one) => matches(one, text)),
+          nextPageToken: '',
+        };
+      },
+      nameOf: reminderTag,
+      matches,
+      textOf,
+      choose,
+    });
+  }
+}
+
+function textOf(reminder: Reminder): string {
+  return `${reminder.due ? 'Due' : dateAndTime(reminder.remindTime)}  ${reminderText(reminder)}`;
+}
+
+function matches(reminder: Reminder, text: string): boolean {
+  return isFoundIn(textOf(reminder), text);
+}

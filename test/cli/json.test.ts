@@ -12,6 +12,7 @@ import { SecurityClient } from '../../src/client/rpc/security-client.js';
 import { objects, startProcessAndPeople } from '../testkit/cli/cli-people.js';
 import type { Outcome } from '../testkit/cli/command-here.js';
 import { searchable } from '../testkit/client/searchable.js';
+import { picture } from '../testkit/data/media.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { program } from '../testkit/server/server-process.js';
 
@@ -91,6 +92,12 @@ it('every command prints one object a line with --json, and nothing else', async
   const [later] = await ScheduledClient.of(people.ann.client).list();
   await walkHere('reschedule', [later?.id ?? '', '3h'], scheduled);
   await walkHere('unschedule', [later?.id ?? ''], ['id', 'cancelled']);
+  await walkHere('remind', ['ben', '2', '20m'], ['conversation_id', 'seq', 'remind_time']);
+  await walkHere('reminders', [], ['conversation_id', 'seq', 'remind_time', 'due', 'message']);
+  await picture().png().toFile(join(home, 'logo.png'));
+  await walkHere('emoji add', ['logo', join(home, 'logo.png')], ['name', 'file_id', 'own']);
+  await walkHere('emoji list', [], ['name', 'file_id', 'own']);
+  await walkHere('emoji remove', ['logo'], ['name', 'removed']);
   await walk('mute', ['ben'], ['conversation_id', 'notifications']);
   await walk('unmute', ['ben'], ['conversation_id', 'notifications']);
   await walk('delete', ['ben', '1'], ['conversation_id', 'seqs', 'for_everyone']);

@@ -190,7 +190,7 @@ const rules: Record<string, Rule> = {
     request: () => ({ place: { source: 'slack', key: 'C1' } }),
   },
   ...Object.fromEntries(
-    ['Group', 'File', 'Messages', 'Changes', 'Members'].map((name) => [
+    ['Group', 'File', 'Emoji', 'Messages', 'Changes', 'Members'].map((name) => [
       `holdfast.v1.ImportService.Import${name}`,
       { may: { ...staff, member: 'InvalidArgument IMPORT_INVALID' } },
     ]),
@@ -319,6 +319,18 @@ const rules: Record<string, Rule> = {
   },
   'holdfast.v1.ScheduledService.CancelScheduled': { may: loggedIn, request: () => ({ id: 'none' }) },
   'holdfast.v1.ScheduledService.ListScheduled': { may: loggedIn },
+  'holdfast.v1.ReminderService.SetReminder': {
+    may: { ...members, member: 'NotFound MESSAGE_NOT_FOUND' },
+    request: (_, conversationId) => ({ conversationId, seq: 9_999n }),
+  },
+  'holdfast.v1.ReminderService.ListReminders': { may: loggedIn },
+  'holdfast.v1.ReminderService.RemoveReminder': {
+    may: loggedIn,
+    request: (_, conversationId) => ({ conversationId, seq: 1n }),
+  },
+  'holdfast.v1.EmojiService.AddEmoji': { may: loggedInBut('InvalidArgument EMOJI_NAME_INVALID') },
+  'holdfast.v1.EmojiService.ListEmoji': { may: loggedIn },
+  'holdfast.v1.EmojiService.RemoveEmoji': { may: loggedIn, request: () => ({ name: 'none' }) },
   'holdfast.v1.CallService.GetCallSettings': { may: loggedIn },
   'holdfast.v1.CallService.SignalCall': {
     may: members,
@@ -917,6 +929,7 @@ const aboutStanding = /(ADMINISTRATORS_ONLY|SERVICE_OWNERS_ONLY|MEMBERS_ONLY|SIL
 /** What not everybody may do who is logged in; all else, each of them may (docs/admin/people.md). */
 const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
   guest: [
+    'EmojiService.AddEmoji',
     'AccountService.ListAccounts',
     'ConversationService.AddMembers',
     'ConversationService.CreateGroup',
@@ -930,6 +943,7 @@ const refused: Readonly<Partial<Record<Standing, readonly string[]>>> = {
     'TeamService.AddTeamToGroup',
   ],
   silenced: [
+    'EmojiService.AddEmoji',
     'CallService.SignalCall',
     'ScheduledService.ScheduleMessage',
     'ScheduledService.UpdateScheduled',

@@ -85,6 +85,7 @@ export const adminRows: readonly Row[] = [
   writes('importPeople', [7, 7], () => people),
   reads('getImported', (f) => importMessage(f).then(() => ({ place }))),
   writes('importGroup', [5, 6], groupRequest),
+  reads('importEmoji: without a file', () => ({ source, name: 'logo' })),
   writes('importFile', [5, 6], async (f) => ({
     source,
     key: 'F1',

@@ -180,6 +180,21 @@ export const conversationRows: readonly Row[] = [
     return { stickerId: '00000002' };
   }),
   reads('listStickers'),
+  writes('addEmoji', [4, 4], async (f) => ({
+    name: 'logo',
+    ...(await uploadSticker(f.ann, '00000003')).place,
+  })),
+  writes('removeEmoji', [2, 2], async (f) => {
+    await f.ann.addEmoji({ name: 'brand', ...(await uploadSticker(f.ann, '00000004')).place });
+    return { name: 'brand' };
+  }),
+  reads('listEmoji'),
+  writes('setReminder', [4, 4], (f) => ({ ...f.unread, remindTime: tomorrow })),
+  writes('removeReminder', [2, 2], async (f) => {
+    await f.ann.setReminder({ ...f.unread, remindTime: tomorrow });
+    return f.unread;
+  }),
+  reads('listReminders'),
   writes('createTeam', [3, 3], () => ({ name: 'oncall', usernames: ['ben'] })),
   writes('updateTeam', [2, 2], async (f) => ({
     ...(await team(f, 'changed')),

@@ -34,6 +34,8 @@ const limits = {
     ['People whom a message with teams mentions', 'maxMentionsWithTeams'],
   ],
   'src/chat/stickers/sticker-store.ts': [['Own stickers', 'maxStickers']],
+  'src/model/custom-emoji.ts': [['Custom emoji of the service', 'maxCustomEmoji']],
+  'src/model/reminder.ts': [['Reminders of a person', 'maxReminders']],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],
   'src/chat/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],
   'src/model/scheduled.ts': [

@@ -1,3 +1,4 @@
+import { nameInShortcode } from '../../model/custom-emoji.js';
 import { importLimits } from '../../model/imports.js';
 import type { ImportMembers, ImportMessages, ImportTarget } from '../../model/imports.js';
 import type { AccountDecisions } from '../admin/account-decisions.js';
@@ -113,12 +114,14 @@ export class ImportStore {
         await this.authorize(actor, request.place.source, true);
         const id = conversationOf(request.place);
         checkMessages(request);
+        await this.requireSchemaFor(request.messages);
         const messages = await this.attach(id, request);
         return (isGroupId(id) ? this.groups : this.directs).append(id, request, messages);
       },
       changes: async (request) => {
         await this.authorize(actor, request.place.source, !request.validateOnly);
         checkChanges(request);
+        await this.requireSchemaFor([request]);
         return this.changes.apply(conversationOf(request.place), request);
       },
       members: async (request) => {
@@ -126,6 +129,13 @@ export class ImportStore {
         return this.addMembers(request);
       },
     };
+  }
+
+  private async requireSchemaFor(
+    messages: readonly Pick<ImportMessages['messages'][number], 'reactions'>[],
+  ): Promise<void> {
+    if (messages.some(({ reactions }) => reactions.some(({ emoji }) => nameInShortcode(emoji) !== undefined)))
+      await requireSchema(this.parts.context.store, firstSchemaWith.customEmoji);
   }
 
   private async addMembers(request: ImportMembers) {

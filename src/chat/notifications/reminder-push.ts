@@ -18,7 +18,7 @@ const lifetime = 24 * 3_600;
 /** Pushes a due reminder to a person's devices. The person has chosen the time, so muting and quiet hours do not apply. */
 export class ReminderPush {
   /** Keeps the retries for one device from reaching the others. */
-  private readonly sent = lruCache<string, true>(10_000);
+  private readonly sent = lruCache<string, string>(10_000);
 
   constructor(
     private readonly context: ChatContext,
@@ -38,7 +38,7 @@ export class ReminderPush {
         const sessionId = String(decodeKey(key).at(-1));
         const id = `${sessionId} ${subject} ${reminder.remindTime}`;
         if (
-          this.sent.get(id) ||
+          this.sent.get(id) !== undefined ||
           !(await readRecord(store, keys.session(accountId, sessionId), records.session))
         )
           return true;
@@ -47,7 +47,7 @@ export class ReminderPush {
         const text = JSON.stringify(payloadOf(reminder, to.withText));
         const outcome = await this.services.send(to, { text, subject, urgent: true, lifetime }, pair);
         if (typeof outcome === 'number') return false;
-        this.sent.set(id, true);
+        this.sent.set(id, outcome);
         return true;
       }),
     );

@@ -3,6 +3,9 @@ import { ClientError } from '../client-error.js';
 import type { ChatEvent } from '../types.js';
 import type { ChatSnapshot } from './chat-snapshot.js';
 
+/** Milliseconds between two loads, for each item: an import can change a long list thousands of times. */
+const pausePerItem = 2;
+
 type Model = {
   readonly getSnapshot: () => ChatSnapshot;
   readonly subscribe: (listener: () => void) => () => void;
@@ -58,10 +61,11 @@ export class LiveList<T> {
       if (signal.aborted) return;
       if (!(error instanceof ClientError)) throw error;
       this.state = { ...this.state, error };
-    } finally {
-      this.isLoading = false;
     }
     this.view.changed();
+    const pause = (this.state.items?.length ?? 0) * pausePerItem;
+    await new Promise((resolve) => setTimeout(resolve, pause));
+    this.isLoading = false;
     if (changes !== this.changes) void this.load();
   }
 }

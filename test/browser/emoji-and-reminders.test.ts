@@ -1,0 +1,56 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { expect, it } from 'vitest';
+import { backgroundParts } from '../testkit/browser/background-parts.js';
+import { TestBrowser } from '../testkit/browser/browser.js';
+import { violations } from '../testkit/browser/violations.js';
+import { connect, join, login } from '../testkit/client/api-client.js';
+import { picture } from '../testkit/data/media.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const browser = TestBrowser.use();
+
+it('adds an emoji, shows it in texts and reactions, and reminds of the message', async () => {
+  const server = await startServer();
+  const ann = await browser.person();
+  const { page } = ann;
+  const client = connect(server.address);
+  await join(client, 'ben');
+  await ann.signUp(server.webAddress, 'ann');
+  await ann.talkTo('ben');
+  await backgroundParts(page);
+  const dialog = page.getByRole('dialog');
+  await page.getByRole('button', { name: 'Account ann' }).click();
+  await page.getByRole('menuitem', { name: 'Custom emoji' }).click();
+  await dialog
+    .getByLabel('Picture')
+    .setInputFiles({ name: 'Logo.png', mimeType: 'image/png', buffer: await picture().png().toBuffer() });
+  await dialog.getByRole('button', { name: 'Add emoji' }).click();
+  await dialog.getByRole('img', { name: ':logo:' }).waitFor();
+  expect(await violations(ann)).toEqual([]);
+  await page.keyboard.press('Escape');
+
+  await ann.field('ben').fill('see :logo: and `:logo:` here');
+  await page.keyboard.press('Enter');
+  const row = page.locator('[data-row="message"][data-seq="1"]');
+  await row.getByRole('img', { name: ':logo:' }).locator('img').waitFor();
+  expect(await row.locator('code').innerText()).toBe(':logo:');
+  await row.hover();
+  await page.getByRole('button', { name: 'What to do with this message' }).click();
+  await page.getByRole('menuitem', { name: 'Remind me' }).click();
+  await dialog.waitFor();
+  expect(await violations(ann)).toEqual([]);
+  await dialog.getByRole('button', { name: 'In 20 minutes' }).click();
+  await dialog.waitFor({ state: 'detached' });
+
+  const asAnn = await login(client, 'ann');
+  const { reminders } = await client.reminders.listReminders({}, asAnn);
+  const message = { conversationId: reminders[0]?.conversationId ?? '', seq: 1n };
+  await client.messages.react({ ...message, customEmoji: 'logo' }, asAnn);
+  await row.getByRole('group', { name: 'Reactions' }).locator('img').waitFor();
+  await client.reminders.setReminder({ ...message, remindTime: timestampFromMs(Date.now() + 2_000) }, asAnn);
+  await page.getByRole('button', { name: 'A reminder is due' }).click();
+  await dialog.getByRole('link').waitFor();
+  expect(await violations(ann)).toEqual([]);
+  await dialog.getByRole('button', { name: 'Done' }).click();
+  await dialog.getByText('No reminders.').waitFor();
+});

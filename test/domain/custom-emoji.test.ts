@@ -1,0 +1,109 @@
+import { expect, it } from 'vitest';
+import type { Caller } from '../../src/chat/context/types.js';
+import { isPicture } from '../../src/chat/files/shown-pictures.js';
+import { emojiUse } from '../../src/chat/store-keys/emoji-keys.js';
+import { epoch, folderOf, mattermostExport, move, said, slackTeam, total } from '../testkit/data/imports.js';
+import { exportText, importText, openStore } from '../testkit/data/transfer.js';
+import { startWithKinds } from '../testkit/domain/file-kinds.js';
+import { operator } from '../testkit/domain/admin.js';
+import { Subscriber, login, startChat } from '../testkit/domain/test-chat.js';
+import { setSchema } from '../testkit/store/set-schema.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+
+const actorOf = ({ accountId }: Caller) => ({ kind: 'account', accountId, address: '' }) as const;
+
+it('shares an emoji with everybody until it is removed, and then only lets reactions be taken back', async () => {
+  const { chat, store, ann, ben, upload, send } = await startWithKinds();
+  const device = new Subscriber(chat, ben, { personal: true });
+  await device.caughtUp();
+  const { id: fileId } = await upload(ann, 'a.gif', undefined, 'image/gif');
+  const emoji = { name: 'our-logo', fileId };
+  await chat.emoji.add(ann, emoji);
+  await chat.emoji.add(ann, emoji);
+  await device.until(({ body }) => body.type === 'emojiChanged');
+  expect(await chat.files.get(ben, { fileId })).toMatchObject({ type: 'image/gif' });
+  expect(await isPicture(store, emojiUse, fileId)).toBe(true);
+  const { conversationId, seq } = await send(ann, 'ben', { text: 'hi' });
+  const reaction = { conversationId, seq, emoji: ':our-logo:', remove: false };
+  await chat.changes.react(ben, reaction);
+
+  const copy = await openStore();
+  await importText(copy, await exportText(store));
+  const { chat: moved } = await startChat({ store: copy });
+  expect((await moved.emoji.list(await login(moved, 'ann'))).items).toEqual([{ ...emoji, own: true }]);
+
+  await expect(chat.emoji.remove(actorOf(ben), emoji.name)).rejects.toMatchObject({
+    reason: 'ADMINISTRATORS_ONLY',
+  });
+  expect(await chat.emoji.remove(operator, emoji.name)).toBe(true);
+  expect(await isPicture(store, emojiUse, fileId)).toBe(false);
+  await expect(chat.files.get(ben, { fileId })).rejects.toMatchObject({ reason: 'FILE_NOT_FOUND' });
+  await expect(chat.changes.react(ann, reaction)).rejects.toMatchObject({ reason: 'EMOJI_INVALID' });
+  await chat.changes.react(ben, { ...reaction, remove: true });
+  const [message] = await chat.changes.get(ben, { conversationId, seqs: [seq] });
+  expect(message?.reactions ?? []).toEqual([]);
+});
+
+it('refuses bad names and pictures, and the files of others', async () => {
+  const { chat, ann, ben, upload } = await startWithKinds();
+  await chat.emoji.add(ben, { name: 'taken', fileId: (await upload(ben, 'a')).id });
+  for (const [name, owner, type, reason] of [
+    ['a b', ann, 'image/png', 'EMOJI_NAME_INVALID'],
+    ['tada', ann, 'image/png', 'EMOJI_NAME_TAKEN'],
+    ['taken', ann, 'image/png', 'EMOJI_NAME_TAKEN'],
+    ['logo', ann, 'image/svg+xml', 'EMOJI_PICTURE_INVALID'],
+    ['logo', ben, 'image/png', 'FILE_NOT_FOUND'],
+  ] as const) {
+    const { id: fileId } = await upload(owner, 'a', undefined, type);
+    await expect(chat.emoji.add(ann, { name, fileId })).rejects.toMatchObject({ reason });
+  }
+});
+
+it('stores no emoji beside older nodes', async () => {
+  const store = new MemoryStore();
+  await setSchema(store, 5);
+  const { chat, ann, upload } = await startWithKinds({ store });
+  const { id: fileId } = await upload(ann, 'a');
+  await expect(chat.emoji.add(ann, { name: 'logo', fileId })).rejects.toMatchObject({
+    reason: 'UPGRADE_UNFINISHED',
+  });
+});
+
+const exported = {
+  Slack: slackTeam({
+    'emojis/brand.png': 'image/png',
+    'index.json': { logo: 'alias:brand' },
+    'deck/2020-09-13.json': [said(5, 'UI', 'hi', { reactions: [{ name: 'logo', users: ['UJ'] }] })],
+  }),
+  Mattermost: {
+    ...mattermostExport({
+      channel: [{ team: 'port', name: 'quay', type: 'O' }],
+      user: [{ username: 'ida', teams: [{ name: 'port', channels: [{ name: 'quay' }] }] }],
+      post: [
+        {
+          team: 'port',
+          channel: 'quay',
+          user: 'ida',
+          message: 'hi',
+          create_at: epoch * 1_000,
+          reactions: [{ user: 'ida', emoji_name: 'logo' }],
+        },
+      ],
+      emoji: ['brand', 'logo'].map((name) => ({ name, image: 'emoji/1/image' })),
+    }),
+    'data/emoji/1/image': 'image/png',
+  },
+};
+
+it.each(Object.entries(exported))('imports the emoji of %s with their reactions, once', async (_, files) => {
+  const { chat, ann } = await startWithKinds();
+  const folder = await folderOf(files);
+  await move(chat, folder, { dryRun: true });
+  expect((await chat.emoji.list(ann)).items).toEqual([]);
+  const [first, second] = [await move(chat, folder), await move(chat, folder)];
+  expect([first.notes, total(first, 'reactions', 'added')]).toEqual([['Custom emoji: 2 new.'], 1]);
+  expect([second.notes, total(second, 'reactions', 'added')]).toEqual([
+    ['Custom emoji: 2 there already.'],
+    0,
+  ]);
+});

@@ -1,0 +1,124 @@
+import { expect, it } from 'vitest';
+import type { PushServices } from '../../src/chat/notifications/push/push-service.js';
+import { records } from '../../src/chat/records/records.js';
+import { pushKeys } from '../../src/chat/store-keys/push-keys.js';
+import { reminderKeys } from '../../src/chat/store-keys/reminder-keys.js';
+import { maxReminders } from '../../src/model/reminder.js';
+import { exportText, importText, openStore } from '../testkit/data/transfer.js';
+import { startWithKinds } from '../testkit/domain/file-kinds.js';
+import { Subscriber, login, startChat } from '../testkit/domain/test-chat.js';
+import { FaultyStore } from '../testkit/store/faulty-store.js';
+
+const hour = 3_600_000;
+/** Only the test runs rounds. */
+const retention = { isMyTurn: () => false };
+
+async function start(push?: PushServices) {
+  const world = await startWithKinds({ retention, push });
+  const { conversationId, seq } = await world.send(world.ben, 'ann', { text: 'the secret' });
+  const request = { conversationId, seq, remindTime: world.clock.now + hour };
+  await world.chat.reminders.set(world.ann, request);
+  return { ...world, request };
+}
+
+it('comes due at the time that was chosen last, and stays until it is done', async () => {
+  const { chat, store, clock, ann, request } = await start();
+  await chat.reminders.set(ann, { ...request, remindTime: request.remindTime + hour });
+  const device = new Subscriber(chat, ann, { personal: true });
+  await device.caughtUp();
+  for (const due of [false, true, true]) {
+    clock.now += hour;
+    await chat.reminderJob.round();
+    expect(await chat.reminders.list(ann)).toMatchObject([{ due, message: { text: 'the secret' } }]);
+  }
+  await device.until(({ body }) => body.type === 'remindersChanged');
+  expect(await store.count(reminderKeys.timers())).toBe(0);
+  for (const removed of [true, false]) expect(await chat.reminders.remove(ann, request)).toBe(removed);
+});
+
+it('is completed by another node when a commit fails', async () => {
+  const { chat, store, clock, ann } = await start();
+  let isBroken = false;
+  const node = await startChat({
+    store: new FaultyStore(store, () => (isBroken ? 'lost' : 'done')),
+    clock,
+    retention,
+  });
+  isBroken = true;
+  clock.now += hour;
+  await node.chat.reminderJob.round();
+  isBroken = false;
+  expect(await store.count(reminderKeys.timers())).toBe(1);
+  await chat.reminderJob.round();
+  expect(await chat.reminders.list(ann)).toMatchObject([{ due: true }]);
+});
+
+it('shows nothing of a message that the person cannot read', async () => {
+  const { chat, ann, ben, join, request } = await start();
+  await expect(chat.reminders.set(await join('cat'), request)).rejects.toMatchObject({
+    reason: 'CONVERSATION_NOT_FOUND',
+  });
+  await chat.messages.delete(ben, {
+    conversationId: request.conversationId,
+    seqs: [request.seq],
+    forEveryone: true,
+  });
+  expect(JSON.stringify(await chat.reminders.list(ann))).not.toContain('secret');
+});
+
+it('refuses a past time, and more than the limit', async () => {
+  const { chat, clock, ann, ben, send, request } = await start();
+  await expect(chat.reminders.set(ann, { ...request, remindTime: clock.now })).rejects.toMatchObject({
+    reason: 'SCHEDULED_TIME_INVALID',
+  });
+  const add = async () =>
+    chat.reminders.set(ann, { ...request, seq: (await send(ben, 'ann', { text: 'more' })).seq });
+  for (let i = 1; i < maxReminders; i += 1) await add();
+  await expect(add()).rejects.toMatchObject({ reason: 'REMINDERS_TOO_MANY' });
+  await chat.reminders.set(ann, request);
+});
+
+it('comes due after an export and import', async () => {
+  const { store, clock } = await start();
+  const copy = await openStore();
+  await importText(copy, await exportText(store));
+  const { chat } = await startChat({ store: copy, clock, retention });
+  clock.now += hour;
+  await chat.reminderJob.round();
+  expect(await chat.reminders.list(await login(chat, 'ann'))).toMatchObject([{ due: true }]);
+});
+
+it('pushes until the push service accepts, without a text that was deleted meanwhile', async () => {
+  const texts: string[] = [];
+  const bytes = new Uint8Array(1);
+  const { chat, store, clock, ann, ben, request } = await start({
+    accepts: () => true,
+    isValid: () => true,
+    mayWithdraw: () => false,
+    pause: () => 0,
+    close: () => undefined,
+    newKeyPair: () => ({ publicKey: bytes, privateKey: bytes }),
+    send: async (_, { text }) => Promise.resolve(texts.push(text) === 1 ? 1_000 : 'accepted'),
+  });
+  const value = records.pushSubscription.encode({
+    endpoint: 'https://push.example/1',
+    key: bytes,
+    secret: bytes,
+    withText: true,
+    createTime: clock.now,
+  });
+  await store.commit({
+    checks: [],
+    writes: [{ type: 'put', key: pushKeys.subscription(ann.accountId, ann.sessionId), value }],
+  });
+  clock.now += hour;
+  await chat.reminderJob.round();
+  await chat.messages.delete(ben, {
+    conversationId: request.conversationId,
+    seqs: [request.seq],
+    forEveryone: true,
+  });
+  await chat.reminderJob.round();
+  await chat.reminderJob.round();
+  expect(texts.map((text) => text.includes('the secret'))).toEqual([true, false]);
+});

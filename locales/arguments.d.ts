@@ -342,6 +342,9 @@ export type MessageArguments = {
   'quiet.useZone': { name: string };
   'quiet.mentions': { username: string };
   'quiet.reset': { name: string };
+  'folders.remove': { name: string };
+  'folders.menu': { name: string };
+  'folders.deleteQuestion': { name: string };
   'search.people': { count: number };
   'search.messages': { orMore: boolean; count: number };
   'search.found': { what: string };

@@ -5,7 +5,7 @@ import type { Plugin } from 'vite';
 
 /** The first parts of keys in locales/page that the first page does not use. */
 const areas =
-  'activity admin bots cluster customEmoji details directory links log reminders search security settings shortcuts unread teams'.split(
+  'activity admin bots cluster customEmoji details directory folders links log reminders search security settings shortcuts unread teams'.split(
     ' ',
   );
 const prefix = 'texts-';

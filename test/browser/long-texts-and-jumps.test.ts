@@ -95,6 +95,7 @@ it('copies, finds and forwards the whole of a folded message', async () => {
   await page.locator(`a[href*="${logs.id}/"]`).click();
   await expect.poll(() => matchInSight(page)).toBe('request60x');
   await page.getByRole('searchbox', { name: 'Find people' }).press('Enter');
+  await page.getByRole('region', { name: 'Search results' }).locator('a:focus').press('Enter');
   await page.getByRole('list', { name: 'Messages in elsewhere' }).waitFor();
   await expect.poll(() => matchInSight(page)).toBe('request60x');
 });

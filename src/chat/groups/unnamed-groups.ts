@@ -54,7 +54,7 @@ export function titleOfPeople(usernames: readonly string[]): string {
 
 /** Whether strangers stay out and all members can write. */
 export function isPrivateTalk(group: GroupRecord): boolean {
-  return group.join === 'invited' && group.handle === '' && group.posting === 'all';
+  return group.join === 'invited' && group.handle === '' && group.posting === 'all' && !group.readOnly;
 }
 
 /** Imported group chats and groups that grew from a direct conversation have other ids, and such titles. */

@@ -6,6 +6,7 @@ import { neighbour, targetOf } from '../model/conversations/routes.js';
 import { useListed } from '../model/conversations/use-listed.js';
 import { usePageTitle } from '../notifications/use-page-title.js';
 import { findPeople } from '../search/find-people.js';
+import { SearchPage } from '../search/lazy.js';
 import { Calls } from '../calls/lazy.js';
 import { DeletionToasts } from '../conversation/lazy.js';
 import { EmptyPane } from '../sidebar/lazy.js';
@@ -95,6 +96,7 @@ export function Workspace() {
           {route.page === 'signup' && <AcceptInvitationPage code={route.code} />}
           {route.page === 'admin' && <AdminPage part={route.part} />}
           {route.page === 'unread' && <UnreadPage />}
+          {route.page === 'search' && <SearchPage key={route.query} query={route.query} />}
           {route.page === 'share' && <SharePage />}
           {route.page === 'settings' && <SettingsPage part={route.part} />}
           {route.page === 'cluster' && <ClusterPage />}
@@ -141,6 +143,7 @@ function labelOf(page: Route['page']): string {
     admin: t('common.administration'),
     settings: t('app.settings'),
     share: t('app.share'),
+    search: t('app.search'),
     cluster: t('app.cluster'),
     new: t('common.newGroup'),
     groups: t('app.openGroups'),

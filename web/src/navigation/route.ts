@@ -38,6 +38,7 @@ export type ConversationRoute =
 export type Route =
   | ConversationRoute
   | { readonly page: 'home' }
+  | { readonly page: 'search'; readonly query: string }
   | { readonly page: 'activity' }
   | { readonly page: 'unread' }
   /** The threads that the user follows, and beside them one of the group with this id. */
@@ -70,6 +71,7 @@ export function parseRoute(hash: string): Route {
   if (first === 'threads') return { page: first, ...(thread && name !== '' && { id: name, ...more }) };
   if (first === 'with' && name !== '') return { page: 'with', username: name, ...more };
   if (first === 'conversation' && name !== '') return { page: 'conversation', id: name, ...more };
+  if (first === 'search') return { page: first, query: name };
   if (first === 'new') return { page: 'new', ...(name !== '' && { username: name }) };
   if (isWithCode(first) && name !== '') return { page: first, code: name };
   if (first === 'groups') return { page: 'groups', ...(name !== '' && { handle: name }) };
@@ -103,6 +105,8 @@ export function formatRoute(route: Route): string {
     case 'conversation':
     case 'threads':
       return path(route.page, route.id, ...within(route));
+    case 'search':
+      return path('search', route.query);
     case 'new':
       return path('new', route.username);
     case 'groups':

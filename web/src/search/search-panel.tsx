@@ -5,15 +5,14 @@ import { PeopleResults, usePeopleResults } from './people/people-results.js';
 import { useChat } from '../session/session-context.js';
 import { announce } from '../ui/feedback/announcer.js';
 import { moveFocus } from '../ui/input/move-focus.js';
-import { hasKeys } from '../ui/input/focus.js';
-import { formatRoute } from '../navigation/route.js';
+import { Button } from '../ui/controls/button.js';
+import { formatRoute, go } from '../navigation/route.js';
 import { FilterButtons } from './filters/filter-buttons.js';
 import type { Begin } from './filters/filter-buttons.js';
 import { FilterMenu } from './filters/filter-menu.js';
 import { conversationIn, queryOf, withFilters, withoutFilters } from './filters/filters.js';
 import type { FilterName } from './filters/filters.js';
-import { MessageResults, hitRoute } from './messages/message-results.js';
-import { revealHit } from './messages/reveal-hit.js';
+import { MessageResults } from './messages/message-results.js';
 import { searchField } from './filters/search-field.js';
 import { t } from '../i18n/translate.js';
 import styles from './search-panel.module.css';
@@ -27,12 +26,12 @@ const longestName = 64;
 
 type SearchPanelProps = {
   readonly search: TypedSearch;
-  /** Enter was pressed, so the first result is chosen once it is known. */
+  /** Enter was pressed, which opens the first person or group, or else the page of results. */
   readonly entered: boolean;
   /** Called once `entered` was handled. */
   readonly onAnswered: () => void;
   readonly onChange: (search: TypedSearch) => void;
-  /** A person or group was chosen, which ends the search. After a message, it stays for the next one. */
+  /** A person, a group or the page of results was chosen, which ends the search. After a message, it stays for the next one. */
   readonly onChosen: () => void;
 };
 
@@ -58,19 +57,16 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
 
   const { first } = people;
   const [hit] = hits;
-  const firstHash = first ? formatRoute(first) : hit && formatRoute(hitRoute(hit, conversations));
+  const firstHash = first ? formatRoute(first) : hit && formatRoute({ page: 'search', query });
   useEffect(() => {
     if (!entered) return;
     const { filters, text } = withoutFilters(search, undefined);
     if (text !== search.text) onChange({ filters, text });
     else if (name !== undefined && !people.search.answered) return;
     else if (!first && !messages.answered) return;
-    // On a phone, the screen keyboard makes room for the messages.
-    else if (!first && !hasKeys()) searchField()?.blur();
     else if (firstHash !== undefined) {
-      if (!first && hit) revealHit(hit);
       location.hash = firstHash;
-      if (first) onChosen();
+      onChosen();
     }
     onAnswered();
     // The callbacks can change with each rendering.
@@ -122,6 +118,18 @@ export function SearchPanel({ search, entered, onAnswered, onChange, onChosen }:
             <p className={styles.title}>{t('search.nothingFound')}</p>
             <p>{t('search.fewerWords')}</p>
             <p className={styles.syntax}>{t('search.syntax')}</p>
+          </div>
+        )}
+        {hit && (
+          <div className={styles.all}>
+            <Button
+              onClick={() => {
+                go({ page: 'search', query });
+                onChosen();
+              }}
+            >
+              {t('search.showAll')}
+            </Button>
           </div>
         )}
         {query !== '' && messages.isSupported && <MessageResults search={messages} />}

@@ -11,6 +11,7 @@ import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { botRows } from '../format/bot-field.js';
 import type { AccountPart, LineOf } from '../format/export-line.js';
 import { factorsRow } from '../format/factors-field.js';
+import { folderRows } from '../format/folders-field.js';
 import { keywordsRow } from '../format/keywords-field.js';
 import { personalRows } from '../format/personal-line.js';
 import { quietRow } from '../format/quiet-field.js';
@@ -51,6 +52,7 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
     ...(line.bot ? botRows({ id, username, createTime, silenced: line.silenced ?? false }, line.bot) : []),
     ...(line.sign_ins ?? []).flatMap((link) => linkRows(id, link)),
     ...(line.suspension ? [suspensionRow(id, line.suspension)] : []),
+    ...folderRows(id, line.folders),
   ];
   return deleting ? [deletionTask(id, username), ...rows] : rows;
 }

@@ -15,6 +15,7 @@ import type { MomentReader } from '../../store-io/moment-reader.js';
 import { readBots } from '../format/bot-field.js';
 import type { ExportLine, FormatVersion, LineOf } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
+import { exportFolders } from '../format/folders-field.js';
 import { exportKeywords } from '../format/keywords-field.js';
 import { exportPersonal } from '../format/personal-line.js';
 import { exportQuiet } from '../format/quiet-field.js';
@@ -80,6 +81,7 @@ export async function* exportAccounts(
         ...(!line.deleting && keywords[i] && { keywords: keywords[i] }),
         ...(team && { team: exportTeam(team) }),
         ...(suspension && { suspension: exportSuspension(suspension) }),
+        ...(version >= 6 && !line.deleting && (await exportFolders(reader, id))),
       };
       for await (const entry of reader.entries(keys.entries(id), own)) yield entryLine(id, entry);
       yield* hiddenLines(id, reader.entries(keys.hiddenAll(id), hidden));

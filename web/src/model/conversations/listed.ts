@@ -1,5 +1,6 @@
 import { inListOrder } from '../../../../src/client/conversations/conversation-list.js';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
+import { inFolderOrder } from '../../../../src/client/folders/folder-order.js';
 import type { ListState } from './list-view.js';
 
 export type Listed = {
@@ -25,7 +26,11 @@ export function listed(conversations: readonly ListedConversation[], state: List
       ? hasUnread(one) || kept.has(one.id)
       : showing === 'all' || (showing === 'groups') === (one.group !== undefined),
   );
-  return { shown, archived, hasFilters: showing !== 'all' || others.length >= enoughToFilter };
+  return {
+    shown: showing === 'all' ? inFolderOrder(shown, state.folders ?? []) : shown,
+    archived,
+    hasFilters: showing !== 'all' || others.length >= enoughToFilter,
+  };
 }
 
 /** Whether its row has a badge, also if it is muted. */

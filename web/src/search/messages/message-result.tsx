@@ -1,5 +1,5 @@
 import { titledExcerpt } from '../../../../src/client/display-text/files-text.js';
-import type { Conversation, SearchHit } from '../../../../src/client/types.js';
+import type { Conversation, ExcerptPart, SearchHit } from '../../../../src/client/types.js';
 import { callText } from '../../model/messages/call-text.js';
 import { shortName, writerOf } from '../../model/messages/preview.js';
 import { FileIcon } from '../../ui/icons/file-icons.js';
@@ -30,19 +30,14 @@ type MessageResultProps = {
 export function MessageResult({ hit, conversation, route, isShown, onChosen }: MessageResultProps) {
   const { saved } = useSession();
   const people = usePeople();
-  const { message, excerpt } = hit;
-  const { createTime, files = [] } = message;
+  const { message } = hit;
+  const { createTime } = message;
   const isGroup = conversation?.group !== undefined;
   const title = conversation?.title ?? '';
   const where = isGroup ? title : people.nameOf(title);
   const who = writerOf(message, saved.accountId, isGroup, people.nameOf);
-  const isFile = files.some(({ name }) => name === excerpt.map(({ text }) => text).join(''));
-  const call = message.content?.type === 'call' && {
-    call: message.content,
-    own: message.senderId === saved.accountId,
-  };
-  const titled = call ? [{ text: callText(call), found: false }] : titledExcerpt(hit, fileTitles());
-  const parts = shortExcerpt(isFile ? titled : plainExcerpt(pollExcerpt(titled, message.content)));
+  const { isFile, parts: whole } = shownExcerpt(hit, saved.accountId);
+  const parts = shortExcerpt(whole);
   return (
     <a
       href={formatRoute(route)}
@@ -88,4 +83,20 @@ export function MessageResult({ hit, conversation, route, isShown, onChosen }: M
       </span>
     </a>
   );
+}
+
+/** The matching part of a message as plain text. `isFile`: it is the name of a file. */
+export function shownExcerpt(
+  hit: SearchHit,
+  accountId: string,
+): { readonly isFile: boolean; readonly parts: readonly ExcerptPart[] } {
+  const { message, excerpt } = hit;
+  const { files = [] } = message;
+  const isFile = files.some(({ name }) => name === excerpt.map(({ text }) => text).join(''));
+  const call = message.content?.type === 'call' && {
+    call: message.content,
+    own: message.senderId === accountId,
+  };
+  const titled = call ? [{ text: callText(call), found: false }] : titledExcerpt(hit, fileTitles());
+  return { isFile, parts: isFile ? titled : plainExcerpt(pollExcerpt(titled, message.content)) };
 }

@@ -87,6 +87,6 @@ export function hitRoute({ message }: SearchHit, conversations: readonly ListedC
   return { ...routeOf(known ? targetOfConversation(known) : { conversationId }), thread, at: seq };
 }
 
-function keyOf({ message: { conversationId, seq } }: SearchHit): string {
+export function keyOf({ message: { conversationId, seq } }: SearchHit): string {
   return `${conversationId} ${seq}`;
 }

@@ -1,19 +1,20 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { Beginning } from '../../../../src/client/state/chat-snapshot.js';
-import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import { countedUnread } from '../../../../src/client/notifications/notification-level.js';
-import { ArchiveRow, PendingConversationRow, NothingListed, UnreadElsewhere } from './lazy.js';
+import { ArchiveRow, FolderHeading, PendingConversationRow, NothingListed, UnreadElsewhere } from './lazy.js';
 import { NoServerNote } from '../../ui/feedback/no-server-note.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
 import { useChat, useSession } from '../../session/session-context.js';
-import { useChosen } from '../../ui/styles/appearance.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { moveFocus } from '../../ui/input/move-focus.js';
 import { formatRoute, useRoute } from '../../navigation/route.js';
 import { useVirtualList } from '../../ui/layout/use-virtual-list.js';
 import { useTrouble } from '../../connection/connection-line.js';
 import { ConversationRow } from './conversation-row.js';
+import { listItems } from './list-items.js';
+import type { ListItem } from './list-items.js';
+import { useRowHeight } from './use-row-height.js';
 import { isShown } from '../../model/conversations/routes.js';
 import { useListed } from '../../model/conversations/use-listed.js';
 import { useNow } from '../../model/conversations/use-now.js';
@@ -23,32 +24,25 @@ import styles from './conversation-list.module.css';
 const NoConversations = lazy(async () => (await import('./no-conversations.js')).NoConversations);
 const RowMenu = lazy(async () => (await import('./row-menu.js')).RowMenu);
 
-const rowHeights = { '': 64, compact: 48 };
-
-type Item =
-  | { readonly kind: 'beginning'; readonly beginning: Beginning }
-  | { readonly kind: 'conversation'; readonly conversation: ListedConversation };
+type Item = { readonly kind: 'beginning'; readonly beginning: Beginning } | ListItem;
 
 /**
- * The conversations: pinned ones, then latest activity first. Only visible rows are rendered, and more are loaded
+ * The conversations: pinned ones, folders, then latest activity first. Only visible rows are rendered, and more are loaded
  * when scrolling.
  */
 export function ConversationList() {
   const { conversations: all, beginnings: begun, loaded, hasMore, moreArchived = false } = useChat();
-  const { shown: conversations, archived, showing } = useListed();
+  const { shown: conversations, archived, showing, folders = [] } = useListed();
   const beginnings = showing === 'all' || showing === 'people' ? begun : [];
   const route = useRoute();
   const now = useNow(conversations);
   const items: readonly Item[] = [
     ...beginnings.map((beginning) => ({ kind: 'beginning' as const, beginning })),
-    ...conversations.map((conversation) => ({ kind: 'conversation' as const, conversation })),
+    ...listItems(conversations, showing === 'all' ? folders : [], (one) => isShown(one, route)),
   ];
-  const { list, height, rows, styleOf, inSight, show } = useVirtualList(
-    items.length,
-    rowHeights[useChosen('rows')],
-  );
+  const { list, height, rows, styleOf, inSight, show } = useVirtualList(items.length, useRowHeight());
   const shown = items.findIndex((item) => item.kind === 'conversation' && isShown(item.conversation, route));
-  const sendTime = conversations[shown - beginnings.length]?.pending?.addTime;
+  const sendTime = conversations.find((one) => isShown(one, route))?.pending?.addTime;
   useShownInSight(shown, sendTime, (at) => show(at, 'near'));
   const unread = items.flatMap((item, at) =>
     item.kind === 'conversation' && countedUnread(item.conversation, now) > 0 ? [at] : [],
@@ -107,7 +101,11 @@ export function ConversationList() {
                   />
                 ) : (
                   <LazyBoundary>
-                    <PendingConversationRow beginning={item.beginning} />
+                    {item.kind === 'heading' ? (
+                      <FolderHeading folder={item.folder} hiddenUnread={item.hiddenUnread} />
+                    ) : (
+                      <PendingConversationRow beginning={item.beginning} />
+                    )}
                   </LazyBoundary>
                 )}
               </li>
@@ -164,15 +162,20 @@ function Skeleton() {
 }
 
 function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
+  // React also passes on the keys of a folder's menu and dialogs.
+  if (event.defaultPrevented || !event.currentTarget.contains(event.target as Node)) return;
   if (event.altKey || event.ctrlKey || event.metaKey) return;
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
-    if (moveFocus(event.currentTarget, 'a, [data-archive]', event.key === 'ArrowDown' ? 1 : -1))
+    if (
+      moveFocus(event.currentTarget, 'a, [data-archive], [data-folder]', event.key === 'ArrowDown' ? 1 : -1)
+    )
       event.preventDefault();
     else if (event.key === 'ArrowUp') document.getElementById('find')?.focus();
   }
 }
 
 function keyOf(item: Item): string {
+  if (item.kind === 'heading') return `folder ${item.folder?.id ?? ''}`;
   return item.kind === 'conversation' ? item.conversation.id : `to ${item.beginning.username.toLowerCase()}`;
 }
 

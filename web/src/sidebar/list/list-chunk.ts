@@ -2,6 +2,7 @@
 export { ArchiveRow } from './archive-row.js';
 export { PendingConversationRow } from './pending-conversation-row.js';
 export { DeliveryTick } from './delivery-tick.js';
+export { FolderHeading } from '../folders/folder-heading.js';
 export { NothingListed } from './nothing-listed.js';
 export { OnlineDot } from './online-dot.js';
 export { UnreadElsewhere } from './unread-elsewhere.js';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { BlockClient } from '../../../../src/client/rpc/block-client.js';
-import { ClientError } from '../../../../src/client/client-error.js';
+import { FolderClient } from '../../../../src/client/folders/folder-client.js';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import { personIn } from '../../../../src/client/rules/conversation-names.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
@@ -20,7 +20,10 @@ import { BellIcon, BlockIcon, LogOutIcon, TrashIcon, UnreadIcon } from '../../ui
 import { Menu } from '../../ui/menus/menu.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { useRoute } from '../../navigation/route.js';
-import { showToast } from '../../ui/feedback/toast.js';
+import { attempt } from '../../ui/feedback/attempt.js';
+import { FolderIcon } from '../../ui/icons/folder-icon.js';
+import type { OpenSession } from '../../session/app.js';
+import { FolderNameDialog } from '../folders/folder-name-dialog.js';
 import { hasUnread } from '../../model/conversations/listed.js';
 import { markUnread } from '../../model/conversations/mark-unread.js';
 import { moveConversation } from '../../model/conversations/move-conversation.js';
@@ -36,7 +39,7 @@ type Asked = { readonly id: string; readonly row: HTMLElement; readonly x: numbe
 
 type Open = Asked & {
   /** The menu, or the dialog that a choice in it has opened. */
-  readonly step: 'menu' | 'mute' | 'end' | 'block';
+  readonly step: 'menu' | 'mute' | 'end' | 'block' | 'folder' | 'newFolder';
 };
 
 /**
@@ -44,6 +47,7 @@ type Open = Asked & {
  * menu key.
  */
 export function RowMenu() {
+  const session = useSession();
   const { conversations } = useChat();
   const [open, setOpen] = useState<Open>();
   useEffect(() => listen((asked) => setOpen({ ...asked, step: 'menu' })), []);
@@ -54,6 +58,11 @@ export function RowMenu() {
   if (open.step === 'end') {
     const end = endOf(group);
     return group && end && <LeaveGroupDialog {...{ end, conversation, group }} onClose={close} />;
+  }
+  if (open.step === 'newFolder') {
+    const create = async (name: string) =>
+      moveToFolder(session, conversation, await FolderClient.of(session.session.client).create(name));
+    return <FolderNameDialog onSave={create} onClose={close} />;
   }
   if (open.step === 'block') return <BlockDialog username={conversation.title} onClose={close} />;
   return (
@@ -77,7 +86,7 @@ type OpenMenuProps = {
 function OpenMenu({ open, conversation, onStep, onClose }: OpenMenuProps) {
   const session = useSession();
   const route = useRoute();
-  const { moves } = useListed();
+  const { moves, folders } = useListed();
   const { row, x, y, step } = open;
   useEffect(() => {
     row.toggleAttribute('data-asked', true);
@@ -109,6 +118,15 @@ function OpenMenu({ open, conversation, onStep, onClose }: OpenMenuProps) {
     void attempt(client.setNotifications(id, { level: quiet, ...until }), done);
   };
   const unblock = () => BlockClient.of(client).unblock(title);
+  const own = folders?.find(({ conversationIds }) => conversationIds.includes(id));
+  const moveTo = (folderId: string) => () => void attempt(moveToFolder(session, conversation, folderId));
+  const folderItems: readonly (MenuItem | false)[] = [
+    ...(folders ?? []).map(
+      (one) => one !== own && { label: one.name, icon: <FolderIcon size={18} />, onSelect: moveTo(one.id) },
+    ),
+    own !== undefined && { label: t('folders.remove', { name: own.name }), onSelect: moveTo('') },
+    { label: t('folders.new'), opens: true, onSelect: () => onStep('newFolder') },
+  ];
 
   const items: readonly (MenuItem | false)[] =
     step === 'mute'
@@ -146,6 +164,12 @@ function OpenMenu({ open, conversation, onStep, onClose }: OpenMenuProps) {
               void moveConversation(session, id, to);
             },
           })),
+          folders !== undefined && {
+            label: t('folders.move'),
+            icon: <FolderIcon size={18} />,
+            opens: true,
+            onSelect: () => onStep(folders.length > 0 ? 'folder' : 'newFolder'),
+          },
           end !== undefined && {
             label: end === 'leave' ? t('menus.leaveGroup') : t('menus.deleteGroup'),
             icon: end === 'leave' ? <LogOutIcon size={18} /> : <TrashIcon size={18} />,
@@ -180,13 +204,23 @@ function OpenMenu({ open, conversation, onStep, onClose }: OpenMenuProps) {
           aria-label={step === 'mute' ? t('forms.howLong') : t('menus.whatToDo')}
         />
       }
-      items={items.filter((item) => item !== false)}
+      items={(step === 'folder' ? folderItems : items).filter((item) => item !== false)}
       align="start"
       defaultOpen
       returnTo={row.querySelector('a')}
       onClosed={onClose}
     />
   );
+}
+
+/** A pinned or archived conversation leaves its section, or it would not appear in the folder. */
+async function moveToFolder(
+  open: OpenSession,
+  { id, section = 'main' }: ListedConversation,
+  folderId: string,
+): Promise<void> {
+  await FolderClient.of(open.session.client).set(id, folderId);
+  if (folderId !== '' && section !== 'main') await moveConversation(open, id, 'main');
 }
 
 /** Call this before a row moves. If it has the focus and leaves the screen, the focus goes to what was next to it. */
@@ -208,17 +242,6 @@ function endOf(group: Group | undefined): 'leave' | 'delete' | undefined {
 /** Muted groups still notify of mentions, unless mentions were already the only notifications. */
 function quietLevel(group: Group | undefined, level: 'all' | 'mentions' | 'none'): 'mentions' | 'none' {
   return group && level === 'all' ? 'mentions' : 'none';
-}
-
-/** Runs an action and shows its result. */
-async function attempt(action: Promise<unknown>, done?: string): Promise<void> {
-  try {
-    await action;
-    if (done !== undefined) showToast({ text: done });
-  } catch (error) {
-    if (!(error instanceof ClientError)) throw error;
-    showToast({ text: error.message });
-  }
 }
 
 /** Returns a function that stops listening. */

@@ -23,6 +23,7 @@ import { addConversationCommands } from './commands/messages/conversation.js';
 import { addPersonalCommands } from './commands/messages/drafts-saved.js';
 import { addChangeCommands } from './commands/messages/edit-react-pin.js';
 import { addFileCommands } from './commands/messages/files.js';
+import { addFolderCommands } from './commands/messages/folder.js';
 import { addOutboxCommand } from './commands/messages/outbox.js';
 import { addReadCommand } from './commands/messages/read.js';
 import { addReminderCommands } from './commands/messages/remind.js';
@@ -100,6 +101,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addFileCommands(program);
   addConversationCommands(program);
   addPersonalCommands(program);
+  addFolderCommands(program);
   addScheduledCommands(program);
   addReminderCommands(program);
   addEmojiCommands(program);

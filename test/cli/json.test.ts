@@ -77,6 +77,13 @@ it('every command prints one object a line with --json, and nothing else', async
   );
   await walk('mark-read', ['ben'], ['conversation_id', 'read_seq']);
   await walkHere('mark-unread', ['ben'], ['conversation_id', 'marked_unread']);
+  await walkHere('folder create', ['A'], ['folder_id']);
+  await walkHere('folder rename', ['A', 'B'], ['folder_id']);
+  await walkHere('folder move', ['B'], ['folder_id']);
+  await walkHere('folder add', ['B', 'ben'], ['folder_id']);
+  await walkHere('folder list', [], ['folder_id']);
+  await walkHere('folder remove', ['ben'], ['folder_id']);
+  await walkHere('folder delete', ['B'], ['folder_id']);
   await walkHere('pin-conversation', ['ben'], ['conversation_id', 'section']);
   await walkHere('archive', ['ben'], ['conversation_id', 'section']);
   await walkHere('save', ['ben', '2'], ['conversation_id', 'seq', 'saved']);
@@ -193,6 +200,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('activity', [], ['kind', 'unread', 'keyword', 'message']);
   await walkHere('group leave', ['#ops'], ['left']);
   await walkHere('group create', ['Again'], group);
+  await walkHere('group with', ['ben'], group);
   await walkHere('group delete', ['#"Again"', '--yes'], ['deleted']);
   await walk('account list', ['a*'], account);
   await walk('account show', ['ben'], account);

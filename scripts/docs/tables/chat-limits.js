@@ -34,6 +34,11 @@ const limits = {
     ['People whom a message with teams mentions', 'maxMentionsWithTeams'],
   ],
   'src/chat/stickers/sticker-store.ts': [['Own stickers', 'maxStickers']],
+  'src/model/folder.ts': [
+    ['Own folders', 'maxFolders'],
+    ['Conversations in all folders', 'maxFolderEntries'],
+    ['Characters in the name of a folder', 'maxFolderName'],
+  ],
   'src/model/custom-emoji.ts': [['Custom emoji of the service', 'maxCustomEmoji']],
   'src/model/reminder.ts': [['Reminders of a person', 'maxReminders']],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],

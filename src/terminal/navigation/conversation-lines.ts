@@ -1,6 +1,8 @@
 import type { ListedConversation } from '../../client/conversations/conversation-list.js';
 import { printable } from '../../client/display-text/printable.js';
 import { unreadText } from '../../client/display-text/unread-text.js';
+import type { Folder } from '../../client/folders/folder-client.js';
+import { inFolderOrder, shownFolder } from '../../client/folders/folder-order.js';
 import { countedUnread, notificationLevel } from '../../client/notifications/notification-level.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import type { People } from '../../client/people.js';
@@ -25,6 +27,8 @@ export type ConversationLine = {
   readonly marked: boolean;
   /** Missing: 'main'. */
   readonly section?: Section;
+  /** The name of its folder. */
+  readonly folder?: string;
   /** Unread messages that mention the person. */
   readonly mentions: number;
   /** Followed threads with unread answers, and how many of these mention the person. */
@@ -43,6 +47,7 @@ export type LinesOptions = {
   /** The open conversation, which is in the list even before its first message. */
   readonly open: Target | undefined;
   readonly now: Time;
+  readonly folders?: readonly Folder[];
   /** Default: by the usernames. */
   readonly nameOf?: People['nameOf'];
 };
@@ -59,10 +64,10 @@ const unknown = {
   level: 'all',
 } as const;
 
-/** People without a conversation come first, then conversations in the order of the model, archived ones last. */
+/** People without a conversation come first, then conversations in the order of the folders and the model, archived ones last. */
 export function conversationLines(
   { beginnings, conversations }: ChatSnapshot,
-  { outbox, me, open, now, nameOf = bare }: LinesOptions,
+  { outbox, me, open, now, nameOf = bare, folders = [] }: LinesOptions,
 ): readonly ConversationLine[] {
   const begun = beginnings.map(({ username }) => username);
   const isListed = (username: string) =>
@@ -90,7 +95,8 @@ export function conversationLines(
   const awaited = [...untold].map(([id, target]) => {
     return { ...unknown, id, target, title: titleOfTarget(target, nameOf), ...unsent(target) };
   });
-  const known = conversations.map((conversation) => {
+  const known = inFolderOrder(conversations, folders).map((conversation) => {
+    const folder = shownFolder(conversation, folders);
     const target = targetOfConversation(conversation);
     const isOwn = personIn(conversation) === me.username;
     return {
@@ -99,6 +105,7 @@ export function conversationLines(
       title: isOwn ? `${titleOf(conversation, nameOf)} (you)` : titleOf(conversation, nameOf),
       ...newsOf(conversation, me.accountId, now, nameOf),
       ...(conversation.section && { section: conversation.section }),
+      ...(folder && { folder: printable(folder.name) }),
       ...unsent(target),
     };
   });

@@ -224,15 +224,24 @@ function listRows(
     const lines = wrap('No conversations yet.', columns - 1).map((line) => row(` ${line}`));
     return [...lines, row(' n finds people', { dim: true }), row(' g shows groups', { dim: true })];
   }
-  const { part, from } = around(lines, marks.at, rows);
+  // A heading stands wherever the folder changes.
+  const items = lines.flatMap((line, at) =>
+    line.folder === lines[at - 1]?.folder
+      ? [{ line, at }]
+      : [line.folder ?? 'Other conversations', { line, at }],
+  );
+  const chosen = items.findIndex((item) => typeof item !== 'string' && item.at === marks.at);
+  const { part } = around(items, chosen, rows);
   const hasFocus = focus === 'list';
-  const shown = part.map((line, i) => {
-    const isOpen = from + i === marks.open;
+  const shown = part.map((item) => {
+    if (typeof item === 'string') return cutRow(row(` ─ ${item}`, { dim: true }), columns);
+    const { line, at } = item;
+    const isOpen = at === marks.open;
     // Visible messages count as read, before the servers confirm it.
     const isAtEnd = isOpen && open?.scroll.followsEnd && !open.hasSkipped && !open.thread;
     const isSeen = isAtEnd && workspace.layout.messages && workspace.isWatched;
     const shownLine = isSeen ? { ...line, unread: 0, mentions: 0, counted: 0 } : line;
-    return lineRow(shownLine, columns, { isHere: from + i === marks.at, isOpen, hasFocus });
+    return lineRow(shownLine, columns, { isHere: at === marks.at, isOpen, hasFocus });
   });
   return hasMore ? [...shown, row(' more …', { dim: true })] : shown;
 }

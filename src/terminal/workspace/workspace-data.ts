@@ -3,6 +3,8 @@ import { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
 import { ClientError } from '../../client/client-error.js';
 import { printable } from '../../client/display-text/printable.js';
+import type { Folder } from '../../client/folders/folder-client.js';
+import { watchFolders } from '../../client/folders/watch-folders.js';
 
 /** The connection, in words. */
 export type ConnectionText = {
@@ -23,6 +25,7 @@ export type WorkspaceDataDependencies = {
 /** Loads the data that the workspace shows, and reports the end of the login. */
 export class WorkspaceData {
   readonly model: ChatModel;
+  folders: readonly Folder[] = [];
   private readonly nodes: NodeNames;
   private readonly stop = new AbortController();
   private loadingMore = false;
@@ -31,7 +34,7 @@ export class WorkspaceData {
   private leaving = false;
 
   constructor(
-    session: ChatSession,
+    private readonly session: ChatSession,
     private readonly parts: WorkspaceDataDependencies,
   ) {
     this.model = new ChatModel(session, { groups: true, threads: true });
@@ -42,6 +45,11 @@ export class WorkspaceData {
     this.model.subscribe(() => this.changed());
     const { people, writing, presence, quiet } = this.model;
     for (const part of [people, writing, presence, quiet]) part.subscribe(this.parts.redraw);
+    const unwatch = watchFolders(this.model, this.session.client, (folders) => {
+      this.folders = folders;
+      this.parts.redraw();
+    });
+    this.stop.signal.addEventListener('abort', unwatch);
     this.model.start();
   }
 

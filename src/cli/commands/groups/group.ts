@@ -101,6 +101,21 @@ export function addGroupCommands(program: Command): void {
       }),
     );
 
+  group
+    .command('with')
+    .argument('<people...>', 'usernames of the other members')
+    .description('find or create the unnamed group of you and exactly these people')
+    .addHelpText('after', examples('holdfast group with ben cleo'))
+    .action(
+      act(async (session, usernames) => {
+        const { client } = await session.loggedIn();
+        // Nodes of 0.3 refuse the empty title, and so create no second group.
+        const found = await client.groups.create({ title: '', usernames, unnamed: true });
+        session.output.print(printable(nameOf(found)), conversationJson(found));
+        session.output.note(`Write to it: ${session.output.commandLine(`send id:${found.id} TEXT`)}`);
+      }),
+    );
+
   withListOptions(
     group
       .command('list')

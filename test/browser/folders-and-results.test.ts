@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { TestBrowser } from '../testkit/browser/browser.js';
+import { violations } from '../testkit/browser/violations.js';
+import { connect, join } from '../testkit/client/api-client.js';
+import { shared } from '../testkit/lifetime.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const browser = TestBrowser.use();
+const server = shared(() => startServer());
+
+async function start(name: string) {
+  const person = await browser.person();
+  await person.signUp(server().webAddress, name);
+  const client = connect(server().address);
+  const friend = await join(client, `${name}2`);
+  const { conversation } = await client.conversations.createGroup(
+    { title: 'Hill', usernames: [name] },
+    friend,
+  );
+  const target = { case: 'conversationId' as const, value: conversation?.id ?? '' };
+  const say = async (text: string) =>
+    client.messages.sendMessage({ target, text, clientMessageId: crypto.randomUUID() }, friend);
+  return { person, page: person.page, say };
+}
+
+it('moves a group into a folder by keyboard, and shows its mention although the folder is collapsed', async () => {
+  const { person, page, say } = await start('ann');
+  const list = page.getByRole('navigation', { name: 'Conversations' });
+  const row = list.getByRole('link', { name: 'Hill' });
+  await row.press('Shift+F10');
+  await page.getByRole('menuitem', { name: 'Move to a folder…' }).press('Enter');
+  await page.getByRole('textbox', { name: 'Folder name' }).fill('Work');
+  await page.keyboard.press('Enter');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await list.getByRole('button', { name: /^Work/, expanded: true }).click();
+  await row.waitFor({ state: 'detached' });
+  await say('@ann look');
+  await row.waitFor();
+  expect(await violations(person)).toEqual([]);
+  await page.reload();
+  await list.getByRole('button', { name: /^Work/, expanded: false }).waitFor();
+});
+
+it('shows results between their neighbours, and returns to the opened one on a later page', async () => {
+  const { person, page, say } = await start('ben');
+  await say('Good wind today');
+  for (let i = 0; i < 21; i += 1) await say(`kite ${i}`);
+  await page.getByRole('searchbox', { name: 'Find people' }).fill('kite');
+  await page.getByRole('button', { name: 'Results with context' }).click();
+  const results = page.getByRole('region', { name: 'Search results' });
+  await results.getByRole('button', { name: 'More results' }).click();
+  const focused = results.locator('a:focus');
+  await focused.getByText('Good wind today').waitFor();
+  expect(await focused.locator('mark').allInnerTexts()).toEqual(['kite']);
+  expect(await violations(person)).toEqual([]);
+  await focused.press('Enter');
+  await page.locator('[data-row=message]').getByText('kite 0').waitFor();
+  await page.goBack();
+  await focused.getByText('Good wind today').waitFor();
+});

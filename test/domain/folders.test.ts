@@ -69,7 +69,7 @@ it('gives the same people one unnamed group through any node, while it has exact
   expect([same, await choose(cleo, ['ben', 'cleo', 'ann', 'Ben'])]).toEqual([id, id]);
   await chat.groups.leave(cleo, id);
   const second = await choose(ann, ['ben', 'cleo']);
-  await chat.groups.addMembers(ann, { conversationId: second, usernames: ['dan'] });
+  await chat.groups.addMembers(ann, { conversationId: second, usernames: ['dan'], allHistory: false });
   const third = await choose(ann, ['ben', 'cleo']);
   await chat.groups.update(ann, { conversationId: third, handle: 'three', join: 'open' });
   const fourth = await choose(ann, ['ben', 'cleo']);

@@ -27,7 +27,7 @@ export function addFolderCommands(program: Command): void {
           client,
           conversationIds.map((conversationId) => ({ conversationId })),
         );
-        const line = [`${printable(name)}:`, ...names.map(shownName).sort()].join(' ');
+        const line = [`${printable(name)}:`, ...names.toSorted()].join(' ');
         session.output.print(line, { folder_id: id, name, collapsed, conversation_ids: conversationIds });
       }
     }),

@@ -1,9 +1,10 @@
-import { maxLatestReplies, maxPageSize } from '../../model/limits.js';
+import { maxLatestReplies } from '../../model/limits.js';
 import type { Message } from '../context/types.js';
 import type { Accesses } from '../membership/access.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
+import { maxPageSize } from '../paging/paging.js';
 import { isReadable } from '../records/readable-ranges.js';
 import { keys } from '../store-keys/keys.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';

@@ -1,0 +1,68 @@
+import type { Locator } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { PreferenceClient } from '../../src/client/rpc/preference-client.js';
+import { TestBrowser, desktop, phone } from '../testkit/browser/browser.js';
+import { createLogin, storeLogin } from '../testkit/browser/stored-login.js';
+import { violations } from '../testkit/browser/violations.js';
+import { clientOf } from '../testkit/client/chat-user.js';
+import { TalkingGroup } from '../testkit/client/talking-group.js';
+import { shared } from '../testkit/lifetime.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const browser = TestBrowser.use();
+const server = shared(() => startServer());
+
+/** The number of rows that lie wholly within their scroller. */
+async function fitting(rows: Locator, scroller: Locator): Promise<number> {
+  const { y: top = 0, height = 0 } = (await scroller.boundingBox()) ?? {};
+  const boxes = await Promise.all((await rows.all()).map(async (row) => row.boundingBox()));
+  return boxes.filter((box) => box && box.y >= top && box.y + box.height <= top + height).length;
+}
+
+it('fits 20 conversations and 16 messages on a laptop, and follows the choice on another device', async () => {
+  const { address, webAddress } = server();
+  const ann = await browser.person({ viewport: desktop });
+  const { page } = ann;
+  const login = await createLogin(webAddress, 'ann');
+  await page.addInitScript(storeLogin(login));
+  const preferences = PreferenceClient.of(clientOf([address]).as(login.token.text));
+  const group = await TalkingGroup.create(address, 'Crew', ['ben', 'cleo'], []);
+  const sender = (i: number) => (i % 2 === 0 ? 'ben' : 'cleo');
+  for (let i = 0; i < 22; i += 1)
+    await group.as(sender(i)).groups.create({ title: `Project ${i}`, usernames: ['ann'] });
+  await group.as('ben').groups.addMembers({ conversationId: group.id, usernames: ['ann'] });
+  for (let i = 0; i < 20; i += 1) await group.say(sender(i), `Line ${i}`);
+
+  await page.goto(`${webAddress}/#/settings/appearance`);
+  await page.getByRole('group', { name: 'Layout' }).getByText('Team', { exact: true }).click();
+  await page.locator('html[data-layout=team]').waitFor();
+  expect(await preferences.get()).toEqual({ layout: 'team' });
+  const list = page.getByRole('navigation', { name: 'Conversations' });
+  await list.getByRole('link', { name: /Private group Crew/ }).click();
+  const messages = page.getByRole('list', { name: 'Messages in Crew' });
+  await messages.getByText('Line 19').hover();
+  await expect.poll(() => fitting(list.getByRole('link'), list)).toBeGreaterThanOrEqual(20);
+  await expect
+    .poll(() => fitting(messages.locator('[data-row=message]'), messages.locator('..')))
+    .toBeGreaterThanOrEqual(16);
+  await expect.poll(() => page.title()).toMatch(/Crew · Holdfast$/);
+  expect(await violations(ann)).toEqual([]);
+
+  await page.setViewportSize(phone);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  const threadSeq = await group.say('ben', 'Which day, @ann?');
+  await group.say('cleo', 'Friday', { threadSeq });
+  await messages.getByRole('link', { name: /1 reply/ }).waitFor();
+  expect(await violations(ann)).toEqual([]);
+
+  await page.goto(`${webAddress}/#/threads`);
+  await page.getByRole('link', { name: /Which day.*cleo Friday/ }).waitFor();
+  const seq = await group.say('ben', 'Monday', { threadSeq });
+  await page.getByRole('link', { name: /Friday.*ben Monday/ }).waitFor();
+  expect(await violations(ann)).toEqual([]);
+  await group.as('ben').deleteMessages({ conversationId: group.id, seqs: [seq], forEveryone: true });
+  await page.getByRole('link', { name: /ben Monday/ }).waitFor({ state: 'detached' });
+
+  await preferences.setLayout(undefined);
+  await page.locator('html[data-layout=bubbles]').waitFor();
+});

@@ -3,14 +3,15 @@ import type { Caller } from '../../src/chat/context/types.js';
 import { joinAs, operator, reasonOf } from '../testkit/domain/admin.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
-import { startChat } from '../testkit/domain/test-chat.js';
+import { directIndex } from '../testkit/domain/search-index.js';
+import { Subscriber, startChat } from '../testkit/domain/test-chat.js';
 
 const page = { pageSize: 0, pageToken: '', beforeSeq: undefined, afterSeq: 0 };
 const hidden = 'CONVERSATION_NOT_FOUND';
 
 /** Ann's group with a file and an answer to it, which Ben has not joined. */
 async function start() {
-  const started = await startWithKinds();
+  const started = await startWithKinds({ search: { index: directIndex() } });
   const { chat, ann, upload, send } = started;
   const { id: conversationId } = await chat.groups.create(
     ann,
@@ -29,6 +30,10 @@ async function start() {
       chat.messages.list(caller, { ...page, target, preview: true, threads: true }),
       chat.threads.listAnswers(caller, thread),
       chat.changes.get(caller, { conversationId, seqs: [seq] }),
+      chat.changes.listVersions(caller, file.message),
+      chat.changes.listReactions(caller, { ...page, ...file.message, emoji: '👍' }),
+      chat.search.find(caller, { ...page, conversationId, query: 'public' }),
+      chat.search.find(caller, { ...page, query: 'public in:#ops' }),
       chat.files.get(caller, file),
     ];
     return [...new Set(await Promise.all(reads.map(reasonOf)))];
@@ -56,6 +61,64 @@ it('shows what joining would show, and nothing from a time of private history', 
   });
   await chat.groups.join(ben, target);
   expect((await chat.messages.list(ben, { ...page, target })).items.slice(0, -1)).toEqual(items);
+});
+
+it('reaches a message of private history in no way', async () => {
+  const { chat, ann, ben, upload, send, target, thread } = await start();
+  await chat.groups.update(ann, { ...target, history: 'sinceJoining' });
+  const { id: fileId } = await upload(ann, 'secret.png');
+  const { seq } = await send(ann, '', { target, text: 'secret root', title: 'secret', fileIds: [fileId] });
+  const message = { ...target, seq };
+  await chat.groups.update(ann, { ...target, history: 'all' });
+  await send(ann, '', { target, text: 'quote', replyTo: seq });
+  await send(ann, '', { target, text: 'late answer', threadSeq: seq });
+  expect(await chat.changes.get(ben, { ...target, seqs: [seq] })).toEqual([]);
+  expect(await reasonOf(chat.changes.listVersions(ben, message))).toBe('MESSAGE_NOT_FOUND');
+  expect(await reasonOf(chat.changes.listReactions(ben, { ...page, ...message, emoji: '👍' }))).toBe(
+    'MESSAGE_NOT_FOUND',
+  );
+  expect(await reasonOf(chat.files.get(ben, { fileId, message }))).toBe('FILE_NOT_FOUND');
+  const { hits } = await chat.search.find(ben, { ...page, query: 'root in:#ops' });
+  expect(hits).toMatchObject([{ message: { text: 'public root' } }]);
+  const pages = [
+    await chat.messages.list(ben, { ...page, target, preview: true, threads: true }),
+    await chat.threads.listAnswers(ben, { ...thread, threadSeq: seq }),
+    await chat.search.find(ben, { ...page, query: 'late in:#ops' }),
+  ];
+  expect(JSON.stringify(pages)).not.toContain('secret');
+});
+
+it('gives a former member nothing through forwards, saved messages, reminders, Activity or events', async () => {
+  const { chat, clock, ann, ben, send, target, file, outcomes } = await start();
+  const save = async () => chat.saved.save(ben, { ...file.message, remove: false });
+  const remind = async () => chat.reminders.set(ben, { ...file.message, remindTime: clock.now + 3_600_000 });
+  const lists = async () => {
+    const found = [
+      await chat.saved.list(ben, page),
+      await chat.reminders.list(ben),
+      await chat.activity.list(ben, page),
+      await chat.search.find(ben, { ...page, query: 'public' }),
+    ];
+    return found.map((one) => JSON.stringify(one).includes('public'));
+  };
+  await chat.keywords.update(ben, { add: ['public'] });
+  await chat.groups.join(ben, target);
+  await save();
+  await remind();
+  await send(ann, '', { target, text: 'public @ben' });
+  expect(await lists()).toEqual([true, true, true, true]);
+
+  await chat.groups.leave(ben, target.conversationId);
+  const device = new Subscriber(chat, ben, { kinds: ['direct', 'group'] });
+  await device.caughtUp();
+  expect(await outcomes(ben)).toEqual(['none']);
+  await send(ann, '', { target, text: 'public @ben @all' });
+  expect(await lists()).toEqual([false, false, false, false]);
+  expect([await reasonOf(save()), await reasonOf(remind())]).toEqual([hidden, hidden]);
+  expect(await reasonOf(send(ben, 'ann', { forward: file.message }))).toBe('FORWARD_NOT_FOUND');
+  await send(ann, 'ben', { text: 'direct' });
+  await device.message('direct');
+  expect(device.texts()).toEqual(['direct']);
 });
 
 it('needs the flag, and permits neither writing nor unread state', async () => {

@@ -4,6 +4,7 @@ import { eventually } from '../../harness/deadline.js';
 import { HookPost } from '../../src/adapters/outgoing-hooks/hook-post.js';
 import type { HookSettings } from '../../src/model/bots.js';
 import { folderOf, move, said, seenBy, slackTeam } from '../testkit/data/imports.js';
+import { operator } from '../testkit/domain/admin.js';
 import { Receiver, hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { write } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -115,6 +116,19 @@ it('after a rewind, a pending command is not carried out again, and the group is
   expect((await receiver.lines(2))[1]).toContain('new');
   const later = await next.changes.get(ben, { conversationId: id, seqs: [seq + 1, seq + 2] });
   expect(later.map(({ text }) => text).join()).toContain('/deploy is not sent again');
+});
+
+it('a command is done once its receiver has taken it, even if the group was archived meanwhile', async () => {
+  const { chat, id, clock, receiver, say, state, texts } = await world({ command: 'deploy', events: [] });
+  receiver.reply = () => ({ status: 503 });
+  await say('/deploy');
+  await eventually('it has failed', async () => Boolean((await state())?.problem));
+  await chat.groupAdministration.setReadOnly(operator, { conversationId: id }, true);
+  receiver.reply = () => ({ headers: { 'content-type': 'application/json' }, body: '{"text":"deployed"}' });
+  clock.now += 2_000;
+  await eventually('it is done', async () => (await state())?.lastNumber === 1);
+  expect(receiver.received).toHaveLength(2);
+  expect(await texts()).not.toContain('deployed');
 });
 
 it('two nodes that both think it is their turn give each event the same number', async () => {

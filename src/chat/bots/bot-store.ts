@@ -50,6 +50,7 @@ export class BotStore implements Bots {
     await this.requireOwner(caller, groupId);
     const username = botUsername(name);
     if (await this.find(groupId, username)) throw new ChatError('BOT_NAME_TAKEN');
+    await this.accesses.requireWritable(caller, groupId);
     const { accountId, ...bot } = await provideBot(this.context, groupId, username);
     await this.log.write(caller, 'create', groupId, { accountId, username: bot.username });
     // A token or a hook may have been created while the bot was being removed.

@@ -9,7 +9,7 @@ import { ignoreUnavailable } from '../errors/ignore-unavailable.js';
 import type { Accesses } from '../membership/access.js';
 import { GroupEntries } from '../membership/group-entries.js';
 import type { Newcomer } from '../membership/group-entries.js';
-import { authorize } from '../membership/group-permissions.js';
+import { authorize, requireWritable } from '../membership/group-permissions.js';
 import { callerProfile, findAccount } from '../people/account-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
@@ -94,6 +94,7 @@ export class GroupMembers {
     if (group.join !== 'open' && invitation === undefined) throw new ChatError('GROUP_NOT_FOUND');
     if (known?.record.accountId === accountId && known.record.state === 'banned')
       throw new ChatError('BANNED');
+    if (invitation === undefined) requireWritable(group);
     const newcomers = await this.enter([accountId], groupId);
     await this.writers.group(groupId).request({ accountId, folded }, { type: 'join', newcomers, invitation });
   }

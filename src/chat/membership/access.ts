@@ -16,7 +16,7 @@ import type { HeadRecord, InfoRecord, MessageRecord } from '../records/records.j
 import { keys } from '../store-keys/keys.js';
 import { readableBy } from './direct-heads.js';
 import type { GroupPeople } from './group-people.js';
-import { isJoinable } from './group-permissions.js';
+import { isJoinable, requireWritable } from './group-permissions.js';
 
 /** What a listener may read of a conversation, as of `revision`. `gone`: it has left the conversation. */
 export type ListenerAccess = {
@@ -120,6 +120,13 @@ export class Accesses {
     const access = await this.require(caller, id);
     if (access.kind !== 'group') throw new ChatError('NOT_A_GROUP');
     return access;
+  }
+
+  /** Like `require`, and also throws GROUP_ARCHIVED. For work that precedes the commit, which checks again. */
+  async requireWritable(caller: Caller, id: string): Promise<void> {
+    const { results } = await this.read(caller, id, isGroupId(id) ? [{ key: keys.group(id) }] : []);
+    const [[group] = []] = results;
+    if (group) requireWritable(records.group.decode(group.value));
   }
 
   /** Finds the people to whom these messages refer by number. `others`: further numbers to look up. */

@@ -53,7 +53,7 @@ export class ScheduledStore {
       isExtendedId(id) ? firstSchemaWith.extendedScheduledIds : firstSchemaWith.scheduled,
     );
     const { conversationId, peerId = '' } = await this.directory.resolve(caller, request.target);
-    if (peerId === '') await this.accesses.require(caller, conversationId);
+    if (peerId === '') await this.accesses.requireWritable(caller, conversationId);
     const content = { conversationId, peerId, text, sendTime, replyTo, threadSeq, alsoToGroup, title };
     const record = await optimistically(async () => {
       const rows = await this.rowsOf(caller, id);

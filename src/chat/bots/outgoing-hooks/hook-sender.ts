@@ -221,8 +221,8 @@ export class HookSender {
         threadSeq: to?.threadSeq ?? 0,
       });
     } catch (error) {
-      // An earlier attempt has posted another answer.
-      const final = ['CLIENT_MESSAGE_ID_REUSED', 'SILENCED', 'REPLY_NOT_FOUND'];
+      // An earlier attempt has posted another answer, or the bot can't post. A retry would repeat the command.
+      const final = ['CLIENT_MESSAGE_ID_REUSED', 'SILENCED', 'REPLY_NOT_FOUND', 'GROUP_ARCHIVED'];
       if (!(error instanceof ChatError && final.includes(error.reason))) throw error;
     }
   }

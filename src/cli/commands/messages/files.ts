@@ -7,6 +7,7 @@ import { shellWord } from '../../../platform/text/shell-word.js';
 import { partOf, withListOptions } from '../../arguments/list-options.js';
 import type { ListOptions } from '../../arguments/list-options.js';
 import { collect } from '../../arguments/pages.js';
+import { findReadableTarget } from '../../arguments/readable-target.js';
 import { conversationOf, whoHelp } from '../../arguments/target.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
 import { filesToSave, printFile, saveAll } from '../../files/download.js';
@@ -68,7 +69,9 @@ export function addFileCommands(program: Command): void {
     .action(
       act<DownloadOptions>(async (session, [who = '', number, name], { to, force = false }) => {
         const { client } = await session.loggedIn();
-        const message = { conversationId: await conversationOf(client, who), seq: Number(number) };
+        const found = await findReadableTarget(client, who);
+        const conversationId = found.target.conversationId ?? (await conversationOf(client, who));
+        const message = { conversationId, seq: Number(number) };
         const files = await filesToSave(client, message, name);
         const source = { calls: session.files(client), message };
         if (to === '-') {

@@ -5,7 +5,7 @@ import { GroupJoin } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
-import { connect, join as signUp } from '../testkit/client/api-client.js';
+import { connect, join as signUp, password } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -33,6 +33,12 @@ it('somebody reads and searches an open group, joins it, and archives it as an a
     mia,
   );
 
+  const shell = new CommandLine(home, address);
+  await signUp(client, 'ben');
+  await shell.run(['login', 'ben', '--password-stdin'], password);
+  expect((await shell.run(['read', '#ops'])).out).toContain('What broke?');
+  expect((await shell.run(['search', '--in', '#ops', 'kettle'])).out).toContain('The kettle');
+
   const ann = await browser.person();
   // The group's timeline is refused before the preview loads, which a browser notes.
   ann.nodesFail = true;
@@ -48,7 +54,7 @@ it('somebody reads and searches an open group, joins it, and archives it as an a
   await page.getByRole('button', { name: 'Join the group' }).click();
   await page.getByText('This is a preview.').waitFor({ state: 'detached' });
 
-  await new CommandLine(home, address).run(['admin', 'role', 'ann', 'owner', '--config', config]);
+  await shell.run(['admin', 'role', 'ann', 'owner', '--config', config]);
   await page.goto(new URL('#/admin/groups', page.url()).href);
   await page.reload();
   const groups = page.getByRole('list', { name: 'Groups', exact: true });

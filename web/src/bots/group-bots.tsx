@@ -73,7 +73,7 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
           ))}
         </ul>
       )}
-      {isOwner && (
+      {isOwner && !group.readOnly && (
         <form
           className={styles.fields}
           onSubmit={(event) => {

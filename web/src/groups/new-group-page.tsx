@@ -12,6 +12,7 @@ import { TextField } from '../ui/controls/text-field.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { RadioGroup } from '../ui/controls/radio-group.js';
 import { HandleField } from './handle-field.js';
+import { PreviewChoice } from './preview-choice.js';
 import { suggestedHandle, suggestedTitle } from './suggestions.js';
 import { t } from '../i18n/translate.js';
 import styles from './group-form.module.css';
@@ -21,7 +22,7 @@ export function NewGroupPage({ username }: { readonly username: string | undefin
   const { session, saved } = useSession();
   const people = usePeople();
   const { draft, change, forget } = useGroupForm(username);
-  const { chosen, title, join, handle, clientGroupId } = draft;
+  const { chosen, title, join, handle, preview = false, clientGroupId } = draft;
   const { busy, problem, run } = useAction();
   const members = chosen.length === 0 ? [] : [saved.username, ...chosen];
   const suggested = suggestedTitle(members.map((name) => people.plainName(name)));
@@ -38,7 +39,7 @@ export function NewGroupPage({ username }: { readonly username: string | undefin
         usernames: chosen,
         clientGroupId,
         join,
-        ...(isOpen && { handle: shownHandle }),
+        ...(isOpen && { handle: shownHandle, preview }),
       });
       forget();
       go({ page: 'conversation', id });
@@ -79,6 +80,7 @@ export function NewGroupPage({ username }: { readonly username: string | undefin
               onValue={(next) => change({ handle: next })}
             />
           )}
+          {isOpen && <PreviewChoice value={preview} onValue={(next) => change({ preview: next })} />}
           <PeoplePicker
             label={t('groups.addPeople')}
             chosen={chosen}
@@ -98,6 +100,7 @@ type GroupForm = {
   readonly join: 'invited' | 'open';
   /** Undefined as long as it is derived from the title. */
   readonly handle?: string;
+  readonly preview?: boolean;
   /** Stays the same for each attempt, so that only one group is created. */
   readonly clientGroupId: string;
 };

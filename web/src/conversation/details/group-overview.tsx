@@ -97,7 +97,7 @@ export function GroupOverview({ conversation, group, messages }: GroupOverviewPr
             {t('details.leaveGroup')}
           </Button>
         )}
-        {rights.own && (
+        {rights.own && (!group.readOnly || memberCount === 1) && (
           <Button className={styles.end} onClick={() => setEnding('delete')}>
             <TrashIcon size={18} />
             {t('details.deleteGroup')}

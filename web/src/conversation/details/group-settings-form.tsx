@@ -18,6 +18,7 @@ import { useAction } from '../../ui/feedback/use-action.js';
 import { t } from '../../i18n/translate.js';
 import styles from '../../ui/styles/details.module.css';
 import { retentionOptions } from '../../groups/retention-options.js';
+import { PreviewChoice } from '../../groups/preview-choice.js';
 
 type GroupSettingsFormProps = {
   readonly conversation: Conversation;
@@ -101,15 +102,7 @@ export function GroupSettingsForm({ conversation, group, onDone }: GroupSettings
             hint={t('details.fromNowOn')}
             onValue={(value) => change({ history: value })}
           />
-          {join === 'open' && (
-            <RadioGroup
-              label={t('details.preview')}
-              value={preview ? 'on' : 'off'}
-              options={(['off', 'on'] as const).map((one) => [one, t(`details.previews.${one}`)])}
-              hint={t('details.previewHint')}
-              onValue={(value) => change({ preview: value === 'on' })}
-            />
-          )}
+          {join === 'open' && <PreviewChoice value={preview} onValue={(next) => change({ preview: next })} />}
           <RadioGroup
             label={t('details.whoWrites')}
             value={posting}

@@ -92,6 +92,7 @@ export function MemberList({ conversationId, group, changes }: MemberListProps) 
         // The dialog for removing a member asks for confirmation.
         return [];
       default: {
+        if (group.readOnly) return [];
         const setRole = () => groups.setRole({ conversationId, username, role: action });
         return [{ label: t(`details.makeRole.${action}`), onSelect: () => change(setRole) }];
       }

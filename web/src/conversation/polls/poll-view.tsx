@@ -1,4 +1,4 @@
-import { useId, useRef, useState, useSyncExternalStore } from 'react';
+import { useContext, useId, useRef, useState, useSyncExternalStore } from 'react';
 import type { ReactNode } from 'react';
 import type { Message } from '../../../../src/client/types.js';
 import { affects } from '../../../../src/client/outbox/outbox-change.js';
@@ -10,6 +10,7 @@ import styles from './poll-view.module.css';
 import { useSession } from '../../session/session-context.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import { useChanges } from '../../model/messages/use-changes.js';
+import { PreviewContext } from '../../model/messages/preview-context.js';
 
 const VotersDialog = lazy(async () => (await import('./voters-dialog.js')).VotersDialog);
 
@@ -136,9 +137,10 @@ function useVotes(message: Message | undefined): Votes {
   );
   const isClosed = useSyncExternalStore(model.subscribe, () => {
     const listed = model.getSnapshot().conversations.find(({ id }) => id === conversationId);
-    return !listed || listed.closed || listed.group?.readOnly;
+    return listed?.group?.readOnly ?? listed?.closed;
   });
-  if (!message || isClosed) return { waits, toggle: undefined };
+  const isPreview = useContext(PreviewContext);
+  if (!message || isClosed || isPreview) return { waits, toggle: undefined };
   const toggle: Votes['toggle'] = ({ id: optionId, own: remove }) => {
     session.outbox
       .change({ kind: 'vote', conversationId, seq, optionId, remove })

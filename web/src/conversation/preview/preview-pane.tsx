@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { GroupSummary } from '../../../../src/client/types.js';
 import { PageHeader } from '../../connection/page-header.js';
 import { t } from '../../i18n/translate.js';
+import { PreviewContext } from '../../model/messages/preview-context.js';
 import { formatRoute, readdress, useRoute } from '../../navigation/route.js';
 import { FindBar } from '../../search/lazy.js';
 import { useSession } from '../../session/session-context.js';
@@ -64,14 +65,16 @@ export function PreviewPane({ group, join }: PreviewPaneProps) {
       ) : (
         head
       )}
-      <PreviewList
-        key={`${thread} ${at}`}
-        conversationId={id}
-        threadSeq={thread}
-        at={at}
-        label={t('conversation.messagesIn', { name: title })}
-        onShow={onShow}
-      />
+      <PreviewContext value>
+        <PreviewList
+          key={`${thread} ${at}`}
+          conversationId={id}
+          threadSeq={thread}
+          at={at}
+          label={t('conversation.messagesIn', { name: title })}
+          onShow={onShow}
+        />
+      </PreviewContext>
       <div className={classes(pane.closed, styles.bar)}>
         {problem !== '' && <Notice look="bad">{problem}</Notice>}
         <p>

@@ -35,7 +35,7 @@ it('somebody reads and searches an open group, joins it, and archives it as an a
 
   const shell = new CommandLine(home, address);
   await signUp(client, 'ben');
-  await shell.run(['login', 'ben', '--password-stdin'], password);
+  await shell.run(['login', 'ben'], password);
   expect((await shell.run(['read', '#ops'])).out).toContain('What broke?');
   expect((await shell.run(['search', '--in', '#ops', 'kettle'])).out).toContain('The kettle');
 

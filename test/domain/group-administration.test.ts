@@ -70,7 +70,7 @@ it.each(['itself', 'through another node'])(
     if (wire) expect(wire.said.length).toBeGreaterThan(forwarded);
     expect(bodyOf(await exportText(store))).toEqual(before);
     clock.now += hour;
-    await chat.scheduledJob.round();
+    await chat.scheduler.round();
     expect(await chat.scheduled.list(ben)).toMatchObject([
       { text: 'later', refusal: { reason: 'GROUP_ARCHIVED' } },
     ]);

@@ -4,6 +4,7 @@ import { RateLimit } from '../concurrency/rate-limit.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { previewFor } from '../membership/access.js';
 import type { Accesses } from '../membership/access.js';
 
 const hour = 3_600_000;
@@ -47,7 +48,7 @@ export class LinkPreviews {
   async get(caller: Caller, conversationId: string, url: string): Promise<LinkPreview | undefined> {
     const { reader } = this;
     if (!reader) throw new ChatError('LINK_PREVIEWS_OFF');
-    await this.accesses.require(caller, conversationId);
+    await this.accesses.require(caller, conversationId, previewFor(caller));
     if (url.length > longestUrl) return undefined;
     const name = `${conversationId} ${url}`;
     const kept = this.kept.get(name);

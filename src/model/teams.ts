@@ -1,10 +1,12 @@
 export const maxTeams = 200;
 export const maxTeamMembers = 500;
+/** Members whom the teams in one message mention. Somebody in two of the teams counts twice. */
+export const maxTeamMentions = 1_000;
 /**
- * People whom a message with teams can mention. The first answer in a thread writes three rows for each of its
+ * Mentioned people for whom one message writes rows. The first answer in a thread writes three rows for each of its
  * mentions and two for each of the root's, in one commit of at most 512.
  */
-export const maxMentionsWithTeams = 90;
+export const maxMentionRows = 90;
 
 export type TeamMember = {
   readonly accountId: string;
@@ -28,6 +30,6 @@ export type TeamMention = {
   readonly name: string;
   /** The members who were notified. They are in the message's `mentions`, too. */
   readonly accountIds: readonly string[];
-  /** Members in the group who were not notified because of `maxMentionsWithTeams`. */
+  /** Members in the group who were not notified because of `maxTeamMentions` or, in a thread, `maxMentionRows`. */
   readonly skippedCount: number;
 };

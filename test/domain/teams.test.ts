@@ -1,10 +1,12 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import type { Message } from '../../src/chat/context/types.js';
-import { maxMentionsWithTeams } from '../../src/model/teams.js';
+import { BarrierStore, withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
+import { startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, textsOf, write } from '../testkit/domain/group-requests.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
+import { LaggingReplica } from '../testkit/store/lagging-replica.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 
@@ -89,27 +91,43 @@ it('loses a deleted account', async () => {
   expect(await chat.teams.list(ann)).toEqual([{ name, memberCount: 1 }]);
 });
 
-it('counts those who do not fit, and fits two full mentions into the start of a thread', async () => {
+it('is known at once to a lagging node, which mentions people without a quorum read', async () => {
   const store = new MemoryStore();
   await setSchema(store, 6);
-  const { chat, ann, id, set } = await start({ store });
-  let threadSeq = 0;
-  for (const shift of ['day', 'night']) {
-    const names = Array.from({ length: maxMentionsWithTeams + 2 }, (_, i) => `${shift}${i}`);
-    for (const username of names) await chat.accounts.create({ username, password });
-    await set(...names);
-    await chat.teams.addToGroup(ann, { name, conversationId: id, allHistory: true });
-    const message = await chat.messages.send(ann, {
-      target: { conversationId: id },
-      text: '@oncall',
-      clientMessageId: shift,
-      knownSeq: undefined,
-      threadSeq,
-    });
-    expect(message.mentions).toHaveLength(maxMentionsWithTeams);
-    expect(message.teams).toMatchObject([{ skippedCount: 2 }]);
-    threadSeq = message.seq;
-  }
+  const { chat, ann, id } = await start({ store });
+  const replica = new LaggingReplica(store);
+  const lagging = await startChat({ store: new BarrierStore(replica), retention: { isMyTurn: () => false } });
+  const send = async (text: string) =>
+    notified(await withReadBarrier(async () => write(lagging.chat, ann, id, text)));
+  await send('Hello');
+  onTestFinished(replica.holdFeed());
+  replica.quorumReads = 0;
+  expect(await send('@ben.')).toEqual(['ben']);
+  expect(replica.quorumReads).toBe(0);
+  await chat.teams.create(operator, { name: 'sre', usernames: ['cat'] });
+  expect(await send('@sre')).toEqual(['cat']);
+});
+
+it('can be mentioned by a bot', async () => {
+  const { chat, id, addBot } = await startBotWorld();
+  await chat.teams.create(operator, { name, usernames: ['ben'] });
+  expect(notified(await write(chat, (await addBot('alerts')).caller, id, '@oncall'))).toEqual(['ben']);
+});
+
+it('is not listed or counted as an account, and stays in exported messages after its deletion', async () => {
+  const { store, folder } = await storeInFolder();
+  await setSchema(store, 6);
+  const { chat, ann, id } = await start({ store });
+  await write(chat, ann, id, '@oncall');
+  await chat.teams.delete(operator, name);
+  const { items } = await chat.administration.list(operator, { pattern: '', pageSize: 50, pageToken: '' });
+  expect(items).toHaveLength(4);
+  for (const text of [await exportText(store), await backupOf(folder)])
+    expect(text).toContain('"accounts":4');
+  await chat.administration.release(operator, { username: name });
+  const copy = await openStore();
+  await importText(copy, await exportText(store));
+  expect(await exportText(copy)).toContain('"teams":[{"name":"oncall"');
 });
 
 it('survives an export and a backup', async () => {

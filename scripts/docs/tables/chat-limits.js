@@ -31,7 +31,8 @@ const limits = {
   'src/model/teams.ts': [
     ['Teams', 'maxTeams'],
     ['Members of a team', 'maxTeamMembers'],
-    ['People whom a message with teams mentions', 'maxMentionsWithTeams'],
+    ['Members of teams whom a message mentions', 'maxTeamMentions'],
+    ['People whom a message makes follow a thread', 'maxMentionRows'],
   ],
   'src/chat/stickers/sticker-store.ts': [['Own stickers', 'maxStickers']],
   'src/model/folder.ts': [

@@ -13,7 +13,7 @@ import { accountView, findProfile } from '../people/account-lookup.js';
 import { requireShortText } from '../people/people-search.js';
 import type { ProfileStore } from '../people/profile-store.js';
 import { cleanDisplayName } from '../people/profile-text.js';
-import { readTeams } from '../people/team-lookup.js';
+import { isTeamReservation } from '../people/team-reservation.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
 import { hasFactor } from '../records/factor-records.js';
 import { records } from '../records/records.js';
@@ -105,11 +105,9 @@ export class AdminStore implements Administration {
     }
     const show = async (entries: readonly Entry[]) => {
       const accounts = entries.map(({ value }) => records.account.decode(value));
-      const reserved = accounts.flatMap(({ state, username }) => (state === 'reserved' ? [username] : []));
-      const teams = new Set((await readTeams(store, reserved)).map(({ name }) => name));
       const found = accounts.filter(
         (account) =>
-          !teams.has(account.username) && (isFound(account) || foldName(account.username).includes(part)),
+          !isTeamReservation(account) && (isFound(account) || foldName(account.username).includes(part)),
       );
       const requests = found.flatMap(({ id }) => [
         { key: keys.factors(id) },

@@ -3,6 +3,7 @@ import type { Change, Store } from '../../storage/kv/store.js';
 import type { EventBody } from '../context/types.js';
 import { reactionsOf, withAnnotation } from '../message-log/annotations.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
+import { newlyMentioned } from '../message-log/mention-rows.js';
 import { toMention, toMessage } from '../message-log/to-message.js';
 import {
   emojiOfKey,
@@ -87,7 +88,7 @@ export class MessageUpdates {
       // Without a text, the same commit has deleted the message, which has its own log entry.
       if (record.text !== null) update.record = record;
     }
-    if (kind === 'x') update.mentioned.push(Number(first));
+    if (kind === 'x') update.mentioned.push(...newlyMentioned(Number(first), change.value));
   }
 }
 

@@ -1,6 +1,6 @@
 import { isBot } from '../../model/bots.js';
 import { mentionedIn, maxMentions, online } from '../../model/markup/mentions.js';
-import { maxMentionsWithTeams } from '../../model/teams.js';
+import { maxTeamMentions } from '../../model/teams.js';
 import { withLocalReads } from '../../storage/kv/read-barrier.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Append, MentionedTeam } from '../commits/messages/message-operations.js';
@@ -9,11 +9,14 @@ import type { Accesses, GroupAccess } from '../membership/access.js';
 import { mayMentionAll } from '../membership/group-permissions.js';
 import { memberPages } from '../membership/member-pages.js';
 import type { MessageViews } from '../message-views/message-views.js';
-import { readTeams, teamInGroup, toTeam } from '../people/team-lookup.js';
+import { isTeamName, readTeams, teamInGroup, toTeam } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import type { Writer } from '../people/usernames.js';
 import type { PresenceTracker } from '../presence/presence-tracker.js';
+import { records } from '../records/records.js';
 import type { TeamRecord } from '../records/team-records.js';
+import { readAll } from '../store-access/read-all.js';
+import { keys } from '../store-keys/keys.js';
 
 /**
  * Finds out whom a message in a group mentions. `@here` means the members who are online. That is not stored
@@ -43,15 +46,14 @@ export class MentionResolver {
     if (found.length === 0) return { mentioned: [...mentioned] };
     const edited = seq === undefined ? undefined : await this.views.read(caller.accountId, groupId, [seq]);
     const teams: MentionedTeam[] = [];
+    let room = maxTeamMentions;
     for (const record of found) {
       const team = teamIn(edited?.[0], record.name) ?? (await this.present(caller, groupId, record));
-      for (const name of team.members) if (mentioned.size < maxMentionsWithTeams) mentioned.add(name);
-      const members = team.members.filter((name) => mentioned.has(name));
-      teams.push({
-        ...team,
-        members,
-        skippedCount: team.skippedCount + team.members.length - members.length,
-      });
+      const members = team.members.slice(0, room);
+      room -= members.length;
+      for (const name of members) mentioned.add(name);
+      const skipped = team.members.filter((name) => !mentioned.has(name));
+      teams.push({ ...team, members, skippedCount: team.skippedCount + skipped.length });
     }
     return { mentioned: [...mentioned], teams };
   }
@@ -62,9 +64,15 @@ export class MentionResolver {
   ): Promise<readonly TeamRecord[]> {
     // A guest could find out who is in any team by mentioning it.
     if (guest && !isBot(folded)) return [];
-    // Mentions of people need no quorum read. Those of a team do, to see the latest change of a rota.
-    const known = await withLocalReads(async () => readTeams(this.store, names));
-    return known.length === 0 ? known : readTeams(this.store, names);
+    // Known people need no quorum read. Any other name does: another node may just have created or changed the team.
+    const possible = names.filter(isTeamName);
+    const requests = possible.map((name) => ({ key: keys.account(name) }));
+    const rows = await withLocalReads(async () => readAll(this.store, requests));
+    const others = possible.filter((_, i) => {
+      const entry = rows[i]?.[0];
+      return !entry || records.account.decode(entry.value).state !== 'active';
+    });
+    return readTeams(this.store, others);
   }
 
   private async present(caller: Caller, groupId: string, record: TeamRecord): Promise<MentionedTeam> {

@@ -101,6 +101,8 @@ export type GroupHeadRecord = {
   readonly threadTurn: number;
   /** Forwarded operations with a lower epoch are not applied (src/chat/writer/forwarding/fence.ts). */
   readonly epoch: number;
+  /** Since schema 6: a message has mentioned a team. An export needs to know that before it reads the messages. */
+  readonly hasTeams?: boolean | undefined;
 };
 
 /** Partition conversation: a present or former member of a group. The key has the folded username. */
@@ -152,7 +154,13 @@ export type InvitationRecord = {
 };
 
 /** Partition conversation: marks a message that mentions a member. `sender`: the author's number. */
-export type MentionRecord = { readonly sender: number };
+export type MentionRecord = {
+  readonly sender: number;
+  /** Since schema 6: the mentioned numbers, instead of the one in the key (message-log/mention-rows.ts). */
+  readonly members?: readonly number[] | undefined;
+  /** With `members`: those whom the edit that wrote the row has added. */
+  readonly added?: readonly number[] | undefined;
+};
 
 /**
  * Partition handle: a reservation. The handle belongs to the group only if the group's record names it too.
@@ -229,7 +237,7 @@ export const groupRecords = {
   ),
   groupHead: defineRecord<GroupHeadRecord>(
     'head of a group',
-    4,
+    5,
     {
       seq: number,
       lastTime: number,
@@ -243,8 +251,14 @@ export const groupRecords = {
       reports: number,
       threadTurn: number,
       epoch: number,
+      hasTeams: flag,
     },
-    { reports: { since: 2, before: 0 }, threadTurn: { since: 3, before: 0 }, epoch: { since: 4, before: 0 } },
+    {
+      reports: { since: 2, before: 0 },
+      threadTurn: { since: 3, before: 0 },
+      epoch: { since: 4, before: 0 },
+      hasTeams: { since: 5, before: undefined },
+    },
   ),
   member: defineRecord<MemberRecord>(
     'member',
@@ -264,7 +278,12 @@ export const groupRecords = {
   ),
   person: defineRecord<PersonRecord>('person', 1, { accountId: text, username: text }),
   senders: defineRecord<{ readonly senders: Senders }>('senders', 1, { senders: bytes }),
-  mention: defineRecord<MentionRecord>('mention', 1, { sender: number }),
+  mention: defineRecord<MentionRecord>(
+    'mention',
+    2,
+    { sender: number, members: listOf(number), added: listOf(number) },
+    { members: { since: 2, before: undefined }, added: { since: 2, before: undefined } },
+  ),
   invitation: defineRecord<InvitationRecord>('invitation', 1, {
     creator: number,
     createTime: number,

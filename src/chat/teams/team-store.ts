@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { addedAtOnce } from '../../model/limits.js';
 import { maxTeamMembers, maxTeams } from '../../model/teams.js';
 import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
@@ -11,6 +10,7 @@ import type { Accesses } from '../membership/access.js';
 import { encodeAccount } from '../people/account-lookup.js';
 import { requireMember } from '../people/restrictions.js';
 import { checkedTeamName, readAllTeams, resolveTeam, teamInGroup, toTeam } from '../people/team-lookup.js';
+import { teamReservationId } from '../people/team-reservation.js';
 import { foldUsername, validateUsername } from '../people/username.js';
 import { records } from '../records/records.js';
 import type { StoredTeamMember } from '../records/team-records.js';
@@ -151,10 +151,10 @@ export class TeamStore {
     return teamInGroup(this.context.store, team, conversationId);
   }
 
-  /** Reserves the name if it is free. The id follows from the name, so a later attempt recognises the reservation. */
+  /** Reserves the name if it is free. Returns the id that a team's reservation has. */
   private async reserve(name: string): Promise<string> {
     const { store, now } = this.context;
-    const id = createHash('sha256').update(`team ${name}`).digest().subarray(0, 16).toString('base64url');
+    const id = teamReservationId(name);
     const key = keys.account(name);
     const value = encodeAccount({
       id,

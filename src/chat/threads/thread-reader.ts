@@ -169,7 +169,11 @@ export class ThreadReader {
         const seqs = entries.map(({ key }) => Number(decodeKey(key)[4]));
         const others = await this.fromOthers(await repliesAmong(this.store, id, root, seqs));
         await this.ignored?.look(others.map(({ sender }) => sender));
-        for (const { seq, sender } of others) if (!this.ignored?.has(sender)) found.add(seq);
+        for (const { seq, sender, mentions } of others) {
+          // Row 0 may stand for a team without the member.
+          const isCalled = mentions.includes(this.own.access.self) || mentions.includes(0);
+          if (isCalled && !this.ignored?.has(sender)) found.add(seq);
+        }
         if (found.size >= most) return found.size;
       }
     }

@@ -8,6 +8,7 @@ import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import { countedAfter } from '../membership/unread-marks.js';
+import { mentionsMember } from '../message-log/mention-rows.js';
 import { records } from '../records/records.js';
 import { blockOf, firstOf, isAsideAt, noSenders, senderAt, senderBlock } from '../records/sender-blocks.js';
 import type { Senders } from '../records/sender-blocks.js';
@@ -212,9 +213,11 @@ export class GroupUnreadCounts {
       const { count, kind, range } = marks;
       const entries = results[i] ?? [];
       for (const { key, value } of entries) {
+        const { self } = count.own.access;
+        const mention = kind === 'mentioned' && records.mention.decode(value);
         // Ignore the reader's own messages to everybody.
-        const own = kind === 'mentioned' && records.mention.decode(value).sender === count.own.access.self;
-        if (!own) count[kind].add(decodeKey(key)[4] as number);
+        if (!mention || (mention.sender !== self && mentionsMember(mention, self)))
+          count[kind].add(decodeKey(key)[4] as number);
       }
       const last = entries.at(-1);
       const full = entries.length === (range.limit ?? limits.readEntries);

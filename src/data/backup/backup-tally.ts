@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import { rowsOf } from '../../chat/packs/pack-keys.js';
 import { packRecords } from '../../chat/packs/pack-records.js';
+import { isTeamReservation } from '../../chat/people/team-reservation.js';
+import { records } from '../../chat/records/records.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Key } from '../../storage/kv/store.js';
 import type { BackupKind } from './backup-kind.js';
@@ -24,6 +26,7 @@ export class BackupTally {
     if (entry?.kind.record === packRecords.pack) this.addPack(entry);
     const counted = entry?.kind.counted;
     if (!counted) return;
+    if (counted === 'accounts' && isTeamReservation(records.account.decode(entry.value))) return;
     // A message that has changed since it was packed is in both places.
     const rows = counted === 'messages' ? rowsOf(entry) : undefined;
     if (rows?.id === this.packed.id && rows.from <= this.packed.last) return;

@@ -49,7 +49,7 @@ export const ldapSchema = section(
               .regex(/^@?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the name of a team, such as "@oncall"' })
               .optional(),
           },
-          'must be {"role": …, "group": …}, or one of them',
+          'must be {"role": …, "group": …, "team": …}, or some of them',
         ),
         { error: 'must say what groups mean, {"admins": {"role": "administrator"}, …}' },
       )

@@ -28,7 +28,7 @@ const meaning = section(
       .regex(/^#?[A-Za-z0-9._-]{1,32}$/, { error: 'must be the handle of a group, such as "#ops"' })
       .optional(),
   },
-  'must be {"role": "administrator"} or {"group": "#HANDLE"}, or both',
+  'must be {"role": "administrator", "group": "#HANDLE", "team": "@NAME"}, or some of them',
 );
 
 const provider = section(

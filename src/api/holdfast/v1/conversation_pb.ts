@@ -526,7 +526,7 @@ export type Message = Message$1<"holdfast.v1.Message"> & {
   content?: Content | undefined;
 
   /**
-   * The teams that the text mentions. `mentions` includes their notified members, and then has up to 90 people.
+   * The teams that the text mentions. `mentions` includes their notified members, up to 1,000.
    *
    * @generated from field: repeated holdfast.v1.TeamMention teams = 40;
    */
@@ -674,7 +674,8 @@ export type TeamMention = Message$1<"holdfast.v1.TeamMention"> & {
   accountIds: string[];
 
   /**
-   * Members in the group who were not notified, because the message would mention more than 90 people.
+   * Members in the group who were not notified: beyond 1,000, or beyond 90 new followers in an answer that is only in
+   * its thread.
    *
    * @generated from field: uint32 skipped_count = 3;
    */

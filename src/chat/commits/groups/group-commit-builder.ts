@@ -5,6 +5,7 @@ import { ChatError } from '../../errors/chat-error.js';
 import { authorize, requireWritable, mayMentionAll } from '../../membership/group-permissions.js';
 import type { GroupAction } from '../../membership/group-permissions.js';
 import { membersIn } from '../../message-log/member-lookup.js';
+import { editedMentionRows, mentionRows } from '../../message-log/mention-rows.js';
 import { plainMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { toMessage } from '../../message-log/to-message.js';
@@ -15,6 +16,7 @@ import type {
   GroupRecord,
   InvitationRecord,
   MemberRecord,
+  MentionRecord,
 } from '../../records/group-records.js';
 import { isImported } from '../../records/imported-id.js';
 import { isReadable } from '../../records/readable-ranges.js';
@@ -296,7 +298,8 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     const told = quoted && this.before?.authors.get(quoted.record.sender);
     const answered = told && !told.deleted ? quoted.record.sender : 0;
     if (told && answered > 0) people.set(answered, told);
-    const mentions = [...people.keys()].filter((number) => number !== author.number);
+    const wanted = [...people.keys()].filter((number) => number !== author.number);
+    const mentions = this.threads.reachable(place, wanted, [answered]);
     const { seq, record } = this.addMessage({
       ...plainMessage,
       sender: author.number,
@@ -310,11 +313,11 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       forwardedFrom,
       files,
       content: operation.content,
-      teams: this.storedTeams(operation.teams, mentions),
+      teams: this.storedTeams(operation.teams, wanted, mentions),
       ...place,
     });
     this.threads.add(seq, record);
-    for (const number of mentions) this.putMention(author.number, number, seq);
+    this.writeMentions(seq, mentionRows(record));
     return toMessage(this.groupId, seq, record, membersIn(people));
   }
 
@@ -341,23 +344,31 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
       ...this.mentionedBy(author, mentioned, record.mentions).keys(),
       ...(answered > 0 ? [answered] : []),
     ];
-    const mentions = [...new Set(named)].filter((number) => number !== author.number);
+    const wanted = [...new Set(named)].filter((number) => number !== author.number);
+    const mentions = this.threads.reachable(record, wanted, record.mentions);
+    const change = { mentions, teams: this.storedTeams(teams, wanted, mentions) };
     const added = mentions.filter((number) => !record.mentions.includes(number));
-    for (const number of added) this.putMention(author.number, number, seq);
-    for (const number of record.mentions) {
-      if (!mentions.includes(number)) this.deleteRow(keys.mention(this.groupId, number, seq));
-    }
+    this.writeMentions(seq, editedMentionRows(record, { ...record, ...change }));
     if (record.thread > 0 && (added.length > 0 || mentions.length < record.mentions.length))
       this.threads.mention(seq, { ...record, mentions }, added);
     const { head } = this;
     if (head && added.length > 0) this.head = { ...head, lastMention: Math.max(head.lastMention, seq) };
-    return { mentions, teams: this.storedTeams(teams, mentions) };
+    return change;
   }
 
-  private storedTeams(teams: Append['teams'], mentions: readonly number[]): MessageRecord['teams'] {
+  /** `mentions`: those of the `wanted` members whom the message reaches. Also marks the head. */
+  private storedTeams(
+    teams: Append['teams'],
+    wanted: readonly number[],
+    mentions: readonly number[],
+  ): MessageRecord['teams'] {
+    if (teams && this.head) this.head = { ...this.head, hasTeams: true };
     return teams?.map(({ name, members, skippedCount }) => {
-      const numbers = members.flatMap((one) => this.member(one)?.number ?? []);
-      return [name, numbers.filter((one) => mentions.includes(one)), skippedCount] as const;
+      const numbers = members
+        .flatMap((one) => this.member(one)?.number ?? [])
+        .filter((one) => wanted.includes(one));
+      const reached = numbers.filter((one) => mentions.includes(one));
+      return [name, reached, skippedCount + numbers.length - reached.length] as const;
     });
   }
 
@@ -389,8 +400,12 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     return people;
   }
 
-  private putMention(sender: number, number: number, seq: number): void {
-    this.putRow(keys.mention(this.groupId, number, seq), records.mention.encode({ sender }));
+  private writeMentions(seq: number, rows: ReadonlyMap<number, MentionRecord | undefined>): void {
+    for (const [number, row] of rows) {
+      const key = keys.mention(this.groupId, number, seq);
+      if (row) this.putRow(key, records.mention.encode(row));
+      else this.deleteRow(key);
+    }
   }
 
   protected requireDeletable({ sender }: Delete, messages: readonly StoredMessage[]): void {

@@ -33,6 +33,7 @@ const nothingReported: ReportedRecord = { seqs: [], first: [] };
 
 /** Uses the oldest version that can hold the head, because older programs may read it. */
 export function encodeGroupHead(head: GroupHeadRecord): Uint8Array {
+  if (head.hasTeams) return records.groupHead.encode(head, 5);
   if (head.epoch > 0) return records.groupHead.encode(head, 4);
   return records.groupHead.encode(head, head.threadTurn > 0 ? 3 : head.reports === 0 ? 1 : 2);
 }

@@ -1,3 +1,4 @@
+import { maxMentionRows } from '../../../model/teams.js';
 import type { Key } from '../../../storage/kv/store.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
@@ -82,6 +83,22 @@ export class ThreadCommitBuilder {
     return { thread: 0, alsoToGroup: false, title: title === '' && topics ? titleFrom(operation) : title };
   }
 
+  /**
+   * Those of the mentioned people whom a message at this place can notify. An answer notifies only followers, and a
+   * commit has room for a limited number of new ones. `kept`: people who stay in any case.
+   */
+  reachable(
+    { thread, alsoToGroup }: Place,
+    mentions: readonly number[],
+    kept: readonly number[],
+  ): readonly number[] {
+    if (thread === 0 || mentions.length <= maxMentionRows) return mentions;
+    const ordered = [...new Set([...kept.filter((one) => mentions.includes(one)), ...mentions])];
+    if (alsoToGroup) return ordered;
+    const beyond = new Set(this.notFollowing(thread, ordered).slice(maxMentionRows));
+    return ordered.filter((one) => !beyond.has(one) || kept.includes(one));
+  }
+
   /** Notes a message that is new, or was moved to its place. An imported one makes nobody follow. */
   add(seq: number, record: MessageRecord, { imported = false } = {}): void {
     const { thread: root, sender, createTime: time } = record;
@@ -160,8 +177,12 @@ export class ThreadCommitBuilder {
 
   /** Makes the mentioned people follow, except for those who block the sender. */
   private call(root: number, { sender, mentions }: MemberMention, since: number): void {
-    for (const number of mentions)
+    for (const number of this.notFollowing(root, mentions).slice(0, maxMentionRows))
       if (!this.base.blocks?.has(blockName(number, sender))) this.follow(root, number, since);
+  }
+
+  private notFollowing(root: number, numbers: readonly number[]): readonly number[] {
+    return numbers.filter((number) => number !== 0 && !this.isFollowing(root, number));
   }
 
   private isFollowing(root: number, number: number): boolean {

@@ -11,6 +11,7 @@ import { ChatError } from '../../errors/chat-error.js';
 import type { KeywordMatcher } from '../../keywords/keyword-matcher.js';
 import { decodeKeywords } from '../../keywords/keyword-store.js';
 import type { Accesses } from '../../membership/access.js';
+import { mentionsMember } from '../../message-log/mention-rows.js';
 import type { MessageViews } from '../../message-views/message-views.js';
 import type { ProfileStore } from '../../people/profile-store.js';
 import { neverQuiet } from '../../records/quiet-records.js';
@@ -176,7 +177,10 @@ export class DigestMaker {
     const { results } = await store.read(
       [access.self, 0].map((one) => ({ ...mentionRange(id, one, from, to), limit: mostRead, reverse: true })),
     );
-    const seqs = new Set(results.flat().map(({ key }) => decodeKey(key)[4] as number));
+    const own = results
+      .flat()
+      .filter(({ value }) => mentionsMember(records.mention.decode(value), access.self));
+    const seqs = new Set(own.map(({ key }) => decodeKey(key)[4] as number));
     return [...seqs].sort((a, b) => b - a);
   }
 

@@ -1,6 +1,7 @@
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Change, ChangeBatch } from '../../../storage/kv/store.js';
 import { isGroupId } from '../../context/ids.js';
+import { newlyMentioned } from '../../message-log/mention-rows.js';
 import { isImported } from '../../records/imported-id.js';
 import { records } from '../../records/records.js';
 import type { MessageRecord } from '../../records/records.js';
@@ -42,12 +43,12 @@ export type PushEvent =
     }
   /** A message was edited or deleted. */
   | { readonly type: 'changed'; readonly conversationId: string }
-  /** A message mentions a member of a group. */
+  /** A message mentions members of a group. */
   | {
       readonly type: 'mention';
       readonly conversationId: string;
       readonly seq: number;
-      readonly number: number;
+      readonly numbers: MentionTargets;
     }
   /** Somebody has joined or left a group. */
   | { readonly type: 'member'; readonly conversationId: string; readonly accountId: string }
@@ -113,7 +114,13 @@ function conversationEvent(
 ): PushEvent | undefined {
   // Somebody has left a thread.
   if (change.type === 'delete') return kind === 'tf' ? { type: 'changed', conversationId } : undefined;
-  if (kind === 'x') return { type: 'mention', conversationId, number: Number(one), seq: Number(two) };
+  if (kind === 'x')
+    return {
+      type: 'mention',
+      conversationId,
+      numbers: newlyMentioned(Number(one), change.value),
+      seq: Number(two),
+    };
   if (kind === 'p') {
     const { accountId } = records.member.decode(change.value);
     return { type: 'member', conversationId, accountId };

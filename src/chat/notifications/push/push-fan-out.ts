@@ -14,7 +14,7 @@ const gentleness = 4;
 type Changed = {
   readonly revision: number;
   readonly messages: readonly NewMessage[];
-  readonly mentions: readonly { readonly seq: number; readonly number: number }[];
+  readonly mentions: readonly { readonly seq: number; readonly numbers: readonly number[] }[];
   readonly isAltered: boolean;
   /** The id is that of a person, and everything that the person's devices show has to be looked at. */
   readonly isPerson?: boolean;
@@ -134,9 +134,10 @@ export class PushFanOut {
         for (const device of audience.of(accountId)) sender.tell(device, id, revision, news);
       }
     }
-    for (const { seq, number } of mentions) {
+    for (const { seq, numbers } of mentions) {
+      if (numbers.length === 0) continue;
       // An edit has mentioned somebody.
-      const called = await audience.interested(id, [{ seq, sender: -1, text: '', called: [number] }]);
+      const called = await audience.interested(id, [{ seq, sender: -1, text: '', called: numbers }]);
       for (const [accountId, news] of called) {
         if (news.get(seq) !== true) continue;
         for (const device of audience.of(accountId)) sender.tell(device, id, revision, news);

@@ -1,6 +1,7 @@
 import { mailAddress } from '../../../chat/notifications/email/mail-address.js';
 import { z } from 'zod';
 import { cleanDisplayName, cleanStatus } from '../../../chat/people/profile-text.js';
+import { isTeamReservation } from '../../../chat/people/team-reservation.js';
 import { isImported } from '../../../chat/records/imported-id.js';
 import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
 import { isBot } from '../../../model/bots.js';
@@ -247,6 +248,7 @@ export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'emoji' || line.type === 'reminder') return 6;
   if (line.type === 'account' && line.layout) return 6;
   if (line.type === 'account' && line.keywords) return 6;
+  if (line.type === 'account' && isTeamReservation(line)) return 6;
   if ((line.type === 'account' && line.team) || (line.type === 'group_message' && line.teams)) return 6;
   if (line.type === 'account' && line.folders) return 6;
   if (line.type === 'account' && line.suspension) return 6;

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { validateTexts } from '../../../chat/groups/group-settings.js';
+import { maxTeamMentions } from '../../../model/teams.js';
 import { messageExtras } from './change-line.js';
 import {
   ascends,
@@ -137,7 +138,7 @@ export const groupLines = [
     client_message_id: clientMessageId,
     text: text.or(z.literal('')).nullable(),
     /** Numbers of the mentioned members. 0 means everybody. */
-    mentions: z.array(count).max(100),
+    mentions: z.array(count).max(100 + maxTeamMentions),
     teams: teamMentionsField.optional(),
     ...messageExtras,
     /**

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isTeamReservation } from '../../../chat/people/team-reservation.js';
 import type { Counts, ExportLine, Trailer } from './export-line.js';
 
 const messages: ReadonlySet<ExportLine['type']> = new Set(['message', 'group_message', 'group_event']);
@@ -20,7 +21,7 @@ export class Tally {
   add(line: ExportLine, bytes: string | Uint8Array): void {
     this.hash.update(bytes);
     this.lines += 1;
-    if (line.type === 'account') this.counts.accounts += 1;
+    if (line.type === 'account') this.counts.accounts += isTeamReservation(line) ? 0 : 1;
     else if (line.type === 'entry' || line.type === 'group_entry') this.counts.entries += 1;
     else if (line.type === 'hidden') this.counts.hidden += line.seqs.length;
     else if (line.type === 'conversation' || line.type === 'group') this.counts.conversations += 1;

@@ -4,7 +4,7 @@ import { records } from '../../../chat/records/records.js';
 import type { StoredTeamMention, TeamRecord } from '../../../chat/records/team-records.js';
 import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
 import { maxMentions } from '../../../model/markup/mentions.js';
-import { maxMentionsWithTeams, maxTeamMembers } from '../../../model/teams.js';
+import { maxTeamMembers, maxTeamMentions } from '../../../model/teams.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { count, id, username } from './line-fields.js';
 
@@ -18,11 +18,10 @@ export const teamField = z.strictObject({
 
 /** The teams that a message mentions. Since version 6. */
 export const teamMentionsField = z
-  .array(
-    z.strictObject({ name: username, members: z.array(count).max(maxMentionsWithTeams), skipped: count }),
-  )
+  .array(z.strictObject({ name: username, members: z.array(count).max(maxTeamMembers), skipped: count }))
   .min(1)
-  .max(maxMentions);
+  .max(maxMentions)
+  .refine((teams) => teams.flatMap(({ members }) => members).length <= maxTeamMentions);
 
 export function exportTeam({ members }: TeamRecord): z.infer<typeof teamField> {
   return { members: members.map(([account_id, name, source]) => ({ account_id, username: name, source })) };

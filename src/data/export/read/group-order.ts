@@ -145,6 +145,7 @@ export class GroupOrder {
       line.teams?.some(({ members }) => members.some((one) => !named.includes(one)))
     )
       return 'has a team with people whom it does not mention';
+    if (line.type === 'group_message' && !line.teams && named.length > 100) return 'mentions too many people';
     return this.knows(named) && new Set(named).size === named.length
       ? undefined
       : 'names people who are not there';

@@ -1,5 +1,6 @@
 import { emptyGroupHead } from '../../../chat/commits/groups/group-commit-builder.js';
 import { encodeGroup, encodeGroupHead, encodeMember } from '../../../chat/commits/groups/group-state.js';
+import { mentionRows } from '../../../chat/message-log/mention-rows.js';
 import { plainMessage, putMessage } from '../../../chat/message-log/message-log.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import type { GroupHeadRecord } from '../../../chat/records/group-records.js';
@@ -109,11 +110,14 @@ export class ImportedGroup {
     const teams = line.teams?.map(({ name, members, skipped }) => [name, members, skipped] as const);
     const extras = { ...importedExtras(line), teams, answered, thread, alsoToGroup, title };
     const rows = this.log(line, { clientMessageId, mentions, event: '', subjects: [], ...extras });
-    const value = records.mention.encode({ sender });
+    if (teams) this.head = { ...this.head, hasTeams: true };
     const { id } = this.group;
     return [
       ...rows,
-      ...mentions.map((one) => ({ key: keys.mention(id, one, line.seq), value })),
+      ...Array.from(mentionRows({ sender, mentions, teams }), ([number, row]) => ({
+        key: keys.mention(id, number, line.seq),
+        value: records.mention.encode(row),
+      })),
       ...fileRows(
         id,
         line.seq,

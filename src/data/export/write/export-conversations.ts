@@ -35,13 +35,7 @@ export async function* exportConversations(
       const source = full && id === last ? reader : reader.of({ entries: own, revision });
       if (!isGroupId(id)) yield* exportConversation(source, id, holds);
       // In version 1, all groups are deleted ones, and their accounts are gone as well.
-      else if (version > 1) {
-        for await (const line of exportGroup(source, id, ending.has(id), holds)) {
-          // Below version 6, all teams are deleted ones. The people whom they have mentioned stay.
-          if (version < 6 && line.type === 'group_message') delete line.teams;
-          yield line;
-        }
-      }
+      else if (version > 1) yield* exportGroup(source, id, ending.has(id), holds);
     }
     start = keys.conversation(last).end;
   }

@@ -1,3 +1,4 @@
+import { isTeamReservation } from '../../../chat/people/team-reservation.js';
 import { importKeys } from '../../../chat/records/import-records.js';
 import { preferencesOf } from '../../../chat/records/preference-records.js';
 import { records } from '../../../chat/records/records.js';
@@ -48,6 +49,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   if (partition === 'a') {
     const { displayName, status, state, silenced, role, passwordHash, ...rest } =
       records.account.decode(value);
+    if (isTeamReservation({ ...rest, state })) return 6;
     if (isBot(rest.username)) return 4;
     const isPlain = state === 'deleting' || (state === 'active' && passwordHash !== '');
     const isDecided = silenced || role !== 'member' || !isPlain;
@@ -117,6 +119,7 @@ async function versionOfGroups(reader: MomentReader, entries: readonly Entry[]):
   const settings = await reader.read([...groups].map((id) => ({ key: keys.group(id) })));
   const found = settings.results.flat().map(({ value }) => records.group.decode(value));
   if (found.some(({ preview, readOnly }) => preview || readOnly)) return 6;
+  if (heads.some(({ hasTeams }) => hasTeams)) return 6;
   if (heads.some(({ threadTurn }) => threadTurn > 0)) return 4;
   if (found.some(({ topics }) => topics)) return 4;
   if (heads.some(({ reports }) => reports > 0)) return 3;

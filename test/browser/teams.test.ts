@@ -4,12 +4,13 @@ import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
+import { password } from '../testkit/domain/test-chat.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const browser = TestBrowser.use();
 
-it('an owner creates a team, joins it and deletes it', async () => {
+it('an owner creates a team, mentions it, adds it to a group and deletes it', async () => {
   const home = await temporaryFolder();
   const settings = { server_data: join(home, 'data') };
   const { address, webAddress } = await startServer(settings);
@@ -35,6 +36,26 @@ it('an owner creates a team, joins it and deletes it', async () => {
   await teams.getByText('1 person').waitFor();
   expect(await violations(ann)).toEqual([]);
   expect((await shell.run(['team', 'show', '@oncall', '--config', config])).out).toBe('@oncall: ann\n');
+
+  for (const name of ['cat', 'ben']) await shell.run(['signup', name, '--password-stdin'], password);
+  await shell.run(['group', 'create', 'Ops', '@oncall']);
+  await shell.run(['team', 'add', 'oncall', 'ben', 'cat', '--config', config]);
+  expect((await shell.run(['send', '#Ops', 'Pump 3 is down, @oncall'])).err).toContain('not notified: cat.');
+  const administration = page.url();
+  await page.goto(webAddress);
+  await page.getByRole('link', { name: /Ops/ }).first().click();
+  const field = ann.field('Ops');
+  await field.pressSequentially('@on');
+  await page.getByRole('option', { name: /oncall/ }).click();
+  await field.press('Enter');
+  const add = page.getByRole('button', { name: /^Add .*@oncall/ });
+  await add.waitFor();
+  expect(await violations(ann)).toEqual([]);
+  await add.click();
+  await add.waitFor({ state: 'detached' });
+  expect((await shell.run(['group', 'members', '#Ops'])).out).toContain('cat');
+
+  await page.goto(administration);
   await teams.getByRole('button', { name: /^Delete/ }).click();
   await dialog.getByRole('button', { name: 'Delete' }).click();
   await teams.waitFor({ state: 'detached' });

@@ -55,7 +55,7 @@ function Messages({ excerpt, inGroup }: { readonly excerpt: Excerpt; readonly in
             {message.withoutText || message.content?.type === 'call' ? (
               saidIn(message)
             ) : (
-              <MessageText {...{ text, mentions, accountId, inGroup }} />
+              <MessageText teams={message.teams} {...{ text, mentions, accountId, inGroup }} />
             )}
             {files && !message.withoutText && (
               <p className={styles.byline}>{files.map(({ name }) => name).join(', ')}</p>

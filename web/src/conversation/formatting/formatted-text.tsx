@@ -17,6 +17,7 @@ import { truncateNodes } from './truncate-nodes.js';
 type FormattedTextProps = {
   readonly text: string;
   readonly mentions: Message['mentions'];
+  readonly teams?: Message['teams'];
   /** The reader, for whom the mentions of their name and of everybody are marked. Undefined: marks none. */
   readonly accountId: string | undefined;
   /** Whether the message is in a group, where `@here` is a mention. */
@@ -47,8 +48,7 @@ export function FormattedText(props: FormattedTextProps) {
 }
 
 function Text(props: FormattedTextProps) {
-  const { text, mentions, accountId, inGroup, shownAtFirst, message } = props;
-  const teams = message?.teams;
+  const { text, mentions, teams, accountId, inGroup, shownAtFirst, message } = props;
   const [isUnfolded, setUnfolded] = useState(false);
   const isWhole = isUnfolded || text.length <= shownAtFirst;
   const all = useMemo(() => {

@@ -22,6 +22,8 @@ const signs = /[*_~`|>#＃@＠:&\\\t\n]|\]\(|www\.|^\s*(?:[-+•]|\d+[.)])/i;
 type MessageTextProps = {
   readonly text: string;
   readonly mentions?: Message['mentions'];
+  /** Default: those of `message`. */
+  readonly teams?: Message['teams'];
   /** Account id of the user, if mentions of them are marked. */
   readonly accountId?: string | undefined;
   readonly inGroup?: boolean;
@@ -36,6 +38,7 @@ type MessageTextProps = {
 /** The text of a message. It is shown as typed until the part for formatting is loaded. */
 export const MessageText = memo(function MessageText(props: MessageTextProps) {
   const { text, mentions, accountId, inGroup = false, message, children, room } = props;
+  const teams = props.teams ?? message?.teams;
   const { whole, atFirst } = isPhone() ? onPhone : usual;
   const isLong = text.length > whole;
   const shownAtFirst = isLong ? atFirst : whole;
@@ -64,7 +67,7 @@ export const MessageText = memo(function MessageText(props: MessageTextProps) {
             }
             failed={() => text}
           >
-            <FormattedText {...{ text, mentions, accountId, inGroup, message, shownAtFirst }} />
+            <FormattedText {...{ text, mentions, teams, accountId, inGroup, message, shownAtFirst }} />
           </LazyBoundary>
         ) : (
           text

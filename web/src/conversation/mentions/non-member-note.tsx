@@ -29,6 +29,7 @@ export function NonMemberNote({ conversation, message }: NonMemberNoteProps) {
     <>
       {names.length > 0 && <Offer conversationId={conversation.id} names={names} />}
       {message?.senderId === accountId &&
+        !message.deleted &&
         message.teams?.map((team) => (
           <LazyBoundary key={`${message.seq} ${team.name}`}>
             <TeamNote conversation={conversation} team={team} />

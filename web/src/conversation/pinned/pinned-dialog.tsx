@@ -54,7 +54,7 @@ export function PinnedDialog({ conversation, messages, offline, onShow, onClose 
               ) : (
                 <>
                   {message.title && <strong dir="auto">{message.title}</strong>}
-                  <MessageText text={message.text} mentions={message.mentions} />
+                  <MessageText text={message.text} mentions={message.mentions} teams={message.teams} />
                 </>
               )}
             </li>

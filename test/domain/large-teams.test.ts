@@ -1,20 +1,23 @@
 import { expect, it } from 'vitest';
+import { PushPost } from '../../src/adapters/push/push-post.js';
+import { WebPush } from '../../src/adapters/push/web-push.js';
 import { maxMentionRows, maxTeamMembers } from '../../src/model/teams.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
-import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
+import { Subscriber, login, password, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
+import { PushService } from '../testkit/external/push-service.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 
 const operator = { kind: 'operator', name: 'root' } as const;
 
 /** Zoe is the last member of `@day`. Ben is in the group, but in no team. */
-async function start(size: number, store: Store = new MemoryStore()) {
+async function start(size: number, store: Store = new MemoryStore(), push?: WebPush) {
   await setSchema(store, 6);
-  const { chat, join } = await startChat({ store });
+  const { chat, join } = await startChat({ store, ...(push && { push }) });
   const [ann, ben, zoe] = [await join('ann'), await join('ben'), await join('zoe')];
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'] }));
   const addTeam = async (name: string, ...known: string[]) => {
@@ -74,6 +77,26 @@ it('notifies only those whom an edit adds', async () => {
     expect(event.body, text).toHaveProperty('mentioned.length', added);
     expect(await mentionCounts(ben, zoe), text).toEqual(counts);
   }
+});
+
+it.each(['send', 'edit'])('pushes to the last member of a team: %s', async (how) => {
+  const service = await PushService.start();
+  const allowed = ['127.0.0.1'];
+  const poster = new PushPost({ contact: 'mailto:admin@example.org', allowed, patience: 10_000 });
+  const push = new WebPush({ poster, allowed, elapsed: () => 0, logger: silentLogger });
+  const { chat, id: conversationId, ann, zoe } = await start(100, new MemoryStore(), push);
+  await chat.conversations.setNotifications(zoe.caller, {
+    conversationId,
+    notifications: { level: 'mentions' },
+  });
+  const { seq } = await ann.send('Hello');
+  const phone = service.device(true);
+  await chat.push.subscribe(zoe.caller, phone.subscription);
+  if (how === 'send') await ann.send('@day');
+  else await chat.changes.edit(ann.caller, { conversationId, seq, text: '@day', clientEditId: 'a' });
+  await expect
+    .poll(() => phone.pushed.map(({ payload }) => payload.text), { timeout: 20_000 })
+    .toContain('@day');
 });
 
 it('reaches the followers of a thread and as many others as fit, and counts the rest', async () => {

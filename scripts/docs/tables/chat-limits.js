@@ -16,6 +16,7 @@ const limits = {
     ['Characters in a group or thread title', 'maxTitle'],
     ['Members of a group', 'maxMembers'],
     ['Unread counts in groups and threads', 'maxUnreadCount'],
+    ['Latest replies of each thread in a list', 'maxLatestReplies'],
     ['KiB of text in a message', 'maxTextBytes', 1_024],
     ['Hours in which a message can be edited', 'editableFor', hour],
   ],

@@ -12,7 +12,9 @@ export function repliesAfter(
   const { message } = event;
   if (message.conversationId !== thread.conversationId) return undefined;
   const others = latestReplies.filter(({ seq }) => seq !== message.seq);
-  if (event.type === 'messageChanged' && others.length === latestReplies.length) return undefined;
-  if (message.threadSeq !== thread.seq || message.deleted) return others;
+  const isReply = message.threadSeq === thread.seq && !message.deleted;
+  const isListed = others.length < latestReplies.length;
+  if (!isListed && !(isReply && event.type === 'message')) return undefined;
+  if (!isReply) return others;
   return [...others, message].sort((a, b) => a.seq - b.seq).slice(-maxLatestReplies);
 }

@@ -14,3 +14,4 @@ export const RefusedNote = lazy(async () => (await chunk()).RefusedNote);
 export const DueReminders = lazy(async () => (await chunk()).DueReminders);
 export const SecurityLine = lazy(async () => (await chunk()).SecurityLine);
 export const UnsentLine = lazy(async () => (await chunk()).UnsentLine);
+export const ViewLinks = lazy(async () => (await chunk()).ViewLinks);

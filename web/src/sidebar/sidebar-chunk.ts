@@ -11,6 +11,7 @@ export { RefusedNote } from '../conversation/scheduled/refused-note.js';
 export { DueReminders } from '../conversation/message-actions/due-reminders.js';
 export { SecurityLine } from './banners/security-line.js';
 export { UnsentLine } from './banners/unsent-line.js';
+export { ViewLinks } from './view-links.js';
 
 // This chunk loads right after login. It brings these along, so that they are there if the page's node fails.
 export * from './list/list-chunk.js';

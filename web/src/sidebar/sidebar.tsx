@@ -11,12 +11,12 @@ import {
   RefusedNote,
   SecurityLine,
   UnsentLine,
+  ViewLinks,
 } from './lazy.js';
 import { FilterChips, SearchPanel } from '../search/lazy.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
 import { findPeople } from '../search/find-people.js';
 import type { TypedSearch } from '../search/filters/typed-search.js';
-import { ViewLinks } from './view-links.js';
 import { CloseIcon, PlusIcon, SearchIcon } from '../ui/icons/icons.js';
 import { IconButton } from '../ui/controls/icon-button.js';
 import { LazyBoundary, NotLoaded } from '../ui/lazy/lazy-boundary.js';
@@ -166,10 +166,12 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
           <NotificationOffer />
         </LazyBoundary>
       </div>
-      <LazyBoundary>
-        <InviteButton />
-      </LazyBoundary>
-      <ConnectionLine />
+      <div className={styles.foot}>
+        <LazyBoundary>
+          <InviteButton />
+        </LazyBoundary>
+        <ConnectionLine />
+      </div>
     </div>
   );
 }
@@ -178,7 +180,11 @@ function AboveList() {
   const { hasFilters } = useListed();
   return (
     <>
-      <ViewLinks />
+      <div className={styles.views}>
+        <LazyBoundary>
+          <ViewLinks />
+        </LazyBoundary>
+      </div>
       {hasFilters && (
         <div className={listStyles.filters}>
           <LazyBoundary>

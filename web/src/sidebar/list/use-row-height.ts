@@ -9,5 +9,5 @@ export function useRowHeight(): number {
   const isTouch = useTouch();
   if (!isTeam) return isCompact ? 48 : 64;
   if (isTouch) return 44;
-  return isCompact ? 24 : 26;
+  return isCompact ? 24 : 25;
 }

@@ -1,16 +1,20 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { FolderClient } from '../../src/client/folders/folder-client.js';
+import { PersonalClient } from '../../src/client/rpc/personal-client.js';
 import { PreferenceClient } from '../../src/client/rpc/preference-client.js';
 import { TestBrowser, desktop, phone } from '../testkit/browser/browser.js';
 import { createLogin, storeLogin } from '../testkit/browser/stored-login.js';
 import { violations } from '../testkit/browser/violations.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
 import { clientOf } from '../testkit/client/chat-user.js';
 import { TalkingGroup } from '../testkit/client/talking-group.js';
-import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const browser = TestBrowser.use();
-const server = shared(() => startServer());
 
 /** The number of rows that lie wholly within their scroller. */
 async function fitting(rows: Locator, scroller: Locator): Promise<number> {
@@ -20,18 +24,29 @@ async function fitting(rows: Locator, scroller: Locator): Promise<number> {
 }
 
 it('fits 20 conversations and 16 messages on a laptop, and follows the choice on another device', async () => {
-  const { address, webAddress } = server();
+  const home = await temporaryFolder();
+  const settings = { server_data: join(home, 'data') };
+  const { address, webAddress } = await startServer(settings);
   const ann = await browser.person({ viewport: desktop });
   const { page } = ann;
   const login = await createLogin(webAddress, 'ann');
   await page.addInitScript(storeLogin(login));
-  const preferences = PreferenceClient.of(clientOf([address]).as(login.token.text));
+  const config = join(home, 'config.json');
+  await writeFile(config, JSON.stringify(settings));
+  await new CommandLine(home, address).run(['admin', 'role', 'ann', 'owner', '--config', config]);
+  const client = clientOf([address]).as(login.token.text);
+  const preferences = PreferenceClient.of(client);
+  const folders = FolderClient.of(client);
   const group = await TalkingGroup.create(address, 'Crew', ['ben', 'cleo'], []);
   const sender = (i: number) => (i % 2 === 0 ? 'ben' : 'cleo');
-  for (let i = 0; i < 22; i += 1)
-    await group.as(sender(i)).groups.create({ title: `Project ${i}`, usernames: ['ann'] });
+  for (let i = 0; i < 22; i += 1) {
+    const { id } = await group.as(sender(i)).groups.create({ title: `Project ${i}`, usernames: ['ann'] });
+    if (i < 2) await folders.set(id, await folders.create(`Folder ${i}`));
+    if (i === 2) await PersonalClient.of(client).setSection(id, 'archive');
+  }
   await group.as('ben').groups.addMembers({ conversationId: group.id, usernames: ['ann'] });
   for (let i = 0; i < 20; i += 1) await group.say(sender(i), `Line ${i}`);
+  await client.sendMessage({ target: { conversationId: group.id }, text: 'Hello', clientMessageId: 'a' });
 
   await page.goto(`${webAddress}/#/settings/appearance`);
   await page.getByRole('group', { name: 'Layout' }).getByText('Team', { exact: true }).click();
@@ -41,6 +56,8 @@ it('fits 20 conversations and 16 messages on a laptop, and follows the choice on
   await list.getByRole('link', { name: /Private group Crew/ }).click();
   const messages = page.getByRole('list', { name: 'Messages in Crew' });
   await messages.getByText('Line 19').hover();
+  await page.getByRole('button', { name: 'Invite', exact: true }).waitFor();
+  await list.getByText('Folder 1', { exact: true }).waitFor();
   await expect.poll(() => fitting(list.getByRole('link'), list)).toBeGreaterThanOrEqual(20);
   await expect
     .poll(() => fitting(messages.locator('[data-row=message]'), messages.locator('..')))

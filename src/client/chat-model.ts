@@ -1,3 +1,4 @@
+import type { Folder } from '../model/folder.js';
 import { Listeners } from './async/listeners.js';
 import { Observable } from './async/observable.js';
 import { CacheWriter } from './cache/cache-writer.js';
@@ -298,6 +299,12 @@ export class ChatModel {
   listOffline(conversations: readonly ListedConversation[]): void {
     if (this.connection.state === 'connected' || conversations.length === 0) return;
     this.list.addOld(conversations);
+    this.changed();
+  }
+
+  /** Sets the folders of the snapshot and the cache. Sends nothing to the servers. */
+  showFolders(folders: readonly Folder[]): void {
+    this.list.folders = folders;
     this.changed();
   }
 

@@ -39,6 +39,11 @@ it('moves a group into a folder by keyboard, and shows its mention although the 
   expect(await violations(person)).toEqual([]);
   await page.reload();
   await list.getByRole('button', { name: /^Work/, expanded: false }).waitFor();
+  await list.getByRole('button', { name: 'Options for the folder Work' }).click();
+  await page.getByRole('menuitem', { name: 'Delete the folder…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  await list.getByRole('button', { name: /^Work/ }).waitFor({ state: 'detached' });
+  await row.and(page.locator(':focus')).waitFor();
 });
 
 it('shows results between their neighbours, and returns to the opened one on a later page', async () => {

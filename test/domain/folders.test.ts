@@ -1,8 +1,13 @@
 import { expect, it } from 'vitest';
+import { unnamedGroupId } from '../../src/chat/context/ids.js';
 import type { Caller } from '../../src/chat/context/types.js';
+import { readFolders } from '../../src/chat/folders/stored-folders.js';
 import { maxFolders } from '../../src/model/folder.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
-import { Subscriber, login, startChat } from '../testkit/domain/test-chat.js';
+import { reasonOf } from '../testkit/domain/admin.js';
+import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+import { setSchema } from '../testkit/store/set-schema.js';
 
 async function start() {
   const { chat, store, clock, join } = await startChat();
@@ -60,6 +65,76 @@ it('refuses bad names, too many folders and those of others, and leaves out form
   await folders.set(ben, id, folder);
   await chat.groups.leave(ben, id);
   expect((await folders.list(ben))[0]?.conversationIds).toEqual([]);
+});
+
+it('writes no folders before schema 6, and erases them with the account', async () => {
+  const old = new MemoryStore();
+  await setSchema(old, 5);
+  const before = await startChat({ store: old });
+  const eve = await before.join('eve');
+  expect(await before.chat.folders.list(eve)).toEqual([]);
+  expect(await reasonOf(before.chat.folders.create(eve, 'Work'))).toBe('UPGRADE_UNFINISHED');
+
+  const { chat, store, ben, group } = await start();
+  await chat.folders.set(ben, await group('Ops'), await chat.folders.create(ben, 'Work'));
+  await chat.accounts.delete(ben, { password });
+  await expect.poll(async () => readFolders(store, ben.accountId)).toEqual({ folders: [], revision: null });
+});
+
+it.each(['blocks', 'leaves'])(
+  'gives a chooser the same groups whether a person blocks or leaves: %s',
+  async (how) => {
+    const { chat, ann, ben, cleo, choose } = await start();
+    const idOf = (generation: number) =>
+      unnamedGroupId(
+        [ann, ben, cleo].map(({ accountId }) => accountId),
+        generation,
+      );
+    await choose(ann, ['ben', 'cleo']);
+    if (how === 'blocks') await chat.blocks.block(cleo, 'ann');
+    expect(await choose(ann, ['ben', 'cleo'])).toBe(idOf(0));
+    await chat.groups.leave(cleo, idOf(0));
+    for (const generation of [1, 2]) {
+      expect(await choose(ann, ['ben', 'cleo'])).toBe(idOf(generation));
+      if (how === 'leaves') await chat.groups.leave(cleo, idOf(generation));
+    }
+    expect([await choose(ben, ['ann', 'cleo']), await choose(ann, ['ben', 'cleo'])]).toEqual([
+      idOf(3),
+      idOf(3),
+    ]);
+  },
+);
+
+it('does not tell an outsider whether some people have a group', async () => {
+  const { chat, ann, ben, cleo, dan, choose } = await start();
+  const conversationId = unnamedGroupId(
+    [ann, ben, cleo].map(({ accountId }) => accountId),
+    0,
+  );
+  const { groups } = chat;
+  const request = { conversationId, pattern: '', pageSize: 10, pageToken: '' };
+  const answers = async () =>
+    Promise.all([
+      groups.list(dan, request),
+      ...[
+        groups.join(dan, { conversationId }),
+        groups.leave(dan, conversationId),
+        groups.delete(dan, conversationId),
+        groups.update(dan, { conversationId, title: 'Mine' }),
+        groups.listMembers(dan, { ...request, banned: false }),
+        groups.listInvitations(dan, conversationId),
+        chat.folders.set(dan, conversationId, ''),
+        chat.messages.send(dan, {
+          target: { conversationId },
+          text: 'Hi',
+          clientMessageId: 'a',
+          knownSeq: undefined,
+        }),
+      ].map(reasonOf),
+    ]);
+  const before = await answers();
+  expect(await choose(ann, ['ben', 'cleo'])).toBe(conversationId);
+  expect(await answers()).toEqual(before);
 });
 
 it('gives the same people one unnamed group through any node, while it has exactly them', async () => {

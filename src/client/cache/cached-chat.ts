@@ -1,3 +1,4 @@
+import type { Folder } from '../../model/folder.js';
 import type { ListedConversation } from '../conversations/conversation-list.js';
 import type { WindowState } from '../conversations/message-window.js';
 import type { StreamPosition } from '../event-stream.js';
@@ -38,7 +39,8 @@ export type CachedOverview = {
   /** Where the event stream continues, which brings what has changed since. */
   readonly position: StreamPosition;
   readonly conversations: readonly ListedConversation[];
-  /** The people in them, with their names and pictures. */
+  readonly folders?: readonly Folder[];
+  /** The people in the conversations, with their names and pictures. */
   readonly profiles: readonly Profile[];
   readonly blocked: BlockedIds;
   /** Read cursors that no server has yet, by `threadKey`. */

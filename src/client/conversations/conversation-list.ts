@@ -1,3 +1,4 @@
+import type { Folder } from '../../model/folder.js';
 import { isInConversation } from '../../model/threads.js';
 import type { OutboxEntry } from '../outbox/outbox-entry.js';
 import { isWith } from '../rules/conversation-names.js';
@@ -31,6 +32,7 @@ export type ListedConversation = Conversation & {
  * `ListLoader` loads it again from its top down to the conversations concerned.
  */
 export class ConversationList {
+  folders: readonly Folder[] | undefined;
   private readonly all = new Map<string, ListedConversation>();
   /** Ids of missing and outdated conversations, with the number of the last mark. */
   private readonly missing = new Map<string, number>();

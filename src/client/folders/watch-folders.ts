@@ -1,18 +1,14 @@
-import type { Folder } from '../../model/folder.js';
 import type { ChatClient } from '../chat-client.js';
 import type { ChatModel } from '../chat-model.js';
 import { ClientError } from '../client-error.js';
+import type { ChatSnapshot } from '../state/chat-snapshot.js';
 import { FolderClient } from './folder-client.js';
 
 /**
- * Reports the user's folders after each connection and change, and pages the model's list until it has all their
- * conversations. Reports nothing with servers that have no folders. Returns a function that stops it.
+ * Loads the user's folders into the model after each connection and change, and pages its list until it has all their
+ * conversations. Does nothing with servers that have no folders. Returns a function that stops it.
  */
-export function watchFolders(
-  model: ChatModel,
-  client: ChatClient,
-  onFolders: (folders: readonly Folder[]) => void,
-): () => void {
+export function watchFolders(model: ChatModel, client: ChatClient): () => void {
   const stop = new AbortController();
   const { signal } = stop;
   let wanted: readonly string[] = [];
@@ -30,7 +26,10 @@ export function watchFolders(
     if (isPaging) return;
     isPaging = true;
     try {
-      while (isIncomplete()) await model.loadMore();
+      for (let before: ChatSnapshot | undefined; before !== model.getSnapshot() && isIncomplete();) {
+        before = model.getSnapshot();
+        await model.loadMore();
+      }
     } finally {
       isPaging = false;
     }
@@ -40,8 +39,7 @@ export function watchFolders(
     const folders = await FolderClient.of(client).list({ signal });
     if (number !== loads) return;
     wanted = folders.flatMap(({ conversationIds }) => conversationIds);
-    onFolders(folders);
-    await complete();
+    model.showFolders(folders);
   };
   // The next connection or change tries again.
   const ignore = (error: unknown) => {

@@ -1,3 +1,4 @@
+import type { Folder } from '../../model/folder.js';
 import type { ClientError } from '../client-error.js';
 import type { ConversationList, ListedConversation } from '../conversations/conversation-list.js';
 import type { StreamState } from '../event-stream.js';
@@ -18,6 +19,8 @@ export type ChatSnapshot = {
   /** Latest activity first; only the latest ones, until `loadMore`. */
   readonly conversations: readonly ListedConversation[];
   readonly beginnings: readonly Beginning[];
+  /** Missing until `watchFolders` has loaded them on this device. */
+  readonly folders?: readonly Folder[];
   /** There is a list: a server's, or what this device has kept of it. */
   readonly loaded: boolean;
   /** The list is a server's, since the session was opened. */
@@ -41,6 +44,7 @@ export function buildSnapshot(
     loaded: state.current || list.hasOld,
     conversations: list.sorted(outbox),
     beginnings: beginningsIn(outbox, list),
+    ...(list.folders && { folders: list.folders }),
     waiting: outbox.length - refused,
     refused,
   };

@@ -34,6 +34,7 @@ export class ModelCache {
   restore({ overview }: CachedChat): void {
     const { list, people, blocked, marks, deliveries } = this.parts;
     list.restore(overview.conversations);
+    list.folders = overview.folders;
     people.learn(overview.profiles);
     blocked.restore(overview.blocked);
     marks.restore(overview.read);
@@ -69,6 +70,7 @@ export class ModelCache {
       time: clock.time(),
       position,
       conversations,
+      ...(list.folders && { folders: list.folders }),
       profiles: people.known([...conversations.flatMap(peopleInConversation), ...writers]),
       blocked: blocked.keep(),
       read: marks.unsent,

@@ -1,7 +1,6 @@
 import type { ListedConversation } from '../../client/conversations/conversation-list.js';
 import { printable } from '../../client/display-text/printable.js';
 import { unreadText } from '../../client/display-text/unread-text.js';
-import type { Folder } from '../../client/folders/folder-client.js';
 import { inFolderOrder, shownFolder } from '../../client/folders/folder-order.js';
 import { countedUnread, notificationLevel } from '../../client/notifications/notification-level.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
@@ -47,7 +46,6 @@ export type LinesOptions = {
   /** The open conversation, which is in the list even before its first message. */
   readonly open: Target | undefined;
   readonly now: Time;
-  readonly folders?: readonly Folder[];
   /** Default: by the usernames. */
   readonly nameOf?: People['nameOf'];
 };
@@ -66,8 +64,8 @@ const unknown = {
 
 /** People without a conversation come first, then conversations in the order of the folders and the model, archived ones last. */
 export function conversationLines(
-  { beginnings, conversations }: ChatSnapshot,
-  { outbox, me, open, now, nameOf = bare, folders = [] }: LinesOptions,
+  { beginnings, conversations, folders = [] }: ChatSnapshot,
+  { outbox, me, open, now, nameOf = bare }: LinesOptions,
 ): readonly ConversationLine[] {
   const begun = beginnings.map(({ username }) => username);
   const isListed = (username: string) =>

@@ -1,6 +1,5 @@
 import type { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
-import type { Folder } from '../../client/folders/folder-client.js';
 import type { People } from '../../client/people.js';
 import type { ThreadName } from '../../client/rpc/thread-client.js';
 import { targetOfConversation } from '../../client/rules/conversation-names.js';
@@ -19,7 +18,6 @@ export type NavigationDependencies = {
   readonly session: ChatSession;
   readonly model: ChatModel;
   readonly drafts: TerminalDrafts;
-  readonly folders: () => readonly Folder[];
   readonly redraw: () => void;
   /** Reports a draft that could not be loaded or saved. */
   readonly onProblem: (error: unknown) => void;
@@ -66,7 +64,6 @@ export class Navigation {
     return conversationLines(model.getSnapshot(), {
       outbox: outbox.entries,
       me: saved,
-      folders: this.parts.folders(),
       open: this.open?.names,
       now: serverClock.time(),
       nameOf: model.people.nameOf,

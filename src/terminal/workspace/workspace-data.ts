@@ -3,7 +3,6 @@ import { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
 import { ClientError } from '../../client/client-error.js';
 import { printable } from '../../client/display-text/printable.js';
-import type { Folder } from '../../client/folders/folder-client.js';
 import { watchFolders } from '../../client/folders/watch-folders.js';
 
 /** The connection, in words. */
@@ -25,7 +24,6 @@ export type WorkspaceDataDependencies = {
 /** Loads the data that the workspace shows, and reports the end of the login. */
 export class WorkspaceData {
   readonly model: ChatModel;
-  folders: readonly Folder[] = [];
   private readonly nodes: NodeNames;
   private readonly stop = new AbortController();
   private loadingMore = false;
@@ -45,10 +43,7 @@ export class WorkspaceData {
     this.model.subscribe(() => this.changed());
     const { people, writing, presence, quiet } = this.model;
     for (const part of [people, writing, presence, quiet]) part.subscribe(this.parts.redraw);
-    const unwatch = watchFolders(this.model, this.session.client, (folders) => {
-      this.folders = folders;
-      this.parts.redraw();
-    });
+    const unwatch = watchFolders(this.model, this.session.client);
     this.stop.signal.addEventListener('abort', unwatch);
     this.model.start();
   }

@@ -82,14 +82,7 @@ export class Workspace {
     const { model } = this.data;
     const field = () => (this.navigation.open?.thread ? undefined : this.navigation.open?.draft);
     this.drafts = new TerminalDrafts({ session, model, folder, field, redraw, onProblem });
-    this.navigation = new Navigation({
-      folders: () => this.data.folders,
-      session,
-      model,
-      drafts: this.drafts,
-      redraw,
-      onProblem,
-    });
+    this.navigation = new Navigation({ session, model, drafts: this.drafts, redraw, onProblem });
     this.panels = new Panels(this.navigation, {
       session,
       model,

@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
+import { watchFolders } from '../../../src/client/folders/watch-folders.js';
 import { useFormatKeys } from '../conversation/composer/format-keys.js';
 import { watchChosen } from '../files/upload/chosen-files-store.js';
 import { VoiceBar } from '../files/audio/voice-bar.js';
 import { watchAttempts } from '../conversation/scheduled/watch-attempts.js';
 import { useCopySync } from '../offline-copy/use-copy-sync.js';
 import { watchPreferences } from '../session/watch-preferences.js';
-import { useFolderSync } from '../sidebar/folders/use-folder-sync.js';
 import { useImeEnter } from '../ui/input/use-ime-enter.js';
 import { useSession } from '../session/session-context.js';
 import { sharedDraftsOf } from '../session/shared-drafts.js';
@@ -28,7 +28,7 @@ export function BackgroundTasks() {
   useFormatKeys();
   useAreaKeys();
   useCopySync(open);
-  useFolderSync(open);
+  useEffect(() => watchFolders(open.model, client), [client, open]);
   // Drafts are shared whichever conversation is open.
   useEffect(() => void sharedDraftsOf(open), [open]);
   useEffect(() => watchPreferences(client, open.model), [client, open]);

@@ -63,6 +63,7 @@ export function SearchPage({ query }: { readonly query: string }) {
           <form
             onSubmit={(event) => {
               event.preventDefault();
+              setWanted(0);
               go({ page: 'search', query: text.trim() });
             }}
           >

@@ -1,5 +1,4 @@
 import { Observable } from '../../../../src/client/async/observable.js';
-import type { Folder } from '../../../../src/client/folders/folder-client.js';
 import type { Section, Time } from '../../../../src/client/types.js';
 
 export type ListFilter = 'all' | 'unread' | 'people' | 'groups';
@@ -15,8 +14,6 @@ export type ListState = {
   readonly kept: ReadonlySet<string>;
   /** Moves that the model does not have yet, by id. */
   readonly moves: ReadonlyMap<string, Move>;
-  /** Missing until a server has listed them. */
-  readonly folders?: readonly Folder[];
   /** The conversation that was archived a moment ago, and where it was before. */
   readonly undoable?: { readonly id: string; readonly from: Section } | undefined;
 };

@@ -37,6 +37,17 @@ it('puts moved conversations where the servers will have them', () => {
   expect(shown({ moves: new Map([unpin]) }).at(-1)).toBe('pinned');
 });
 
+it('orders by folders, except for pinned and archived conversations', () => {
+  const folder = {
+    id: 'f',
+    name: 'Work',
+    collapsed: false,
+    conversationIds: ['group', 'archived', 'pinned'],
+  };
+  const all = listed(conversations, { showing: 'all', kept: new Set(), moves: new Map() }, [folder]);
+  expect(all.shown.map(({ id }) => id)).toEqual(['pinned', 'group', 'unread', 'marked', 'threads']);
+});
+
 it('has no filters for a few conversations, unless one is chosen', () => {
   expect(divided({}).hasFilters).toBe(false);
   expect(divided({ showing: 'groups' }).hasFilters).toBe(true);

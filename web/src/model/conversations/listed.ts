@@ -1,5 +1,6 @@
 import { inListOrder } from '../../../../src/client/conversations/conversation-list.js';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
+import type { Folder } from '../../../../src/client/folders/folder-client.js';
 import { inFolderOrder } from '../../../../src/client/folders/folder-order.js';
 import type { ListState } from './list-view.js';
 
@@ -15,7 +16,11 @@ export type Listed = {
 const enoughToFilter = 6;
 
 /** Divides the model's conversations as the user has chosen. */
-export function listed(conversations: readonly ListedConversation[], state: ListState): Listed {
+export function listed(
+  conversations: readonly ListedConversation[],
+  state: ListState,
+  folders: readonly Folder[] = [],
+): Listed {
   const { showing, kept, moves } = state;
   const all = moves.size === 0 ? conversations : moved(conversations, moves);
   const archived = all.filter(({ section }) => section === 'archive');
@@ -27,7 +32,7 @@ export function listed(conversations: readonly ListedConversation[], state: List
       : showing === 'all' || (showing === 'groups') === (one.group !== undefined),
   );
   return {
-    shown: showing === 'all' ? inFolderOrder(shown, state.folders ?? []) : shown,
+    shown: showing === 'all' ? inFolderOrder(shown, folders) : shown,
     archived,
     hasFilters: showing !== 'all' || others.length >= enoughToFilter,
   };

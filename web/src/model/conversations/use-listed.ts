@@ -9,6 +9,9 @@ import type { Listed } from './listed.js';
 export function useListed(): Listed & ListState & { readonly view: ListView } {
   const view = ListView.of(useSession().model);
   const state = useSyncExternalStore(view.subscribe, view.getSnapshot);
-  const { conversations } = useChat();
-  return useMemo(() => ({ ...listed(conversations, state), ...state, view }), [conversations, state, view]);
+  const { conversations, folders } = useChat();
+  return useMemo(
+    () => ({ ...listed(conversations, state, folders), ...state, view }),
+    [conversations, folders, state, view],
+  );
 }

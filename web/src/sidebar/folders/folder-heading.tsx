@@ -2,8 +2,7 @@ import { useState } from 'react';
 import { FolderClient } from '../../../../src/client/folders/folder-client.js';
 import type { Folder } from '../../../../src/client/folders/folder-client.js';
 import { t } from '../../i18n/translate.js';
-import { useListed } from '../../model/conversations/use-listed.js';
-import { useSession } from '../../session/session-context.js';
+import { useChat, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { attempt } from '../../ui/feedback/attempt.js';
 import { Icon } from '../../ui/icons/icons.js';
@@ -24,8 +23,9 @@ type FolderHeadingProps = {
 
 /** The row above a folder's conversations, which collapses them and has the folder's menu. */
 export function FolderHeading({ folder, hiddenUnread }: FolderHeadingProps) {
-  const service = FolderClient.of(useSession().session.client);
-  const { folders = [], view } = useListed();
+  const { session, model } = useSession();
+  const service = FolderClient.of(session.client);
+  const { folders = [] } = useChat();
   const [dialog, setDialog] = useState<'rename' | 'delete'>();
   if (!folder)
     return (
@@ -39,16 +39,17 @@ export function FolderHeading({ folder, hiddenUnread }: FolderHeadingProps) {
   const close = () => setDialog(undefined);
   const toggle = () => {
     // Shown at once, so that a folder also opens without a connection.
-    view.change(() => ({
-      folders: folders.map((one) => (one.id === id ? { ...one, collapsed: !collapsed } : one)),
-    }));
+    model.showFolders(folders.map((one) => (one.id === id ? { ...one, collapsed: !collapsed } : one)));
     void attempt(service.update(id, { collapsed: !collapsed }));
   };
   const moveBefore = (index: number) =>
     void attempt(service.update(id, { beforeId: folders[index]?.id ?? '' }));
   const remove = () => {
     close();
-    void attempt(service.delete(id));
+    // The heading takes the focus with it.
+    const refocus = () =>
+      document.querySelector<HTMLElement>('[data-side-list] a')?.focus({ preventScroll: true });
+    void attempt(service.delete(id).then(refocus));
   };
   const items = () =>
     [

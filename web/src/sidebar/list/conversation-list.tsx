@@ -31,8 +31,15 @@ type Item = { readonly kind: 'beginning'; readonly beginning: Beginning } | List
  * when scrolling.
  */
 export function ConversationList() {
-  const { conversations: all, beginnings: begun, loaded, hasMore, moreArchived = false } = useChat();
-  const { shown: conversations, archived, showing, folders = [] } = useListed();
+  const {
+    conversations: all,
+    beginnings: begun,
+    loaded,
+    hasMore,
+    moreArchived = false,
+    folders = [],
+  } = useChat();
+  const { shown: conversations, archived, showing } = useListed();
   const beginnings = showing === 'all' || showing === 'people' ? begun : [];
   const route = useRoute();
   const now = useNow(conversations);

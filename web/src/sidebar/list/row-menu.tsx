@@ -86,7 +86,8 @@ type OpenMenuProps = {
 function OpenMenu({ open, conversation, onStep, onClose }: OpenMenuProps) {
   const session = useSession();
   const route = useRoute();
-  const { moves, folders } = useListed();
+  const { moves } = useListed();
+  const { folders } = useChat();
   const { row, x, y, step } = open;
   useEffect(() => {
     row.toggleAttribute('data-asked', true);

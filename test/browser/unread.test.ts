@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { PersonalClient } from '../../src/client/rpc/personal-client.js';
-import { fetchedParts } from '../testkit/browser/background-parts.js';
+import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
 import { TalkingGroup } from '../testkit/client/talking-group.js';
@@ -12,7 +12,7 @@ async function start() {
   const { address, webAddress } = await startServer();
   const ann = await browser.person();
   await ann.signUp(webAddress, 'ann');
-  await fetchedParts(ann.page, 'background-tasks');
+  await backgroundParts(ann.page);
   const group = await TalkingGroup.create(address, 'Club', ['ben'], ['ann']);
   const unread = async () =>
     (await group.as('ann').listUnread({ kinds: ['group'], threads: true })).items.length;
@@ -39,7 +39,7 @@ it('stops at mentions deep in a backlog, in a thread, and at one that arrives me
     await sees(text);
   }
   await page.keyboard.press('Enter');
-  await page.getByText('You are all caught up.').waitFor();
+  await page.getByText('You are all caught up.').and(page.locator(':focus')).waitFor();
   expect(await unread()).toBe(0);
 });
 
@@ -68,4 +68,21 @@ it('moves between areas with F6, keeps a mark of another device, and marks all a
   await page.getByRole('dialog').getByRole('button', { name: 'Mark as read' }).click();
   await page.getByText('You are all caught up.').waitFor();
   expect(await unread()).toBe(0);
+});
+
+it('marks as unread from a message, until the conversation is opened again', async () => {
+  const { page, group, unread } = await start();
+  for (const text of ['one', 'two', 'three']) await group.say('ben', text);
+  const row = page.getByRole('navigation', { name: 'Conversations' }).getByRole('link', { name: 'Club' });
+  await row.click();
+  await expect.poll(unread).toBe(0);
+  const message = page.locator('[data-row=message]', { hasText: 'two' });
+  await message.hover();
+  await message.getByRole('button', { name: 'What to do with this message' }).click();
+  await page.getByRole('menuitem', { name: 'Mark unread from here' }).click();
+  await message.waitFor({ state: 'detached' });
+  await row.getByText('2 unread').waitFor();
+  expect(await unread()).toBe(2);
+  await row.click();
+  await expect.poll(unread).toBe(0);
 });

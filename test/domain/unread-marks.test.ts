@@ -1,7 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
-import { Subscriber, say, startChat } from '../testkit/domain/test-chat.js';
+import { Subscriber, login, say, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const kinds = ['direct', 'group'] as const;
@@ -25,7 +26,7 @@ async function start(kind: 'direct' | 'group') {
   const mark = async (seq: number) => chat.conversations.markUnreadFrom(ann, conversationId, seq);
   const get = async () => chat.conversations.get(ann, { conversationId });
   await read(last);
-  return { chat, ann, ben, conversationId, first, last, read, mark, get };
+  return { store, chat, ann, ben, conversationId, first, last, read, mark, get };
 }
 
 describe.each(kinds)('a mark from a message: %s', (kind) => {
@@ -41,6 +42,23 @@ describe.each(kinds)('a mark from a message: %s', (kind) => {
     });
     const { items } = await chat.messages.listUnread(ann, { kinds, pageSize: 0, pageToken: '' });
     expect(items.map(({ text }) => text)).toEqual(['one', 'three']);
+  });
+
+  it('leaves earlier unread messages unread', async () => {
+    const { first, last, mark, get } = await start(kind);
+    await mark(first);
+    await mark(last);
+    expect(await get()).toMatchObject({ unreadCount: 3, unreadFromSeq: first });
+  });
+
+  it('is exported and imported', async () => {
+    const { store, conversationId, first, mark } = await start(kind);
+    await mark(first);
+    const empty = await openStore();
+    await importText(empty, await exportText(store));
+    const { chat } = await startChat({ store: empty });
+    const moved = await chat.conversations.get(await login(chat, 'ann'), { conversationId });
+    expect(moved).toMatchObject({ unreadCount: 3, unreadFromSeq: first });
   });
 
   it('outlasts an older request, and follows newer ones, also of clients without versions', async () => {
@@ -71,5 +89,14 @@ it('marks all as read, with threads, but not what arrives meanwhile', async () =
   expect(await get()).toMatchObject({
     unreadCount: 1,
     group: { threadCounts: { news: { threadCount: 0 } } },
+  });
+});
+
+it('refuses a mark from a message until every node can read it', async () => {
+  const { chat, join } = await startChat({ store: new MemoryStore() });
+  const ann = await join('ann');
+  const { conversationId, seq } = await say(chat, ann, 'ann', 'a');
+  await expect(chat.conversations.markUnreadFrom(ann, conversationId, seq)).rejects.toMatchObject({
+    reason: 'UPGRADE_UNFINISHED',
   });
 });

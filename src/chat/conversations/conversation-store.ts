@@ -17,7 +17,7 @@ import { readDirectOf } from '../membership/direct-records.js';
 import { ownDirect } from '../membership/own-directs.js';
 import { movedTo } from '../membership/sections.js';
 import type { Sectioned } from '../membership/sections.js';
-import { endedMark, markPoint, unreadFromAfter } from '../membership/unread-marks.js';
+import { countedAfter, endedMark, markPoint, unreadFromAfter } from '../membership/unread-marks.js';
 import type { MarkedFrom } from '../membership/unread-marks.js';
 import { Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
@@ -151,7 +151,7 @@ export class ConversationStore implements Conversations {
         throw new ChatError('MESSAGE_NOT_FOUND');
       // Messages from before the joining never count.
       const first = access.kind === 'group' ? access.member.since : 1;
-      const unreadFrom = Math.max(first, Math.min(seq, before.readSeq + 1));
+      const unreadFrom = Math.max(first, Math.min(seq, countedAfter(before) + 1));
       return { unreadFrom, markVersion: (before.markVersion ?? 0) + 1 };
     });
   }

@@ -85,7 +85,7 @@ function Queue({ listed }: { readonly listed: readonly ListedConversation[] }) {
             onRead={(conversation) => finish([conversation])}
           />
         ) : (
-          <p className={styles.empty} role="status">
+          <p ref={takeLostFocus} className={styles.empty} role="status" tabIndex={-1}>
             <CheckIcon size={32} />
             {t('unread.done')}
           </p>
@@ -116,6 +116,11 @@ function Queue({ listed }: { readonly listed: readonly ListedConversation[] }) {
       )}
     </div>
   );
+}
+
+/** The last conversation takes the focus with it. */
+function takeLostFocus(element: HTMLElement | null): void {
+  if (document.activeElement === document.body) element?.focus();
 }
 
 function reveal(row: HTMLElement | null): void {

@@ -1,8 +1,12 @@
+import { join } from 'node:path';
+import sharp from 'sharp';
 import { expect, it } from 'vitest';
 import { PersonalClient } from '../../src/client/rpc/personal-client.js';
 import { backgroundParts } from '../testkit/browser/background-parts.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
+import { TerminalPerson } from '../testkit/cli/terminal-person.js';
 import { TalkingGroup } from '../testkit/client/talking-group.js';
 import { startServer } from '../testkit/server/running-server.js';
 
@@ -16,7 +20,7 @@ async function start() {
   const group = await TalkingGroup.create(address, 'Club', ['ben'], ['ann']);
   const unread = async () =>
     (await group.as('ann').listUnread({ kinds: ['group'], threads: true })).items.length;
-  return { ann, page: ann.page, group, unread };
+  return { address, ann, page: ann.page, group, unread };
 }
 
 it('stops at mentions deep in a backlog, in a thread, and at one that arrives meanwhile', async () => {
@@ -85,4 +89,19 @@ it('marks as unread from a message, until the conversation is opened again', asy
   expect(await unread()).toBe(2);
   await row.click();
   await expect.poll(unread).toBe(0);
+});
+
+it('shows pictures, and leaves the keys to their viewer', async () => {
+  const { address, page } = await start();
+  const { home } = await TerminalPerson.join([address], 'cleo');
+  const file = join(home, 'plan.png');
+  await sharp({ create: { width: 400, height: 200, channels: 3, background: 'teal' } }).toFile(file);
+  await new CommandLine(home, address).run(['send', 'ann', '--file', file]);
+  await page.keyboard.press('Control+j');
+  const pane = page.getByRole('region', { name: 'Unread messages: cleo' });
+  await pane.getByRole('button', { name: 'plan.png' }).click();
+  await page.getByRole('dialog').press('o');
+  await page.keyboard.press('Escape');
+  await pane.waitFor();
+  expect(page.url()).toMatch(/#\/unread$/);
 });

@@ -1,9 +1,13 @@
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import { MessageText } from '../conversation/formatting/message-text.js';
+import { AttachmentViewer } from '../files/attachments/attachment-viewer.js';
+import { MessageFiles } from '../files/lazy.js';
 import { t } from '../i18n/translate.js';
 import { previewOf, saidIn, writerOf } from '../model/messages/preview.js';
+import type { MessageDialog } from '../model/messages/row-actions.js';
 import { formatRoute } from '../navigation/route.js';
 import { usePeople, useSession } from '../session/session-context.js';
+import { LazyBoundary } from '../ui/lazy/lazy-boundary.js';
 import { exactTime } from '../ui/time/times.js';
 import { isMention } from './load-backlog.js';
 import type { Backlog, Excerpt } from './load-backlog.js';
@@ -32,6 +36,7 @@ export const BacklogMessages = memo(function BacklogMessages({ backlog }: { read
 function Messages({ excerpt, inGroup }: { readonly excerpt: Excerpt; readonly inGroup: boolean }) {
   const { accountId } = useSession().session.saved;
   const people = usePeople();
+  const [dialog, setDialog] = useState<MessageDialog>();
   return (
     <ol className={styles.messages}>
       {excerpt.messages.map((message) => {
@@ -52,17 +57,24 @@ function Messages({ excerpt, inGroup }: { readonly excerpt: Excerpt; readonly in
               {mentionsUser && <span>{t('unread.mentionsYou')}</span>}
             </p>
             {title && <strong dir="auto">{title}</strong>}
-            {message.withoutText || message.content?.type === 'call' ? (
-              saidIn(message)
-            ) : (
-              <MessageText teams={message.teams} {...{ text, mentions, accountId, inGroup }} />
-            )}
-            {files && !message.withoutText && (
-              <p className={styles.byline}>{files.map(({ name }) => name).join(', ')}</p>
+            {message.content?.type === 'call'
+              ? saidIn(message)
+              : !message.withoutText && (
+                  <MessageText teams={message.teams} {...{ text, mentions, accountId, inGroup }} />
+                )}
+            {files && (
+              <div className={styles.files}>
+                <LazyBoundary>
+                  <MessageFiles message={message} actions={{ open: setDialog }} />
+                </LazyBoundary>
+              </div>
             )}
           </li>
         );
       })}
+      {dialog?.kind === 'files' && (
+        <AttachmentViewer dialog={dialog} messages={excerpt.messages} onClose={() => setDialog(undefined)} />
+      )}
     </ol>
   );
 }

@@ -75,6 +75,8 @@ export function BacklogPane({ id, name, onStep, onRead }: BacklogPaneProps) {
     { key: 'O', label: t('unread.open'), run: () => go({ page: 'conversation', id }) },
   ];
   const onKeyDown = (event: KeyboardEvent): void => {
+    // React also passes on the keys of the viewer for files.
+    if (!event.currentTarget.contains(event.target as Node)) return;
     const pressed = hotkeyOf(event.nativeEvent).toLowerCase();
     const command = commands.find(({ key }) => key.toLowerCase() === pressed);
     if (!command || (pressed === 'enter' && (event.target as Element).closest('a, button'))) return;

@@ -4,6 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ProcessIndex } from '../../src/adapters/search-index/process-index.js';
+import type { Chat } from '../../src/chat/chat.js';
+import type { Caller } from '../../src/chat/context/types.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
@@ -99,7 +101,7 @@ async function compare(filler: Filler, { groups, calls }: typeof sizes.full, rou
             ? new Filler(filler.store, { search: { askOthers: async (query) => chat.askIndex(query) } }).chat
             : chat;
         const [one, other] = [open(), open()];
-        own.push(...(await callTimes(1, () => one.activity.list(reader, first))));
+        own.push(...(await callTimes(1, () => listActivity(one, reader))));
         floor.push(
           ...(await callTimes(1, () =>
             other.conversations.list(reader, { ...first, kinds: ['direct', 'group'] }),
@@ -111,4 +113,9 @@ async function compare(filler: Filler, { groups, calls }: typeof sizes.full, rou
     rows.push(row);
   }
   return rows;
+}
+
+async function listActivity(chat: Chat, reader: Caller): Promise<void> {
+  const { items, incomplete } = await chat.activity.list(reader, first);
+  if (incomplete || items.length < first.pageSize) throw new Error('the page of activity is incomplete');
 }

@@ -4,11 +4,18 @@ import { WebPush } from '../../src/adapters/push/web-push.js';
 import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import type { ChatOptions } from '../../src/chat/create-chat.js';
+import { keys } from '../../src/chat/store-keys/keys.js';
+import { maxMentionRows } from '../../src/model/teams.js';
+import { operator } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
+import { MemoryContents, inStore, packing, sendMany } from '../testkit/domain/packs.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { Subscriber, allPages, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { PushService } from '../testkit/external/push-service.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+import { setSchema } from '../testkit/store/set-schema.js';
+import { storeOver } from '../testkit/store/store-over.js';
 
 const first = { pageSize: 0, pageToken: '' };
 
@@ -105,6 +112,122 @@ it('merges groups and threads by time, also on a node that gets a later page fir
     (pageToken === '' ? chat : other.chat).activity.list(ann, { pageSize: 7, pageToken }),
   );
   expect(items.map(({ message }) => message.text)).toEqual(texts);
+});
+
+it('orders more groups than are read together, whose last messages hide how old their activity is', async () => {
+  const { chat, clock, ann, newGroup } = await world({});
+  const groups = await Promise.all(Array.from({ length: 70 }, newGroup));
+  const expected: string[] = [];
+  for (const [i, { anns, bens }] of groups.entries()) {
+    clock.now += 1_000;
+    await bens.answer((await anns.send('root')).seq, `reply ${i}`);
+    clock.now += 1_000;
+    await bens.send(`@ann ${i}`);
+    expected.unshift(`mention* @ann ${i}`, `thread* reply ${i}`);
+  }
+  for (const { bens } of groups.toReversed()) {
+    clock.now += 1_000;
+    await bens.send('later');
+  }
+  expect(await listed(chat, ann)).toEqual(expected);
+});
+
+it('shows items as unread again from a marked message on', async () => {
+  const { chat, id, ann, anns, bens } = await world();
+  await bens.send('@ann 1');
+  const [marked, last] = [await bens.send('@ann 2'), await bens.send('outage')];
+  await anns.readConversation(last.seq);
+  expect(await listed(chat, ann)).toEqual(['keyword outage', 'mention @ann 2', 'mention @ann 1']);
+  await chat.conversations.markUnreadFrom(ann, id, marked.seq);
+  expect(await listed(chat, ann)).toEqual(['keyword* outage', 'mention* @ann 2', 'mention @ann 1']);
+  await anns.readConversation(marked.seq);
+  expect(await listed(chat, ann)).toEqual(['keyword* outage', 'mention @ann 2', 'mention @ann 1']);
+});
+
+it.each([1, maxMentionRows + 1])(
+  'lists the mention of a team for its members in the group: %i others',
+  async (length) => {
+    const { chat, join, id, ann, ben, bens } = await world();
+    const others = Array.from({ length }, (_, i) => `person${i}`);
+    const [cat, dan] = [await join('cat'), await join('dan')];
+    await Promise.all(others.map(join));
+    await chat.groups.addMembers(ben, {
+      conversationId: id,
+      usernames: ['cat', ...others],
+      allHistory: false,
+    });
+    await chat.teams.create(operator, { name: 'oncall', usernames: ['ann', 'dan', ...others] });
+    await bens.send('@oncall');
+    expect(await listed(chat, ann)).toEqual(['mention* @oncall']);
+    for (const caller of [cat, dan]) expect(await listed(chat, caller)).toEqual([]);
+  },
+);
+
+it('lists imported mentions and hits, which are never unread', async () => {
+  const { chat, ann, ben } = await world();
+  const target = chat.imports.as(operator);
+  const place = { source: 'slack', key: 'C1', pair: [] };
+  const creator = { accountId: ben.accountId, username: 'ben' };
+  const people = [creator, { accountId: ann.accountId, username: 'ann' }];
+  const createTime = 1_600_000_000_000;
+  await target.group({ place, title: 'Old', topic: '', handle: 'old', createTime, creator, archived: false });
+  const { headSeq: afterSeq } = await target.get({ place, afterSeq: 0, handles: [] });
+  const messages = ['@ann look', 'annual outage', 'ann'].map((text, i) => ({
+    ...{ id: Buffer.alloc(8, i + 1), author: 0, createTime, editTime: 0, text, mentions: i === 0 ? [1] : [] },
+    ...{ threadSeq: 0, alsoToGroup: false, pinned: false, reactions: [], fileIds: [] },
+  }));
+  await target.messages({ place, afterSeq, people, messages });
+  const members = people.map((one) => ({ ...one, moderator: false }));
+  await target.members({
+    place,
+    members,
+    ownSeq: 0,
+    readSeq: 0,
+    finish: true,
+    open: false,
+    validateOnly: false,
+  });
+  expect(await listed(chat, ann)).toEqual(['keyword annual outage', 'mention @ann look']);
+});
+
+it('lists packed messages', async () => {
+  const options = packing(new MemoryContents());
+  const { chat, store, clock, id, ann, ben, anns, bens } = await world(options);
+  await bens.answer((await anns.send('root')).seq, 'reply');
+  await bens.send('@all');
+  await bens.send('outage');
+  await sendMany(chat, [ben], id, 100);
+  await chat.packer.survey();
+  expect(await inStore(store, id)).toBeLessThan(100);
+  const other = await startChat({ store, clock, ...options, search: { index: directIndex() } });
+  expect(await listed(other.chat, ann)).toEqual(['keyword* outage', 'mention* @all', 'thread* reply']);
+});
+
+it('shows no text that was written after a removal during the call (G11)', async () => {
+  const { chat, store, clock, id, ann, ben, bens } = await world();
+  const { seq } = await bens.send('@ann');
+  const key = Buffer.from(keys.message(id, seq));
+  let isRemoved = false;
+  const slow = storeOver(store, {
+    async read(requests, options) {
+      if (!isRemoved && requests.some((request) => 'key' in request && key.equals(request.key))) {
+        isRemoved = true;
+        await chat.groups.removeMember(ben, { conversationId: id, username: 'ann', ban: false });
+        await chat.changes.edit(ben, { conversationId: id, seq, text: 'secret outage', clientEditId: 'e' });
+      }
+      return store.read(requests, options);
+    },
+  });
+  expect(await listed((await startChat({ store: slow, clock })).chat, ann)).toEqual([]);
+});
+
+it('stores no keywords beside nodes of 0.3.0', async () => {
+  const store = new MemoryStore();
+  await setSchema(store, 5);
+  const { chat, join } = await startChat({ store });
+  await expect(chat.keywords.update(await join('ann'), { add: ['outage'] })).rejects.toMatchObject({
+    reason: 'UPGRADE_UNFINISHED',
+  });
 });
 
 it('loses only earlier keyword hits without the search index, and says so', async () => {

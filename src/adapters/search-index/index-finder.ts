@@ -97,8 +97,10 @@ export class IndexFinder {
       stretches.some((stretch) => stretch.match !== match)
     )
       return false;
-    const rows = this.rows.all(matchingAnywhere, match, few);
-    if (rows.length === few) return false;
+    // A query for each conversation pays for every alternative each time.
+    const limit = few * Math.max(1, query.anyOf?.flat().length ?? 0);
+    const rows = this.rows.all(matchingAnywhere, match, limit);
+    if (rows.length === limit) return false;
     const byNumber = new Map<number, Stretch[]>();
     for (const stretch of stretches) {
       const { number } = stretch.conversation;
@@ -109,7 +111,9 @@ export class IndexFinder {
       const stretch = byNumber.get(number)?.find(({ top, bottom }) => seq <= top && seq >= bottom);
       if (!stretch) continue;
       const found = { id: stretch.conversation.id, seq, time: this.rows.timeAt(Number(place)) };
-      if (isWithin(query, found)) best.add(found);
+      // The further rows of this conversation are no later.
+      if (!best.takes(found.time)) byNumber.delete(number);
+      else if (isWithin(query, found)) best.add(found);
     }
     return true;
   }
@@ -178,7 +182,8 @@ const range = 'BETWEEN CAST(?1 AS INTEGER) AND CAST(?2 AS INTEGER)';
 const someMessages = `SELECT place FROM message WHERE place ${range} ORDER BY place LIMIT CAST(?3 AS INTEGER)`;
 const someMatching = `SELECT rowid AS place FROM words WHERE rowid ${range} AND words MATCH ?3 LIMIT CAST(?4 AS INTEGER)`;
 
-const matchingAnywhere = 'SELECT rowid AS place FROM words WHERE words MATCH ?1 LIMIT CAST(?2 AS INTEGER)';
+const matchingAnywhere =
+  'SELECT rowid AS place FROM words WHERE words MATCH ?1 ORDER BY rowid LIMIT CAST(?2 AS INTEGER)';
 
 const ofStretch = 'BETWEEN stretch.value ->> 0 AND stretch.value ->> 1';
 const allMessages = `SELECT place FROM message WHERE place ${ofStretch} ORDER BY place LIMIT 1`;

@@ -3,9 +3,11 @@ import type { Store } from '../../storage/kv/store.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
 import type { KeywordMatcher } from '../keywords/keyword-matcher.js';
 import type { Accesses } from '../membership/access.js';
+import type { GroupPeople } from '../membership/group-people.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import { countedAfter } from '../membership/unread-marks.js';
 import { decodeMessage } from '../message-log/message-log.js';
+import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { shouldNotify } from '../notifications/content/reply-alerts.js';
 import { readIn } from '../records/group-records.js';
@@ -21,9 +23,13 @@ import type { ThreadReader } from '../threads/thread-reader.js';
 import { forGroups } from '../threads/thread-readers.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 
+/** Number of messages that a call keeps in memory. */
+const maxCached = 2_000;
+
 export type ReaderDependencies = {
   readonly store: Store;
   readonly accesses: Accesses;
+  readonly people: GroupPeople;
   readonly threadReaders: ThreadReaders;
 };
 
@@ -41,6 +47,9 @@ export type Examined = Place & {
 
 /** Reads messages, and decides whether they concern one person. Serves one call. */
 export class ActivityReader {
+  /** Several cursors and the page need the same messages. */
+  private readonly messages = new Map<string, StoredMessage>();
+
   constructor(
     readonly parts: ReaderDependencies,
     readonly groups: ReadonlyMap<string, OwnGroup>,
@@ -52,18 +61,31 @@ export class ActivityReader {
     return this.parts.threadReaders.of(own, this.blocked);
   }
 
+  /** In the same order. Includes messages that the person may not see. */
+  async read(candidates: readonly Candidate[]): Promise<readonly (StoredMessage | undefined)[]> {
+    const known = candidates.map(({ id, seq }) => this.messages.get(`${id} ${seq}`));
+    const missing = candidates.filter((_, i) => !known[i]);
+    const rows = await readAll(
+      this.parts.store,
+      missing.map(({ id, seq }) => ({ key: keys.message(id, seq) })),
+    );
+    if (this.messages.size > maxCached) this.messages.clear();
+    missing.forEach(({ id, seq }, i) => {
+      const row = rows[i]?.[0];
+      if (row) this.messages.set(`${id} ${seq}`, decodeMessage(row));
+    });
+    return candidates.map(({ id, seq }, i) => known[i] ?? this.messages.get(`${id} ${seq}`));
+  }
+
   /** In the same order, without missing messages. Ignores blocks, so that the result can be cached. */
   async examine(candidates: readonly Candidate[]): Promise<readonly Examined[]> {
     const { store } = this.parts;
-    const rows = await readAll(
-      store,
-      candidates.map(({ id, seq }) => ({ key: keys.message(id, seq) })),
-    );
+    const messages = await this.read(candidates);
     const replies: Examined[] = [];
     const examined = candidates.flatMap(({ id, seq }, i) => {
-      const [own, row] = [this.groups.get(id), rows[i]?.[0]];
-      if (!own || !row) return [];
-      const { record, revision } = decodeMessage(row);
+      const [own, message] = [this.groups.get(id), messages[i]];
+      if (!own || !message) return [];
+      const { record, revision } = message;
       const { self, readable } = own.access;
       const counts =
         record.text !== null && record.event === '' && record.sender !== self && isReadable(readable, seq);
@@ -87,13 +109,20 @@ export class ActivityReader {
   /** Those of the messages that the list shows now, in the same order. */
   async show(candidates: readonly Candidate[]): Promise<ActivityItem[]> {
     const hits = await this.withoutHidden((await this.examine(candidates)).filter(({ kind }) => kind));
+    await this.parts.people.load(
+      hits.flatMap(({ id, own, record }) =>
+        [record.sender, ...record.mentions]
+          .filter((number) => number > 0)
+          .map((number) => ({ groupId: id, number, changes: own.access.head.changes })),
+      ),
+    );
     const items = new Map<Examined, ActivityItem>();
     await forGroups([...new Set(hits.map(({ own }) => own))], async (own) => {
       const { id, access, entry } = own;
       const some = hits.filter((hit) => hit.own === own);
       const reader = this.threadsIn(own);
       const roots = [...new Set(some.map(({ record }) => record.thread))].filter((root) => root > 0);
-      const threads = await reader.read(roots);
+      const threads = roots.length > 0 ? await reader.read(roots) : [];
       const people = await this.parts.accesses.membersIn(
         access,
         some.map(({ record }) => record),

@@ -86,15 +86,21 @@ export class ActivityScan {
 
   /** The next `count` places after one; fewer only at the end. */
   async next(reader: ActivityReader, after: Place | undefined, count: number): Promise<readonly Place[]> {
-    for (;;) {
+    const page = (): readonly Place[] => {
       const start = after ? this.places.findIndex((place) => byPlace(after, place) < 0) : 0;
-      const places = start < 0 ? [] : this.places.slice(start, start + count);
-      const time = places[count - 1]?.time ?? 0;
-      const more = (await this.rows.advance(reader, time)) ?? (await this.index.advance(reader, time));
-      if (!more) return places;
-      this.add(more);
-      await yieldToEventLoop();
-    }
+      return start < 0 ? [] : this.places.slice(start, start + count);
+    };
+    const walk = async (cursor: IndexCursor | RowCursors): Promise<void> => {
+      for (;;) {
+        const more = await cursor.advance(reader, page()[count - 1]?.time ?? 0);
+        if (!more) return;
+        this.add(more);
+        await yieldToEventLoop();
+      }
+    };
+    // The index works in another process. What one cursor finds can only shorten the way of the other.
+    await Promise.all([walk(this.index), walk(this.rows)]);
+    return page();
   }
 
   private add(examined: readonly Examined[]): void {

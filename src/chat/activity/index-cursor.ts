@@ -67,7 +67,8 @@ function queryOf({ groups, keywords }: ActivityReader, after: Place | undefined)
   return {
     terms: [],
     has: [],
-    anyOf: [[...names, ...keywords.words].map((text) => ({ text, isPrefix: true }))],
+    // The index has single letters only as whole words.
+    anyOf: [[...names, ...keywords.words].map((text) => ({ text, isPrefix: text.length > 1 }))],
     conversations: accesses.map(({ id, head, readable }) => ({
       id,
       readable,

@@ -2,6 +2,7 @@ import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { KeyRange } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import type { OwnGroup } from '../membership/own-groups.js';
+import { threadRecords } from '../records/thread-records.js';
 import { readAll } from '../store-access/read-all.js';
 import { mentionRange } from '../store-keys/keys.js';
 import { threadKeys } from '../store-keys/thread-keys.js';
@@ -12,6 +13,9 @@ import type { ActivityReader, Examined } from './activity-reader.js';
 const together = 32;
 const firstRows = 2;
 const maxRows = 64;
+
+/** Number of sources whose time is looked up together. */
+const datedTogether = 128;
 
 /** `bound`: nothing that the cursor has yet to read is later. */
 type Bounded = { readonly id: string; readonly bound: Time };
@@ -26,34 +30,59 @@ type MessageCursor = Bounded & {
 /** Has yet to read the followed threads with after < turn <= upTo. */
 type ThreadCursor = Bounded & { readonly type: 'threads'; readonly after: number; readonly upTo: number };
 
+type Cursor = MessageCursor | ThreadCursor;
+/**
+ * A group's mentions or threads, bounded only by its last message. Their own latest time takes far fewer reads than their
+ * cursors do, and shows that most of them are too old for the page. `seq`: the last mention.
+ */
+type Source = Bounded & { readonly cursors: readonly Cursor[] } & (
+    | { readonly seq: number }
+    | { readonly activities: KeyRange }
+  );
+
 /** Walks back in time through a person's mentions and followed threads in all groups, only as far as needed. */
 export class RowCursors {
-  private cursors: (MessageCursor | ThreadCursor)[] = [];
+  private sources: Source[] = [];
+  private cursors: Cursor[] = [];
   /** The threads that have had a cursor. */
   private readonly opened = new Set<string>();
 
   get size(): number {
-    return this.cursors.length + this.opened.size;
+    return 3 * this.sources.length + this.cursors.length + this.opened.size;
   }
 
   addMentions({ id, access: { head, self, readable } }: OwnGroup): void {
     const [from, to] = [readable[0] ?? Infinity, head.lastMention + 1];
-    for (const of of from < to ? [self, 0] : [])
-      this.cursors.push({ type: 'mentions', id, of, from, to, bound: head.lastTime, limit: firstRows });
+    if (from >= to) return;
+    const bound = head.lastTime;
+    const cursors = [self, 0].map((of): Cursor => ({
+      type: 'mentions',
+      id,
+      of,
+      from,
+      to,
+      bound,
+      limit: firstRows,
+    }));
+    this.sources.push({ id, bound, cursors, seq: head.lastMention });
   }
 
   /** Adds the threads with activity since a turn. */
   addThreads({ id, access: { head } }: OwnGroup, after: number): void {
-    if (head.threadTurn > after)
-      this.cursors.push({ type: 'threads', id, after, upTo: head.threadTurn, bound: head.lastTime });
+    const { threadTurn: upTo, lastTime: bound } = head;
+    if (upTo <= after) return;
+    const activities = threadKeys.activities(id, after, upTo);
+    this.sources.push({ id, bound, activities, cursors: [{ type: 'threads', id, after, upTo, bound }] });
   }
 
   /** Reads further messages. Undefined if all from `time` on have been read. */
   async advance(reader: ActivityReader, time: Time): Promise<readonly Examined[] | undefined> {
-    const due = this.cursors
-      .filter(({ bound }) => bound >= time)
-      .sort((a, b) => b.bound - a.bound)
-      .slice(0, together);
+    const due = latest(this.cursors, time, together);
+    const sources = latest(this.sources, due[together - 1]?.bound ?? time, datedTogether);
+    if (sources.length > 0) {
+      await this.openSources(reader, sources);
+      return [];
+    }
     if (due.length === 0) return undefined;
     this.cursors = this.cursors.filter((cursor) => !due.includes(cursor));
     const threads = due.filter((cursor) => cursor.type === 'threads');
@@ -62,6 +91,31 @@ export class RowCursors {
       reader,
       due.filter((cursor) => cursor.type !== 'threads'),
     );
+  }
+
+  private async openSources(reader: ActivityReader, due: readonly Source[]): Promise<void> {
+    this.sources = this.sources.filter((source) => !due.includes(source));
+    const threads = due.filter((source) => 'activities' in source);
+    const rows = await readAll(
+      reader.parts.store,
+      threads.map(({ activities }) => ({ ...activities, limit: 1 })),
+    );
+    const sources = [
+      ...due.filter((source) => 'seq' in source),
+      ...threads.flatMap(({ id, bound, cursors }, i) =>
+        (rows[i] ?? []).map(({ value }) => ({
+          id,
+          bound,
+          cursors,
+          seq: threadRecords.activity.decode(value).seq,
+        })),
+      ),
+    ];
+    const messages = await reader.read(sources);
+    sources.forEach((source, i) => {
+      const bound = messages[i]?.record.createTime ?? source.bound;
+      for (const cursor of source.cursors) this.cursors.push({ ...cursor, bound });
+    });
   }
 
   private async readMessages(
@@ -103,6 +157,13 @@ export class RowCursors {
       return;
     }
   }
+}
+
+function latest<T extends Bounded>(all: readonly T[], since: Time, count: number): readonly T[] {
+  return all
+    .filter(({ bound }) => bound >= since)
+    .sort((a, b) => b.bound - a.bound)
+    .slice(0, count);
 }
 
 function rangeOf({ type, id, of, from, to }: MessageCursor): KeyRange {

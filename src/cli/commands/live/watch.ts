@@ -43,7 +43,7 @@ export function addWatchCommand(program: Command): void {
     .option('--groups', 'with --exec or --json: also messages in groups')
     .option(
       '--mentions',
-      'only messages of others to you alone, and those in groups that mention you; none while muted or quiet',
+      'only messages of others to you alone, and those in groups that mention you or a keyword; none while muted or quiet',
     )
     .option(
       '--changes',

@@ -29,11 +29,15 @@ it('adds an emoji, shows it in texts and reactions, and reminds of the message',
   expect(await violations(ann)).toEqual([]);
   await page.keyboard.press('Escape');
 
-  await ann.field('ben').fill('see :logo: and `:logo:` here');
+  await ann.field('ben').fill('see `:logo:` and :log');
+  await page.getByRole('option', { name: ':logo:' }).click();
   await page.keyboard.press('Enter');
   const row = page.locator('[data-row="message"][data-seq="1"]');
   await row.getByRole('img', { name: ':logo:' }).locator('img').waitFor();
   expect(await row.locator('code').innerText()).toBe(':logo:');
+  await page.getByRole('button', { name: 'Emoji', exact: true }).click();
+  await dialog.getByRole('button', { name: ':logo:' }).waitFor();
+  await page.keyboard.press('Escape');
   await row.hover();
   await page.getByRole('button', { name: 'What to do with this message' }).click();
   await page.getByRole('menuitem', { name: 'Remind me' }).click();
@@ -47,7 +51,12 @@ it('adds an emoji, shows it in texts and reactions, and reminds of the message',
   const message = { conversationId: reminders[0]?.conversationId ?? '', seq: 1n };
   await client.messages.react({ ...message, customEmoji: 'logo' }, asAnn);
   await row.getByRole('group', { name: 'Reactions' }).locator('img').waitFor();
-  await client.reminders.setReminder({ ...message, remindTime: timestampFromMs(Date.now() + 2_000) }, asAnn);
+  // A slow machine can miss the time.
+  await expect
+    .poll(async () =>
+      client.reminders.setReminder({ ...message, remindTime: timestampFromMs(Date.now() + 1_000) }, asAnn),
+    )
+    .toBeDefined();
   await page.getByRole('button', { name: 'A reminder is due' }).click();
   await dialog.getByRole('link').waitFor();
   expect(await violations(ann)).toEqual([]);

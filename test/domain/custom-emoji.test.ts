@@ -1,12 +1,26 @@
+import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
+import { FileCollector } from '../../src/chat/files/file-collector.js';
+import { FileQuota } from '../../src/chat/files/file-quota.js';
 import { isPicture } from '../../src/chat/files/shown-pictures.js';
 import { emojiUse } from '../../src/chat/store-keys/emoji-keys.js';
+import { keys } from '../../src/chat/store-keys/keys.js';
+import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { epoch, folderOf, mattermostExport, move, said, slackTeam, total } from '../testkit/data/imports.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
 import { operator } from '../testkit/domain/admin.js';
-import { Subscriber, login, startChat } from '../testkit/domain/test-chat.js';
+import { bytesOf } from '../testkit/domain/files.js';
+import { MemoryContents } from '../testkit/domain/packs.js';
+import {
+  Subscriber,
+  login,
+  password,
+  plainHasher,
+  silentLogger,
+  startChat,
+} from '../testkit/domain/test-chat.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
@@ -42,6 +56,47 @@ it('shares an emoji with everybody until it is removed, and then only lets react
   await chat.changes.react(ben, { ...reaction, remove: true });
   const [message] = await chat.changes.get(ben, { conversationId, seqs: [seq] });
   expect(message?.reactions ?? []).toEqual([]);
+});
+
+it('keeps a picture without its uploader, through collection, export and backup, until it is removed', async () => {
+  const { store, folder } = await storeInFolder();
+  const { chat, clock, files, ann, upload } = await startWithKinds({ store });
+  const now = () => clock.now;
+  const context = {
+    store,
+    now,
+    elapsed: now,
+    hasher: plainHasher,
+    random: randomBytes,
+    logger: silentLogger,
+    alone: false,
+  };
+  const collector = new FileCollector(context, files.contents, new FileQuota(store, Infinity));
+  const collect = async () => {
+    await collector.collect();
+    clock.now += 7_200_000;
+    return collector.collect();
+  };
+  const { id: fileId } = await upload(ann, 'a.png');
+  await chat.emoji.add(ann, { name: 'logo', fileId });
+  await chat.accounts.delete(ann, { password });
+  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  expect(await collect()).toBe(0);
+
+  const [imported, restored, contents] = [await openStore(), await openStore(), new MemoryContents()];
+  await importText(imported, await exportText(store, { contents: files.contents }), { contents });
+  await restoreText(restored, await backupOf(folder));
+  for (const copy of [
+    { store: imported, files: { ...files, contents } },
+    { store: restored, files },
+  ]) {
+    const { chat: moved } = await startChat(copy);
+    const ben = await login(moved, 'ben');
+    expect((await moved.emoji.list(ben)).items).toEqual([{ name: 'logo', fileId, own: false }]);
+    expect(String(await bytesOf((await moved.files.open(ben, { fileId })).read(0, 9)))).toBe('image/png');
+  }
+  await chat.emoji.remove(operator, 'logo');
+  expect(await collect()).toBe(1);
 });
 
 it('refuses bad names and pictures, and the files of others', async () => {

@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
 import type { PushServices } from '../../src/chat/notifications/push/push-service.js';
 import { records } from '../../src/chat/records/records.js';
+import { keys } from '../../src/chat/store-keys/keys.js';
 import { pushKeys } from '../../src/chat/store-keys/push-keys.js';
 import { reminderKeys } from '../../src/chat/store-keys/reminder-keys.js';
 import { maxReminders } from '../../src/model/reminder.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
-import { Subscriber, login, startChat } from '../testkit/domain/test-chat.js';
+import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 
 const hour = 3_600_000;
@@ -51,6 +52,30 @@ it('is completed by another node when a commit fails', async () => {
   expect(await store.count(reminderKeys.timers())).toBe(1);
   await chat.reminderJob.round();
   expect(await chat.reminders.list(ann)).toMatchObject([{ due: true }]);
+});
+
+it.each([1, 2])('leaves no reminder without a timer if the node dies after commit %i', async (last) => {
+  const { chat, store, clock, ben, request } = await start();
+  let left = Infinity;
+  const dying = new FaultyStore(store, () => ((left -= 1) < 0 ? 'lost' : 'done'));
+  const node = await startChat({ store: dying, clock, retention });
+  left = last;
+  await expect(node.chat.reminders.set(ben, request)).rejects.toThrow();
+  clock.now += 2 * hour;
+  await chat.reminderJob.round();
+  expect(await chat.reminders.list(ben)).toMatchObject(last === 1 ? [] : [{ due: true }]);
+  expect(await store.count(reminderKeys.timers())).toBe(0);
+});
+
+it('leaves nothing of a deleted account after its time', async () => {
+  const { chat, store, clock, ann } = await start();
+  await chat.accounts.delete(ann, { password });
+  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  clock.now += 2 * hour;
+  await chat.reminderJob.round();
+  expect([await store.count(keys.user(ann.accountId)), await store.count(reminderKeys.timers())]).toEqual([
+    0, 0,
+  ]);
 });
 
 it('shows nothing of a message that the person cannot read', async () => {

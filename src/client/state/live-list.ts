@@ -5,6 +5,8 @@ import type { ChatSnapshot } from './chat-snapshot.js';
 
 /** Milliseconds between two loads, for each item: an import can change a long list thousands of times. */
 const pausePerItem = 2;
+/** Milliseconds before a failed load is repeated. */
+const retryDelay = 5_000;
 
 type Model = {
   readonly getSnapshot: () => ChatSnapshot;
@@ -25,15 +27,16 @@ export class LiveList<T> {
   private unsubscribe: readonly (() => void)[] = [];
   private changes = 0;
   private isLoading = false;
+  private isConnected = false;
+  private retry: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly list: (signal: AbortSignal) => Promise<readonly T[]>) {}
 
   start(model: Model, changed: ChatEvent['type']): void {
-    let wasConnected = false;
     const onChange = () => {
       const isConnected = model.getSnapshot().connection.state === 'connected';
-      if (isConnected && !wasConnected) void this.load();
-      wasConnected = isConnected;
+      if (isConnected && !this.isConnected) void this.load();
+      this.isConnected = isConnected;
     };
     this.unsubscribe = [
       model.subscribe(onChange),
@@ -47,6 +50,7 @@ export class LiveList<T> {
 
   close(): void {
     for (const stop of this.unsubscribe) stop();
+    clearTimeout(this.retry);
     this.closing.abort();
   }
 
@@ -54,6 +58,7 @@ export class LiveList<T> {
     const changes = (this.changes += 1);
     if (this.isLoading) return;
     const { signal } = this.closing;
+    clearTimeout(this.retry);
     this.isLoading = true;
     try {
       this.state = { items: await this.list(signal) };
@@ -61,6 +66,11 @@ export class LiveList<T> {
       if (signal.aborted) return;
       if (!(error instanceof ClientError)) throw error;
       this.state = { ...this.state, error };
+      // The stream can outlive the failure, and then no connection or event follows.
+      if (error.worthRepeating)
+        this.retry = setTimeout(() => {
+          if (this.isConnected) void this.load();
+        }, retryDelay);
     }
     this.view.changed();
     const pause = (this.state.items?.length ?? 0) * pausePerItem;

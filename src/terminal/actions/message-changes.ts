@@ -8,6 +8,7 @@ import type { OpenConversation } from '../conversation/open-conversation.js';
 import type { MessageAction } from '../input/message-keys.js';
 import { ForwardPanel } from '../panels/messages/forward-panel.js';
 import { ReactionPanel } from '../panels/messages/reaction-panel.js';
+import { reminderForm } from '../panels/messages/reminder-form.js';
 import { dateAndTime } from '../render/dates.js';
 import type { Look } from '../render/row.js';
 import { ChoicePanel } from '../widgets/choice-panel.js';
@@ -50,6 +51,9 @@ export class MessageChanges {
         if (open.thread) this.parts.say('A thread cannot be marked as unread.', 'bad');
         else void this.markUnread(message);
         return false;
+      case 'remind':
+        this.host.show(reminderForm(this.host, this.parts, message));
+        return false;
       case 'save':
         void this.save(message);
         return false;
@@ -89,7 +93,7 @@ export class MessageChanges {
       await this.parts.session.outbox.change({ kind: 'react', conversationId, seq, emoji, remove });
       this.host.close();
     };
-    this.host.show(new ReactionPanel(this.host, message, react));
+    this.host.show(new ReactionPanel(this.host, this.parts.session.client, message, react));
   }
 
   private async pin(open: OpenConversation, message: Message): Promise<void> {

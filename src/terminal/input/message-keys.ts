@@ -12,6 +12,7 @@ export type MessageAction =
   | 'forward'
   | 'report'
   | 'save'
+  | 'remind'
   | 'unread'
   | 'files'
   | 'versions'
@@ -48,6 +49,7 @@ const messageKeys: readonly MessageKey[] = [
   { key: 'w', action: 'readers', hint: 'who has read it', help: 'who has read it' },
   { key: 'm', action: 'move', hint: 'move', help: 'move it into a thread, or out of one' },
   { key: 'u', action: 'unread', hint: 'unread', help: 'mark it and the later ones as unread' },
+  { key: 'l', action: 'remind', hint: 'remind me', help: 'be reminded of it later' },
   { key: 'x', action: 'drop', hint: 'drop', help: 'drop an unsent message', of: 'unsent' },
 ];
 

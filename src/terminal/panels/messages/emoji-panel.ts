@@ -1,5 +1,7 @@
+import type { ChatClient } from '../../../client/chat-client.js';
 import { findEmoji, namedEmoji } from '../../../client/input/emoji-search.js';
 import type { NamedEmoji } from '../../../client/input/emoji-search.js';
+import { EmojiClient, shortcodeOf } from '../../../client/rpc/emoji-client.js';
 import type { PanelHost } from '../../widgets/panel.js';
 import { SearchPanel, textIn } from '../../widgets/search-panel.js';
 
@@ -8,16 +10,27 @@ export const usualEmoji = ['👍', '❤️', '😂', '🎉', '😮', '😢'];
 
 /** Maximum number of results. */
 const most = 160;
+/** Milliseconds to wait for the custom emoji. The standard ones also work offline, and with older servers. */
+const customTimeout = 3_000;
 
 /** Loaded when it is needed, as it is large. */
-async function allEmoji(): Promise<readonly NamedEmoji[]> {
+async function allEmoji(client: ChatClient): Promise<readonly NamedEmoji[]> {
   const { default: words } = await import('emojilib/dist/emoji-en-US.json', { with: { type: 'json' } });
-  return namedEmoji(words);
+  const custom = await EmojiClient.of(client)
+    .list({ signal: AbortSignal.timeout(customTimeout) })
+    .catch(() => []);
+  return [
+    ...namedEmoji(words),
+    ...custom.map(({ name }) => ({
+      emoji: shortcodeOf(name),
+      words: [name, ...name.split('_'), ...name.split(/[_-]/)],
+    })),
+  ];
 }
 
 /** Finds an emoji by a word. */
 export class EmojiPanel extends SearchPanel<NamedEmoji> {
-  constructor(host: PanelHost, choose: (emoji: string) => Promise<void>) {
+  constructor(host: PanelHost, client: ChatClient, choose: (emoji: string) => Promise<void>) {
     let all: ReturnType<typeof allEmoji> | undefined;
     super(host, {
       title: 'React',
@@ -30,7 +43,7 @@ export class EmojiPanel extends SearchPanel<NamedEmoji> {
       help: 'A word, such as heart, or the emoji itself',
       nothing: 'No emoji is called so.',
       load: async ({ pattern }) => {
-        all ??= allEmoji();
+        all ??= allEmoji(client);
         const found = findEmoji(await all, textIn(pattern), usualEmoji);
         return { items: found.slice(0, most), nextPageToken: '' };
       },

@@ -45,9 +45,7 @@ export class PersonalPanels {
   showReminders(): void {
     const { navigation } = this;
     navigation.showPanel(
-      new RemindersPanel(navigation.panelOpener, this.parts.session.client, (message) =>
-        navigation.openMessage(message),
-      ),
+      new RemindersPanel(navigation.panelOpener, this.parts, (message) => navigation.openMessage(message)),
     );
   }
 

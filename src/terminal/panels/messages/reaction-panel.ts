@@ -1,3 +1,4 @@
+import type { ChatClient } from '../../../client/chat-client.js';
 import type { Message } from '../../../client/types.js';
 import type { Key } from '../../input/key-parser.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
@@ -11,13 +12,14 @@ export class ReactionPanel extends ChoicePanel {
 
   constructor(
     host: PanelOpener,
+    client: ChatClient,
     { reactions = [] }: Message,
     react: (emoji: string, remove: boolean) => Promise<void>,
   ) {
     const isOwn = (emoji: string) => reactions.some((one) => one.emoji === emoji && one.own);
     const toggle = async (emoji: string) => react(emoji, isOwn(emoji));
     const search = () => {
-      const panel = new EmojiPanel(host, toggle);
+      const panel = new EmojiPanel(host, client, toggle);
       host.show(panel);
       return panel;
     };

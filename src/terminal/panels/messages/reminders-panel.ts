@@ -1,28 +1,24 @@
-import type { ChatClient } from '../../../client/chat-client.js';
 import { reminderText } from '../../../client/display-text/reminder-text.js';
 import { ReminderClient, reminderTag } from '../../../client/rpc/reminder-client.js';
 import type { Reminder } from '../../../client/rpc/reminder-client.js';
 import { isFoundIn } from '../../../client/rules/name-match.js';
-import { serverClock } from '../../../client/transport/server-clock.js';
 import type { Message } from '../../../client/types.js';
 import { dateAndTime } from '../../render/dates.js';
 import { cut } from '../../render/text.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';
 import { SearchPanel, textIn } from '../../widgets/search-panel.js';
+import { reminderForm } from './reminder-form.js';
+import type { ReminderFormDependencies } from './reminder-form.js';
 
 /** Lists the person's reminders, and leads to their messages. */
 export class RemindersPanel extends SearchPanel<Reminder> {
-  constructor(host: PanelOpener, client: ChatClient, goTo: (message: Message) => void) {
-    const reminders = ReminderClient.of(client);
+  constructor(host: PanelOpener, parts: ReminderFormDependencies, goTo: (message: Message) => void) {
+    const reminders = ReminderClient.of(parts.session.client);
     const choose = (reminder: Reminder) => {
       const { message, due } = reminder;
       const remove = async () => {
         await reminders.remove(reminder);
-        host.close();
-      };
-      const snooze = async () => {
-        await reminders.set({ ...reminder, remindTime: serverClock.time() + 3_600_000 });
         host.close();
       };
       host.show(
@@ -30,7 +26,11 @@ export class RemindersPanel extends SearchPanel<Reminder> {
           ...(message && !message.deleted
             ? [
                 { key: 'g', label: 'go there', run: () => goTo(message) },
-                { key: 'h', label: 'remind me in an hour', run: snooze },
+                {
+                  key: 't',
+                  label: 'change the time',
+                  run: () => host.show(reminderForm(host, parts, reminder)),
+                },
               ]
             : []),
           { key: 'x', label: due ? 'done' : 'cancel it', run: remove },
@@ -46,7 +46,7 @@ export class RemindersPanel extends SearchPanel<Reminder> {
         ['Esc', 'back'],
       ],
       label: 'With',
-      nothing: 'There are none. The command holdfast remind sets one.',
+      nothing: 'There are none. Choose a message and press l.',
       load: async ({ pattern }, options) => {
         const text = textIn(pattern) || pattern.replace('*', '');
         return {

@@ -3,11 +3,8 @@ import type { ChatModel } from '../../../client/chat-model.js';
 import type { ChatSession } from '../../../client/chat-session.js';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { typedTime } from '../../../client/input/typed-time.js';
 import { ScheduledClient } from '../../../client/rpc/scheduled-client.js';
 import type { ScheduleRequest, ScheduledMessage } from '../../../client/rpc/scheduled-client.js';
-import { serverClock } from '../../../client/transport/server-clock.js';
-import type { Time } from '../../../client/types.js';
 import { ConversationTitles } from '../../conversation/conversation-titles.js';
 import { askBeforeMentioningAll } from '../../conversation/mention-all-question.js';
 import type { OpenConversation } from '../../conversation/open-conversation.js';
@@ -16,17 +13,15 @@ import type { Look } from '../../render/row.js';
 import { cut } from '../../render/text.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import { FormPanel } from '../../widgets/form-panel.js';
-import { FieldError } from '../../widgets/form.js';
 import type { PanelOpener } from '../../widgets/panel.js';
 import { ScheduledPanel } from './scheduled-panel.js';
+import { timeExamples, timeIn } from './time-field.js';
 
 export type ScheduledPanelsDependencies = {
   readonly session: ChatSession;
   readonly model: ChatModel;
   readonly say: (text: string, tone?: Look['tone']) => void;
 };
-
-const examples = 'For example: 30m, 17:00, tomorrow 9:00, monday 9:00 or 2027-01-04 9:00.';
 
 /** Sends a text later, and shows what can be done with scheduled messages. */
 export class ScheduledPanels {
@@ -97,7 +92,7 @@ export class ScheduledPanels {
       this.done(`Scheduled for ${dateAndTime(sendTime)}. Ctrl-S lists it.`);
     };
     const fields = [{ label: 'When' }, ...(beginsTopic ? [{ label: 'Title' }] : [])];
-    const about = `It is sent to ${open.title} also if you are offline then. ${examples}`;
+    const about = `It is sent to ${open.title} also if you are offline then. ${timeExamples}`;
     this.host.show(
       new FormPanel(this.host, {
         title: 'Send later',
@@ -144,7 +139,7 @@ export class ScheduledPanels {
     this.host.show(
       new FormPanel(this.host, {
         title: 'Change the time',
-        text: examples,
+        text: timeExamples,
         fields,
         doing: 'Changing it …',
         submit,
@@ -156,13 +151,4 @@ export class ScheduledPanels {
     this.host.close();
     this.parts.say(text);
   }
-}
-
-/** Throws FieldError for the first field. */
-function timeIn(typed: string): Time {
-  const now = serverClock.time();
-  const time = typedTime(typed, now);
-  if (time === undefined) throw new FieldError(0, 'This is not a time.');
-  if (time <= now) throw new FieldError(0, 'This time has passed.');
-  return time;
 }

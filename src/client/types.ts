@@ -17,6 +17,7 @@ import type { Rewind } from '../model/rewind.js';
 import type { Thread, ThreadNews } from '../model/threads.js';
 import type { CallSignal } from '../model/calls.js';
 
+export type { Layout } from '../model/layout.js';
 export type { Rewind };
 export type { DefaultGroup, ServiceInfo, ServiceSetup, SetupChange } from '../model/service-setup.js';
 export type { ListedThread, Thread, ThreadNews } from '../model/threads.js';

@@ -1,6 +1,6 @@
 import { useInsertionEffect, useSyncExternalStore } from 'react';
 import { Observable } from '../../../src/client/async/observable.js';
-import type { Layout } from '../../../src/model/layout.js';
+import type { Layout } from '../../../src/client/types.js';
 import { localStore } from '../browser/page-storage.js';
 import { useServiceInfo } from './service-info.js';
 

@@ -1,5 +1,5 @@
 import { PreferenceClient } from '../../../src/client/rpc/preference-client.js';
-import type { Layout } from '../../../src/model/layout.js';
+import type { Layout } from '../../../src/client/types.js';
 import { t } from '../i18n/translate.js';
 import { cacheOwnLayout, useOwnLayout } from '../session/layout.js';
 import { useSession } from '../session/session-context.js';

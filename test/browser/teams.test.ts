@@ -37,7 +37,7 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   expect(await violations(ann)).toEqual([]);
   expect((await shell.run(['team', 'show', '@oncall', '--config', config])).out).toBe('@oncall: ann\n');
 
-  for (const name of ['cat', 'ben']) await shell.run(['signup', name, '--password-stdin'], password);
+  for (const name of ['cat', 'ben']) await shell.run(['account', 'create', name], password);
   await shell.run(['group', 'create', 'Ops', '@oncall']);
   await shell.run(['team', 'add', 'oncall', 'ben', 'cat', '--config', config]);
   expect((await shell.run(['send', '#Ops', 'Pump 3 is down, @oncall'])).err).toContain('not notified: cat.');

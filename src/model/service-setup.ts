@@ -13,7 +13,7 @@ export type DefaultGroup = {
   readonly title: string;
   /** Without '#'; '': none. */
   readonly handle: string;
-  /** False while newcomers don't join: the group is archived, or whoever chose it may not add people any more. */
+  /** False while newcomers don't join: the group is archived, or whoever chose it no longer owns it. */
   readonly effective: boolean;
 };
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { noOrder } from '../../src/chat/admin/account-orders.js';
 import { records } from '../../src/chat/records/records.js';
+import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { keys } from '../../src/chat/store-keys/keys.js';
 import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
@@ -10,6 +11,7 @@ import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js'
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, joinAs, operator, reasonOf } from '../testkit/domain/admin.js';
 import { groupOf, membersOf } from '../testkit/domain/group-requests.js';
+import { start as startWithProvider } from '../testkit/domain/provider-nodes.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -54,6 +56,62 @@ it('adds a prepared account with its first password, but nobody who replaces a p
   expect(await members(secret)).toBe('ann cat');
 });
 
+it('adds somebody from a provider at the first sign-in only', async () => {
+  const { one, enter } = await startWithProvider();
+  const { caller: ann } = await enter('ann');
+  await enter('ben');
+  const { id } = await one.groups.create(ann, groupOf({ handle: 'general', join: 'open' }));
+  await one.setup.update(operator, { defaultGroups: [id] });
+  for (const name of ['ben', 'cat']) await enter(name);
+  expect(await membersOf(one, ann, id)).toEqual([
+    expect.stringMatching(/^ann/),
+    expect.stringMatching(/^cat/),
+  ]);
+});
+
+it('adds an imported member who claims the account, but no imported guest and no bot', async () => {
+  const { chat, ann, general, secret, members } = await start();
+  const people = ['cat', 'dan', 'gus'].map((username) => ({
+    key: username,
+    username,
+    displayName: '',
+    guest: username === 'gus',
+    inactive: false,
+    mark: '',
+    sameAs: '',
+  }));
+  await chat.imports.as(operator).people({ source: 'slack', people, validateOnly: false });
+  await chat.bots.create(ann, { conversationId: secret, name: 'builds' });
+  for (const name of ['cat', 'gus'])
+    await chat.resets.use((await chat.resets.create(operator, name)).code, password, '');
+  expect(await members(general)).toBe('ann cat');
+});
+
+it('skips a full group, and joins the next one', async () => {
+  const { store, chat, join, ann, general, secret, members } = await start();
+  await chat.setup.update(actorOf(ann), { defaultGroups: [general, secret] });
+  const key = keys.groupHead(general);
+  const head = (await readRecord(store, key, records.groupHead))?.record ?? expect.fail();
+  const value = records.groupHead.encode({ ...head, memberCount: 50_000, changes: head.changes + 1 });
+  await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
+  await join('cat');
+  expect([await members(general), await members(secret)]).toEqual(['ann', 'ann cat']);
+  expect(await store.count(serviceKeys.orders())).toBe(0);
+});
+
+it('skips a group while it is archived, and refuses to select it', async () => {
+  const { chat, join, general, members } = await start();
+  await chat.groupAdministration.setReadOnly(operator, { handle: 'general' }, true);
+  await join('cat');
+  expect((await chat.setup.get(operator)).defaultGroups).toMatchObject([{ effective: false }]);
+  expect(await reasonOf(chat.invitations.create(operator, { ...invite, groups: [general] }))).toBe(
+    'GROUP_ARCHIVED',
+  );
+  await chat.groupAdministration.setReadOnly(operator, { handle: 'general' }, false);
+  await join('dan');
+  expect(await members(general)).toBe('ann dan');
+});
+
 it("gives a guest only its invitation's groups", async () => {
   const { chat, ann, general, secret, members } = await start();
   const made = await chat.invitations.create(actorOf(ann), { ...invite, role: 'guest', groups: [secret] });
@@ -62,7 +120,7 @@ it("gives a guest only its invitation's groups", async () => {
   expect([await members(general), await members(secret)]).toEqual(['ann', 'ann gus']);
 });
 
-it('opens a private group only while whoever selected it may add people', async () => {
+it('opens a private group only while whoever selected it owns it', async () => {
   const { chat, join, ann, ben, secret, members } = await start();
   for (const actor of [actorOf(ben), operator]) {
     expect(await reasonOf(chat.setup.update(actor, { defaultGroups: [secret] }))).toBe('GROUP_NOT_FOUND');
@@ -71,13 +129,21 @@ it('opens a private group only while whoever selected it may add people', async 
     );
   }
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'], adding: 'all' }));
+  const makeBen = async (role: 'owner' | 'moderator') =>
+    chat.groups.setRole(ann, { conversationId: id, username: 'ben', role });
+  await makeBen('moderator');
+  expect(await reasonOf(chat.setup.update(actorOf(ben), { defaultGroups: [id] }))).toBe('OWNERS_ONLY');
+  expect(await reasonOf(chat.invitations.create(actorOf(ben), { ...invite, groups: [id] }))).toBe(
+    'OWNERS_ONLY',
+  );
+  await makeBen('owner');
   await chat.setup.update(actorOf(ben), { defaultGroups: [id] });
   const { code } = await chat.invitations.create(actorOf(ben), { ...invite, groups: [id] });
   await chat.setup.update(operator, { defaultGroups: [id, '#general'] });
   await join('cat');
-  await chat.groups.removeMember(ann, { conversationId: id, username: 'ben', ban: false });
+  await makeBen('moderator');
   await chat.accounts.create({ username: 'dan', password, invitation: code });
-  expect(await members(id)).toBe('ann cat');
+  expect(await members(id)).toBe('ann ben cat');
   expect((await chat.setup.get(operator)).defaultGroups).toMatchObject([
     { effective: false },
     { effective: true },

@@ -6,6 +6,7 @@ import type { Directory } from '../../src/chat/single-sign-on/identities/directo
 import { IdentityLinks } from '../../src/chat/single-sign-on/identities/identity-links.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';
+import { groupOf, membersOf } from '../testkit/domain/group-requests.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
@@ -73,6 +74,16 @@ it('people have one account through every node, whatever the directory calls the
   for (const wrong of ['wrong password', 'of the directory ']) {
     await expect(login('anna', wrong)).rejects.toMatchObject({ reason: 'CREDENTIALS_WRONG' });
   }
+});
+
+it('a new account joins the default groups', async () => {
+  const { chat, directory, login, join } = await start();
+  const ann = await join('ann');
+  const { id } = await chat.groups.create(ann, groupOf({ handle: 'general', join: 'open' }));
+  await chat.setup.update(operator, { defaultGroups: [id] });
+  directory.add('ben');
+  await login('ben');
+  expect(await membersOf(chat, ann, id)).toContainEqual(expect.stringMatching(/^ben/));
 });
 
 it('an account that was there before is connected after proof of both', async () => {

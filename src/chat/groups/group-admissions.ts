@@ -5,7 +5,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
-import { authorize, refusal } from '../membership/group-permissions.js';
+import { authorize, refusal, requireWritable } from '../membership/group-permissions.js';
 import { findProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
 import type { GroupRecord, MemberRecord } from '../records/group-records.js';
@@ -23,7 +23,7 @@ import type { GroupMembers } from './group-members.js';
 
 /**
  * Puts new accounts into the default groups and those of their invitation. A role in the service gives no right in a
- * group: a private group needs a sponsor who may add people, both when it is selected and when somebody joins.
+ * group: a private group needs one of its owners as sponsor, both when it is selected and when somebody joins.
  */
 export class GroupAdmissions {
   constructor(
@@ -87,9 +87,9 @@ export class GroupAdmissions {
     if (!isOpen || (forGuests && sponsorId !== '')) {
       const sponsor = await this.sponsor({ groupId, sponsorId });
       if (sponsor?.state !== 'in') throw new ChatError(isOpen ? 'GROUP_NOT_JOINED' : 'GROUP_NOT_FOUND');
-      authorize(sponsor, 'add', group);
+      authorize(sponsor, isOpen ? 'add' : 'own', group);
     }
-    if (group.readOnly) throw new ChatError('GROUP_ARCHIVED');
+    requireWritable(group);
     return { groupId, sponsorId: isOpen ? '' : sponsorId };
   }
 
@@ -135,7 +135,7 @@ export class GroupAdmissions {
 
 function admits(group: GroupRecord, sponsor: MemberRecord | undefined): boolean {
   if (group.readOnly) return false;
-  return group.join === 'open' || (sponsor?.state === 'in' && !refusal(sponsor, 'add', group));
+  return group.join === 'open' || (sponsor?.state === 'in' && !refusal(sponsor, 'own', group));
 }
 
 /** A full store counts too: an order that waits for space would keep administrators from deleting the account. */

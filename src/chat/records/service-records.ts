@@ -17,7 +17,7 @@ export type StaffRecord = {
 /** The permission to put new accounts into a group. */
 export type Admission = {
   readonly groupId: string;
-  /** The permission lasts while this account may add people to the group. '': while the group is open. */
+  /** The permission lasts while this account owns the group. '': while the group is open. */
   readonly sponsorId: string;
 };
 

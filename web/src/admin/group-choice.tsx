@@ -20,13 +20,15 @@ type GroupChoiceProps = {
 /** With more groups than this, there is a search field. */
 const few = 6;
 
-/** A choice among the open groups and those to which the user may add people. */
+/** A choice among the open groups and those that the user owns. */
 export function GroupChoice({ label, hint, value, onValue }: GroupChoiceProps) {
   const [query, setQuery] = useState('');
   const [initial] = useState(value);
   const open = useOpenGroups(query).found;
   const own = useChat().conversations.flatMap(({ id, title, group }) =>
-    group && (group.adding === 'all' || group.role !== 'member') ? [{ id, title, handle: group.handle }] : [],
+    group && !group.readOnly && (group.join === 'open' || group.role === 'owner')
+      ? [{ id, title, handle: group.handle }]
+      : [],
   );
   const matches = nameMatcher(query.replace(/^#/, ''));
   const found = [...initial, ...own].filter(({ title, handle }) =>

@@ -727,7 +727,7 @@ export type DefaultGroup = Message<"holdfast.v1.DefaultGroup"> & {
   handle: string;
 
   /**
-   * False while newcomers don't join: the group is archived, or whoever chose it may not add people any more.
+   * False while newcomers don't join: the group is archived, or whoever chose it no longer owns it.
    *
    * @generated from field: bool effective = 4;
    */
@@ -746,7 +746,7 @@ export const DefaultGroupSchema: GenMessage<DefaultGroup> = /*@__PURE__*/
  */
 export type GroupSelection = Message<"holdfast.v1.GroupSelection"> & {
   /**
-   * At most 20 ids, or handles with '#'. Each group must be open, or one to which the caller may add people.
+   * At most 20 ids, or handles with '#'. Each group must be open, or one that the caller owns.
    *
    * @generated from field: repeated string groups = 1;
    */

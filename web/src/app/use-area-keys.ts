@@ -49,8 +49,9 @@ function areas(): Area[] {
 }
 
 function entryOf(box: HTMLElement): HTMLElement | null | undefined {
-  if (box.matches('nav')) return box.querySelector<HTMLElement>('a[aria-current]') ?? box.querySelector('a');
-  if (!box.matches('ol')) return box;
+  if (box.localName === 'nav')
+    return box.querySelector<HTMLElement>('a[aria-current]') ?? box.querySelector('a');
+  if (box.localName !== 'ol') return box;
   // The last message in sight, because scrolling to a later one would read those in between.
   const bottom = box.parentElement?.getBoundingClientRect().bottom ?? 0;
   const rows = [...box.querySelectorAll<HTMLElement>('[data-row="message"]')];

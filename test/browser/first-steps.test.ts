@@ -33,12 +33,15 @@ it('an owner sets the service up and invites somebody, who lands in its first gr
   expect(await admin('default-groups')).toContain('#general');
   expect(await admin('default-groups', 'general', '#general')).toContain('#general');
 
-  await page.getByRole('button', { name: 'Invite', exact: true }).click();
+  const invite = page.getByRole('button', { name: 'Invite', exact: true });
+  await invite.press('Enter');
   await page.getByRole('dialog').getByText('30 days').click();
   await page.getByRole('checkbox', { name: 'General' }).check();
   expect(await violations(ann)).toEqual([]);
   await page.getByRole('button', { name: 'Create an invitation' }).click();
   const link = await page.getByRole('textbox', { name: 'Link' }).inputValue();
+  await page.getByRole('button', { name: 'Done' }).press('Enter');
+  await invite.and(page.locator(':focus')).waitFor();
   const made = JSON.parse(await admin('invitations', '--json')) as {
     create_time: string;
     expire_time: string;
@@ -56,4 +59,12 @@ it('an owner sets the service up and invites somebody, who lands in its first gr
   await ben.page.getByRole('textbox', { name: 'Message to General' }).waitFor();
   await ben.page.getByRole('textbox', { name: 'What is your name?' }).waitFor();
   expect(await ben.page.getByRole('button', { name: 'Invite', exact: true }).count()).toBe(0);
+
+  await page.getByRole('button', { name: /^Account/ }).click();
+  await page.getByRole('menuitem', { name: 'Administration' }).click();
+  await page.getByRole('link', { name: 'Sign-up' }).click();
+  await page.getByRole('group', { name: 'Default groups' }).getByRole('checkbox').uncheck();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.getByText('Saved.').waitFor();
+  expect(await admin('default-groups')).not.toContain('#general');
 });

@@ -34,6 +34,8 @@ import { t } from '../i18n/translate.js';
 export type OpenSession = {
   /** Increases with each login, and each time that the session is opened again. */
   readonly number: number;
+  /** The user has just logged in here. False after a reload, and in other tabs. */
+  readonly isNewLogin: boolean;
   readonly saved: SessionIdentity;
   readonly session: ChatSession;
   readonly model: ChatModel;
@@ -312,7 +314,7 @@ export class App {
     await this.inTurn(async () => {
       await (await this.#parts.loginStorage).save(saved);
       this.#parts.tabs.postMessage({ type: 'session' } satisfies TabNote);
-      await this.open(saved);
+      await this.open(saved, { isNewLogin: true });
     });
   }
 
@@ -325,7 +327,7 @@ export class App {
     this.#parts.localStore.setItem(serversKey, JSON.stringify(servers));
   }
 
-  private async open(saved: SavedSession): Promise<void> {
+  private async open(saved: SavedSession, { isNewLogin = false } = {}): Promise<void> {
     const { createClient, origin, loginStorage, tabs, outbox, localStore } = this.#parts;
     const { accountId } = saved;
     const client = createClient([origin, ...saved.servers], (servers) => {
@@ -357,6 +359,7 @@ export class App {
       this.opened += 1;
       const open = {
         number: this.opened,
+        isNewLogin,
         saved: session.saved,
         session,
         model,

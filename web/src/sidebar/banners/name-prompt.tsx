@@ -9,13 +9,15 @@ const skippedKey = 'holdfast/name-skipped';
 
 /** Asks somebody who has just come for their name, also while the first messages arrive. */
 export function NamePrompt({ hidden }: { readonly hidden: boolean }) {
-  const { accountId } = useSession().saved;
+  const { saved, isNewLogin } = useSession();
+  const { accountId } = saved;
   const { conversations, loaded } = useChat();
   const people = usePeople();
   const [isSkipped, setSkipped] = useState(() => localStore.getItem(skippedKey) === accountId);
   const [isNew, setNew] = useState(false);
   const hasArrived =
-    loaded && (conversations.length === 0 || arrivalGroup(conversations, accountId) !== undefined);
+    loaded &&
+    (conversations.length === 0 || (isNewLogin && arrivalGroup(conversations, accountId) !== undefined));
   useEffect(() => {
     if (hasArrived) setNew(true);
   }, [hasArrived]);

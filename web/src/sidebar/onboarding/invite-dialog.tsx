@@ -1,7 +1,8 @@
-import { useCallback, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { t } from '../../i18n/translate.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
+import { useReturnFocus } from '../../ui/input/use-return-focus.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { InvitationForm } from '../../admin/invitation-form.js';
@@ -15,6 +16,9 @@ export function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   const load = useCallback(async (signal: AbortSignal) => admin.settings({ signal }), [admin]);
   const { value: settings, problem } = useLoaded(load);
   const [shown, setShown] = useState<ShownLink>();
+  // The link's dialog can't return the focus, because the button that opened it is gone.
+  const returnFocus = useReturnFocus();
+  useEffect(() => returnFocus, []);
   if (shown) return <LinkDialog shown={shown} onClose={onClose} />;
   return (
     <Dialog title={t('menus.invite')} onClose={onClose}>

@@ -116,7 +116,7 @@ function AddForm() {
         if (!busy) void run(async () => add(form));
       }}
     >
-      <label>
+      <label className={styles.file}>
         {t('customEmoji.picture')}
         <input
           type="file"

@@ -265,7 +265,7 @@ export class ChatModel {
    * the first unread one.
    */
   open(target: Target, { begin = 'latest' }: { readonly begin?: 'latest' | 'unread' } = {}): Timeline {
-    this.keptUnread.delete(target.conversationId ?? this.list.with(target.username ?? '')?.id ?? '');
+    this.keptUnread.delete(target.conversationId ?? this.list.with(target.username)?.id ?? '');
     return this.timelines.open(target, begin);
   }
 

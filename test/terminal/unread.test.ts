@@ -23,7 +23,7 @@ it('finds a group with Ctrl-N, marks as unread from a message, and marks all as 
   await screen.answer(['to # Club', escape], ['choose', up], ['reply', 'u']);
   await screen.shows('Unread from here');
   expect(await unread()).toBe(1);
-  await new CommandLine(ann.home, address).run(['mark-unread', '#Club', '2']);
+  await new CommandLine(ann.home, address).run(['mark-unread', `id:${conversationId}`, '2']);
   expect(await unread()).toBe(2);
 
   screen.type(`${escape}[Zx`);

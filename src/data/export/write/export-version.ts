@@ -65,12 +65,14 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   if (kind === 'lf') return 6;
   if (kind === 'o') return isExtendedId(String(id)) ? 6 : 5;
   if (kind === 'g') {
-    const { marked, answersRead, section } = records.groupEntry.decode(value);
+    const { marked, answersRead, section, unreadFrom } = records.groupEntry.decode(value);
+    if (unreadFrom) return 6;
     if (section !== 'main') return 5;
     return answersRead > 0 ? 4 : marked === 'unread' ? 3 : 1;
   }
   if (kind !== 'c') return 1;
-  const { marked, notifications, section } = records.entry.decode(value);
+  const { marked, notifications, section, unreadFrom } = records.entry.decode(value);
+  if (unreadFrom) return 6;
   if (section !== 'main') return 5;
   return marked === 'unread' ? 3 : notifications !== '' ? 2 : 1;
 }

@@ -40,7 +40,9 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   for (const name of ['cat', 'ben']) await shell.run(['account', 'create', name], password);
   await shell.run(['group', 'create', 'Ops', '@oncall']);
   await shell.run(['team', 'add', 'oncall', 'ben', 'cat', '--config', config]);
-  expect((await shell.run(['send', '#Ops', 'Pump 3 is down, @oncall'])).err).toContain('not notified: cat.');
+  expect((await shell.run(['send', '#"Ops"', 'Pump 3 is down, @oncall'])).err).toContain(
+    'not notified: cat.',
+  );
   const administration = page.url();
   await page.goto(webAddress);
   await page.getByRole('link', { name: /Ops/ }).first().click();
@@ -53,7 +55,7 @@ it('an owner creates a team, mentions it, adds it to a group and deletes it', as
   expect(await violations(ann)).toEqual([]);
   await add.click();
   await add.waitFor({ state: 'detached' });
-  expect((await shell.run(['group', 'members', '#Ops'])).out).toContain('cat');
+  expect((await shell.run(['group', 'members', '#"Ops"'])).out).toContain('cat');
 
   await page.goto(administration);
   await teams.getByRole('button', { name: /^Delete/ }).click();

@@ -64,7 +64,10 @@ it('an owner sets the service up and invites somebody, who lands in its first gr
   await page.getByRole('menuitem', { name: 'Administration' }).click();
   await page.getByRole('link', { name: 'Sign-up' }).click();
   await page.getByRole('group', { name: 'Default groups' }).getByRole('checkbox').uncheck();
-  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page
+    .getByRole('region', { name: 'Administration' })
+    .getByRole('button', { name: 'Save', exact: true })
+    .click();
   await page.getByText('Saved.').waitFor();
   expect(await admin('default-groups')).not.toContain('#general');
 });

@@ -5,13 +5,17 @@ import { lazy } from '../../ui/lazy/lazy-component.js';
 
 const FirstSteps = lazy(async () => (await import('./first-steps.js')).FirstSteps);
 
-/** Loads the first steps only for the owner of a service without a name. */
-export function FirstStepsOffer() {
+/** Whether the user owns a service without a name. */
+export function useNeedsSetup(): boolean {
   const isOwner = useServiceRole() === 'owner';
   const { name } = useServiceInfo();
+  return isOwner && name === undefined;
+}
+
+/** Loads the first steps only for those who need them. */
+export function FirstStepsOffer() {
   return (
-    isOwner &&
-    name === undefined && (
+    useNeedsSetup() && (
       <LazyBoundary>
         <FirstSteps />
       </LazyBoundary>

@@ -10,6 +10,7 @@ import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
 import { median } from '../report/statistics.js';
+import { root } from '../root.js';
 import { Filler, inTurns, text } from '../testbed/fill.js';
 import { callTimes } from '../testbed/rate.js';
 import { turn } from '../testbed/turn.js';
@@ -32,7 +33,10 @@ export const activity: Figure = {
 
   async measure(_testbed, { rounds, size }) {
     const folder = mkdtempSync(join(tmpdir(), 'holdfast-bench-'));
-    const index = new ProcessIndex({ folder: join(folder, 'search') });
+    const index = new ProcessIndex({
+      folder: join(folder, 'search'),
+      program: join(root, 'dist', 'program', 'search-index.js'),
+    });
     const filler = new Filler(await LmdbStore.open({ folder: join(folder, 'data') }), { search: { index } });
     try {
       return await compare(filler, sizes[size], rounds);

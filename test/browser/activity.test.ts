@@ -40,4 +40,8 @@ it('lists mentions and keyword hits as they come, and opens them by keyboard', a
   );
   await page.keyboard.press('Enter');
   await page.getByRole('list', { name: 'Messages in Ops' }).getByText('An outage').waitFor();
+  await expect.poll(() => page.title()).not.toMatch(/\(\d+\)/);
+  await page.getByRole('link', { name: 'Activity' }).click();
+  await list.waitFor();
+  await expect.poll(() => list.locator('[data-unread]').count()).toBe(0);
 });

@@ -205,7 +205,7 @@ it('lists packed messages', async () => {
 
 it('shows no text that was written after a removal during the call (G11)', async () => {
   const { chat, store, clock, id, ann, ben, bens } = await world();
-  const { seq } = await bens.send('@ann');
+  const { seq } = await bens.send('@all');
   const key = Buffer.from(keys.message(id, seq));
   let isRemoved = false;
   const slow = storeOver(store, {
@@ -213,7 +213,7 @@ it('shows no text that was written after a removal during the call (G11)', async
       if (!isRemoved && requests.some((request) => 'key' in request && key.equals(request.key))) {
         isRemoved = true;
         await chat.groups.removeMember(ben, { conversationId: id, username: 'ann', ban: false });
-        await chat.changes.edit(ben, { conversationId: id, seq, text: 'secret outage', clientEditId: 'e' });
+        await chat.changes.edit(ben, { conversationId: id, seq, text: '@all secret', clientEditId: 'e' });
       }
       return store.read(requests, options);
     },

@@ -9,6 +9,7 @@ import { useAction } from '../ui/feedback/use-action.js';
 import { forNames } from '../ui/input/typing.js';
 import { Dialog } from '../ui/layout/dialog.js';
 import choice from '../ui/styles/choice.module.css';
+import styles from './fields.module.css';
 import { useAdmin } from './use-admin.js';
 
 type GroupOwnerDialogProps = { readonly group: ManagedGroup; readonly onClose: () => void };
@@ -29,7 +30,7 @@ export function GroupOwnerDialog({ group: { id, title, open }, onClose }: GroupO
       description={open ? t('admin.ownerOfOpen') : t('admin.ownerOfPrivate')}
       onClose={onClose}
     >
-      <form onSubmit={(event) => void save(event)} noValidate>
+      <form className={styles.fields} onSubmit={(event) => void save(event)} noValidate>
         <TextField label={t('admin.ownerName')} {...forNames} value={typed} onValue={setTyped} />
         {problem !== '' && <Notice look="bad">{problem}</Notice>}
         <div className={choice.choice}>

@@ -106,7 +106,7 @@ it('reaches the followers of a thread and as many others as fit, and counts the 
   expect((await ann.answer(seq, '@day')).teams).toMatchObject([{ skippedCount: 2 }]);
   await ben.follow(seq);
   // Behind many unread answers, mentions are counted by their rows.
-  await Promise.all(Array.from({ length: 250 }, async () => ann.answer(seq, 'Anybody?')));
+  await Promise.all(Array.from({ length: 300 }, async () => ann.answer(seq, 'Anybody?')));
   expect((await ann.answer(seq, '@day')).teams).toMatchObject([{ skippedCount: 0 }]);
   expect(await zoe.news()).toEqual({ threadCount: 1, mentionCount: 1 });
   expect(await ben.news()).toEqual({ threadCount: 1, mentionCount: 0 });

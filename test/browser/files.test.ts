@@ -57,6 +57,7 @@ it('sends what is chosen, dropped and pasted with one text, and others save it',
 
   const message = ben.messages('ann').filter({ hasText: 'both of them' });
   await message.getByText('pasted').waitFor();
+  expect(await violations(ben)).toEqual([]);
   const download = ben.page.waitForEvent('download');
   await message.getByRole('button', { name: 'Download report.bin' }).click();
   const saved = await download;

@@ -177,7 +177,7 @@ it('plays a voice message on in other conversations, until it is closed or delet
   await page.keyboard.press('Escape');
   await page.evaluate(`location.hash = '#/with/${other}/files'`);
   await page.getByRole('radio', { name: 'Files' }).check({ force: true });
-  await page.getByRole('button', { name: /^Open Voice message, 0:\d\d$/ }).waitFor();
+  await page.getByRole('button', { name: /^Open Voice message, 0:\d\d, / }).waitFor();
   await page.evaluate(`location.hash = '#/with/${other}'`);
   await playAndLeave();
   const client = connect(server().address);

@@ -1,4 +1,5 @@
 import { fileTitle } from '../../../../src/client/display-text/files-text.js';
+import { fileSize } from '../../../../src/client/files/file-name.js';
 import { fileTitles, t } from '../../i18n/translate.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { useAction } from '../../ui/feedback/use-action.js';
@@ -34,6 +35,8 @@ export function FileRow({ row, onOpen, note, isTabStop = false }: FileRowProps) 
     else if (isShown) onOpen(file.id);
     else save();
   };
+  const detail = problem || (note ?? fileSize(file.size));
+  const named = { name: `${name}, ${detail}` };
   const tabs = isTabStop ? undefined : { tabIndex: -1 };
   return (
     <div className={styles.row}>
@@ -43,10 +46,10 @@ export function FileRow({ row, onOpen, note, isTabStop = false }: FileRowProps) 
         {...tabs}
         disabled={busy}
         title={name}
-        aria-label={isShown ? t('files.open', { name }) : t('files.downloadThis', { name })}
+        aria-label={isShown ? t('files.open', named) : t('files.downloadThis', named)}
         onClick={open}
       >
-        <FileLabel file={file} note={problem || note} isBad={problem !== ''} />
+        <FileLabel file={file} note={detail} isBad={problem !== ''} />
       </button>
       {isShown && (
         <IconButton label={t('files.downloadThis', { name })} {...tabs} disabled={busy} onClick={save}>

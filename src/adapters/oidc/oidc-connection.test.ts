@@ -8,7 +8,7 @@ const issuer = 'https://id.example';
 /** `answer`: what the provider says to a request for tokens. */
 async function connect(answer: (request: Request) => Promise<Response> | Response, methods?: string[]) {
   const addresses = { issuer, jwks_uri: `${issuer}/keys`, token_endpoint: `${issuer}/token` };
-  const settings = { issuer, clientId: 'chat', clientSecret: 'secret' } as OidcSettings;
+  const settings = { issuer, clientId: 'chat', clientSecret: 'secret', rules: {} } as OidcSettings;
   return OidcConnection.open(settings, async (url, options) =>
     url === addresses.token_endpoint
       ? answer(new Request(url, options))

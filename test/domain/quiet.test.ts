@@ -31,6 +31,18 @@ async function world() {
   return { ...server, ann, ben, cat, phone, told };
 }
 
+/** Sends a message, and waits until the node has decided what the phone shows. */
+async function decided(send: () => Promise<{ seq: number }>) {
+  const alert = vi.spyOn(AlertMaker.prototype, 'alert');
+  onTestFinished(() => alert.mockRestore());
+  const { seq } = await send();
+  await eventually('the node has decided', () =>
+    alert.mock.calls.some(
+      ([, , news], i) => news.has(seq) && alert.mock.settledResults[i]?.type === 'fulfilled',
+    ),
+  );
+}
+
 it('a phone is silent in quiet hours, but for people, words and calls that come through', async () => {
   const { chat, clock, ann, ben, cat, told } = await world();
   await say(chat, ben, 'ann', 'see you tomorrow');
@@ -43,7 +55,8 @@ it('a phone is silent in quiet hours, but for people, words and calls that come 
   await told(3);
   await say(chat, ben, 'ann', 'hello, @ann');
   await told(4);
-  await say(chat, ben, 'ann', 'never mind');
+  // The node would take a jump of the clock during its work for the length of that work, and rest accordingly.
+  await decided(() => say(chat, ben, 'ann', 'never mind'));
   clock.now += 10 * hour;
   // Nothing of the night follows in the morning.
   await say(chat, ben, 'ann', 'good morning');
@@ -63,15 +76,8 @@ it('what a phone shows stays there in quiet hours, and a conversation can have h
   const { conversationId: cats } = await say(chat, cat, 'ann', 'good night');
   await told(2);
   clock.now += 2 * hour;
-  const alert = vi.spyOn(AlertMaker.prototype, 'alert');
-  onTestFinished(() => alert.mockRestore());
-  const { seq } = await say(chat, ben, 'ann', 'silent');
   // The hours count as they are when the node comes to the message.
-  await eventually('the node has decided', () =>
-    alert.mock.calls.some(
-      ([, , news], i) => news.has(seq) && alert.mock.settledResults[i]?.type === 'fulfilled',
-    ),
-  );
+  await decided(() => say(chat, ben, 'ann', 'silent'));
   await chat.quiet.update(ann, { conversations: [{ conversationId, hours: [] }] });
   await say(chat, ben, 'ann', 'loud');
   await told(3);

@@ -31,7 +31,7 @@ export function FileLabel({ file, note, isBad = false, icon }: FileLabelProps) {
         <span className={styles.name} data-file-name>
           <bdi className={styles.stem}>{stem}</bdi>
           {ending}
-        </span>
+        </span>{' '}
         <span className={classes(styles.note, isBad && styles.bad)} role={isBad ? 'alert' : undefined}>
           {note ?? fileSize(size)}
         </span>

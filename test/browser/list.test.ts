@@ -180,7 +180,7 @@ it('shows who is online and what became of the last message, and asks only for r
   );
   await row(ann, conversation?.title ?? '').waitFor();
   await page.goto(`${server().webAddress}/#/`);
-  await page.setViewportSize({ width: 1_280, height: 480 });
+  await page.setViewportSize({ width: 1_280, height: 528 });
   const asked = ann.calls.record('ListReaders');
   // Browsers that can notify would show the offer of notifications, which takes the room of a row.
   await page.evaluate(`localStorage.setItem('holdfast/notifications-offered', '')`);

@@ -46,7 +46,7 @@ it('after a restore, each client tells of the scheduled messages that wait, and 
 
   const person = await browser.person({ hosts: ['localhost'] });
   // A new browser learns the generation from a refusal, and repeats the request.
-  person.foreseen = / 503 .*\/(ListSignInWays|Login)\)/;
+  person.foreseen = / 503 .*\/(GetRegistration|ListSignInWays|Login)\)/;
   const { page } = person;
   await person.logIn(server.webAddress, 'ann');
   await page

@@ -179,7 +179,7 @@ export class ChatModel {
     const markRead: ReadMarksClient['markRead'] = async ({ conversationId: key, seq }, options) => {
       const { conversationId, threadSeq } = parseThreadKey(key);
       const known = this.list.get(conversationId);
-      const markVersion = known && (known.markVersion ?? 0);
+      const markVersion = known ? (known.markVersion ?? 0) : undefined;
       if (threadSeq) await this.threads.send({ conversationId, threadSeq, seq }, options);
       else await client.markRead({ conversationId, seq, threads: hasThreads, markVersion }, options);
     };

@@ -17,10 +17,16 @@ export function isFoundBy(typed: string, person: Parameters<ReturnType<typeof na
 
 type Found = Profile | Conversation;
 
+function nameOf(found: Found): string {
+  if ('username' in found) return found.username;
+  const handle = found.group?.handle ?? '';
+  return handle === '' ? found.title : handle;
+}
+
 /** A leading '#' finds only groups, and '@' only people. */
 function matches(found: Found, typed: string): boolean {
   if ('username' in found) return !typed.startsWith('#') && isFoundBy(typed, found);
-  const names = { username: found.group?.handle || found.title, displayName: found.title };
+  const names = { username: nameOf(found), displayName: found.title };
   return (
     typed === '#' || (typed !== '' && !typed.startsWith('@') && isFoundBy(typed.replace(/^#/, ''), names))
   );
@@ -60,9 +66,7 @@ export class PeoplePanel extends SearchPanel<Found> {
         people.learn(found.items);
         // Enter takes the first, so a name that was typed in full comes before longer ones.
         const all: readonly Found[] = [...found.items, ...own];
-        const exact = all.filter((one) =>
-          isSameName('username' in one ? one.username : one.group?.handle || one.title, textIn(pattern)),
-        );
+        const exact = all.filter((one) => isSameName(nameOf(one), textIn(pattern)));
         return { items: [...new Set<Found>([...exact, ...own, ...all])], nextPageToken: found.nextPageToken };
       },
       nameOf: (one) => ('username' in one ? one.username : one.id),

@@ -26,8 +26,11 @@ export function unmarked(username: string): string {
 export const botScopes = ['post', 'read', 'write', 'manage'] as const;
 export type BotScope = (typeof botScopes)[number];
 
-/** `messages`: new ones. `changes`: edits, reactions, pins, deletions. `group`: changes of members and settings. */
-export const hookEvents = ['messages', 'changes', 'group'] as const;
+/**
+ * `messages`: new ones. `changes`: edits, reactions, pins, deletions. `group`: changes of members and settings.
+ * `escalations`: adds nothing to the escalation steps that name the hook, which every hook gets.
+ */
+export const hookEvents = ['messages', 'changes', 'group', 'escalations'] as const;
 export type HookEvent = (typeof hookEvents)[number];
 
 export type BotToken = {
@@ -35,6 +38,8 @@ export type BotToken = {
   readonly scope: BotScope;
   /** Says where the token is used. May be empty. */
   readonly label: string;
+  /** Alerts that begin to fire at its webhook address are urgent messages. */
+  readonly urgentAlerts?: boolean | undefined;
   readonly createTime: Time;
 };
 

@@ -15,4 +15,5 @@ export const eventNames = new Names<Event, HookEvent>({
   messages: HookEvent.MESSAGES,
   changes: HookEvent.CHANGES,
   group: HookEvent.GROUP,
+  escalations: HookEvent.ESCALATIONS,
 });

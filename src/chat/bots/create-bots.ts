@@ -16,6 +16,7 @@ import type { Bots } from './accounts/bots.js';
 import { BotStore } from './bot-store.js';
 import { Webhooks } from './incoming-webhooks/webhooks.js';
 import { BotSweep } from './outgoing-hooks/bot-sweep.js';
+import { EscalationHooks } from './outgoing-hooks/escalation-hooks.js';
 import { noHookClient } from './outgoing-hooks/hook-client.js';
 import type { HookClient } from './outgoing-hooks/hook-client.js';
 import { HookJob } from './outgoing-hooks/hook-job.js';
@@ -43,6 +44,7 @@ export type BotsModule = {
   readonly bots: Bots;
   readonly botGuard: BotGuard;
   readonly webhooks: Webhooks;
+  readonly escalationHooks: EscalationHooks;
   readonly hookJob: HookJob | undefined;
 };
 
@@ -59,6 +61,7 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
     bots: new BotStore(context, accesses, members, dependencies.sessions, caller, log),
     botGuard,
     webhooks: new Webhooks({ context, accesses, messages, changes, threads, guard: botGuard }),
+    escalationHooks: new EscalationHooks({ context, caller, changes }),
     hookJob: hooks && new HookJob({ context, sender, sweep, isMyTurn, interval: hooks.interval }),
   };
 }

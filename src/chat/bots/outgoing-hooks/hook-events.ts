@@ -42,7 +42,7 @@ export function eventId({ secret, lastNumber }: HookRecord, message?: Message, g
   return `evt_${hash.digest('hex').slice(0, 16)}_${lastNumber + 1}`;
 }
 
-/** The request for the hook's next event, signed as Standard Webhooks 1.0 describes. */
+/** The request for the hook's next event. */
 export function requestFor(
   { groupId, record }: StoredHook,
   message: Message,
@@ -51,14 +51,25 @@ export function requestFor(
 ): HookHttpRequest {
   const isChange = (record.queue[0] ?? 0) < 0;
   const id = eventId(record, message, isChange ? generation : undefined);
-  const body = JSON.stringify({
+  const event = {
     type: typeOf(record, message, isChange),
     id,
     number: record.lastNumber + 1,
     conversation_id: groupId,
     ...(record.command !== '' && { command: record.command, text: argumentsIn(record, message) ?? '' }),
     message: messageJson(message),
-  });
+  };
+  return signedRequest(record, event, now);
+}
+
+/** Signs an event as Standard Webhooks 1.0 describes. */
+export function signedRequest(
+  record: HookRecord,
+  event: { readonly id: string },
+  now: Time,
+): HookHttpRequest {
+  const { id } = event;
+  const body = JSON.stringify(event);
   const timestamp = String(Math.floor(now / 1_000));
   const signature = createHmac('sha256', record.secret).update(`${id}.${timestamp}.${body}`).digest('base64');
   const headers = {
@@ -75,7 +86,7 @@ function typeOf({ command }: HookRecord, { event, deleted }: Message, isChange: 
   return event ? `group.${event.kind}` : 'message.created';
 }
 
-function messageJson(message: Message): object {
+export function messageJson(message: Message): object {
   const { seq, sender, senderId, text, createTime, editTime, deleted, event, mentions = [] } = message;
   const { replyTo, reactions = [], files = [], pinned = false } = message;
   return {

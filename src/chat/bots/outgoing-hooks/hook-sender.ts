@@ -1,4 +1,5 @@
 import { isBot } from '../../../model/bots.js';
+import type { Store } from '../../../storage/kv/store.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Message, Time } from '../../context/types.js';
@@ -6,15 +7,13 @@ import { ChatError } from '../../errors/chat-error.js';
 import type { Accesses } from '../../membership/access.js';
 import type { MessageChanges } from '../../messages/message-changes.js';
 import type { Messages } from '../../messages/messages.js';
-import { findAccount } from '../../people/account-lookup.js';
-import { foldUsername } from '../../people/username.js';
 import type { HookRecord } from '../../records/bot-records.js';
 import { records } from '../../records/records.js';
 import { importUnfinished } from '../../store-access/import-state.js';
 import { readRecord } from '../../store-access/optimistic.js';
 import { readRewind } from '../../store-access/rewind.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
-import { keys } from '../../store-keys/keys.js';
+import { botCaller } from '../accounts/bot-caller.js';
 import type { StoredHook } from '../accounts/group-bots.js';
 import { responseText } from '../incoming-webhooks/slack-post.js';
 import type { HookResponse, HookClient } from './hook-client.js';
@@ -58,10 +57,12 @@ export class HookSender {
     const hook = { groupId, id, ...stored };
     const { stopped, retryTime, queue, accountId } = hook.record;
     if (stopped) return Infinity;
+    const { command, events } = hook.record;
+    if (command === '' && events.every((one) => one === 'escalations')) return Infinity;
     // The clock of the last node may have been ahead.
     if (retryTime > now() && retryTime - now() <= longestPause) return retryTime;
     if (await importUnfinished(store)) return now() + minute;
-    const bot = await this.callerOf(accountId);
+    const bot = await botCaller(store, accountId);
     if (!bot) return now() + longestPause;
     try {
       return queue.length === 0 ? await this.plan(hook, bot) : await this.send(hook, bot, signal);
@@ -70,15 +71,6 @@ export class HookSender {
       if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return Infinity;
       throw error;
     }
-  }
-
-  /** Undefined while an administrator has disabled the bot. */
-  private async callerOf(accountId: string): Promise<Caller | undefined> {
-    const { store } = this.parts.context;
-    const profile = await readRecord(store, keys.profile(accountId), records.profile);
-    const account = profile && (await findAccount(store, foldUsername(profile.record.username)));
-    if (account?.record.id !== accountId) return undefined;
-    return { accountId, sessionId: '', ...(account.record.silenced && { silenced: true }) };
   }
 
   /** Finds the next events: all new messages first, so that no change comes before its message. */
@@ -227,19 +219,24 @@ export class HookSender {
     }
   }
 
-  /** Does nothing if an owner or another node has changed the hook meanwhile. The next step reads it again. */
-  private async save(
-    { groupId, id, record, revision }: StoredHook,
-    change: Partial<HookRecord>,
-  ): Promise<void> {
-    const key = botKeys.hook(groupId, id);
-    const value = records.hook.encode({ ...record, ...change });
-    await this.parts.context.store.commit({
-      reserve: true,
-      checks: [{ key, revision }],
-      writes: [{ type: 'put', key, value }],
-    });
+  private async save(hook: StoredHook, change: Partial<HookRecord>): Promise<void> {
+    await saveHook(this.parts.context.store, hook, change);
   }
+}
+
+/** Does nothing if an owner or another node has changed the hook meanwhile. The next step reads it again. */
+export async function saveHook(
+  store: Store,
+  { groupId, id, record, revision }: StoredHook,
+  change: Partial<HookRecord>,
+): Promise<void> {
+  const key = botKeys.hook(groupId, id);
+  const value = records.hook.encode({ ...record, ...change });
+  await store.commit({
+    reserve: true,
+    checks: [{ key, revision }],
+    writes: [{ type: 'put', key, value }],
+  });
 }
 
 /** Without the path, which can be a secret. */
@@ -247,11 +244,11 @@ function nameOf({ url }: HookRecord): string {
   return `The hook to \`${new URL(url).host}\``;
 }
 
-function problemOf({ status, problem }: HookResponse): string {
+export function problemOf({ status, problem }: HookResponse): string {
   return status === 0 ? problem : `the receiver answers with status ${status}`;
 }
 
 /** The scope marks the caller as a bot, which gets no preview after its removal. */
-function asReader(bot: Caller): Caller {
+export function asReader(bot: Caller): Caller {
   return { ...bot, scope: 'read' };
 }

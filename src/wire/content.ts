@@ -1,8 +1,9 @@
 // Converts typed content between the model's types and the API's, for the server and its clients.
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { CallOutcome } from '../api/holdfast/v1/content_pb.js';
+import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { CallOutcome, UrgentMode, UrgentState } from '../api/holdfast/v1/content_pb.js';
 import type * as api from '../api/holdfast/v1/content_pb.js';
-import type { Call, Content, ContentInput } from '../model/content/content.js';
+import type { Call, Content, ContentInput, Urgent, UrgentInput } from '../model/content/content.js';
 import type { FileKind } from '../model/content/file-kind.js';
 import { Names } from './names.js';
 
@@ -12,7 +13,18 @@ const outcomes = new Names<NonNullable<Call['outcome']>, CallOutcome>({
   declined: CallOutcome.DECLINED,
 });
 
+const urgentModes = new Names<Urgent['mode'], UrgentMode>({ any: UrgentMode.ANY, each: UrgentMode.EACH });
+
+const urgentStates = new Names<Urgent['state'], UrgentState>({
+  open: UrgentState.OPEN,
+  acknowledged: UrgentState.ACKNOWLEDGED,
+  resolved: UrgentState.RESOLVED,
+  cancelled: UrgentState.CANCELLED,
+  expired: UrgentState.EXPIRED,
+});
+
 export function encodeContent(content: Content | ContentInput): MessageInitShape<typeof api.ContentSchema> {
+  if (content.type === 'urgent') return { type: { case: 'urgent', value: encodeUrgent(content) } };
   if (content.type === 'poll') {
     const { type, options, ...poll } = content;
     return { type: { case: type, value: { ...poll, options: [...options] } } };
@@ -24,6 +36,7 @@ export function encodeContent(content: Content | ContentInput): MessageInitShape
 
 /** Undefined for a type that this version does not know. */
 export function decodeContent({ type }: api.Content): Content | undefined {
+  if (type.case === 'urgent') return decodeUrgent(type.value);
   if (type.case === 'poll') {
     const { question, single, closed } = type.value;
     const options = type.value.options.map(({ id, text, votes, own }) => ({ id, text, votes, own }));
@@ -33,6 +46,45 @@ export function decodeContent({ type }: api.Content): Content | undefined {
   const { video, durationSeconds: seconds } = type.value;
   const outcome = outcomes.nameOf(type.value.outcome);
   return { type: 'call', video, ...(outcome && { outcome }), ...(outcome === 'completed' && { seconds }) };
+}
+
+/** The content of a request. Undefined for a type or a mode that this version does not know. */
+export function decodeContentInput(content: api.Content): ContentInput | undefined {
+  if (content.type.case !== 'urgent') return decodeContent(content);
+  const { mode: given, to } = content.type.value;
+  const mode = given === UrgentMode.UNSPECIFIED ? 'any' : urgentModes.nameOf(given);
+  return mode && { type: 'urgent', mode, ...(to.length > 0 && { to }) };
+}
+
+export function encodeUrgent(urgent: Urgent | UrgentInput): MessageInitShape<typeof api.UrgentSchema> {
+  const mode = urgentModes.valueOf(urgent.mode);
+  if (!('state' in urgent)) return { mode, to: [...(urgent.to ?? [])] };
+  const { state, addressedCount, acknowledgedCount, endedBy = '', endTime, stepsBegun, version } = urgent;
+  return {
+    mode,
+    state: urgentStates.valueOf(state),
+    addressedCount,
+    acknowledgedCount,
+    endedBy,
+    stepsBegun,
+    version,
+    ...(endTime !== undefined && { endTime: timestampFromMs(endTime) }),
+  };
+}
+
+export function decodeUrgent(urgent: api.Urgent): Urgent {
+  const { addressedCount, acknowledgedCount, endedBy, endTime, stepsBegun, version } = urgent;
+  return {
+    type: 'urgent',
+    mode: urgentModes.nameOf(urgent.mode) ?? 'any',
+    state: urgentStates.nameOf(urgent.state) ?? 'expired',
+    addressedCount,
+    acknowledgedCount,
+    stepsBegun,
+    version,
+    ...(endedBy !== '' && { endedBy }),
+    ...(endTime && { endTime: timestampMs(endTime) }),
+  };
 }
 
 export function encodeFileKind(kind: FileKind): MessageInitShape<typeof api.FileKindSchema> {

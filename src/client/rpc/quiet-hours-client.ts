@@ -23,6 +23,8 @@ export type QuietHoursUpdate = {
   readonly addWords?: readonly string[];
   readonly removeWords?: readonly string[];
   readonly mentions?: boolean;
+  /** Whether urgent messages pass the quiet hours. */
+  readonly urgent?: boolean;
   /** Own hours of a conversation; none: it is never quiet; undefined: the person's own apply again. */
   readonly conversation?: { readonly id: string; readonly hours: readonly WeeklyHours[] | undefined };
 };
@@ -58,6 +60,7 @@ export class QuietHoursClient {
       ...{ addUsernames: [...(wish.addPeople ?? [])], removeUsernames: [...(wish.removePeople ?? [])] },
       ...{ addWords: [...(wish.addWords ?? [])], removeWords: [...(wish.removeWords ?? [])] },
       ...(mentions !== undefined && { mentions }),
+      ...(wish.urgent !== undefined && { urgent: wish.urgent }),
       conversations: conversation
         ? [
             {
@@ -94,6 +97,7 @@ function decodeQuiet(quiet: ApiQuietHours | undefined): QuietHours {
     ...(quietUntil && { until: decodeTime(quietUntil) }),
     people: people.map(({ accountId, username }) => ({ accountId, username })),
     ...{ words, mentions: quiet?.mentions ?? false },
+    ...(quiet?.urgent !== undefined && { urgent: quiet.urgent }),
     conversations: (quiet?.conversations ?? []).map((own) => ({
       conversationId: own.conversationId,
       hours: decodeWeek(own.week),

@@ -1,5 +1,5 @@
 /** What a message is besides its text. */
-export type Content = Poll | Call;
+export type Content = Poll | Call | Urgent;
 
 export type Poll = {
   readonly type: 'poll';
@@ -31,8 +31,38 @@ export type Call = {
   readonly seconds?: number;
 };
 
+/** 'any': the first acknowledgement ends it. 'each': all who were addressed at first must acknowledge it. */
+export type UrgentMode = 'any' | 'each';
+
+/** 'resolved': the alert that caused it has ended. 'expired': all steps and repeats have passed. */
+export type UrgentState = 'open' | 'acknowledged' | 'resolved' | 'cancelled' | 'expired';
+
+/** The summary of an urgent message, the same for all readers. The message's text is the sender's own. */
+export type Urgent = {
+  readonly type: 'urgent';
+  readonly mode: UrgentMode;
+  readonly state: UrgentState;
+  readonly addressedCount: number;
+  readonly acknowledgedCount: number;
+  /** A username. Missing if nobody has ended it, or the account is deleted. */
+  readonly endedBy?: string;
+  /** Milliseconds since 1970. */
+  readonly endTime?: number;
+  readonly stepsBegun: number;
+  /** Increases with every change of the summary. */
+  readonly version: number;
+};
+
+export type UrgentInput = Pick<Urgent, 'type' | 'mode'> & {
+  /**
+   * Names of people and teams, without `@`. Default: those mentioned, else the other person of a direct conversation,
+   * else the first step of the group's policy, else all members.
+   */
+  readonly to?: readonly string[];
+};
+
 /** Content as its author sends or edits it. */
-export type ContentInput = PollInput | Call;
+export type ContentInput = PollInput | Call | UrgentInput;
 
 export type PollInput = Pick<Poll, 'type' | 'question' | 'single'> & {
   /** A new option has no id, or 0. */

@@ -1,5 +1,5 @@
 // Writes typed content as the texts, reactions and file names that clients of 0.3 understand.
-import type { Call, ContentInput } from './content.js';
+import type { Call, PollInput } from './content.js';
 import { maxLevel } from './file-kind.js';
 import type { FileKind } from './file-kind.js';
 
@@ -8,7 +8,7 @@ export const pollSigns = { multiple: '📊', single: '🔘' };
 export const voteEmoji: readonly string[] = ['1️⃣', '2️⃣', '3️⃣', '4️⃣', '5️⃣', '6️⃣', '7️⃣', '8️⃣', '9️⃣', '🔟'];
 export const bars = '▁▂▃▄▅▆▇█';
 
-export function fallbackText(content: ContentInput): string {
+export function fallbackText(content: PollInput | Call): string {
   if (content.type === 'call') return callText(content);
   const lines = content.options.map(({ text }, at) => `${voteEmoji[at]} ${text.trim()}`);
   return [

@@ -9,6 +9,7 @@ export function encodeQuietHours(quiet: QuietHours): MessageInitShape<typeof Qui
     ...{ timeZone, week: weekOf(hours), periods: periods.map(periodOf) },
     ...(until !== undefined && { quietUntil: timestampFromMs(until) }),
     ...{ people: people.map((person) => ({ ...person })), words: [...words], mentions },
+    ...(quiet.urgent !== undefined && { urgent: quiet.urgent }),
     conversations: conversations.map((one) => {
       const { conversationId } = one;
       return { conversationId, week: weekOf(one.hours), periods: one.periods.map(periodOf) };

@@ -4,13 +4,15 @@
 
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
+import type { Timestamp } from "@bufbuild/protobuf/wkt";
+import { file_google_protobuf_timestamp } from "@bufbuild/protobuf/wkt";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file holdfast/v1/content.proto.
  */
 export const file_holdfast_v1_content: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSJXCgdDb250ZW50EiEKBHBvbGwYASABKAsyES5ob2xkZmFzdC52MS5Qb2xsSAASIQoEY2FsbBgCIAEoCzIRLmhvbGRmYXN0LnYxLkNhbGxIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIIloKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0iYAoIRmlsZUtpbmQSIwoFdm9pY2UYASABKAsyEi5ob2xkZmFzdC52MS5Wb2ljZUgAEicKB3N0aWNrZXIYAiABKAsyFC5ob2xkZmFzdC52MS5TdGlja2VySABCBgoEdHlwZSIzCgVWb2ljZRIYChBkdXJhdGlvbl9zZWNvbmRzGAEgASgNEhAKCHdhdmVmb3JtGAIgAygNIiMKB1N0aWNrZXISCgoCaWQYASABKAkSDAoEbW9vZBgCIAEoCSp7CgtDYWxsT3V0Y29tZRIcChhDQUxMX09VVENPTUVfVU5TUEVDSUZJRUQQABIaChZDQUxMX09VVENPTUVfQ09NUExFVEVEEAESFwoTQ0FMTF9PVVRDT01FX01JU1NFRBACEhkKFUNBTExfT1VUQ09NRV9ERUNMSU5FRBADYgZwcm90bzM");
+  fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSJ+CgdDb250ZW50EiEKBHBvbGwYASABKAsyES5ob2xkZmFzdC52MS5Qb2xsSAASIQoEY2FsbBgCIAEoCzIRLmhvbGRmYXN0LnYxLkNhbGxIABIlCgZ1cmdlbnQYAyABKAsyEy5ob2xkZmFzdC52MS5VcmdlbnRIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIIloKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0i/wEKBlVyZ2VudBIlCgRtb2RlGAEgASgOMhcuaG9sZGZhc3QudjEuVXJnZW50TW9kZRIKCgJ0bxgCIAMoCRInCgVzdGF0ZRgDIAEoDjIYLmhvbGRmYXN0LnYxLlVyZ2VudFN0YXRlEhcKD2FkZHJlc3NlZF9jb3VudBgEIAEoDRIaChJhY2tub3dsZWRnZWRfY291bnQYBSABKA0SEAoIZW5kZWRfYnkYBiABKAkSLAoIZW5kX3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEhMKC3N0ZXBzX2JlZ3VuGAggASgNEg8KB3ZlcnNpb24YCSABKA0iYAoIRmlsZUtpbmQSIwoFdm9pY2UYASABKAsyEi5ob2xkZmFzdC52MS5Wb2ljZUgAEicKB3N0aWNrZXIYAiABKAsyFC5ob2xkZmFzdC52MS5TdGlja2VySABCBgoEdHlwZSIzCgVWb2ljZRIYChBkdXJhdGlvbl9zZWNvbmRzGAEgASgNEhAKCHdhdmVmb3JtGAIgAygNIiMKB1N0aWNrZXISCgoCaWQYASABKAkSDAoEbW9vZBgCIAEoCSp7CgtDYWxsT3V0Y29tZRIcChhDQUxMX09VVENPTUVfVU5TUEVDSUZJRUQQABIaChZDQUxMX09VVENPTUVfQ09NUExFVEVEEAESFwoTQ0FMTF9PVVRDT01FX01JU1NFRBACEhkKFUNBTExfT1VUQ09NRV9ERUNMSU5FRBADKlQKClVyZ2VudE1vZGUSGwoXVVJHRU5UX01PREVfVU5TUEVDSUZJRUQQABITCg9VUkdFTlRfTU9ERV9BTlkQARIUChBVUkdFTlRfTU9ERV9FQUNIEAIqsgEKC1VyZ2VudFN0YXRlEhwKGFVSR0VOVF9TVEFURV9VTlNQRUNJRklFRBAAEhUKEVVSR0VOVF9TVEFURV9PUEVOEAESHQoZVVJHRU5UX1NUQVRFX0FDS05PV0xFREdFRBACEhkKFVVSR0VOVF9TVEFURV9SRVNPTFZFRBADEhoKFlVSR0VOVF9TVEFURV9DQU5DRUxMRUQQBBIYChRVUkdFTlRfU1RBVEVfRVhQSVJFRBAFYgZwcm90bzM", [file_google_protobuf_timestamp]);
 
 /**
  * What a message is besides its text. Message.text says the same for clients that do not know the type.
@@ -33,6 +35,12 @@ export type Content = Message<"holdfast.v1.Content"> & {
      */
     value: Call;
     case: "call";
+  } | {
+    /**
+     * @generated from field: holdfast.v1.Urgent urgent = 3;
+     */
+    value: Urgent;
+    case: "urgent";
   } | { case: undefined; value?: undefined };
 };
 
@@ -157,6 +165,73 @@ export const CallSchema: GenMessage<Call> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 3);
 
 /**
+ * A message that notifies people until they acknowledge it: see UrgentService. Unlike other content, it has the sender's
+ * own text and can have files. Requests set only `mode` and `to`.
+ *
+ * @generated from message holdfast.v1.Urgent
+ */
+export type Urgent = Message<"holdfast.v1.Urgent"> & {
+  /**
+   * @generated from field: holdfast.v1.UrgentMode mode = 1;
+   */
+  mode: UrgentMode;
+
+  /**
+   * Only in requests: at most 100 names of people and teams, without `@`. Empty: those mentioned, else the other person
+   * of a direct conversation, else the first step of the group's policy, else all members.
+   *
+   * @generated from field: repeated string to = 2;
+   */
+  to: string[];
+
+  /**
+   * @generated from field: holdfast.v1.UrgentState state = 3;
+   */
+  state: UrgentState;
+
+  /**
+   * @generated from field: uint32 addressed_count = 4;
+   */
+  addressedCount: number;
+
+  /**
+   * @generated from field: uint32 acknowledged_count = 5;
+   */
+  acknowledgedCount: number;
+
+  /**
+   * The username of whoever has ended it. Empty if nobody has, or the account is deleted.
+   *
+   * @generated from field: string ended_by = 6;
+   */
+  endedBy: string;
+
+  /**
+   * @generated from field: google.protobuf.Timestamp end_time = 7;
+   */
+  endTime?: Timestamp | undefined;
+
+  /**
+   * @generated from field: uint32 steps_begun = 8;
+   */
+  stepsBegun: number;
+
+  /**
+   * Increases with every change of these fields.
+   *
+   * @generated from field: uint32 version = 9;
+   */
+  version: number;
+};
+
+/**
+ * Describes the message holdfast.v1.Urgent.
+ * Use `create(UrgentSchema)` to create a new message.
+ */
+export const UrgentSchema: GenMessage<Urgent> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_content, 4);
+
+/**
  * What an attachment is. Without a type, or with an unknown one, it is an ordinary file.
  *
  * @generated from message holdfast.v1.FileKind
@@ -185,7 +260,7 @@ export type FileKind = Message<"holdfast.v1.FileKind"> & {
  * Use `create(FileKindSchema)` to create a new message.
  */
 export const FileKindSchema: GenMessage<FileKind> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 4);
+  messageDesc(file_holdfast_v1_content, 5);
 
 /**
  * A voice message.
@@ -211,7 +286,7 @@ export type Voice = Message<"holdfast.v1.Voice"> & {
  * Use `create(VoiceSchema)` to create a new message.
  */
 export const VoiceSchema: GenMessage<Voice> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 5);
+  messageDesc(file_holdfast_v1_content, 6);
 
 /**
  * A PNG or WebP picture of at most 512 x 512 pixels.
@@ -239,7 +314,7 @@ export type Sticker = Message<"holdfast.v1.Sticker"> & {
  * Use `create(StickerSchema)` to create a new message.
  */
 export const StickerSchema: GenMessage<Sticker> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 6);
+  messageDesc(file_holdfast_v1_content, 7);
 
 /**
  * @generated from enum holdfast.v1.CallOutcome
@@ -273,4 +348,81 @@ export enum CallOutcome {
  */
 export const CallOutcomeSchema: GenEnum<CallOutcome> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_content, 0);
+
+/**
+ * @generated from enum holdfast.v1.UrgentMode
+ */
+export enum UrgentMode {
+  /**
+   * In requests, the same as ANY.
+   *
+   * @generated from enum value: URGENT_MODE_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * The first acknowledgement ends it.
+   *
+   * @generated from enum value: URGENT_MODE_ANY = 1;
+   */
+  ANY = 1,
+
+  /**
+   * It ends when all who were addressed at first have acknowledged it.
+   *
+   * @generated from enum value: URGENT_MODE_EACH = 2;
+   */
+  EACH = 2,
+}
+
+/**
+ * Describes the enum holdfast.v1.UrgentMode.
+ */
+export const UrgentModeSchema: GenEnum<UrgentMode> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_content, 1);
+
+/**
+ * @generated from enum holdfast.v1.UrgentState
+ */
+export enum UrgentState {
+  /**
+   * @generated from enum value: URGENT_STATE_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: URGENT_STATE_OPEN = 1;
+   */
+  OPEN = 1,
+
+  /**
+   * @generated from enum value: URGENT_STATE_ACKNOWLEDGED = 2;
+   */
+  ACKNOWLEDGED = 2,
+
+  /**
+   * The alert that caused it has ended.
+   *
+   * @generated from enum value: URGENT_STATE_RESOLVED = 3;
+   */
+  RESOLVED = 3,
+
+  /**
+   * @generated from enum value: URGENT_STATE_CANCELLED = 4;
+   */
+  CANCELLED = 4,
+
+  /**
+   * All steps and repeats have passed.
+   *
+   * @generated from enum value: URGENT_STATE_EXPIRED = 5;
+   */
+  EXPIRED = 5,
+}
+
+/**
+ * Describes the enum holdfast.v1.UrgentState.
+ */
+export const UrgentStateSchema: GenEnum<UrgentState> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_content, 2);
 

@@ -13,6 +13,7 @@ export const updateQuietHours = unary(
     const { timeZone, week, quietUntil, endQuiet, mentions, conversations } = request;
     const changed = await call.chat.quiet.update(caller, {
       ...{ timeZone, hours: week && hoursOf(week), mentions, end: endQuiet },
+      urgent: request.urgent,
       until: quietUntil && timestampMs(quietUntil),
       ...{ addPeople: request.addUsernames, removePeople: request.removeUsernames },
       ...{ addWords: request.addWords, removeWords: request.removeWords },

@@ -1,0 +1,133 @@
+import { createClient } from '@connectrpc/connect';
+import type { CallOptions, Client } from '@connectrpc/connect';
+import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
+import type * as api from '../../api/holdfast/v1/urgent_pb.js';
+import type {
+  EscalationPolicy,
+  PendingUrgent,
+  UrgentDetails,
+  UrgentRecipient,
+  UrgentTarget,
+} from '../../model/content/urgent.js';
+import { decodeUrgent } from '../../wire/content.js';
+import { decodePolicy, encodePolicy, urgentReaches } from '../../wire/urgent.js';
+import { decodeTime } from '../codec/decode-time.js';
+import { decodeMessage } from '../codec/decode.js';
+import { required } from '../codec/required-field.js';
+import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
+import type { Message } from '../types.js';
+
+export { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
+export type {
+  EscalationPolicy,
+  EscalationStep,
+  PendingUrgent,
+  Urgent,
+  UrgentDetails,
+  UrgentInput,
+  UrgentMode,
+  UrgentReach,
+  UrgentRecipient,
+  UrgentSenders,
+  UrgentState,
+  UrgentTarget,
+} from '../../model/content/urgent.js';
+
+/**
+ * Urgent messages, which are sent like others, with `content: { type: 'urgent', mode }` beside their text. All methods
+ * are idempotent, and throw as those of `ChatClient`.
+ */
+export class UrgentClient {
+  /** Private at run time too, because it contains the token. */
+  readonly #failover: Failover;
+
+  private constructor(failover: Failover) {
+    this.#failover = failover;
+  }
+
+  static of(client: ExtensibleClient): UrgentClient {
+    return client.extend((failover) => new UrgentClient(failover));
+  }
+
+  /** Returns the message with its new summary. */
+  async acknowledge(target: UrgentTarget, options: RequestOptions = {}): Promise<Message> {
+    const request = encodeTarget(target);
+    const { message } = await this.repeat(
+      (service, call) => service.acknowledgeMessage(request, call),
+      options,
+    );
+    return decodeMessage(required(message));
+  }
+
+  /** Stops the notifications. For the sender, and the group's owners and moderators. */
+  async cancel(target: UrgentTarget, options: RequestOptions = {}): Promise<Message> {
+    const request = encodeTarget(target);
+    const { message } = await this.repeat((service, call) => service.cancelUrgent(request, call), options);
+    return decodeMessage(required(message));
+  }
+
+  async get(target: UrgentTarget, options: RequestOptions = {}): Promise<UrgentDetails> {
+    const request = encodeTarget(target);
+    const response = await this.repeat((service, call) => service.getUrgent(request, call), options);
+    return {
+      urgent: decodeUrgent(required(response.urgent)),
+      ...(response.nextStepTime && { nextStepTime: decodeTime(response.nextStepTime) }),
+      recipients: response.recipients.map(decodeRecipient),
+    };
+  }
+
+  /** The messages that wait for the user's acknowledgement. */
+  async listPending(options: RequestOptions = {}): Promise<readonly PendingUrgent[]> {
+    const { pending } = await this.repeat((service, call) => service.listPendingUrgent({}, call), options);
+    return pending.map(({ message, mayRing }) => ({ message: decodeMessage(required(message)), mayRing }));
+  }
+
+  async getPolicy(conversationId: string, options: RequestOptions = {}): Promise<EscalationPolicy> {
+    const request = { conversationId };
+    const response = await this.repeat(
+      (service, call) => service.getEscalationPolicy(request, call),
+      options,
+    );
+    return decodePolicy(required(response.policy));
+  }
+
+  /** For the group's owners. Messages that are open keep the steps with which they were sent. */
+  async setPolicy(
+    conversationId: string,
+    policy: EscalationPolicy,
+    options: RequestOptions = {},
+  ): Promise<EscalationPolicy> {
+    const request = { conversationId, policy: encodePolicy(policy) };
+    const response = await this.repeat(
+      (service, call) => service.setEscalationPolicy(request, call),
+      options,
+    );
+    return decodePolicy(required(response.policy));
+  }
+
+  private async repeat<T>(
+    request: (service: Client<typeof UrgentService>, call: CallOptions) => Promise<T>,
+    options: RequestOptions,
+  ): Promise<T> {
+    return this.#failover.repeat(
+      ({ transport }, call) => request(createClient(UrgentService, transport), call),
+      options,
+    );
+  }
+}
+
+function encodeTarget({ conversationId, seq }: UrgentTarget) {
+  return { conversationId, seq: BigInt(seq) };
+}
+
+function decodeRecipient(recipient: api.UrgentRecipient): UrgentRecipient {
+  const { accountId, username, step, acknowledgeTime } = recipient;
+  const reach = urgentReaches.nameOf(recipient.reach);
+  return {
+    accountId,
+    username,
+    step,
+    ...(acknowledgeTime && { acknowledgeTime: decodeTime(acknowledgeTime) }),
+    ...(reach && { reach }),
+  };
+}

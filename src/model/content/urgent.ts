@@ -1,0 +1,72 @@
+import type { Message, Time } from '../types.js';
+import type { Urgent } from './content.js';
+
+export type { Urgent, UrgentInput, UrgentMode, UrgentState } from './content.js';
+
+export const urgentLimits = {
+  /** People whom the send or one step addresses. */
+  maxRecipients: 1_000,
+  /** Names of people and teams in `to` or in one step. */
+  maxNames: 100,
+  maxSteps: 10,
+  maxStepSeconds: 86_400,
+  minRepeatSeconds: 30,
+  maxRepeatSeconds: 3_600,
+  maxRepeats: 30,
+};
+
+export type UrgentTarget = { readonly conversationId: string; readonly seq: number };
+
+/** 'connected': a client is connected, but no device gets push notifications. */
+export type UrgentReach = 'push' | 'connected' | 'quietHours' | 'noDevice';
+
+export type UrgentRecipient = {
+  readonly accountId: string;
+  readonly username: string;
+  /** The step that first addressed the person. 0: the send. */
+  readonly step: number;
+  readonly acknowledgeTime?: Time;
+  /** Only for the sender. */
+  readonly reach?: UrgentReach;
+};
+
+export type UrgentDetails = {
+  readonly urgent: Urgent;
+  readonly nextStepTime?: Time;
+  readonly recipients: readonly UrgentRecipient[];
+};
+
+/** A message that waits for the user's acknowledgement. */
+export type PendingUrgent = {
+  readonly message: Message;
+  /** False while the user's quiet hours silence it. */
+  readonly mayRing: boolean;
+};
+
+/** 'admins': owners and moderators. */
+export type UrgentSenders = 'members' | 'admins' | 'nobody';
+
+export type EscalationStep = {
+  /** Counted from the send. */
+  readonly afterSeconds: number;
+  /** Usernames. */
+  readonly people: readonly string[];
+  readonly teams: readonly string[];
+  readonly email: boolean;
+  /** An event hook of one of the group's bots. */
+  readonly hookId?: string;
+};
+
+export type EscalationPolicy = {
+  readonly senders: UrgentSenders;
+  readonly repeatSeconds: number;
+  /** Each is later than the one before it. */
+  readonly steps: readonly EscalationStep[];
+};
+
+/** Applies to direct conversations, and to groups without a policy. */
+export const defaultPolicy = {
+  senders: 'members',
+  repeatSeconds: 120,
+  steps: [],
+} as const satisfies EscalationPolicy;

@@ -1,0 +1,41 @@
+// Converts the types of UrgentService, for the server and its clients.
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import * as api from '../api/holdfast/v1/urgent_pb.js';
+import { defaultPolicy } from '../model/content/urgent.js';
+import type { EscalationPolicy, UrgentReach, UrgentSenders } from '../model/content/urgent.js';
+import { Names } from './names.js';
+
+export const urgentReaches = new Names<UrgentReach, api.UrgentReach>({
+  push: api.UrgentReach.PUSH,
+  connected: api.UrgentReach.CONNECTED,
+  quietHours: api.UrgentReach.QUIET_HOURS,
+  noDevice: api.UrgentReach.NO_DEVICE,
+});
+
+export const urgentSenders = new Names<UrgentSenders, api.UrgentSenders>({
+  members: api.UrgentSenders.MEMBERS,
+  admins: api.UrgentSenders.ADMINS,
+  nobody: api.UrgentSenders.NOBODY,
+});
+
+export function encodePolicy(policy: EscalationPolicy): MessageInitShape<typeof api.EscalationPolicySchema> {
+  return {
+    senders: urgentSenders.valueOf(policy.senders),
+    repeatSeconds: policy.repeatSeconds,
+    steps: policy.steps.map((step) => ({ ...step, people: [...step.people], teams: [...step.teams] })),
+  };
+}
+
+export function decodePolicy(policy: api.EscalationPolicy): EscalationPolicy {
+  return {
+    senders: urgentSenders.nameOf(policy.senders) ?? defaultPolicy.senders,
+    repeatSeconds: policy.repeatSeconds || defaultPolicy.repeatSeconds,
+    steps: policy.steps.map(({ afterSeconds, people, teams, email, hookId }) => ({
+      afterSeconds,
+      people,
+      teams,
+      email,
+      ...(hookId !== '' && { hookId }),
+    })),
+  };
+}

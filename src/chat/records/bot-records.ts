@@ -40,8 +40,19 @@ export type HookRecord = HookSettings & {
   readonly botTime: Time;
 };
 
+/** Of a subject whose alerts are urgent. */
+export type AlertUrgency = {
+  /** What the record's step has yet to do: make its message or reply urgent, or resolve `urgentSeq`. */
+  readonly urgentAction: '' | 'ring' | 'resolve';
+  /** The latest urgent message; 0: none. No earlier one is open. */
+  readonly urgentSeq: number;
+  /** The alerts that need not ring again: hashes of their ids or, if the sender has none, their number. */
+  readonly urgentIds: readonly string[];
+  readonly urgentCount: number;
+};
+
 /** Partition user, of a bot: a message of its webhook that later requests can concern. */
-export type PostRecord = {
+export type PostRecord = Partial<AlertUrgency> & {
   /** Names the steps of this record in the ids of messages and edits. */
   readonly id: string;
   /** Increases with each step. */
@@ -81,24 +92,38 @@ export const botRecords = {
     ...{ queue: listOf(number), failTime: number, retryTime: number, problem: text, stopped: flag },
     ...{ botRun: number, botTime: number },
   }),
-  webhookPost: defineRecord<PostRecord>('post of a webhook', 1, {
-    ...{
-      id: text,
-      step: number,
-      seq: number,
-      knownSeq: number,
-      thread: number,
-      text,
-      reply: text,
-      hash: text,
+  webhookPost: defineRecord<PostRecord>(
+    'post of a webhook',
+    2,
+    {
+      ...{
+        id: text,
+        step: number,
+        seq: number,
+        knownSeq: number,
+        thread: number,
+        text,
+        reply: text,
+        hash: text,
+      },
+      ...{
+        resolved: flag,
+        labels: listOf(text),
+        count: number,
+        known: listOf(text),
+        time: number,
+        wakeTime: number,
+      },
+      urgentAction: oneOf('', 'ring', 'resolve'),
+      urgentSeq: number,
+      urgentIds: listOf(text),
+      urgentCount: number,
     },
-    ...{
-      resolved: flag,
-      labels: listOf(text),
-      count: number,
-      known: listOf(text),
-      time: number,
-      wakeTime: number,
+    {
+      urgentAction: { since: 2, before: undefined },
+      urgentSeq: { since: 2, before: undefined },
+      urgentIds: { since: 2, before: undefined },
+      urgentCount: { since: 2, before: undefined },
     },
-  }),
+  ),
 };

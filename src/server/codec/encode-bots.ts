@@ -20,8 +20,15 @@ export function encodeToken({
   scope,
   label,
   createTime,
+  urgentAlerts = false,
 }: BotToken): MessageInitShape<typeof BotTokenSchema> {
-  return { id, scope: scopeNames.valueOf(scope), label, createTime: timestampFromMs(createTime) };
+  return {
+    id,
+    scope: scopeNames.valueOf(scope),
+    label,
+    urgentAlerts,
+    createTime: timestampFromMs(createTime),
+  };
 }
 
 export function encodeHook({

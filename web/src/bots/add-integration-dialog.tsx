@@ -14,6 +14,7 @@ import styles from './bots.module.css';
 import { ScopeChoice } from './scope-choice.js';
 import { secretOf } from './secret-dialog.js';
 import type { Secret } from './secret-dialog.js';
+import { UrgentAlertsChoice } from './urgent-alerts-choice.js';
 
 export const additions = ['token', 'events', 'command'] as const;
 export type Addition = { readonly kind: (typeof additions)[number]; readonly username: string };
@@ -27,6 +28,7 @@ type AddIntegrationDialogProps = Addition & {
 /** Gives a bot another token, a hook or a slash command. */
 export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }: AddIntegrationDialogProps) {
   const [scope, setScope] = useState<BotScope>('post');
+  const [urgentAlerts, setUrgentAlerts] = useState(false);
   const [label, setLabel] = useState('');
   const [url, setUrl] = useState('');
   const [command, setCommand] = useState('');
@@ -34,7 +36,8 @@ export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }
   const [withBots, setWithBots] = useState(false);
   const { busy, problem, run } = useAction();
   const add = async () => {
-    if (kind === 'token') return secretOf(await calls.createToken(username, scope, label.trim()));
+    if (kind === 'token')
+      return secretOf(await calls.createToken(username, scope, label.trim(), { urgentAlerts }));
     const wish = { url: url.trim(), events, command: command.trim().toLowerCase(), withBots };
     return { title: t('bots.secret'), text: (await calls.createHook(username, wish)).secret };
   };
@@ -53,6 +56,9 @@ export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }
           <TextField label={t('bots.label')} value={label} onValue={setLabel} maxLength={64} />
         )}
         {kind === 'token' && <ScopeChoice value={scope} onValue={setScope} />}
+        {kind === 'token' && (
+          <UrgentAlertsChoice scope={scope} value={urgentAlerts} onValue={setUrgentAlerts} />
+        )}
         {kind === 'command' && (
           <TextField
             {...forNames}

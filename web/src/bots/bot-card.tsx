@@ -77,8 +77,14 @@ export function BotCard({ bot, calls, isOwner, onAdd, onEnd, onResume }: BotCard
       </div>
       {tokens.length + hooks.length > 0 && (
         <ul>
-          {tokens.map(({ id, scope, label, createTime }) => {
-            const note = [label, t('bots.since', { day: shortDate(createTime) })].filter(Boolean).join(' · ');
+          {tokens.map(({ id, scope, label, createTime, urgentAlerts }) => {
+            const note = [
+              label,
+              urgentAlerts ? t('bots.urgentAlerts') : '',
+              t('bots.since', { day: shortDate(createTime) }),
+            ]
+              .filter(Boolean)
+              .join(' · ');
             const more = <p className={details.note}>{note}</p>;
             return row(id, t(`bots.tokens.${scope}`), more, () => calls.revokeToken(username, id));
           })}

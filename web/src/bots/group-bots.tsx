@@ -19,6 +19,7 @@ import type { Ending } from './revoke-dialog.js';
 import { ScopeChoice } from './scope-choice.js';
 import { SecretDialog, secretOf } from './secret-dialog.js';
 import type { Secret } from './secret-dialog.js';
+import { UrgentAlertsChoice } from './urgent-alerts-choice.js';
 
 /** Milliseconds between looks at how the hooks are doing. */
 const refresh = 5_000;
@@ -30,6 +31,7 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
   const [bots, setBots] = useState<readonly Bot[]>();
   const [name, setName] = useState('');
   const [scope, setScope] = useState<BotScope>('post');
+  const [urgentAlerts, setUrgentAlerts] = useState(false);
   const [addition, setAddition] = useState<Addition>();
   const [ending, setEnding] = useState<Ending>();
   const [secret, setSecret] = useState<Secret>();
@@ -52,7 +54,7 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
   const create = async () => {
     await calls.create(wanted);
     setName('');
-    setSecret(secretOf(await calls.createToken(wanted, scope)));
+    setSecret(secretOf(await calls.createToken(wanted, scope, '', { urgentAlerts })));
   };
 
   return (
@@ -91,6 +93,7 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
             onValue={setName}
           />
           <ScopeChoice value={scope} onValue={setScope} />
+          <UrgentAlertsChoice scope={scope} value={urgentAlerts} onValue={setUrgentAlerts} />
           {creating.problem !== '' && <Notice look="bad">{creating.problem}</Notice>}
           <Button type="submit" look="main" busy={creating.busy}>
             {t('bots.create')}

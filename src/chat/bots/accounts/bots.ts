@@ -15,7 +15,11 @@ export interface Bots {
   remove(caller: BotOwner, request: BotRequest): Promise<void>;
   createToken(
     caller: BotOwner,
-    request: BotRequest & { readonly scope: BotScope | undefined; readonly label: string },
+    request: BotRequest & {
+      readonly scope: BotScope | undefined;
+      readonly label: string;
+      readonly urgentAlerts?: boolean;
+    },
   ): Promise<NewBotToken>;
   revokeToken(caller: BotOwner, request: BotRequest & { readonly tokenId: string }): Promise<void>;
   createHook(caller: BotOwner, request: BotRequest & HookSettings): Promise<{ hook: Hook; secret: string }>;

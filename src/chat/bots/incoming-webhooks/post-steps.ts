@@ -10,7 +10,7 @@ const hour = 3_600_000;
 /** Milliseconds after its last request for which a message is remembered. */
 export const postLifetime = 8 * 24 * hour;
 /** Number of alerts' ids that a record keeps. */
-const mostKnown = 1_000;
+export const mostKnown = 1_000;
 
 /** How a request is recognised. */
 export type Tracking =

@@ -16,7 +16,7 @@ export function botLines({ username, reads, commands, tokens, hooks }: Bot): str
     ...tokens.map((one) => [
       '  token',
       shortId(one),
-      one.scope,
+      one.urgentAlerts ? `${one.scope}, urgent alerts` : one.scope,
       `since ${localTime(one.createTime)}`,
       one.label,
     ]),
@@ -45,8 +45,14 @@ export function botJson({ accountId, username, createTime, reads, commands, toke
   };
 }
 
-export function tokenJson({ id, scope, label, createTime }: BotToken): object {
-  return { id, scope, label, create_time: new Date(createTime).toISOString() };
+export function tokenJson({ id, scope, label, createTime, urgentAlerts }: BotToken): object {
+  return {
+    id,
+    scope,
+    label,
+    create_time: new Date(createTime).toISOString(),
+    ...(urgentAlerts && { urgent_alerts: true }),
+  };
 }
 
 export function hookJson({

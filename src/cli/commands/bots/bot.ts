@@ -10,7 +10,7 @@ import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
 import { botJson, botLines, hookJson, shortId, tokenJson } from './bot-lines.js';
 
-type TokenOptions = { readonly scope: BotScope; readonly label?: string };
+type TokenOptions = { readonly scope: BotScope; readonly label?: string; readonly urgentAlerts?: boolean };
 
 const nameHelp = 'the name of the bot, such as ops-alerts';
 const urlHelp = 'the address to call, with https://';
@@ -39,10 +39,10 @@ export function addBotCommands(program: Command): void {
       'helper --scope write',
     ),
   ).action(
-    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label }) => {
+    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, urgentAlerts }) => {
       const bots = await botsOf(session, group);
       const { username } = await bots.create(name);
-      printToken(session, username, await bots.createToken(name, scope, label));
+      printToken(session, username, await bots.createToken(name, scope, label, { urgentAlerts }));
     }),
   );
 
@@ -76,10 +76,10 @@ export function addBotCommands(program: Command): void {
   withTokenOptions(
     add('token', 'print another webhook address or token of a bot', 'ops-alerts --label Grafana'),
   ).action(
-    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label }) => {
+    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, urgentAlerts }) => {
       const bots = await botsOf(session, group);
       const { username } = await find(bots, name);
-      printToken(session, username, await bots.createToken(name, scope, label));
+      printToken(session, username, await bots.createToken(name, scope, label, { urgentAlerts }));
     }),
   );
 
@@ -155,7 +155,8 @@ function withTokenOptions(command: Command): Command {
   return command
     .argument('<bot>', nameHelp)
     .addOption(new Option('--scope <scope>', help).choices(botScopes).default('post'))
-    .option('--label <text>', 'where the token is used, for the list');
+    .option('--label <text>', 'where the token is used, for the list')
+    .option('--urgent-alerts', 'alerts that begin to fire at this webhook are urgent messages');
 }
 
 function eventsIn(text: string): readonly HookEvent[] {

@@ -21,7 +21,13 @@ export const botField = z.strictObject({
   resolves: z.boolean(),
   /** `id`: the hash of the secret. */
   tokens: z.array(
-    z.strictObject({ id: hash, scope: z.enum(botScopes), label: z.string().max(128), create_time: time }),
+    z.strictObject({
+      id: hash,
+      scope: z.enum(botScopes),
+      label: z.string().max(128),
+      create_time: time,
+      urgent_alerts: z.boolean().optional(),
+    }),
   ),
   hooks: z.array(
     z.strictObject({
@@ -57,9 +63,10 @@ export async function readBots(reader: MomentReader) {
     const [sessions, rows = []] = (
       await reader.read([keys.sessions(accountId), botKeys.hooksOf(bot.group_id)])
     ).results;
-    const tokens = tokensIn(sessions).map(({ createTime, ...token }) => ({
+    const tokens = tokensIn(sessions).map(({ createTime, urgentAlerts, ...token }) => ({
       ...token,
       create_time: isoTime(createTime),
+      ...(urgentAlerts && { urgent_alerts: true }),
     }));
     const hooks = rows.map(storedHook).flatMap(({ id, record }) => {
       const { url, events, command, withBots, secret, createTime, seq, change, lastNumber, queue } = record;
@@ -92,9 +99,9 @@ export function botRows(
 ): readonly NewEntry[] {
   const { id: accountId, username, createTime, silenced } = account;
   return [
-    ...tokens.map(({ id, scope, label, create_time }) => ({
+    ...tokens.map(({ id, scope, label, create_time, urgent_alerts: urgentAlerts }) => ({
       key: keys.session(accountId, id),
-      value: encodeToken({ scope, label, createTime: Date.parse(create_time) }, silenced),
+      value: encodeToken({ scope, label, urgentAlerts, createTime: Date.parse(create_time) }, silenced),
     })),
     {
       key: botKeys.bot(groupId, foldUsername(username)),

@@ -9,9 +9,9 @@ import { ownerOf } from './owner-of.js';
 export const createBotToken = unary(BotService.method.createBotToken, 'change', async (call, request) => {
   const caller = await ownerOf(call);
   call.limits.botAccess(caller);
-  const { conversationId, name, label } = request;
+  const { conversationId, name, label, urgentAlerts } = request;
   const scope = scopeNames.nameOf(request.scope);
-  const made = await call.chat.bots.createToken(caller, { conversationId, name, label, scope });
+  const made = await call.chat.bots.createToken(caller, { conversationId, name, label, scope, urgentAlerts });
   const webServers = linkOrigins(call.addresses);
   const pages = scope === 'read' ? [] : webServers.length > 0 ? webServers : [''];
   const webhookUrls = pages.map((page) => `${page.replace(/\/$/, '')}${webhookPath}${made.token}`);

@@ -1,0 +1,39 @@
+import type { AlertUrgency } from '../../records/bot-records.js';
+import type { Alert } from './incoming-post.js';
+import { hashOf, mostKnown } from './post-steps.js';
+
+const calm: AlertUrgency = { urgentAction: '', urgentSeq: 0, urgentIds: [], urgentCount: 0 };
+
+/**
+ * Decides whether a request about an alert rings, or resolves the message that rings. `mayRing`: its token makes alerts urgent.
+ * Undefined for subjects that never rang, whose records keep the form that older nodes read.
+ */
+export function urgencyFor(
+  before: Partial<AlertUrgency> | undefined,
+  alert: Alert | undefined,
+  mayRing: boolean,
+): AlertUrgency | undefined {
+  if (before?.urgentAction === undefined && !(alert && mayRing)) return undefined;
+  const { urgentSeq = 0, urgentIds = [], urgentCount = 0 } = before ?? {};
+  const same = { ...calm, urgentSeq, urgentIds, urgentCount };
+  if (!alert) return same;
+  if (alert.resolved) {
+    const ended = (alert.ended ?? []).slice(0, mostKnown).map(hashOf);
+    // A late copy of an earlier end must not silence what fires now.
+    if (ended.length > 0 && urgentIds.length > 0 && !ended.some((id) => urgentIds.includes(id))) return same;
+    return urgentSeq > 0 ? { ...calm, urgentSeq, urgentAction: 'resolve' } : calm;
+  }
+  if (!mayRing) return same;
+  const firing = alert.ids.slice(0, mostKnown).map(hashOf);
+  const added = firing.filter((id) => !urgentIds.includes(id));
+  const count = Math.max(1, alert.count);
+  const isNews = firing.length > 0 ? added.length > 0 : count > urgentCount;
+  // Alerts that fire stay at the end, however many come and go beside them.
+  const others = added.length === firing.length ? [] : urgentIds.filter((id) => !firing.includes(id));
+  return {
+    urgentAction: isNews ? 'ring' : '',
+    urgentSeq,
+    urgentIds: [...others, ...firing].slice(-2 * mostKnown),
+    urgentCount: count,
+  };
+}

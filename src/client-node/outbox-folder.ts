@@ -22,6 +22,11 @@ const contentSchema = z.discriminatedUnion('type', [
     outcome: z.enum(['completed', 'missed', 'declined']).exactOptional(),
     seconds: z.number().exactOptional(),
   }),
+  z.object({
+    type: z.literal('urgent'),
+    mode: z.enum(['any', 'each']),
+    to: z.array(z.string()).exactOptional(),
+  }),
 ]);
 const changeSchema = z.discriminatedUnion('kind', [
   z.object({

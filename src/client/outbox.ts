@@ -1,4 +1,4 @@
-import { fallbackText } from '../model/content/fallback.js';
+import { textWith } from '../model/content/fallback.js';
 import type { EditBase } from '../model/edit-base.js';
 import { Listeners } from './async/listeners.js';
 import { affects } from './outbox/outbox-change.js';
@@ -123,7 +123,7 @@ export class Outbox {
     },
   ): Promise<OutboxEntry> {
     const { target, content, knownSeq, clientMessageId, forward, files } = message;
-    const text = content ? fallbackText(content) : message.text;
+    const text = textWith(content, message.text);
     if (!forward && !(files?.length && text === '')) checkText(text);
     const { clock, random } = this.parts;
     const key = random.id();
@@ -149,8 +149,7 @@ export class Outbox {
     given: MessageChange,
     origin: Pick<OutboxRecord, 'generation' | 'referents'> = {},
   ): Promise<string> {
-    const change =
-      given.kind === 'edit' && given.content ? { ...given, text: fallbackText(given.content) } : given;
+    const change = given.kind === 'edit' ? { ...given, text: textWith(given.content, given.text) } : given;
     if (change.kind === 'edit' && change.text !== '') checkText(change.text);
     const { clock, random } = this.parts;
     const key = random.id();

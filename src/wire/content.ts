@@ -48,12 +48,11 @@ export function decodeContent({ type }: api.Content): Content | undefined {
   return { type: 'call', video, ...(outcome && { outcome }), ...(outcome === 'completed' && { seconds }) };
 }
 
-/** The content of a request. Undefined for a type or a mode that this version does not know. */
+/** The content of a request. Undefined for a type that this version does not know. */
 export function decodeContentInput(content: api.Content): ContentInput | undefined {
   if (content.type.case !== 'urgent') return decodeContent(content);
-  const { mode: given, to } = content.type.value;
-  const mode = given === UrgentMode.UNSPECIFIED ? 'any' : urgentModes.nameOf(given);
-  return mode && { type: 'urgent', mode, ...(to.length > 0 && { to }) };
+  const { mode, to } = content.type.value;
+  return { type: 'urgent', mode: urgentModes.nameOf(mode) ?? 'any', ...(to.length > 0 && { to }) };
 }
 
 export function encodeUrgent(urgent: Urgent | UrgentInput): MessageInitShape<typeof api.UrgentSchema> {

@@ -24,6 +24,7 @@ import { keywordRecords } from './keyword-records.js';
 import { mailRecords } from './mail-records.js';
 import { personalRecords } from './personal-records.js';
 import type { UnreadMark } from './personal-records.js';
+import { policyRecords } from './policy-records.js';
 import { preferenceRecords } from './preference-records.js';
 import { pushRecords } from './push-records.js';
 import { quietRecords } from './quiet-records.js';
@@ -270,6 +271,7 @@ export const records = {
   ...reminderRecords,
   ...preferenceRecords,
   ...teamRecords,
+  ...policyRecords,
   ...folderRecords,
   account: defineRecord<AccountRecord>(
     'account',

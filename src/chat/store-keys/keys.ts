@@ -99,6 +99,7 @@ export const keys = {
   report: (groupId: string, seq: number): Key => encodeKey(['c', groupId, 'q', seq]),
   reports: (groupId: string): KeyRange => rangeOf(['c', groupId, 'q']),
   reported: (groupId: string): Key => encodeKey(['c', groupId, 'qn']),
+  escalationPolicy: (groupId: string): Key => encodeKey(['c', groupId, 'up']),
   handle: (folded: string): Key => encodeKey(['n', folded]),
   handles: (): KeyRange => rangeOf(['n']),
 

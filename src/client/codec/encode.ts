@@ -48,7 +48,10 @@ export function encodeExtras(extras: MessageExtras) {
 
 /** Nodes of 0.3 read only the text. */
 export function encodeWithFallback(content: ContentInput) {
-  return { text: fallbackText(content), content: encodeContent(content) };
+  return {
+    ...(content.type !== 'urgent' && { text: fallbackText(content) }),
+    content: encodeContent(content),
+  };
 }
 
 export function encodePage({ pageSize = 0, pageToken = '' }: PageRequest) {

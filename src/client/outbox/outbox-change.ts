@@ -49,7 +49,9 @@ export function withChanges(
         const input = expectedContent({ ...message, text: change.text, content: change.content });
         const { withoutText: _, ...rest } = withContent(
           message,
-          input && unconfirmedContent(input, pollIn(message)),
+          message.content?.type === 'urgent'
+            ? message.content
+            : input && unconfirmedContent(input, pollIn(message)),
         );
         return { ...rest, text: change.text, ...(change.text === '' && { withoutText: true as const }) };
       }),

@@ -1,13 +1,13 @@
 import type { ContentInput } from '../../model/content/content.js';
-import { fallbackText } from '../../model/content/fallback.js';
+import { textWith } from '../../model/content/fallback.js';
 import { legacyContent } from '../../model/content/legacy.js';
 import type { LegacyMessage } from '../../model/content/legacy.js';
 
 type Unsent = LegacyMessage & { readonly content?: ContentInput | undefined };
 
-/** The content to send. An edit of the waiting text outdates it, also in a tab of version 0.3. */
+/** The content to send. An edit of the waiting text outdates a poll or a call, also in a tab of version 0.3. */
 export function currentContent({ text, content }: Unsent): ContentInput | undefined {
-  return content && fallbackText(content) === text ? content : undefined;
+  return textWith(content, text) === text ? content : undefined;
 }
 
 /** What the servers will make of a message or an edit. They also read a poll or a call from a text. */

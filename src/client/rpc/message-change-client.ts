@@ -62,7 +62,7 @@ export class MessageChangeClient {
       clientEditId = this.#calls.parts.random.id(),
     } = request;
     // In `{ ...message, text }`, the content is the outdated one.
-    const typed = content && encodeWithFallback(content);
+    const typed = content && content.type !== 'urgent' ? encodeWithFallback(content) : undefined;
     const query = {
       conversationId,
       seq: BigInt(seq),

@@ -13,7 +13,7 @@ import { decodeUrgent } from '../../wire/content.js';
 import { decodePolicy, encodePolicy, urgentReaches } from '../../wire/urgent.js';
 import { decodeTime } from '../codec/decode-time.js';
 import { decodeMessage } from '../codec/decode.js';
-import { required } from '../codec/required-field.js';
+import { requiredField } from '../codec/required-field.js';
 import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
 import type { Message } from '../types.js';
 
@@ -56,21 +56,21 @@ export class UrgentClient {
       (service, call) => service.acknowledgeMessage(request, call),
       options,
     );
-    return decodeMessage(required(message));
+    return decodeMessage(requiredField(message));
   }
 
   /** Stops the notifications. For the sender, and the group's owners and moderators. */
   async cancel(target: UrgentTarget, options: RequestOptions = {}): Promise<Message> {
     const request = encodeTarget(target);
     const { message } = await this.repeat((service, call) => service.cancelUrgent(request, call), options);
-    return decodeMessage(required(message));
+    return decodeMessage(requiredField(message));
   }
 
   async get(target: UrgentTarget, options: RequestOptions = {}): Promise<UrgentDetails> {
     const request = encodeTarget(target);
     const response = await this.repeat((service, call) => service.getUrgent(request, call), options);
     return {
-      urgent: decodeUrgent(required(response.urgent)),
+      urgent: decodeUrgent(requiredField(response.urgent)),
       ...(response.nextStepTime && { nextStepTime: decodeTime(response.nextStepTime) }),
       recipients: response.recipients.map(decodeRecipient),
     };
@@ -79,7 +79,10 @@ export class UrgentClient {
   /** The messages that wait for the user's acknowledgement. */
   async listPending(options: RequestOptions = {}): Promise<readonly PendingUrgent[]> {
     const { pending } = await this.repeat((service, call) => service.listPendingUrgent({}, call), options);
-    return pending.map(({ message, mayRing }) => ({ message: decodeMessage(required(message)), mayRing }));
+    return pending.map(({ message, mayRing }) => ({
+      message: decodeMessage(requiredField(message)),
+      mayRing,
+    }));
   }
 
   async getPolicy(conversationId: string, options: RequestOptions = {}): Promise<EscalationPolicy> {
@@ -88,7 +91,7 @@ export class UrgentClient {
       (service, call) => service.getEscalationPolicy(request, call),
       options,
     );
-    return decodePolicy(required(response.policy));
+    return decodePolicy(requiredField(response.policy));
   }
 
   /** For the group's owners. Messages that are open keep the steps with which they were sent. */
@@ -102,7 +105,7 @@ export class UrgentClient {
       (service, call) => service.setEscalationPolicy(request, call),
       options,
     );
-    return decodePolicy(required(response.policy));
+    return decodePolicy(requiredField(response.policy));
   }
 
   private async repeat<T>(

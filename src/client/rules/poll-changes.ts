@@ -1,5 +1,5 @@
 // Applies votes and edits to a shown poll. `Message.reactions` repeats the votes by position, so both change together.
-import type { Content, ContentInput, Poll } from '../../model/content/content.js';
+import type { Content, ContentInput, Poll, PollInput } from '../../model/content/content.js';
 import { voteEmoji } from '../../model/content/fallback.js';
 import type { ChatEvent, Message, Reacted, Reaction } from '../types.js';
 
@@ -50,7 +50,13 @@ export function pollAfterVote(poll: Poll, optionId: number, remove: boolean): Po
 }
 
 /** Content as it is shown until a server has it. New options have the id 0, and take no votes. */
+export function unconfirmedContent(input: PollInput, before?: Poll): Poll;
+export function unconfirmedContent(input: ContentInput, before?: Poll): Content;
 export function unconfirmedContent(input: ContentInput, before?: Poll): Content {
+  if (input.type === 'urgent') {
+    const counts = { addressedCount: 0, acknowledgedCount: 0, stepsBegun: 0, version: 0 };
+    return { type: 'urgent', mode: input.mode, state: 'open', ...counts };
+  }
   if (input.type !== 'poll') return input;
   const options = input.options.map(({ id, text }) => {
     const known = before?.options.find((one) =>

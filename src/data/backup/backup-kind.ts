@@ -100,6 +100,7 @@ const kinds: readonly BackupKind[] = [
   { name: 'utm', part: 'users', record: records.mergedPositions },
   { name: 'cv', part: 'conversations', record: records.invitation },
   { name: 'cq', part: 'conversations', record: records.report },
+  { name: 'cup', part: 'conversations', record: records.escalationPolicy },
   { name: 'cqn', part: 'conversations', record: records.reported },
   { name: 'n', part: 'handles', record: records.handle },
   { name: 't', part: 'tasks', record: records.task },

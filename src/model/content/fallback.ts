@@ -1,5 +1,5 @@
 // Writes typed content as the texts, reactions and file names that clients of 0.3 understand.
-import type { Call, PollInput } from './content.js';
+import type { Call, ContentInput, PollInput } from './content.js';
 import { maxLevel } from './file-kind.js';
 import type { FileKind } from './file-kind.js';
 
@@ -7,6 +7,11 @@ export const pollSigns = { multiple: '📊', single: '🔘' };
 /** The reaction that stands for the option at each position. */
 export const voteEmoji: readonly string[] = ['1️⃣', '2️⃣', '3️⃣', '4️⃣', '5️⃣', '6️⃣', '7️⃣', '8️⃣', '9️⃣', '🔟'];
 export const bars = '▁▂▃▄▅▆▇█';
+
+/** The text of a message: the fallback of a poll or a call, otherwise the sender's own. */
+export function textWith(content: ContentInput | undefined, text: string): string {
+  return content && content.type !== 'urgent' ? fallbackText(content) : text;
+}
 
 export function fallbackText(content: PollInput | Call): string {
   if (content.type === 'call') return callText(content);

@@ -1,6 +1,6 @@
 // The only reader of the forms in which version 0.3 stores and sends polls, calls, voice messages and stickers.
 import { pollLimits } from './content.js';
-import type { Call, Content, Poll } from './content.js';
+import type { Call, Poll } from './content.js';
 import { bars, fallbackText, pollSigns, voteEmoji } from './fallback.js';
 import { fitsKind, maxLevel } from './file-kind.js';
 import type { FileKind, Media } from './file-kind.js';
@@ -23,7 +23,7 @@ const stickerForm = /^Sticker ([\da-f]{8})\.(?:webp|png)$/;
 const firstUnit = pollSigns.single.charCodeAt(0);
 
 /** Undefined for an ordinary message. The ids of a poll's options are their positions, from 1. */
-export function legacyContent(message: LegacyMessage): Content | undefined {
+export function legacyContent(message: LegacyMessage): Poll | Call | undefined {
   return message.text.charCodeAt(0) === firstUnit ? (pollIn(message) ?? callIn(message)) : undefined;
 }
 

@@ -20,13 +20,14 @@ const reading = [
   ...['ListVersions', 'ListReactions', 'ListVoters', 'ListReaders', 'ListPinned', 'GetPresence'],
   ...['GetFile', 'Download', 'CreateFileLink', 'ListFiles'],
   ...['ListAnswers', 'ListThreads', 'GetThreads', 'MarkThreadRead', 'FollowThread'],
+  ...['GetUrgent', 'GetEscalationPolicy'],
 ];
 /** Parts of a change that is counted elsewhere. */
 const accompanying = ['Upload', 'SignalTyping', 'SignalPresence'];
 const writing = [
   ...['SendMessage', 'EditMessage', 'DeleteMessages', 'React', 'PinMessage', 'ReportMessage'],
   ...['CreateFile', 'DeleteFile'],
-  ...['Vote', 'ClosePoll'],
+  ...['Vote', 'ClosePoll', 'CancelUrgent'],
   ...['MoveMessage', 'SetThreadTitle'],
 ];
 const managing = [

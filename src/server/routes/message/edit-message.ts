@@ -1,8 +1,8 @@
 import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
 import type { EditBase as ApiEditBase } from '../../../api/holdfast/v1/message_pb.js';
-import { fallbackText } from '../../../model/content/fallback.js';
+import { textWith } from '../../../model/content/fallback.js';
 import type { EditBase } from '../../../model/edit-base.js';
-import { decodeContent } from '../../../wire/content.js';
+import { decodeContentInput } from '../../../wire/content.js';
 import { authenticate } from '../../auth/authenticate.js';
 import { decodeSeq, decodeTime } from '../../codec/decode.js';
 import { encodeMessage } from '../../codec/encode.js';
@@ -11,8 +11,8 @@ import { unary } from '../../rpc/route.js';
 export const editMessage = unary(MessageService.method.editMessage, 'change', async (call, request) => {
   const caller = await authenticate(call, { current: false });
   const { conversationId, text, clientEditId } = request;
-  const content = request.content && decodeContent(request.content);
-  call.limits.send(caller, Buffer.byteLength(content ? fallbackText(content) : text));
+  const content = request.content && decodeContentInput(request.content);
+  call.limits.send(caller, Buffer.byteLength(textWith(content, text)));
   const base = request.base && decodeBase(request.base);
   const edit = { conversationId, seq: decodeSeq(request.seq), text, content, clientEditId, base };
   return { message: encodeMessage(await call.chat.changes.edit(caller, edit)) };

@@ -1,6 +1,6 @@
 import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
-import { fallbackText } from '../../../model/content/fallback.js';
-import { decodeContent } from '../../../wire/content.js';
+import { textWith } from '../../../model/content/fallback.js';
+import { decodeContentInput } from '../../../wire/content.js';
 import { authenticate } from '../../auth/authenticate.js';
 import { decodeForward, decodeOptionalSeq, decodeSeq, decodeTarget } from '../../codec/decode.js';
 import { encodeMessage } from '../../codec/encode.js';
@@ -12,8 +12,8 @@ export const sendMessage = unary(MessageService.method.sendMessage, 'change', as
   try {
     const caller = await authenticate(call, { current: request.forwardConversationId !== '' });
     const { text, clientMessageId, replyQuietly: quietly, fileIds } = request;
-    const content = request.content && decodeContent(request.content);
-    call.limits.send(caller, Buffer.byteLength(content ? fallbackText(content) : text));
+    const content = request.content && decodeContentInput(request.content);
+    call.limits.send(caller, Buffer.byteLength(textWith(content, text)));
     const target = decodeTarget(request.target);
     if (caller.scope && target && 'conversationId' in target)
       await chat.botGuard.requireNoLoop(caller, target.conversationId, clientMessageId);

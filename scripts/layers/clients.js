@@ -22,6 +22,7 @@ export const layers = {
     ['state'],
     ['chat-model.ts'],
     ['activity', 'drafts', 'folders', 'notifications', 'offline-copy', 'read-receipts', 'threads'],
+    ['transcript'],
     ['worded.ts'],
     sourceAliases,
   ],

@@ -1,5 +1,6 @@
 import { addTeamCommands } from './commands/groups/team.js';
 import { addEmojiCommands } from './commands/messages/emoji.js';
+import { addTranscriptCommand } from './commands/messages/transcript.js';
 import { addPollCommands } from './commands/messages/poll.js';
 import { Command } from 'commander';
 import type { ParseOptionsResult } from 'commander';
@@ -98,6 +99,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addPollCommands(program);
   addReadCommand(program);
   addSearchCommand(program);
+  addTranscriptCommand(program);
   addFileCommands(program);
   addConversationCommands(program);
   addPersonalCommands(program);

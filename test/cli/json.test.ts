@@ -69,6 +69,7 @@ it('every command prints one object a line with --json, and nothing else', async
   );
   await walkHere('poll show', ['cat', '2'], [...message, 'content']);
   await walkHere('poll show', ['cat', '2', '--voters'], ['option_id', 'text', 'people']);
+  await walk('transcript', ['cat', '--since', '1h', '--to', `${folder}/transcript.md`], ['path', 'format']);
   await walkHere('poll close', ['cat', '2'], [...message, 'content']);
   await walk(
     'conversations',

@@ -1,10 +1,14 @@
 /** Saves a file as a download, once all of its parts have been loaded. */
-export async function downloadFile(name: string, parts: AsyncIterable<string>): Promise<void> {
+export async function downloadFile(
+  name: string,
+  parts: AsyncIterable<string>,
+  type = 'application/x-ndjson',
+): Promise<void> {
   // Browsers can keep the data of a Blob on the disk.
   const blobs: Blob[] = [];
   for await (const part of parts) blobs.push(new Blob([part]));
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob(blobs, { type: 'application/x-ndjson' }));
+  link.href = URL.createObjectURL(new Blob(blobs, { type }));
   link.download = name;
   link.click();
   // The download has started by then.

@@ -18,6 +18,7 @@ import styles from '../../ui/styles/details.module.css';
 import { LeaveGroupDialog } from '../../groups/leave-group-dialog.js';
 import { MarkUnreadButton } from './mark-unread-button.js';
 import { SectionButtons } from './section-buttons.js';
+import { TranscriptButton } from './transcript-button.js';
 import { MemberList } from './member-list.js';
 import { NotificationChoice } from './notification-choice.js';
 
@@ -91,6 +92,7 @@ export function GroupOverview({ conversation, group, messages }: GroupOverviewPr
       <div className={styles.last}>
         <MarkUnreadButton conversation={conversation} />
         <SectionButtons conversation={conversation} />
+        <TranscriptButton conversation={conversation} />
         {memberCount > 1 && (
           <Button onClick={() => setEnding('leave')}>
             <LogOutIcon size={18} />

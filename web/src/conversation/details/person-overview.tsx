@@ -16,6 +16,7 @@ import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from '../../ui/styles/details.module.css';
 import { MarkUnreadButton } from './mark-unread-button.js';
 import { SectionButtons } from './section-buttons.js';
+import { TranscriptButton } from './transcript-button.js';
 import { NotificationChoice } from './notification-choice.js';
 
 type PersonOverviewProps = {
@@ -60,6 +61,7 @@ export function PersonOverview({ conversation, onChanged }: PersonOverviewProps)
       <div className={styles.last}>
         {headSeq > 0 && <MarkUnreadButton conversation={conversation} />}
         {headSeq > 0 && <SectionButtons conversation={conversation} />}
+        {headSeq > 0 && <TranscriptButton conversation={conversation} />}
         {problem !== '' && <Notice look="bad">{problem}</Notice>}
         {title !== saved.username &&
           (blocked ? (

@@ -1,0 +1,65 @@
+import { InvalidArgumentError, Option } from 'commander';
+import type { Command } from 'commander';
+import { printable } from '../../../client/display-text/printable.js';
+import type { TranscriptFormat } from '../../../client/transcript/formats.js';
+import { typedBound } from '../../../client/transcript/period.js';
+import type { Period } from '../../../client/transcript/period.js';
+import { findTarget, whoHelp } from '../../arguments/target.js';
+import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { act, examples, wantsJson } from '../../session/command.js';
+
+type Options = {
+  readonly since: number;
+  readonly until?: number;
+  readonly format?: TranscriptFormat;
+  readonly to?: string;
+};
+
+export function addTranscriptCommand(program: Command): void {
+  const command = program.command('transcript');
+  command
+    .argument('<who>', whoHelp)
+    .requiredOption(
+      '--since <time>',
+      "the start: 8h (ago), yesterday, 2027-01-04 or '2027-01-04 9:00'",
+      bound('since'),
+    )
+    .option('--until <time>', 'the end, by default now; a day is included', bound('until'))
+    .addOption(
+      new Option('--format <format>', 'by default markdown, or html for a file named so').choices([
+        'markdown',
+        'html',
+      ]),
+    )
+    .option('--to <path>', 'a new file, instead of standard output')
+    .description('save a period of a conversation as Markdown or HTML')
+    .addHelpText('after', examples("holdfast transcript '#ops' --since 8h --to incident.html"))
+    .action(
+      act<Options>(async (session, [who = ''], options) => {
+        const { since, until = Date.now(), to = '-' } = options;
+        const format = options.format ?? (/\.html?$/i.test(to) ? 'html' : 'markdown');
+        if (since >= until)
+          throw new CliError(exitStatus.usage, '--since must be before --until, which is now by default');
+        if (to === '-' && wantsJson(command))
+          throw new CliError(exitStatus.usage, '--json needs --to with a file');
+        const { transcript } = await import('../../../client/transcript/transcript.js');
+        const { writeParts } = await import('../../files/write-parts.js');
+        const { client, saved } = await session.loggedIn();
+        const target = await findTarget(client, who);
+        await writeParts(to, (signal) =>
+          transcript(client, { target, since, until, format, reader: saved.username }, { signal }),
+        );
+        if (to !== '-') session.output.print(`Saved ${printable(to)}.`, { path: to, format });
+      }),
+    );
+}
+
+function bound(which: keyof Period): (text: string) => number {
+  return (text) => {
+    const time = typedBound(text, which, Date.now());
+    if (time !== undefined) return time;
+    throw new InvalidArgumentError(
+      "It must be a time such as 8h, 9:00, yesterday, 2027-01-04 or '2027-01-04 9:00'.",
+    );
+  };
+}

@@ -1,0 +1,80 @@
+import { printable } from '../display-text/printable.js';
+
+/** `label` has only the program's own words. What people wrote is in `value` (one line) or `text` (a block). */
+export type Field = { readonly label: string; readonly value?: string; readonly text?: string };
+export type Entry = {
+  readonly heading: Field;
+  readonly fields: readonly Field[];
+  readonly inThread?: boolean;
+};
+export type TranscriptFormat = 'markdown' | 'html';
+
+interface Writer {
+  begin(entry: Entry): string;
+  entry(entry: Entry): string;
+  end(label: string): string;
+}
+
+function codeSpan(value: string): string {
+  const text = printable(value);
+  const longest = Math.max(0, ...(text.match(/`+/g) ?? []).map((run) => run.length));
+  const [ticks, space] = ['`'.repeat(longest + 1), longest > 0 ? ' ' : ''];
+  return `${ticks}${space}${text}${space}${ticks}`;
+}
+
+/** No dialect of Markdown interprets code. Unlike a fence, indentation also sets the text apart in the source. */
+function markdownField({ label, value, text }: Field): string {
+  const line = value ? `${label} ${codeSpan(value)}` : label;
+  const block = text ? printable(text, true).replace(/^/gm, '    ') : '';
+  return [line, block].map((part) => part && `${part}\n\n`).join('');
+}
+
+function markdownEntry(level: string, { heading, fields }: Entry): string {
+  return `${level} ${[heading, ...fields].map(markdownField).join('')}`;
+}
+
+function escaped(text: string, multiline = false): string {
+  return printable(text, multiline).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
+function htmlField(tag: string, { label, value, text }: Field): string {
+  const line = label && `<${tag}>${escaped(label)}${value ? ` <bdi>${escaped(value)}</bdi>` : ''}</${tag}>\n`;
+  return text ? `${line}<blockquote dir="auto">${escaped(text, true)}</blockquote>\n` : line;
+}
+
+function htmlEntry(tag: string, { heading, fields }: Entry): string {
+  return htmlField(tag, heading) + fields.map((field) => htmlField('p', field)).join('');
+}
+
+const head = `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<style>
+body { font: 1rem/1.45 system-ui, sans-serif; max-width: 48rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: anywhere }
+article, footer { border-top: 1px solid #ccc; margin-top: .75rem; padding-top: .5rem; break-inside: avoid }
+h2, p { font-size: .875rem; margin: .25rem 0; color: #444 }
+bdi { color: #000; border: 1px solid #ddd; border-radius: .25rem; padding: 0 .25rem }
+blockquote { white-space: pre-wrap; margin: .25rem 0; padding: 0 .75rem; border-inline-start: 3px solid #999 }
+.thread { margin-left: 2rem }
+@media print { body { max-width: none; margin: 0 } }
+</style>`;
+
+export const writers: Readonly<Record<TranscriptFormat, Writer>> = {
+  markdown: {
+    begin: (entry) => markdownEntry('#', entry),
+    entry: (entry) => markdownEntry('##', entry),
+    end: (label) => `---\n\n${label}\n`,
+  },
+  html: {
+    begin(entry) {
+      const title = escaped(`${entry.heading.label} ${entry.heading.value ?? ''}`);
+      return `${head}\n<title>${title}</title>\n</head>\n<body>\n<main>\n${htmlEntry('h1', entry)}`;
+    },
+    entry: (entry) =>
+      `<article${entry.inThread ? ' class="thread"' : ''}>\n${htmlEntry('h2', entry)}</article>\n`,
+    end: (label) => `</main>\n<footer>${escaped(label)}</footer>\n</body>\n</html>\n`,
+  },
+};

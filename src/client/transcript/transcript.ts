@@ -1,0 +1,110 @@
+import { systemClock } from '../async/clock.js';
+import type { Clock } from '../async/clock.js';
+import type { ChatClient } from '../chat-client.js';
+import { ClientError } from '../client-error.js';
+import { senderText } from '../display-text/people-text.js';
+import { UrgentClient } from '../rpc/urgent-client.js';
+import type { Message, Target } from '../types.js';
+import { writers } from './formats.js';
+import type { Field, TranscriptFormat } from './formats.js';
+import { messageFields, timeTextIn } from './message-fields.js';
+import { messagesIn } from './period.js';
+import type { Period } from './period.js';
+import { urgentFields } from './urgent-fields.js';
+
+export type TranscriptRequest = Period & {
+  readonly target: Target;
+  readonly format: TranscriptFormat;
+  /** The caller's username, for the heading. */
+  readonly reader: string;
+  /** An IANA name. By default the zone of this machine. */
+  readonly timeZone?: string;
+};
+
+/** Milliseconds for which each request tries the servers: longer than an election. */
+const patience = 30_000;
+
+/**
+ * The parts of a document with the messages of a period, as far as the caller may read them. Marks nothing as read.
+ * Throws ClientError, or the signal's reason; the last part is missing then.
+ */
+export async function* transcript(
+  client: ChatClient,
+  request: TranscriptRequest,
+  {
+    signal = new AbortController().signal,
+    clock = systemClock,
+  }: { readonly signal?: AbortSignal; readonly clock?: Clock } = {},
+): AsyncGenerator<string> {
+  const { since, until, timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone } = request;
+  const [writer, at, options] = [writers[request.format], timeTextIn(timeZone), { signal, patience }];
+  const read = <T>(call: () => Promise<T>) => withinRate(call, clock, signal);
+  const {
+    id: conversationId,
+    title,
+    headSeq,
+  } = await read(() => client.getConversation(request.target, { signal }));
+
+  async function entryOf(message: Message, notes: readonly Field[] = []): Promise<string> {
+    const { seq, createTime, editTime, deleted, content, threadSeq } = message;
+    const name = { conversationId, seq };
+    const fields = [...notes];
+    try {
+      const versions =
+        editTime === undefined || deleted ? [] : await read(() => client.changes.listVersions(name, options));
+      fields.push(...messageFields(message, versions, at));
+      if (content?.type === 'urgent')
+        fields.push(...urgentFields(await read(() => UrgentClient.of(client).get(name, options)), at));
+    } catch (error) {
+      if (!(error instanceof ClientError && error.final)) throw error;
+      const [now] = await read(() => client.changes.get({ conversationId, seqs: [seq] }, options));
+      if (now && !now.deleted) throw error;
+      fields.push({ label: 'This message was deleted while the transcript was made.' });
+    }
+    const heading = { label: `${seq} · ${at(createTime)} ·`, value: senderText(message) };
+    return writer.entry({ heading, fields, inThread: threadSeq !== undefined });
+  }
+
+  yield writer.begin({
+    heading: { label: 'Transcript:', value: title || '(deleted account)' },
+    fields: [
+      { label: `From ${at(since)} until ${at(until)}, time zone`, value: timeZone },
+      { label: `As visible on ${at(clock.time())} to`, value: request.reader },
+      { label: 'The transcript is complete only if its last line counts the messages.' },
+    ],
+  });
+  const messages = messagesIn(
+    (page) => read(() => client.listMessages({ target: { conversationId }, ...page }, options)),
+    headSeq,
+    request,
+  );
+  const olderRoots = new Set<number>();
+  let firstSeq: number | undefined;
+  let count = 0;
+  for await (const message of messages) {
+    firstSeq ??= message.seq;
+    const { threadSeq } = message;
+    if (threadSeq && threadSeq < firstSeq && !olderRoots.has(threadSeq)) {
+      olderRoots.add(threadSeq);
+      const [root] = await read(() => client.changes.get({ conversationId, seqs: [threadSeq] }, options));
+      if (root) yield await entryOf(root, [{ label: 'From before the period: its thread continues below.' }]);
+    }
+    yield await entryOf(message);
+    count += 1;
+  }
+  signal.throwIfAborted();
+  yield writer.end(`End of the transcript. Messages in the period: ${count}.`);
+}
+
+/** Waits as long as a rate limit asks, which can exceed the patience of a call. */
+async function withinRate<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
+  for (;;) {
+    signal.throwIfAborted();
+    try {
+      return await call();
+    } catch (error) {
+      if (!(error instanceof ClientError && error.busy)) throw error;
+      await clock.wait(error.retryDelay ?? 0, signal);
+    }
+  }
+}

@@ -23,13 +23,16 @@ it('saves the last day with earlier texts', async () => {
     { target, text: 'Disk full', clientMessageId: 'a' },
     ann,
   );
-  await client.messages.editMessage({ conversationId, seq: message?.seq ?? 0n, text: 'Disk fine' }, ann);
+  await client.messages.editMessage(
+    { conversationId, seq: message?.seq ?? 0n, text: 'Disk fine', clientEditId: 'e' },
+    ann,
+  );
   await page.evaluate(`location.hash = '#/conversation/${conversationId}'`);
   await page.getByRole('link', { name: 'Details', exact: true }).click();
   await page.getByRole('button', { name: 'Transcript' }).click();
   const save = page.getByRole('dialog', { name: 'Transcript' }).getByRole('button', { name: 'Save' });
   await save.waitFor();
-  expect(await violations(page)).toEqual([]);
+  expect(await violations(person)).toEqual([]);
   const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
   expect(await readFile(await download.path(), 'utf8')).toMatch(
     /Disk fine.*Earlier text.*Disk full.*End of the transcript/s,

@@ -1,6 +1,8 @@
 import { addTeamCommands } from './commands/groups/team.js';
 import { addEmojiCommands } from './commands/messages/emoji.js';
 import { addTranscriptCommand } from './commands/messages/transcript.js';
+import { addEscalationCommand } from './commands/groups/escalation.js';
+import { addUrgentCommands } from './commands/messages/urgent.js';
 import { addPollCommands } from './commands/messages/poll.js';
 import { Command } from 'commander';
 import type { ParseOptionsResult } from 'commander';
@@ -97,6 +99,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addMessageCommands(program);
   addChangeCommands(program);
   addPollCommands(program);
+  addUrgentCommands(program);
   addReadCommand(program);
   addSearchCommand(program);
   addTranscriptCommand(program);
@@ -116,6 +119,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   program.commandsGroup('Groups:');
   addGroupCommands(program);
   addTeamCommands(program);
+  addEscalationCommand(program);
   addBotCommands(program);
   addThreadCommands(program);
   program.commandsGroup('People and logins:');

@@ -59,6 +59,7 @@ const commonNames = new Map(
     waiting: 'outbox',
     later: 'schedule',
     vote: 'poll vote',
+    acknowledge: 'ack',
     unpin: 'pin --remove',
     'unpin-conversation': 'pin-conversation --remove',
     unarchive: 'archive --remove',

@@ -6,6 +6,8 @@ export const exitStatus = {
   notLoggedIn: 4,
   execFailed: 5,
   incomplete: 6,
+  unacknowledged: 7,
+  timedOut: 8,
   interrupted: 130,
 } as const;
 
@@ -18,6 +20,8 @@ export const statusMeanings: readonly (readonly [number, string])[] = [
   [exitStatus.notLoggedIn, 'not logged in'],
   [exitStatus.execFailed, 'watch --stop-on-failure: the command of --exec failed'],
   [exitStatus.incomplete, 'backup, export: the file is written, but lacks uploaded files'],
+  [exitStatus.unacknowledged, 'send --wait: the message has ended without acknowledgement'],
+  [exitStatus.timedOut, 'send --wait: the time of --timeout has passed'],
   [exitStatus.interrupted, 'interrupted'],
 ];
 
@@ -28,6 +32,8 @@ const reasons: Readonly<Record<number, string>> = {
   [exitStatus.notLoggedIn]: 'NOT_LOGGED_IN',
   [exitStatus.execFailed]: 'EXEC_FAILED',
   [exitStatus.incomplete]: 'INCOMPLETE',
+  [exitStatus.unacknowledged]: 'UNACKNOWLEDGED',
+  [exitStatus.timedOut]: 'TIMED_OUT',
   [exitStatus.interrupted]: 'INTERRUPTED',
 };
 

@@ -1,3 +1,4 @@
+import { urgentSummary } from '../../client-node/urgent-text.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
 import { fallbackText } from '../../model/content/fallback.js';
 import { pollLines } from './poll-lines.js';
@@ -28,12 +29,15 @@ export function messageLine(message: Message, group?: string): string {
     ? '(deleted)'
     : printable(textWithFiles({ ...message, text: textOf(message) }), true);
   const [first = '', ...rest] = text.split('\n');
-  return [`${head}${sender}: ${first}`, ...rest.map((line) => `       ${line}`)].join('\n');
+  const { content } = message;
+  const urgency =
+    content?.type === 'urgent' && !message.deleted ? ` (urgent, ${urgentSummary(content)})` : '';
+  return [`${head}${sender}${urgency}: ${first}`, ...rest.map((line) => `       ${line}`)].join('\n');
 }
 
 function textOf({ text, content }: Message): string {
   if (content?.type === 'poll') return pollLines(content).join('\n');
-  return content ? fallbackText(content) : text;
+  return content?.type === 'call' ? fallbackText(content) : text;
 }
 
 /** Below a reported message: who has reported it, and why. */

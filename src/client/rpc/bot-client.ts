@@ -1,9 +1,10 @@
-import { createClient } from '@connectrpc/connect';
+import { Code, createClient } from '@connectrpc/connect';
 import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import { BotService } from '../../api/holdfast/v1/bot_pb.js';
 import type { Bot as ApiBot, BotToken as ApiToken, Hook as ApiHook } from '../../api/holdfast/v1/bot_pb.js';
 import type { Bot, BotScope, BotToken, Hook, HookSettings, NewBotToken } from '../../model/bots.js';
 import { eventNames, scopeNames } from '../../wire/bot-names.js';
+import { ClientError } from '../client-error.js';
 import { decodeTime } from '../codec/decode-time.js';
 import type { ExtensibleClient, Failover, ServerRequest } from '../transport/failover.js';
 
@@ -49,11 +50,32 @@ export class BotClient {
     await this.once((service, call) => service.removeBot({ conversationId, name }, call));
   }
 
-  async createToken(name: string, scope: BotScope, label = ''): Promise<CreatedToken> {
-    const request = { conversationId: this.conversationId, name, scope: scopeNames.valueOf(scope), label };
+  async createToken(
+    name: string,
+    scope: BotScope,
+    label = '',
+    options: Pick<BotToken, 'urgentAlerts'> = {},
+  ): Promise<CreatedToken> {
+    const urgentAlerts = options.urgentAlerts === true && scope !== 'read';
+    const request = {
+      conversationId: this.conversationId,
+      name,
+      scope: scopeNames.valueOf(scope),
+      label,
+      urgentAlerts,
+    };
     const { info, token, webhookUrls } = await this.once((service, call) =>
       service.createBotToken(request, call),
     );
+    if (urgentAlerts && info?.urgentAlerts === false) {
+      // An older server has ignored the setting, so this webhook would wake nobody.
+      await this.revokeToken(name, info.id);
+      throw new ClientError(
+        Code.FailedPrecondition,
+        'UPGRADE_UNFINISHED',
+        'This server has no urgent alerts: upgrade all servers first.',
+      );
+    }
     return { ...decodeToken(info), token, webhookUrls };
   }
 
@@ -112,7 +134,13 @@ function decodeToken(token: ApiToken | undefined): BotToken {
   const { id = '', label = '', createTime } = token ?? {};
   // A scope of a newer server may permit anything.
   const scope = (token && scopeNames.nameOf(token.scope)) ?? 'manage';
-  return { id, scope, label, createTime: decodeTime(createTime) };
+  return {
+    id,
+    scope,
+    label,
+    createTime: decodeTime(createTime),
+    ...(token?.urgentAlerts && { urgentAlerts: true }),
+  };
 }
 
 function decodeHook(hook: ApiHook | undefined): Hook {

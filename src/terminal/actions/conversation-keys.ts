@@ -33,6 +33,7 @@ const textHints: readonly Hint[] = [
   ['^N', 'find people'],
   ['^S', 'send later'],
   ['Alt-P', 'poll'],
+  ['Alt-U', 'urgent'],
 ];
 
 /** What the conversation keys need of the workspace. */
@@ -189,6 +190,9 @@ export class ConversationKeys {
         return true;
       case 'alt+p':
         this.parts.actions.polls.create(open);
+        return true;
+      case 'alt+u':
+        this.parts.completion.afterwards(() => this.parts.sending.submitUrgent(open));
         return true;
       case 'alt+g':
         open.alsoToGroup = open.thread !== undefined && !open.alsoToGroup;

@@ -5,6 +5,7 @@ import { printable } from '../../client/display-text/printable.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import { BlockClient } from '../../client/rpc/block-client.js';
 import type { ThreadName } from '../../client/rpc/thread-client.js';
+import { UrgentClient } from '../../client/rpc/urgent-client.js';
 import { rightsIn } from '../../client/rules/group-rights.js';
 import type { Group, Message } from '../../client/types.js';
 import type { OpenConversation } from '../conversation/open-conversation.js';
@@ -12,6 +13,7 @@ import { messageHints } from '../input/message-keys.js';
 import type { MessageAction } from '../input/message-keys.js';
 import type { Hint } from '../input/shortcut.js';
 import type { FilePanels } from '../panels/messages/file-panels.js';
+import { showUrgentPanel } from '../panels/messages/urgent-panel.js';
 import { clockTime } from '../render/dates.js';
 import type { Look } from '../render/row.js';
 import { cut } from '../render/text.js';
@@ -62,6 +64,7 @@ export class MessageActions {
     if (!open?.group || !(isOwn || rightsIn(open.group).moderate)) except.add('move');
     const hints = messageHints('sent', except);
     if (message?.content?.type === 'poll' && !message.content.closed) return [['Enter', 'vote'], ...hints];
+    if (message?.content?.type === 'urgent') return [['Enter', 'acknowledgements'], ...hints];
     return message && this.mayTick(message) ? [['Enter', 'tick'], ...hints] : hints;
   }
 
@@ -85,6 +88,7 @@ export class MessageActions {
       if (action === 'delete') this.askDelete(message, open.group);
       else if (action === 'use' && open.isFolded(message)) open.unfold(message);
       else if (action === 'use' && content?.type === 'poll') this.polls.vote(open, message, content);
+      else if (action === 'use' && content?.type === 'urgent') this.showUrgent(message, open.group);
       else if (action === 'use' && this.mayTick(message))
         this.host.show(new TasksPanel(this.host, this.parts.session.outbox, open, message));
       else if (action === 'use') return true;
@@ -110,6 +114,16 @@ export class MessageActions {
     if (action === 'edit' || action === 'use') return this.edit(entry, open);
     this.askDrop(entry);
     return false;
+  }
+
+  showUrgent(message: Message, group?: Group): void {
+    const { session, say } = this.parts;
+    showUrgentPanel(this.host, message, {
+      urgent: UrgentClient.of(session.client),
+      accountId: session.saved.accountId,
+      moderates: group !== undefined && rightsIn(group).moderate,
+      say,
+    });
   }
 
   private isAuthor({ senderId, forwardedFrom }: Message): boolean {

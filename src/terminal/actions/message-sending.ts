@@ -1,4 +1,5 @@
 import type { Outbox } from '../../client/outbox.js';
+import type { UrgentInput, UrgentMode } from '../../client/rpc/urgent-client.js';
 import { askBeforeMentioningAll } from '../conversation/mention-all-question.js';
 import type { OpenConversation } from '../conversation/open-conversation.js';
 import type { Look } from '../render/row.js';
@@ -46,19 +47,41 @@ export class MessageSending {
     else if (text !== '' || open.draft.purpose?.kind === 'unsent') this.submitText(open);
   }
 
-  private submitText(open: OpenConversation): void {
+  submitUrgent(open: OpenConversation): void {
+    const { purpose } = open.draft;
+    if (open.editor.text.trim() === '' || (purpose && purpose.kind !== 'reply')) {
+      this.parts.say('Write a new message first. Alt-U then sends it as urgent.');
+      return;
+    }
+    const send = (mode: UrgentMode) => () => {
+      this.host.close();
+      this.submitText(open, { type: 'urgent', mode });
+    };
+    const whom = open.group
+      ? "It notifies those whom you mention, else the group's first escalation step, else all members."
+      : '';
+    this.host.show(
+      new ChoicePanel(this.host, 'Send as urgent?', whom, [
+        { key: 'y', label: 'yes, notify until somebody acknowledges', run: send('any') },
+        ...(open.group ? [{ key: 'e', label: 'notify until each of them does', run: send('each') }] : []),
+        { key: 'n', label: 'no, go on writing', run: () => this.host.back() },
+      ]),
+    );
+  }
+
+  private submitText(open: OpenConversation, content?: UrgentInput): void {
     const { closedBecause, group } = open;
     if (group === undefined ? open.isLeft || open.isBlocked : closedBecause !== undefined) {
       this.parts.say(`Not sent: ${closedBecause ?? ''}.`, 'bad');
       return;
     }
-    askBeforeMentioningAll(this.host, open, () => this.sendOrAskTitle(open));
+    askBeforeMentioningAll(this.host, open, () => this.sendOrAskTitle(open, content));
   }
 
   /** In a group with topics, a message that answers nothing begins a talk. */
-  private sendOrAskTitle(open: OpenConversation): void {
+  private sendOrAskTitle(open: OpenConversation, content?: UrgentInput): void {
     if (!open.group?.topics || open.thread || open.draft.purpose) {
-      void this.send(open);
+      void this.send(open, '', content);
       return;
     }
     this.host.show(
@@ -69,7 +92,7 @@ export class MessageSending {
         doing: 'Sending it …',
         submit: async ([title = '']) => {
           this.host.close();
-          await this.send(open, title.trim());
+          await this.send(open, title.trim(), content);
         },
       }),
     );
@@ -96,8 +119,8 @@ export class MessageSending {
     );
   }
 
-  private async send(open: OpenConversation, title = ''): Promise<void> {
-    const passing = this.pass(open, title);
+  private async send(open: OpenConversation, title: string, content?: UrgentInput): Promise<void> {
+    const passing = this.pass(open, title, content);
     this.passing.add(passing);
     const isPassed = await passing;
     this.passing.delete(passing);
@@ -110,7 +133,7 @@ export class MessageSending {
   }
 
   /** Returns false if nothing new was sent. A text that can't be kept is in the field again. */
-  private async pass(open: OpenConversation, title: string): Promise<boolean> {
+  private async pass(open: OpenConversation, title: string, content?: UrgentInput): Promise<boolean> {
     const { editor, draft, timeline, alsoToGroup } = open;
     const { purpose } = draft;
     const { text } = editor;
@@ -130,7 +153,12 @@ export class MessageSending {
       }
       if (purpose?.kind !== 'unsent') {
         open.alsoToGroup = false;
-        await timeline.send(text, { replyTo: purpose?.message.seq, alsoToGroup, title });
+        await timeline.send(text, {
+          replyTo: purpose?.message.seq,
+          alsoToGroup,
+          title,
+          ...(content && { content }),
+        });
         return true;
       }
       if (await this.parts.outbox.edit(purpose.key, text)) return true;

@@ -1,5 +1,6 @@
 import { codeColors } from '../render/code-colors.js';
 import { pollRows } from './poll-rows.js';
+import { urgentRows } from './urgent-rows.js';
 import { withNames } from '../../client/display-text/people-text.js';
 import type { NameOf } from '../../client/display-text/people-text.js';
 import { printable } from '../../client/display-text/printable.js';
@@ -240,7 +241,10 @@ export class MessageBlocks {
     const whole = text === '' ? joined(body, files, width) : [...body, ...poll, ...files];
     // The name of the sender stands before the text.
     const content = highlightMatches(whole, this.options.found ?? [], name.length + 1);
-    return [...rows, ...marked(time, [...before, ...content, ...after, ...answers], mark)];
+    return [
+      ...rows,
+      ...marked(time, [...before, ...content, ...urgentRows(message, width), ...after, ...answers], mark),
+    ];
   }
 
   private refusedChange({ key, change, problem }: ChangeEntry): readonly Row[] {
@@ -267,7 +271,8 @@ export class MessageBlocks {
     const before = [...titleRows(entry, width), ...rowsBefore(entry, this.quoteOptions, width)];
     const files = fileRows(entry.files ?? [], width, entry.sentBytes);
     const content = entry.text === '' ? joined(body, files, width) : [...body, ...files];
-    const rows = marked(time, [...before, ...content], selected === entry.key ? '▌' : ' ');
+    const urgency = entry.content?.type === 'urgent' ? [row('! urgent', { dim: true })] : [];
+    const rows = marked(time, [...before, ...content, ...urgency], selected === entry.key ? '▌' : ' ');
     if (!entry.problem || (entry.state === 'sending' && !isRefused)) return rows;
     const why = isRefused ? `Not sent: ${entry.problem.message}` : `Waiting: ${entry.problem.message}`;
     const reasons = wrap(printable(why), columns - indent);

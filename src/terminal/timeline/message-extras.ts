@@ -28,7 +28,7 @@ type QuoteOptions = {
 /** What follows the sender's name. Files and the options of a poll have rows of their own. */
 export function textOf({ text, withoutText, content }: Message): string {
   if (content?.type === 'poll') return `📊 ${content.question}`;
-  return content ? fallbackText(content) : withoutText ? '' : text;
+  return content?.type === 'call' ? fallbackText(content) : withoutText ? '' : text;
 }
 
 /** What stands above a text: what it replies to, or whose it was first. */

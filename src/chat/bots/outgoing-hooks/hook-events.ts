@@ -108,6 +108,17 @@ export function messageJson(message: Message): object {
 }
 
 function contentJson(content: Content): object {
+  if (content.type === 'urgent') {
+    const { type, mode, state, addressedCount, acknowledgedCount, endedBy } = content;
+    return {
+      type,
+      mode,
+      state,
+      addressed_count: addressedCount,
+      acknowledged_count: acknowledgedCount,
+      ended_by: endedBy,
+    };
+  }
   if (content.type === 'call') {
     const { type, video, outcome, seconds } = content;
     return { type, video, outcome, seconds };

@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { clientIdPattern } from '../../../client/rules/limits.js';
+import { seconds } from '../../arguments/duration.js';
 import { conversationOf, parseTarget, whoHelp } from '../../arguments/target.js';
 import { countFrom1, wholeNumber } from '../../arguments/whole-number.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
@@ -13,16 +14,19 @@ import { checkFiles, copyFiles } from './files-to-send.js';
 import type { FileOptions } from './files-to-send.js';
 import { confirmMentionOfAll, tellUnmentioned } from './mention-notes.js';
 import { sendOwn } from './own-message.js';
+import { awaitAcknowledgement, printSentUrgent, urgentContent } from './urgent-send.js';
+import type { UrgentOptions } from './urgent-send.js';
 
-type SendOptions = FileOptions & {
-  readonly id?: string;
-  readonly known?: number;
-  readonly yes?: boolean;
-  readonly replyTo?: number;
-  readonly thread?: number;
-  readonly alsoToGroup?: boolean;
-  readonly title?: string;
-};
+type SendOptions = FileOptions &
+  UrgentOptions & {
+    readonly id?: string;
+    readonly known?: number;
+    readonly yes?: boolean;
+    readonly replyTo?: number;
+    readonly thread?: number;
+    readonly alsoToGroup?: boolean;
+    readonly title?: string;
+  };
 
 export function addMessageCommands(program: Command): void {
   program
@@ -38,6 +42,11 @@ export function addMessageCommands(program: Command): void {
     .option('--thread <number>', 'in a group: reply in the thread of this message', countFrom1)
     .option('--also-to-group', 'with --thread: show the reply in the conversation, too')
     .addOption(new Option('--title <text>', 'in a group: begin a thread with this title').conflicts('thread'))
+    .option('--urgent', 'notify people again until one of them acknowledges the message')
+    .option('--each', 'with --urgent: until each of them does')
+    .option('--to <names>', 'with --urgent: the people and teams to notify, with commas', append)
+    .option('--wait', 'with --urgent: end only when the message is acknowledged')
+    .option('--timeout <time>', 'with --wait: give up after this time, such as 90s or 10m', seconds)
     .option('--yes', 'do not ask before @all or @here in a group of more than 10 people')
     .description('send a message; if no server can be reached, it waits for your next send, read or watch')
     .addHelpText(
@@ -50,6 +59,7 @@ export function addMessageCommands(program: Command): void {
         'tar cz logs | holdfast send bob --file - --name logs.tar.gz',
         "holdfast send '#ops' @bob: Is the backup done?",
         "holdfast send '#ops' --thread 12 It runs again.",
+        "holdfast send '#ops' --urgent --to oncall --wait The database is down.",
         'holdfast send bob --id backup-2026-11-24 The backup is done.',
       )}
 
@@ -63,6 +73,7 @@ The same --id with another text is refused. --known limits the search for the id
         if (alsoToGroup && threadSeq === undefined)
           throw new CliError(exitStatus.usage, '--also-to-group needs --thread');
         checkId(id, known);
+        const content = urgentContent(options);
         await checkFiles(options, words);
         const { client, saved } = await session.loggedIn();
         const hasFiles = options.file !== undefined;
@@ -79,10 +90,12 @@ The same --id with another text is refused. --known limits the search for the id
         const target = parseTarget(who);
         await confirmMentionOfAll(session, client, { target, text, yes });
         const files = await copyFiles(session, saved, options);
-        const extras = { replyTo, files, threadSeq, alsoToGroup, title };
+        const extras = { replyTo, files, threadSeq, alsoToGroup, title, ...(content && { content }) };
         const message = await sendOwn(session, client, outbox, { target, text, ...extras, ...own });
-        session.output.print(`Sent, number ${message.seq}.`, messageJson(message));
+        if (content) await printSentUrgent(session, client, message);
+        else session.output.print(`Sent, number ${message.seq}.`, messageJson(message));
         await tellUnmentioned(session, client, { target, message, me: saved.username });
+        if (options.wait) await awaitAcknowledgement(session, client, message, options.timeout);
       }),
     );
 

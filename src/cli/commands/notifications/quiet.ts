@@ -26,6 +26,7 @@ type HoursOptions = {
 type AllowOptions = {
   readonly word?: readonly string[];
   readonly mentions?: boolean;
+  readonly urgent?: boolean;
   readonly remove?: boolean;
 };
 
@@ -115,6 +116,7 @@ export function addQuietCommand(program: Command): void {
     .argument('[people...]', 'usernames')
     .option('--word <word>', 'messages with this word; can be repeated', append)
     .option('--mentions', 'messages that mention you by name')
+    .option('--urgent', 'urgent messages that address you')
     .option('--remove', 'no longer')
     .description('let messages notify you in quiet hours, too')
     .addHelpText(
@@ -122,12 +124,13 @@ export function addQuietCommand(program: Command): void {
       examples('holdfast quiet allow ben --word fire --mentions', 'holdfast quiet allow ben --remove'),
     )
     .action(
-      act<AllowOptions>(async (session, people, { word = [], mentions, remove = false }) => {
-        if (people.length === 0 && word.length === 0 && !mentions)
-          throw new CliError(exitStatus.usage, 'give a username, --word or --mentions');
+      act<AllowOptions>(async (session, people, { word = [], mentions, urgent, remove = false }) => {
+        if (people.length === 0 && word.length === 0 && !mentions && !urgent)
+          throw new CliError(exitStatus.usage, 'give a username, --word, --mentions or --urgent');
         await change(session, {
           ...(remove ? { removePeople: people, removeWords: word } : { addPeople: people, addWords: word }),
           ...(mentions && { mentions: !remove }),
+          ...(urgent && { urgent: !remove }),
         });
       }),
     );
@@ -171,6 +174,7 @@ async function print(
     ...people.map(({ username }) => printable(username)),
     ...words.map((word) => `"${printable(word)}"`),
     ...(mentions ? ['mentions of you'] : []),
+    ...(quiet.urgent ? ['urgent messages'] : []),
   ];
   const names = await namesOf(client, conversations);
   const rows = [
@@ -200,6 +204,7 @@ function quietJson(quiet: QuietHours) {
     people: people.map(({ username }) => username),
     words,
     mentions,
+    urgent: quiet.urgent ?? false,
     conversations: conversations.map((one) => {
       return { conversation_id: one.conversationId, hours: one.hours.map(hoursJson) };
     }),

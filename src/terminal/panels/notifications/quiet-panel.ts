@@ -61,7 +61,7 @@ export class QuietPanel extends ChoicePanel {
       'Quiet hours',
       'Messages still arrive and count as unread, but none of your devices makes a sound.',
       () => {
-        const { hours, people, words, mentions } = quiet.getSnapshot();
+        const { hours, people, words, mentions, urgent = false } = quiet.getSnapshot();
         const names = people.map(({ username }) => username);
         return [
           ...now(),
@@ -90,6 +90,11 @@ export class QuietPanel extends ChoicePanel {
             key: 'm',
             label: `messages that mention you: ${mentions ? 'come through' : 'silent'}`,
             run: async () => update({ mentions: !mentions }),
+          },
+          {
+            key: 'g',
+            label: `urgent messages: ${urgent ? 'come through' : 'silent'}`,
+            run: async () => update({ urgent: !urgent }),
           },
         ];
       },

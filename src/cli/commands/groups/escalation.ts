@@ -1,0 +1,93 @@
+import { Option } from 'commander';
+import type { Command } from 'commander';
+import { printable } from '../../../client/display-text/printable.js';
+import { UrgentClient } from '../../../client/rpc/urgent-client.js';
+import type { EscalationPolicy, EscalationStep, UrgentSenders } from '../../../client/rpc/urgent-client.js';
+import { seconds, secondsText } from '../../arguments/duration.js';
+import { formatStep, parseStep } from '../../arguments/escalation-step.js';
+import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
+import { table } from '../../output/lines.js';
+import { act, examples } from '../../session/command.js';
+
+type PolicyOptions = {
+  readonly senders?: UrgentSenders;
+  readonly repeat?: number;
+  readonly step?: readonly EscalationStep[];
+  readonly clearSteps?: boolean;
+};
+
+export function addEscalationCommand(program: Command): void {
+  program
+    .command('escalation')
+    .argument('<group>', groupHelp)
+    .addOption(
+      new Option('--senders <role>', 'who may send urgent messages; admins: owners and moderators').choices([
+        'members',
+        'admins',
+        'nobody',
+      ]),
+    )
+    .option('--repeat <time>', 'how often people are notified again, from 30s to 1h', seconds)
+    .option(
+      '--step <step>',
+      'the time after the send, then usernames, team:NAME, +email or hook:ID; repeat it to give all steps',
+      appendStep,
+    )
+    .addOption(new Option('--clear-steps', 'remove all steps').conflicts('step'))
+    .description("print a group's policy for urgent messages; as an owner, change it")
+    .addHelpText(
+      'after',
+      examples(
+        "holdfast escalation '#ops'",
+        "holdfast escalation '#ops' --step '0s team:oncall' --step '5m ann +email'",
+        "holdfast escalation '#ops' --senders admins --repeat 5m",
+      ),
+    )
+    .action(
+      act<PolicyOptions>(
+        async (session, [group = ''], { senders, repeat, step, clearSteps }) => {
+          const { client } = await session.loggedIn();
+          const { id } = await groupFrom(client, group);
+          const urgent = UrgentClient.of(client);
+          const steps = clearSteps ? [] : step;
+          const change = {
+            ...(senders && { senders }),
+            ...(repeat !== undefined && { repeatSeconds: repeat }),
+            ...(steps && { steps }),
+          };
+          const before = await urgent.getPolicy(id);
+          const policy =
+            Object.keys(change).length === 0 ? before : await urgent.setPolicy(id, { ...before, ...change });
+          session.output.print(policyLines(policy), { conversation_id: id, ...policyJson(policy) });
+        },
+        ([group], _options, reason) => (reason.startsWith('GROUP_') ? group : undefined),
+      ),
+    );
+}
+
+function appendStep(text: string, previous: readonly EscalationStep[] = []): readonly EscalationStep[] {
+  return [...previous, parseStep(text)];
+}
+
+function policyLines({ senders, repeatSeconds, steps }: EscalationPolicy): string {
+  return table([
+    ['senders', senders],
+    ['repeat', secondsText(repeatSeconds)],
+    ...steps.map((step, at) => [`step ${at + 1}`, printable(formatStep(step))]),
+    ...(steps.length === 0 ? [['steps', 'none']] : []),
+  ]);
+}
+
+function policyJson({ senders, repeatSeconds, steps }: EscalationPolicy) {
+  return {
+    senders,
+    repeat_seconds: repeatSeconds,
+    steps: steps.map(({ afterSeconds, people, teams, email, hookId = null }) => ({
+      after_seconds: afterSeconds,
+      people,
+      teams,
+      email,
+      hook_id: hookId,
+    })),
+  };
+}

@@ -1,0 +1,60 @@
+import type { ChatClient } from '../client/chat-client.js';
+import { ClientError } from '../client/client-error.js';
+import { printable } from '../client/display-text/printable.js';
+import { UrgentClient } from '../client/rpc/urgent-client.js';
+import type { Urgent, UrgentReach, UrgentRecipient, UrgentTarget } from '../client/rpc/urgent-client.js';
+import type { Time } from '../client/types.js';
+
+// Urgent messages in the words of the command line and the terminal.
+
+const reachTexts: Readonly<Record<UrgentReach, string>> = {
+  push: 'gets push notifications',
+  connected: 'connected, without push notifications',
+  quietHours: 'in quiet hours',
+  noDevice: 'no device',
+};
+const mostNamed = 20;
+
+export function urgentSummary({ mode, state, endedBy, addressedCount, acknowledgedCount }: Urgent): string {
+  const count = `${acknowledgedCount} of ${addressedCount}`;
+  if (state === 'open') return mode === 'each' ? `${count} acknowledged so far` : 'not acknowledged yet';
+  if (state === 'acknowledged' && mode === 'each') return `acknowledged by ${count}`;
+  return endedBy === undefined ? state : `${state} by ${printable(endedBy)}`;
+}
+
+export function recipientLine(recipient: UrgentRecipient, timeText: (time: Time) => string): string {
+  const { username, step, acknowledgeTime, reach } = recipient;
+  const state =
+    acknowledgeTime === undefined
+      ? `not acknowledged${reach ? `, ${reachTexts[reach]}` : ''}`
+      : `acknowledged ${timeText(acknowledgeTime)}`;
+  return `${printable(username) || '(deleted account)'}${step > 0 ? ` (step ${step})` : ''}: ${state}`;
+}
+
+/** Whom a sent message does not notify now. Undefined if no server tells, which must not look like a failed send. */
+export async function findUnreachable(
+  client: ChatClient,
+  target: UrgentTarget,
+): Promise<readonly UrgentRecipient[] | undefined> {
+  try {
+    const { recipients } = await UrgentClient.of(client).get(target);
+    return recipients.filter(
+      ({ reach, acknowledgeTime }) =>
+        acknowledgeTime === undefined && (reach === 'noDevice' || reach === 'quietHours'),
+    );
+  } catch (error) {
+    if (error instanceof ClientError) return undefined;
+    throw error;
+  }
+}
+
+/** Undefined if everybody can be reached. */
+export function unreachableNote(people: readonly UrgentRecipient[] | undefined): string | undefined {
+  if (!people) return 'It is not known who can be reached.';
+  if (people.length === 0) return undefined;
+  const names = people
+    .slice(0, mostNamed)
+    .map(({ username, reach = 'noDevice' }) => `${printable(username)} (${reachTexts[reach]})`);
+  const more = people.length > mostNamed ? `, and ${people.length - mostNamed} more` : '';
+  return `Cannot be reached now: ${names.join(', ')}${more}.`;
+}

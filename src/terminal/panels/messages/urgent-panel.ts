@@ -1,0 +1,54 @@
+import { recipientLine, urgentSummary } from '../../../client-node/urgent-text.js';
+import { printable } from '../../../client/display-text/printable.js';
+import type { UrgentClient, UrgentDetails } from '../../../client/rpc/urgent-client.js';
+import type { Message } from '../../../client/types.js';
+import { clockTime } from '../../render/dates.js';
+import { cut } from '../../render/text.js';
+import { ChoicePanel } from '../../widgets/choice-panel.js';
+import type { Choice } from '../../widgets/choice-panel.js';
+import { sentence } from '../../widgets/form.js';
+import type { PanelOpener } from '../../widgets/panel.js';
+
+type UrgentPanelOptions = {
+  readonly urgent: UrgentClient;
+  readonly accountId: string;
+  readonly moderates: boolean;
+  readonly say: (text: string) => void;
+};
+
+/** Shows who has acknowledged an urgent message. Acknowledging and cancelling do not wait for that list. */
+export function showUrgentPanel(host: PanelOpener, message: Message, options: UrgentPanelOptions): void {
+  const { urgent, accountId, moderates, say } = options;
+  const isOwn = message.senderId === accountId;
+  const isOpen = message.content?.type === 'urgent' && message.content.state === 'open';
+  let lines: readonly string[] = ['Loading …'];
+  const load = async () => {
+    lines = await urgent.get(message).then(detailLines, (error: unknown) => [sentence(error)]);
+    host.redraw();
+  };
+  const change = (verb: 'acknowledge' | 'cancel') => async () => {
+    const { content } = await urgent[verb](message);
+    host.close();
+    if (content?.type === 'urgent') say(`Urgent message: ${urgentSummary(content)}.`);
+  };
+  const choices = (): readonly Choice[] => [
+    ...(isOpen && !isOwn ? [{ key: 'a', label: 'acknowledge it', run: change('acknowledge') }] : []),
+    { key: 'r', label: 'refresh', run: load },
+    ...(isOpen && (isOwn || moderates)
+      ? [{ key: 'c', label: 'cancel the notifications', run: change('cancel') }]
+      : []),
+    // As choices, the lines scroll.
+    ...lines.map((label) => ({ key: ' ', label, run: load })),
+  ];
+  const text = cut(printable(`${message.sender}: ${message.text.replace(/\s+/g, ' ')}`), 400);
+  host.show(new ChoicePanel(host, 'Urgent message', text, choices));
+  void load();
+}
+
+function detailLines({ urgent, nextStepTime, recipients }: UrgentDetails): readonly string[] {
+  const next = nextStepTime === undefined ? '' : `, next step at ${clockTime(nextStepTime)}`;
+  return [
+    `State: ${urgentSummary(urgent)}${next}`,
+    ...recipients.map((one) => recipientLine(one, clockTime)),
+  ];
+}

@@ -50,6 +50,6 @@ export const layers = {
   'src/chat/bots': [['accounts'], ['incoming-webhooks'], ['outgoing-hooks'], ['.']],
   'src/chat/commits': [['messages'], ['direct', 'threads'], ['groups']],
   'src/chat/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['.']],
-  'src/chat/single-sign-on': [['identities'], ['ldap', 'oidc'], ['.']],
+  'src/chat/single-sign-on': [['identities'], ['break-glass', 'ldap', 'oidc'], ['.']],
   'src/chat/writer': [['forwarding'], ['.']],
 };

@@ -28,6 +28,7 @@ export const layers = {
       'authority',
       'backup',
       'bot',
+      'break-glass',
       'call',
       'certificate',
       'cluster',

@@ -49,6 +49,8 @@ import type { ScheduledStore } from './scheduled-messages/scheduled-store.js';
 import type { IndexResponse, IndexQuery } from './search/search-index.js';
 import type { Search } from './search/search.js';
 import type { SettingsStore } from './service/service-settings.js';
+import type { BreakGlass } from './single-sign-on/break-glass/break-glass.js';
+import type { OutageMonitor } from './single-sign-on/break-glass/outage-monitor.js';
 import type { GroupSync } from './single-sign-on/identities/group-sync.js';
 import type { DirectoryLinking } from './single-sign-on/ldap/directory-linking.js';
 import type { SignIns } from './single-sign-on/oidc/sign-ins.js';
@@ -88,6 +90,8 @@ export interface Chat {
   /** Roles and groups that people have through a provider or a directory. */
   readonly outsideGroups: Pick<GroupSync, 'refresh' | 'withdraw'>;
   readonly signIns: SignIns;
+  readonly breakGlass: Pick<BreakGlass, 'hasProvider' | 'list' | 'set' | 'needsTest' | 'testPasskey'>;
+  readonly outageMonitor: Pick<OutageMonitor, 'hasOutage' | 'round'>;
   readonly directory: Pick<DirectoryLinking, 'connect'>;
   readonly secondFactors: SecondFactors;
   readonly conversations: Conversations;

@@ -52,6 +52,7 @@ import { createScheduledMessages } from './scheduled-messages/create-scheduled-m
 import { createSearch } from './search/create-search.js';
 import type { SearchOptions } from './search/create-search.js';
 import { createService } from './service/create-service.js';
+import type { OutageOptions } from './single-sign-on/break-glass/outage-monitor.js';
 import { createSingleSignOn } from './single-sign-on/create-single-sign-on.js';
 import type { SignInOptions } from './single-sign-on/create-single-sign-on.js';
 import { PasswordRule } from './single-sign-on/identities/password-rule.js';
@@ -108,6 +109,8 @@ export type ChatOptions = {
   readonly signIn?: SignInOptions | undefined;
   /** Default: only accounts have passwords. */
   readonly directory?: DirectoryOptions | undefined;
+  /** How the nodes find out that a provider is down. */
+  readonly outages?: OutageOptions;
   /** Default: calls work between devices that can reach each other directly. */
   readonly calls?: CallOptions | undefined;
   /** Default: links have no previews. */
@@ -163,7 +166,10 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const rewindWatcher = new RewindWatcher(given.store);
   const passwordRule = new PasswordRule(context, signIn);
   const hooks: CoreHooks = {
-    loginRule: passwordRule,
+    loginRule: {
+      require: async (accountId) => passwordRule.require(accountId),
+      breakGlass: async (attempt) => sso.breakGlass.login(attempt),
+    },
     directoryLogin: () => sso.directoryLogin,
     onNewDevice: (opened) => notifications.notices.tell(opened),
     taskRunner: { run: async (id, task) => taskSteps.run(id, task), stop: () => taskSteps.stop() },
@@ -199,7 +205,12 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const { hookJob, ...bots } = createBots(core, options.hooks);
   const moderation = createModeration(core);
   const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
-  const sso = createSingleSignOn({ ...core, decisions, passwordRule }, signIn, options.directory);
+  const sso = createSingleSignOn(
+    { ...core, decisions, passwordRule },
+    signIn,
+    options.directory,
+    options.outages,
+  );
   const { accounts, taskSteps } = createAccounts({ ...core, ...admin, decisions, passwordRule });
 
   return {
@@ -216,6 +227,8 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     sessions,
     outsideGroups: sso.outsideGroups,
     signIns: sso.signIns,
+    breakGlass: sso.breakGlass,
+    outageMonitor: sso.outageMonitor,
     directory: sso.directory,
     secondFactors: sessions.secondFactor,
     conversations: core.conversations,
@@ -274,6 +287,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       reminderJob.start();
       sso.sessionReconciler?.start();
       sso.directoryReconciler?.start();
+      sso.outageMonitor.start();
     },
     async close() {
       // End streams first, so that clients move to another server at once.
@@ -302,6 +316,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         reminderJob.close(),
         sso.sessionReconciler?.close(),
         sso.directoryReconciler?.close(),
+        sso.outageMonitor.close(),
         notifications.notices.close(),
       ]);
       await feed.close();

@@ -149,6 +149,7 @@ export class ChatWiring {
             : new HookPost(config.bots?.allowed ?? [], undefined, now),
       },
       directory: directory && { directory },
+      outages: { electorate: this.parts.backend.electorate },
       calls: config.calls,
       links:
         config.linkPreviews &&

@@ -294,6 +294,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await run('silence', ['eve']);
   await run('reset-second-factor', ['eve']);
   await run('confirm-date', [new Date().toISOString().slice(0, 10)], ['time', 'confirmed']);
+  await run('break-glass', ['--add', 'eve'], ['people']);
   await run('log-level', ['info'], ['log_level']);
   await run('last-backup', [], ['backup_time', 'due', 'command']);
   // This server sends no mail.

@@ -5,6 +5,7 @@ import type { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import type { ActivityService } from '../../src/api/holdfast/v1/activity_pb.js';
 import type { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
 import type { BotService } from '../../src/api/holdfast/v1/bot_pb.js';
+import type { BreakGlassService } from '../../src/api/holdfast/v1/break_glass_pb.js';
 import type { CallService } from '../../src/api/holdfast/v1/call_pb.js';
 import type { ClusterService } from '../../src/api/holdfast/v1/cluster_pb.js';
 import type { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
@@ -43,6 +44,7 @@ type Methods = typeof AccountService.method &
   typeof ActivityService.method &
   typeof AdminService.method &
   typeof BotService.method &
+  typeof BreakGlassService.method &
   typeof CallService.method &
   typeof ClusterService.method &
   typeof ConversationService.method &

@@ -8,6 +8,8 @@ import {
   InvalidCredentialsError,
   NoSuchObjectError,
   OrFilter,
+  ResultCodeError,
+  UnavailableError,
   UnwillingToPerformError,
 } from 'ldapts';
 import type { Client, Entry, Filter } from 'ldapts';
@@ -128,6 +130,20 @@ export class LdapDirectory implements Directory {
       2,
       async (client) => (await this.search(client, undefined, 1)).length > 0,
     );
+  }
+
+  async probeOutage(): Promise<boolean> {
+    const { bindDn, password = '' } = this.settings;
+    // Mistakes on this side, such as no password or an unreadable `ca` file, say nothing about the directory.
+    if (bindDn !== undefined && !isPassword(password)) return false;
+    try {
+      await this.hasPeople();
+      return false;
+    } catch (error) {
+      const cause = error instanceof Error ? error.cause : undefined;
+      if (cause instanceof ResultCodeError) return cause instanceof UnavailableError;
+      return !(cause instanceof Error && 'path' in cause);
+    }
   }
 
   /** `limit`: more are left out. Without it, an answer that is not complete is an error. */

@@ -3,6 +3,9 @@ export class OutageError extends Error {
   override readonly name = 'OutageError';
 }
 
+/** The other end is up, and refuses further requests for now. */
+export class ThrottledError extends OutageError {}
+
 export type FetchLimits = {
   /** Milliseconds for the whole answer. */
   readonly time: number;
@@ -23,7 +26,8 @@ export function boundedFetch({ time, bytes }: FetchLimits, send: Fetch = fetch):
       const answer = await send(url, { ...options, redirect: 'manual', signal: AbortSignal.any(signals) });
       const body = await readWithin(answer, bytes);
       const { status, statusText, headers } = answer;
-      if (status >= 500 || status === 429) throw new OutageError(`${new URL(url).origin} answers ${status}`);
+      if (status === 429) throw new ThrottledError(`${new URL(url).origin} answers ${status}`);
+      if (status >= 500) throw new OutageError(`${new URL(url).origin} answers ${status}`);
       const isEmpty = status === 204 || status === 205 || status === 304;
       return new Response(isEmpty ? null : body, { status, statusText, headers });
     } catch (error) {

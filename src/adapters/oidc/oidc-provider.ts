@@ -7,7 +7,7 @@ import type {
   SignInProvider,
   TokenCheck,
 } from '../../chat/single-sign-on/identities/sign-in-provider.js';
-import { OutageError, boundedFetch } from './bounded-fetch.js';
+import { OutageError, ThrottledError, boundedFetch } from './bounded-fetch.js';
 import type { OidcConnection } from './oidc-connection.js';
 import type { OidcSettings } from './oidc-settings.js';
 import { ProviderHealth } from './provider-health.js';
@@ -27,6 +27,7 @@ type Known = { readonly connection: OidcConnection; readonly time: number };
 export class OidcProvider implements SignInProvider {
   readonly health: ProviderHealth;
   private connecting: Promise<Known> | undefined;
+  private probeFailed = false;
   private last: Known | undefined;
 
   constructor(
@@ -86,6 +87,20 @@ export class OidcProvider implements SignInProvider {
       this.health.note(isAboutToken(error) ? 'denied' : 'down', error);
       return { result: 'unknown' };
     }
+  }
+
+  async probeOutage(): Promise<boolean> {
+    const url = `${this.settings.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
+    try {
+      await this.fetch(url, { headers: { 'cache-control': 'no-cache' } });
+      // A probe that succeeds must not hide the failures of other calls.
+      if (this.probeFailed) this.health.note('ok');
+      this.probeFailed = false;
+    } catch (error) {
+      this.probeFailed = isOutage(error) && !(error instanceof ThrottledError);
+      if (this.probeFailed) this.health.note('down', error);
+    }
+    return this.probeFailed;
   }
 
   async readNotice(message: string): Promise<LogoutNotice> {

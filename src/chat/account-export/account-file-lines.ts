@@ -26,6 +26,7 @@ import { isReadable, readableFrom } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
 import type { EntryRecord } from '../records/records.js';
 import { scheduledKeys } from '../records/scheduled-records.js';
+import { findGrant } from '../service/break-glass-grants.js';
 import { Staff } from '../service/staff.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { readAll, readRange } from '../store-access/read-all.js';
@@ -116,6 +117,7 @@ export class FileLines {
     if (quiets?.[0]) lines.push(await this.quietHours(records.quiet.decode(quiets[0].value)));
     const { words } = await readKeywords(store, accountId);
     if (words.length > 0) lines.push({ type: 'keywords', words });
+    if (await findGrant(store, accountId)) lines.push({ type: 'break_glass' });
     if (factors?.[0]) lines.push(...factorLines(records.factors.decode(factors[0].value)));
     for (const { value } of links) {
       const { provider, issuer, label, createTime } = records.link.decode(value);

@@ -12,6 +12,7 @@ import { endSubscriptions } from '../notifications/push/push-store.js';
 import { encodeAccount } from '../people/account-lookup.js';
 import { records } from '../records/records.js';
 import type { AccountRecord, InfoRecord, TaskRecord } from '../records/records.js';
+import { forgetBreakGlass } from '../service/break-glass-grants.js';
 import { forgetSuspension } from '../service/suspension.js';
 import { forgetIdentities } from '../single-sign-on/identities/identity-links.js';
 import { clearRange } from '../store-access/clear-range.js';
@@ -72,6 +73,7 @@ export class AccountDeletion {
     for (const range of [...mailKeys.of(accountId), serviceKeys.grantsOf(accountId)]) await this.clear(range);
     await forgetIdentities(this.context.store, accountId);
     await leaveTeams(this.context.store, accountId);
+    await forgetBreakGlass(this.context.store, accountId);
     await forgetSuspension(this.context.store, accountId);
     await this.clear(keys.user(accountId));
     await this.freeName(accountId, task);

@@ -77,6 +77,8 @@ export type Caller = {
   readonly guest?: true;
   /** The caller is a bot, whose token permits this. */
   readonly scope?: BotScope;
+  /** Only for a break-glass session: when it ends at the latest. */
+  readonly breakGlassUntil?: Time;
 };
 
 /** Identifies a conversation by the other person's username, or by its id. */

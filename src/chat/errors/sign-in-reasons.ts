@@ -53,6 +53,18 @@ export const signInReasons = {
     'FAILED_PRECONDITION',
     'Your organisation decides through this sign-in whether you may be here: keep it.',
   ],
+  BREAK_GLASS_REFUSED: [
+    'PERMISSION_DENIED',
+    'This account has no emergency access now: ask an owner of the service.',
+  ],
+  BREAK_GLASS_RESTRICTED: [
+    'PERMISSION_DENIED',
+    'Emergency access does not permit this: wait until the usual sign-in works again.',
+  ],
+  BREAK_GLASS_TOO_MANY: [
+    'FAILED_PRECONDITION',
+    'At most 100 people can have emergency access: remove somebody first.',
+  ],
   PROVIDER_EXCLUSIVE: [
     'PERMISSION_DENIED',
     "This account signs in only through its organisation's provider: use that one.",

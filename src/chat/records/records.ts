@@ -13,6 +13,7 @@ import { isAttachedFile } from './attached-file.js';
 import type { AttachedFile } from './attached-file.js';
 import { blockRecords } from './block-records.js';
 import { botRecords } from './bot-records.js';
+import { breakGlassRecords } from './break-glass-records.js';
 import { changeRecords } from './change-records.js';
 import { emojiRecords } from './emoji-records.js';
 import { factorRecords } from './factor-records.js';
@@ -125,6 +126,8 @@ export type SessionRecord = {
   readonly isNew: boolean;
   /** The session is a bot's token, which permits this. Missing or '': it is a person's. */
   readonly scope?: BotScope | '';
+  /** Since schema 6: opened while the person's provider was down. Never renewed. */
+  readonly breakGlass?: boolean | undefined;
 };
 
 /** Partition user: the devices on which the account was used, as parallel lists (src/chat/auth/sessions/known-devices.ts). */
@@ -265,6 +268,7 @@ export const records = {
   ...threadRecords,
   ...factorRecords,
   ...botRecords,
+  ...breakGlassRecords,
   ...scheduledRecords,
   ...stickerRecords,
   ...emojiRecords,
@@ -336,12 +340,13 @@ export const records = {
   ),
   session: defineRecord<SessionRecord>(
     'session',
-    4,
+    5,
     {
       ...{ deviceName: text, createTime: number, expireTime: number, silenced: flag, guest: flag },
       client: oneOf('', 'browser', 'command-line', 'terminal', 'program'),
       ...{ browser: text, system: text, address: text, device: text, isNew: flag },
       scope: oneOf('', ...botScopes),
+      breakGlass: flag,
     },
     {
       silenced: { since: 2, before: false },
@@ -353,6 +358,7 @@ export const records = {
       device: { since: 3, before: '' },
       isNew: { since: 3, before: false },
       scope: { since: 4, before: '' },
+      breakGlass: { since: 5, before: undefined },
     },
   ),
   devices: defineRecord<DevicesRecord>('devices', 1, {

@@ -7,6 +7,12 @@ import type { ExternalMembers } from '../groups/external-members.js';
 import type { ProfileStore } from '../people/profile-store.js';
 import type { PresenceTracker } from '../presence/presence-tracker.js';
 import type { ServiceStore } from '../service/service-store.js';
+import { BreakGlass } from './break-glass/break-glass.js';
+import { OutageMonitor } from './break-glass/outage-monitor.js';
+import type { OutageOptions } from './break-glass/outage-monitor.js';
+import { OutageVotes } from './break-glass/outage-votes.js';
+import type { IdentitySource } from './break-glass/outage-votes.js';
+import { directoryId } from './identities/directory.js';
 import { GroupSync } from './identities/group-sync.js';
 import type { PasswordRule } from './identities/password-rule.js';
 import type { SignInRules } from './identities/sign-in-provider.js';
@@ -40,6 +46,8 @@ type SingleSignOnDependencies = {
 export type SingleSignOnModule = {
   readonly outsideGroups: GroupSync;
   readonly signIns: SignIns;
+  readonly breakGlass: BreakGlass;
+  readonly outageMonitor: OutageMonitor;
   readonly directory: DirectoryLinking;
   readonly directoryLogin: DirectoryLogin | undefined;
   readonly sessionReconciler: SessionReconciler | undefined;
@@ -50,6 +58,7 @@ export function createSingleSignOn(
   dependencies: SingleSignOnDependencies,
   rules: SignInOptions,
   directory: DirectoryOptions | undefined,
+  outages: OutageOptions = {},
 ): SingleSignOnModule {
   const { context, decisions, externalMembers, guard, handles } = dependencies;
   const { live, passwordRule, profiles, service, sessions, isMyTurn } = dependencies;
@@ -63,7 +72,13 @@ export function createSingleSignOn(
     isInUse: (accountId) => live.isInUse(accountId),
   });
   const ldap = directory && createDirectory({ ...directory, ...shared });
+  const sources = new Map<string, IdentitySource>(rules.providers.map((one) => [one.id, one]));
+  if (directory) sources.set(directoryId, directory.directory);
+  const votes = new OutageVotes(context, sources, outages.electorate);
+  const breakGlass = new BreakGlass({ context, service, sessions, passwordRule, votes });
   return {
+    breakGlass,
+    outageMonitor: new OutageMonitor({ context, votes, breakGlass, isMyTurn }, outages.interval),
     outsideGroups,
     signIns: oidc.signIns,
     directory: new DirectoryLinking(guard, sessions.secondFactor, ldap?.login),

@@ -23,6 +23,7 @@ export const firstSchemaWith = {
   sections: 5,
   scheduled: 5,
   suspensions: 6,
+  breakGlass: 6,
   preferences: 6,
   content: 6,
   extendedScheduledIds: 6,

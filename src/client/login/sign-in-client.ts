@@ -16,6 +16,8 @@ export type SignInWays = {
   readonly providers: readonly SignInWay[];
   /** Whether only owners of the service can sign in with a password. */
   readonly passwordsForOwners: boolean;
+  /** A provider is down, and people with break-glass access can log in with a passkey. Missing: no. */
+  readonly breakGlass?: true;
 };
 
 /** How somebody who is new to the provider goes on: with this username, or with an account that the person has. */
@@ -55,12 +57,16 @@ export class SignInClient {
   }
 
   async ways(options: RequestOptions = {}): Promise<SignInWays> {
-    const { providers, passwords } = await this.#calls.repeat(
+    const { providers, passwords, breakGlass } = await this.#calls.repeat(
       through((service, call) => service.listSignInWays({}, call)),
       options,
     );
     const ways = providers.map(({ id, name }) => ({ id, name }));
-    return { providers: ways, passwordsForOwners: passwords === PasswordLogins.OWNERS };
+    return {
+      providers: ways,
+      passwordsForOwners: passwords === PasswordLogins.OWNERS,
+      ...(breakGlass && { breakGlass }),
+    };
   }
 
   /** `pageOrigin`: '' for a program. */

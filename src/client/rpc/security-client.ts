@@ -29,6 +29,10 @@ export type Security = {
   readonly requiredTime?: Time;
   /** When an administrator has removed the second factor. Missing: never, or the person has read it. */
   readonly resetTime?: Time;
+  /** When this break-glass session ends at the latest. Missing: an ordinary session. */
+  readonly breakGlassEndTime?: Time;
+  /** The user is named for break-glass access, and has yet to test a passkey. Missing: no. */
+  readonly passkeyTestNeeded?: true;
 };
 
 /** How the user can prove who they are. */
@@ -65,6 +69,8 @@ export class SecurityClient {
       }),
       ...(codesTime && { codesTime: decodeTime(codesTime) }),
       ...(requiredTime && { requiredTime: decodeTime(requiredTime) }),
+      ...(reply.breakGlassEndTime && { breakGlassEndTime: decodeTime(reply.breakGlassEndTime) }),
+      ...(reply.passkeyTestNeeded && { passkeyTestNeeded: true }),
       ...(resetTime && { resetTime: decodeTime(resetTime) }),
     };
   }

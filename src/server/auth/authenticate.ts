@@ -3,12 +3,13 @@ import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { RequestContext } from '../rpc/route.js';
 import { requireScope } from './bot-scopes.js';
+import { breakGlassMethods } from './break-glass-methods.js';
 
 /**
  * `patient`: may wait 0.1 s longer, which is cheaper when many sessions call at once. Default: false.
  * `current`: reads the login, even if it is cached. Default: if the call needs that, and is not patient.
  * Throws TOKEN_MISSING, TOKEN_MALFORMED, SESSION_ENDED, SESSION_EXPIRED, IMPORT_UNFINISHED or CALLS_TOO_MANY, and for
- * bots BOT_SCOPE_DENIED or BOT_TOO_FAST.
+ * bots BOT_SCOPE_DENIED or BOT_TOO_FAST, and for break-glass sessions BREAK_GLASS_RESTRICTED.
  */
 export async function authenticate(
   call: RequestContext,
@@ -23,6 +24,8 @@ export async function authenticate(
   call.needsCurrentLogin = false;
   limits.call(caller.sessionId);
   requireScope(chat, caller, call.method);
+  if (caller.breakGlassUntil !== undefined && !breakGlassMethods.has(call.method))
+    throw new ChatError('BREAK_GLASS_RESTRICTED');
   return caller;
 }
 

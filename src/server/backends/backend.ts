@@ -1,6 +1,7 @@
 import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import type { LiveShare } from '../../chat/presence/live-signals.js';
 import type { IndexResponse, IndexQuery } from '../../chat/search/search-index.js';
+import type { Electorate } from '../../chat/single-sign-on/break-glass/outage-votes.js';
 import type { ExecuteForwarded, RemoteWriter } from '../../chat/writer/forwarding/remote-writer.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';
@@ -18,6 +19,8 @@ export interface Backend {
   readonly leads: boolean;
   /** No other server can write to the store, now or later. */
   readonly alone: boolean;
+  /** Undefined for a single server. */
+  readonly electorate?: Electorate;
   /**
    * Resolves once the store answers. A cluster's store needs a majority of the nodes. Throws an error with a one-line
    * message if the store cannot start. `beforeAnnouncing`: runs in a cluster, before the node announces itself.

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
 import type { LiveShare } from '../../chat/presence/live-signals.js';
 import type { IndexResponse, IndexQuery } from '../../chat/search/search-index.js';
+import type { Electorate } from '../../chat/single-sign-on/break-glass/outage-votes.js';
 import type { ExecuteForwarded, RemoteWriter } from '../../chat/writer/forwarding/remote-writer.js';
 import { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { MemberStatus } from '../../cluster/etcd-supervisor/member-status.js';
@@ -471,6 +472,14 @@ export class ClusterBackend implements Backend, Cluster {
     const members = await this.engine.membership.list().catch(() => undefined);
     if (members) this.members = members;
     return members;
+  }
+
+  get electorate(): Electorate {
+    const voters = async () => {
+      await this.listMembers();
+      return this.otherNodes.voters;
+    };
+    return { nodeId: this.settings.nodeId, voters };
   }
 
   /** The other nodes that keep files. */

@@ -5,6 +5,7 @@ import { adminRoutes } from './admin/routes.js';
 import { authorityRoutes } from './authority/routes.js';
 import { backupRoutes } from './backup/routes.js';
 import { botRoutes } from './bot/routes.js';
+import { breakGlassRoutes } from './break-glass/routes.js';
 import { callRoutes } from './call/routes.js';
 import { certificateRoutes } from './certificate/routes.js';
 import { getStatus } from './cluster/get-status.js';
@@ -40,6 +41,7 @@ export const routes: readonly Route[] = [
   ...activityRoutes,
   ...adminRoutes,
   ...botRoutes,
+  ...breakGlassRoutes,
   ...callRoutes,
   ...clusterRoutes,
   ...conversationRoutes,
@@ -74,6 +76,7 @@ export const operatorRoutes: readonly Route[] = [
   ...joinTokenRoutes,
   ...authorityRoutes,
   ...backupRoutes,
+  ...breakGlassRoutes,
   ...certificateRoutes,
   ...teamRoutes,
   getStatus,

@@ -9,6 +9,7 @@ import { PaneLoading } from '../ui/layout/pane-loading.js';
 import { Section } from '../ui/layout/section.js';
 import { comingTime } from '../ui/time/long-times.js';
 import { useAction } from '../ui/feedback/use-action.js';
+import { BreakGlassSection } from './break-glass-section.js';
 import { TwoFactorPolicy } from './two-factor-policy.js';
 import { InvitationForm } from './invitation-form.js';
 import { LinkDialog } from './link-dialog.js';
@@ -92,6 +93,7 @@ export function AccessTab() {
           </ul>
         )}
       </Section>
+      <BreakGlassSection />
       <SetupSection />
       {dialog}
       {shown && <LinkDialog shown={shown} onClose={() => setShown(undefined)} />}

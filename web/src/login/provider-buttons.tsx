@@ -9,7 +9,10 @@ import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
 import styles from './welcome-page.module.css';
 
-/** Buttons for signing in through the organisation's providers. Nothing if there are none. */
+/** Milliseconds between checks for an outage of the provider. */
+const refreshInterval = 10_000;
+
+/** Buttons for signing in through the organisation's providers. During an outage, also the offer of break-glass access. */
 export function ProviderButtons({
   isFolded,
   onWays,
@@ -33,8 +36,13 @@ export function ProviderButtons({
       },
       () => undefined,
     );
+    const timer = setInterval(() => {
+      if (!document.hidden) calls.ways().then(setWays, () => undefined);
+    }, refreshInterval);
+    return () => clearInterval(timer);
   }, [calls]);
-  if (!ways || ways.providers.length === 0) return null;
+  const offer = ways?.breakGlass ? <Notice look="warn">{t('breakGlass.offer')}</Notice> : null;
+  if (!ways || ways.providers.length === 0) return offer;
   const begin = async (provider: string) => {
     const request = { provider, deviceName: app.device.deviceName, pageOrigin: location.origin };
     const { ticket, url } = await calls.begin(request);
@@ -58,6 +66,7 @@ export function ProviderButtons({
         </button>
       )}
       {action.problem !== '' && <Notice look="bad">{action.problem}</Notice>}
+      {offer}
     </div>
   );
 }

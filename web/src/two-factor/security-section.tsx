@@ -17,6 +17,7 @@ import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
 import rows from '../ui/styles/settings-row.module.css';
 import { CodeSetupForm } from './code-setup-form.js';
+import { PasskeyCheck } from './passkey-check.js';
 import { PasskeyRows } from './passkey-rows.js';
 import { RecoveryCodes } from './recovery-codes.js';
 import styles from './security.module.css';
@@ -90,6 +91,9 @@ export function SecuritySection() {
       )}
       {requiredTime !== undefined && !isOn && (
         <Notice look="warn">{t('security.required', { date: shortDate(requiredTime) })}</Notice>
+      )}
+      {security.passkeyTestNeeded && security.breakGlassEndTime === undefined && (
+        <PasskeyCheck hasPasskey={passkeys.length > 0} onPassed={read} />
       )}
       <div className={rows.list}>
         <div className={classes(rows.row, styles.two)}>

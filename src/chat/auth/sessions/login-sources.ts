@@ -1,9 +1,20 @@
 // What logins need from single sign-on, which is built on top of sessions.
+import type { OpenedSession } from './session-opening.js';
+
+/** A login with a passkey that is not verified yet. `open` creates the break-glass session. */
+export type BreakGlassAttempt = {
+  readonly accountId: string;
+  readonly passkey: string;
+  readonly address: string;
+  readonly open: () => Promise<OpenedSession>;
+};
 
 /** Decides who may log in with a password or a passkey. */
 export interface LocalLoginRule {
   /** Throws PASSWORDS_OFF. */
   require(accountId: string): Promise<void>;
+  /** For people whom `require` refuses. Undefined if no provider is down. Throws ChatError. */
+  breakGlass?(attempt: BreakGlassAttempt): Promise<OpenedSession | undefined>;
 }
 
 /** A person as an organisation's directory describes it. */

@@ -32,16 +32,32 @@ export class PasswordlessLogin {
     const accountId = this.passkeys.ownerIn(passkey);
     const profile = await findProfile(this.context.store, accountId);
     if (!profile) throw new ChatError('PASSKEY_REFUSED');
-    // Where only a provider decides who comes in, a passkey is no other way.
-    await this.rule.require(accountId);
     const folded = foldUsername(profile.record.username);
     const second = { ...request.second, code: '', device: '', passkey, alone: true };
-    return this.open(request, { accountId, folded, second, holds: () => true });
+    const owner = { accountId, folded, second, holds: () => true };
+    try {
+      // Where only a provider decides who comes in, a passkey is no other way while the provider answers.
+      await this.rule.require(accountId);
+    } catch (error) {
+      if (!(error instanceof ChatError) || error.reason !== 'PASSWORDS_OFF') throw error;
+      // Without `remember`, because a remembered device is a credential.
+      const open = async () =>
+        this.open(request, { ...owner, second: { passkey, alone: true }, breakGlass: true });
+      const opened = await this.rule.breakGlass?.({
+        accountId,
+        passkey,
+        address: request.address ?? '',
+        open,
+      });
+      if (!opened) throw error;
+      return opened;
+    }
+    return this.open(request, owner);
   }
 
   private async open(
     { deviceName, device, address = '', origin = '' }: LoginRequest,
-    owner: Pick<ProvenOwner, 'accountId' | 'folded' | 'holds' | 'second'>,
+    owner: Pick<ProvenOwner, 'accountId' | 'folded' | 'holds' | 'second' | 'breakGlass'>,
   ): Promise<OpenedSession> {
     await requireWhole(this.context.store);
     const { accountId, folded } = owner;

@@ -1,3 +1,4 @@
+import { breakGlassLimits } from '../../../model/break-glass.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Check, Key, Store, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
@@ -27,6 +28,8 @@ export type ProvenOwner = StepOwner & {
   readonly holds: (account: AccountRecord) => boolean;
   /** What the person uses. Default: unknown. */
   readonly device?: DeviceInUse | undefined;
+  /** Opens a short, restricted session. Default: false. */
+  readonly breakGlass?: boolean;
   /** What the commit that opens the session also checks and writes in the account's partition. */
   readonly also?: () => Promise<{ readonly checks: readonly Check[]; readonly writes: readonly Write[] }>;
 };
@@ -62,7 +65,7 @@ export class SessionOpening {
    * factor was refused.
    */
   async open(owner: ProvenOwner): Promise<OpenedSession> {
-    const { accountId, folded, deviceName, address } = owner;
+    const { accountId, folded, deviceName, address, breakGlass } = owner;
     const { store } = this.context;
     return optimistically(async () => {
       const [{ profile, current }, sessions] = await Promise.all([
@@ -80,7 +83,7 @@ export class SessionOpening {
       const standing = { silenced: current.record.silenced, guest: current.record.role === 'guest' };
       const session = newSessionToken(accountId, this.context.random);
       const createTime = this.context.now();
-      const expireTime = createTime + lifetime;
+      const expireTime = createTime + (breakGlass ? breakGlassLimits.sessionLifetime : lifetime);
       const surplus = this.surplus(sessions);
       const { username } = current.record;
       const step = await this.step.pass(owner, current.record).catch((error: unknown) => {
@@ -103,7 +106,14 @@ export class SessionOpening {
           {
             type: 'put',
             key: keys.session(accountId, session.sessionId),
-            value: encodeSession({ deviceName, createTime, expireTime, ...standing, ...arrival.fields }),
+            value: encodeSession({
+              deviceName,
+              createTime,
+              expireTime,
+              breakGlass,
+              ...standing,
+              ...arrival.fields,
+            }),
           },
         ],
       });

@@ -19,6 +19,7 @@ export const noDevice = {
 
 /** Uses the version that older programs can read, unless a newer field is in use. */
 export function encodeSession(record: SessionRecord): Uint8Array {
+  if (record.breakGlass) return records.session.encode({ ...record, scope: '' }, 5);
   if (record.scope) return records.session.encode(record, 4);
   const isKnown = record.client !== '' || record.address !== '';
   return records.session.encode(record, isKnown ? 3 : record.silenced || record.guest ? 2 : 1);
@@ -50,6 +51,7 @@ export class SessionRenewal {
 
   /** Call this with a valid session that is in use. `address`: from where; '' if unknown. */
   use({ accountId, sessionId }: Caller, session: Stored<SessionRecord>, address: string): void {
+    if (session.record.breakGlass) return;
     const { now, elapsed } = this.context;
     const expireTime = now() + lifetime;
     const last = this.tried.get(sessionId);

@@ -328,7 +328,8 @@ function requireSessionId(sessionId: string): void {
 function viewOf(session: SessionRecord & { readonly id: string }, { sessionId }: Caller): Session {
   const { id, deviceName, createTime, expireTime, client, browser, system, address, isNew } = session;
   return {
-    ...{ id, deviceName, createTime, expireTime, current: id === sessionId, useTime: expireTime - lifetime },
+    ...{ id, deviceName, createTime, expireTime, current: id === sessionId },
+    useTime: session.breakGlass ? createTime : expireTime - lifetime,
     ...(client !== '' && { client }),
     ...(browser !== '' && { browser }),
     ...(system !== '' && { system }),
@@ -339,11 +340,12 @@ function viewOf(session: SessionRecord & { readonly id: string }, { sessionId }:
 
 function callerOf(
   { accountId, sessionId }: Caller,
-  { silenced = false, guest = false, scope = '' }: Partial<SessionRecord>,
+  { silenced = false, guest = false, scope = '', breakGlass = false, expireTime = 0 }: Partial<SessionRecord>,
 ): Caller {
   return {
     ...{ accountId, sessionId },
     ...(silenced && { silenced }),
+    ...(breakGlass && { breakGlassUntil: expireTime }),
     ...(scope === '' ? guest && { guest } : { scope }),
   };
 }

@@ -24,6 +24,8 @@ export interface Directory {
   present(subjects: readonly string[]): Promise<ReadonlySet<string>>;
   /** The groups of these people, by subject. Leaves out those whose groups are unknown. Throws DirectoryError. */
   groups?(subjects: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>>;
+  /** Probes it now. One that answers with a refusal is not down. Never throws. Default: never down. */
+  probeOutage?(): Promise<boolean>;
   /** Whether anybody at all may sign in. Throws DirectoryError. */
   hasPeople(): Promise<boolean>;
 }

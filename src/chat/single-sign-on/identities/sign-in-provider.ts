@@ -74,6 +74,8 @@ export interface SignInProvider {
   begin(request: ProviderRequest): Promise<string>;
   /** `answer`: the query with which the browser came back. Throws SIGN_IN_PROVIDER_DOWN, SIGN_IN_DENIED or SIGN_IN_FAILED. */
   finish(request: ProviderRequest, answer: URLSearchParams): Promise<ExternalPerson>;
+  /** Probes it now. One that answers with a refusal is not down. Never throws. Default: never down. */
+  probeOutage?(): Promise<boolean>;
   /** Never throws. */
   check(refreshToken: string): Promise<TokenCheck>;
   /** Throws SIGN_IN_FAILED if the message is not the provider's, and SIGN_IN_PROVIDER_DOWN. */

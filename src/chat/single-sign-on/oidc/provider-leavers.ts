@@ -4,6 +4,7 @@ import type { Suspension } from '../../context/types.js';
 import { findAccount, findProfile } from '../../people/account-lookup.js';
 import { foldUsername } from '../../people/username.js';
 import { records } from '../../records/records.js';
+import { noteVerdict } from '../../service/break-glass-grants.js';
 import type { ServiceStore } from '../../service/service-store.js';
 import { Staff } from '../../service/staff.js';
 import { forgetSuspension, isSuspended } from '../../service/suspension.js';
@@ -31,10 +32,11 @@ export type ProviderLeaversDependencies = {
 export class ProviderLeavers {
   constructor(private readonly dependencies: ProviderLeaversDependencies) {}
 
-  /** Does nothing for people who may be here without this provider. Idempotent. */
+  /** Only notes the refusal for people who may be here without this provider. Idempotent. */
   async suspend(accountId: string, provider: SignInProvider, cause: Suspension['cause']): Promise<void> {
     const { context, service, sessions } = this.dependencies;
     const { store, logger } = context;
+    await noteVerdict(store, accountId, provider.id, 'refused');
     if (!provider.suspends) return;
     const subject = (await findProfile(store, accountId))?.record.username;
     if (subject === undefined || (await this.isIndependent(accountId, subject, provider))) return;
@@ -81,6 +83,7 @@ export class ProviderLeavers {
   /** The person has signed in through the provider. */
   async resume(accountId: string, provider: SignInProvider): Promise<void> {
     const { context, service } = this.dependencies;
+    await noteVerdict(context.store, accountId, provider.id, 'accepted');
     if (!(await isSuspended(context.store, accountId))) return;
     const subject = (await findProfile(context.store, accountId))?.record.username ?? '';
     const key = serviceKeys.suspension(accountId);

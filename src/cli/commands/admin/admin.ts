@@ -15,6 +15,7 @@ import { serviceRoles } from '../import/service-roles.js';
 import { addAccessCommands } from './admin-access.js';
 import { addAuditCommand } from './admin-audit.js';
 import { addLastBackupCommand } from './admin-backup.js';
+import { addBreakGlassCommand } from './admin-break-glass.js';
 import { addClockCommand } from './admin-clock.js';
 import { addComplianceCommands } from './admin-compliance.js';
 import { addGroupsCommand } from './admin-groups.js';
@@ -176,6 +177,7 @@ export function addAdminCommand(program: Command): void {
   addAuditCommand(admin);
   addLastBackupCommand(admin);
   addMailCommand(admin);
+  addBreakGlassCommand(admin);
 }
 
 function articleOf(role: ServiceRole): string {

@@ -7,6 +7,7 @@ import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
 import { isBot } from '../../../model/bots.js';
 import { blockLines, blocks } from './block-line.js';
 import { botField } from './bot-field.js';
+import { breakGlassField } from './break-glass-field.js';
 import { changeLines, messageExtras } from './change-line.js';
 import { emojiLine } from './emoji-line.js';
 import { factorsField } from './factors-field.js';
@@ -126,6 +127,7 @@ export const exportLine = z.discriminatedUnion('type', [
     bot: botField.optional(),
     /** Since version 6. */
     suspension: suspensionField.optional(),
+    break_glass: breakGlassField.optional(),
     team: teamField.optional(),
     folders: foldersField.optional(),
     /** Since version 3: who the person is at providers of sign-ins. */
@@ -251,6 +253,7 @@ export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'account' && isTeamReservation(line)) return 6;
   if ((line.type === 'account' && line.team) || (line.type === 'group_message' && line.teams)) return 6;
   if (line.type === 'account' && line.folders) return 6;
+  if (line.type === 'account' && line.break_glass) return 6;
   if (line.type === 'account' && line.suspension) return 6;
   if (line.type === 'group' && (line.preview ?? line.read_only)) return 6;
   if ('unread_from' in line && line.unread_from !== undefined) return 6;

@@ -9,6 +9,7 @@ import { signInKeys } from '../../../chat/store-keys/sign-in-keys.js';
 import { encodeTask } from '../../../chat/tasks/unfinished-tasks.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { botRows } from '../format/bot-field.js';
+import { breakGlassRows } from '../format/break-glass-field.js';
 import type { AccountPart, LineOf } from '../format/export-line.js';
 import { factorsRow } from '../format/factors-field.js';
 import { folderRows } from '../format/folders-field.js';
@@ -51,6 +52,7 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
     ...(line.second_factor ? [factorsRow(id, line.second_factor)] : []),
     ...(line.bot ? botRows({ id, username, createTime, silenced: line.silenced ?? false }, line.bot) : []),
     ...(line.sign_ins ?? []).flatMap((link) => linkRows(id, link)),
+    ...(line.break_glass ? breakGlassRows(id, line.break_glass) : []),
     ...(line.suspension ? [suspensionRow(id, line.suspension)] : []),
     ...folderRows(id, line.folders),
   ];

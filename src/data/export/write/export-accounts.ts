@@ -13,6 +13,7 @@ import type { Entry } from '../../../storage/kv/store.js';
 import { corrupt, isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { readBots } from '../format/bot-field.js';
+import { exportBreakGlass } from '../format/break-glass-field.js';
 import type { ExportLine, FormatVersion, LineOf } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
 import { exportFolders } from '../format/folders-field.js';
@@ -37,6 +38,7 @@ export async function* exportAccounts(
   version: FormatVersion,
 ): AsyncGenerator<ExportLine> {
   const limit = reader.pageSize;
+  const breakGlass = version >= 6 ? await exportBreakGlass(reader) : undefined;
   const botOf = await readBots(reader);
   for await (const { entries } of reader.pages(keys.accounts(), Math.min(together, limit))) {
     const accounts = entries.map(({ value }) => records.account.decode(value));
@@ -80,6 +82,7 @@ export async function* exportAccounts(
         ...(!line.deleting && preferencesOf(preferences[i]?.[0])),
         ...(!line.deleting && keywords[i] && { keywords: keywords[i] }),
         ...(team && { team: exportTeam(team) }),
+        ...(!line.deleting && breakGlass?.has(id) && { break_glass: breakGlass.get(id) }),
         ...(suspension && { suspension: exportSuspension(suspension) }),
         ...(version >= 6 && !line.deleting && (await exportFolders(reader, id))),
       };

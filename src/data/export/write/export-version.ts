@@ -3,6 +3,7 @@ import { importKeys } from '../../../chat/records/import-records.js';
 import { preferencesOf } from '../../../chat/records/preference-records.js';
 import { records } from '../../../chat/records/records.js';
 import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
+import { breakGlassKeys } from '../../../chat/store-keys/break-glass-keys.js';
 import { emojiUse } from '../../../chat/store-keys/emoji-keys.js';
 import { keys } from '../../../chat/store-keys/keys.js';
 import { mailKeys } from '../../../chat/store-keys/mail-keys.js';
@@ -23,6 +24,7 @@ import { readServiceLine } from '../format/service-line.js';
 
 /** The version that the store's data needs. */
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
+  if ((await reader.page(breakGlassKeys.grants(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.teams(), 1)).entries.length > 0) return 6;
   if (await hasFileKindsOrEmoji(reader)) return 6;

@@ -6,5 +6,9 @@ const logins = { everybody: PasswordLogins.EVERYBODY, owners: PasswordLogins.OWN
 // oxlint-disable-next-line typescript/require-await -- every route is asynchronous
 export const listSignInWays = unary(SignInService.method.listSignInWays, 'read', async ({ chat }) => {
   const { providers, passwords } = chat.signIns.ways();
-  return { providers: providers.map((provider) => ({ ...provider })), passwords: logins[passwords] };
+  return {
+    providers: providers.map((provider) => ({ ...provider })),
+    passwords: logins[passwords],
+    breakGlass: chat.outageMonitor.hasOutage,
+  };
 });

@@ -7,7 +7,7 @@ import { shortDate } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';
 import styles from './security-line.module.css';
 
-/** Tells that an administrator has removed the second step, or that the service wants one soon. Leads to the settings. */
+/** Tells of a break-glass session, or leads to the settings if a second step was removed or is wanted. */
 export function SecurityLine() {
   const { session, model } = useSession();
   const [security, setSecurity] = useState<Security>();
@@ -25,9 +25,21 @@ export function SecurityLine() {
   const { codesTime, passkeys = [], resetTime, requiredTime } = security ?? {};
   const isOn = codesTime !== undefined || passkeys.length > 0;
   const isNeeded = requiredTime !== undefined && !isOn;
-  if (resetTime === undefined && !isNeeded) return null;
+  if (security?.breakGlassEndTime !== undefined)
+    return (
+      <p className={styles.line} role="status">
+        {t('breakGlass.banner')}
+      </p>
+    );
+  const href = formatRoute({ page: 'settings', part: 'security' });
+  if (resetTime === undefined && !isNeeded)
+    return security?.passkeyTestNeeded ? (
+      <a className={styles.line} href={href}>
+        {t('breakGlass.prepare')}
+      </a>
+    ) : null;
   return (
-    <a className={styles.line} role="status" href={formatRoute({ page: 'settings', part: 'security' })}>
+    <a className={styles.line} role="status" href={href}>
       {resetTime === undefined
         ? t('menus.stepNeeded', { date: shortDate(requiredTime ?? 0) })
         : t('menus.stepRemoved', { date: shortDate(resetTime) })}

@@ -1,0 +1,24 @@
+import type { Time } from '../context/types.js';
+import { defineRecord, kinds } from './record.js';
+
+const { text, number, flag, listOf } = kinds;
+
+/** An owner has named the account for break-glass access. */
+export type BreakGlassGrant = {
+  /** A withdrawn grant stays until its sessions have ended. */
+  readonly withdrawn: boolean;
+  /** The passkey that has last passed the person's test; '': none. */
+  readonly testedPasskey: string;
+};
+
+/** The providers that one node has found down. */
+type OutageVote = { readonly sources: readonly string[]; readonly time: Time };
+
+export const breakGlassRecords = {
+  breakGlassGrant: defineRecord<BreakGlassGrant>('break-glass grant', 1, {
+    withdrawn: flag,
+    testedPasskey: text,
+  }),
+  providerRefusal: defineRecord<{ readonly source: string }>('refusal by a provider', 1, { source: text }),
+  outageVote: defineRecord<OutageVote>('outage vote', 1, { sources: listOf(text), time: number }),
+};

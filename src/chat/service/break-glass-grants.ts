@@ -1,0 +1,53 @@
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Store } from '../../storage/kv/store.js';
+import type { BreakGlassGrant } from '../records/break-glass-records.js';
+import { records } from '../records/records.js';
+import { readRecord } from '../store-access/optimistic.js';
+import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
+import { breakGlassKeys } from '../store-keys/break-glass-keys.js';
+
+/** By account id, including those that are being withdrawn. */
+export async function readGrants(store: Pick<Store, 'read'>): Promise<ReadonlyMap<string, BreakGlassGrant>> {
+  const [entries = []] = (await store.read([breakGlassKeys.grants()])).results;
+  return new Map(
+    entries.map(({ key, value }) => [String(decodeKey(key).at(-1)), records.breakGlassGrant.decode(value)]),
+  );
+}
+
+/** Undefined unless the person is named now. */
+export async function findGrant(
+  store: Pick<Store, 'read'>,
+  accountId: string,
+): Promise<BreakGlassGrant | undefined> {
+  const stored = await readRecord(store, breakGlassKeys.grant(accountId), records.breakGlassGrant);
+  return stored?.record.withdrawn ? undefined : stored?.record;
+}
+
+/** Stores a provider's last verdict on a person, because not every refusal suspends or disables the account. */
+export async function noteVerdict(
+  store: Store,
+  accountId: string,
+  source: string,
+  verdict: 'accepted' | 'refused',
+): Promise<void> {
+  if (!(await hasSchema(store, firstSchemaWith.breakGlass))) return;
+  const key = breakGlassKeys.refusal(accountId, source);
+  const wasRefused = (await readRecord(store, key, records.providerRefusal)) !== undefined;
+  if (wasRefused === (verdict === 'refused')) return;
+  const value = records.providerRefusal.encode({ source });
+  await store.commit({
+    reserve: true,
+    checks: [],
+    writes: [wasRefused ? { type: 'delete', key } : { type: 'put', key, value }],
+  });
+}
+
+/** For an account that is being deleted. Idempotent. */
+export async function forgetBreakGlass(store: Store, accountId: string): Promise<void> {
+  const { results } = await store.read([
+    { key: breakGlassKeys.grant(accountId) },
+    breakGlassKeys.refusalsOf(accountId),
+  ]);
+  const writes = results.flat().map(({ key }) => ({ type: 'delete' as const, key }));
+  if (writes.length > 0) await store.commit({ reserve: true, checks: [], writes });
+}

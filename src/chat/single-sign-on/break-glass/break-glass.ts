@@ -1,0 +1,204 @@
+import { breakGlassLimits } from '../../../model/break-glass.js';
+import type { BreakGlassPerson } from '../../../model/break-glass.js';
+import type { BreakGlassAttempt } from '../../auth/sessions/login-sources.js';
+import { allSessions } from '../../auth/sessions/session-opening.js';
+import type { OpenedSession } from '../../auth/sessions/session-opening.js';
+import type { SessionStore } from '../../auth/sessions/session-store.js';
+import { parseSessionToken } from '../../auth/sessions/session-token.js';
+import type { ChatContext } from '../../context/chat-context.js';
+import { confirmedTime } from '../../context/confirmed-time.js';
+import type { Caller } from '../../context/types.js';
+import { afterCommit } from '../../errors/after-commit.js';
+import { ChatError } from '../../errors/chat-error.js';
+import { findProfile } from '../../people/account-lookup.js';
+import { foldUsername } from '../../people/username.js';
+import type { BreakGlassGrant } from '../../records/break-glass-records.js';
+import type { PasskeyRecord } from '../../records/factor-records.js';
+import { records } from '../../records/records.js';
+import { adminReader } from '../../service/admin-reader.js';
+import { findGrant, forgetBreakGlass, readGrants } from '../../service/break-glass-grants.js';
+import type { ServiceStore } from '../../service/service-store.js';
+import type { Actor } from '../../service/staff.js';
+import { isSuspended } from '../../service/suspension.js';
+import { readRecord } from '../../store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../../store-access/schema.js';
+import { breakGlassKeys } from '../../store-keys/break-glass-keys.js';
+import { keys } from '../../store-keys/keys.js';
+import { IdentityLinks } from '../identities/identity-links.js';
+import type { PasswordRule } from '../identities/password-rule.js';
+import type { OutageVotes } from './outage-votes.js';
+
+type BreakGlassDependencies = {
+  readonly context: ChatContext;
+  readonly service: ServiceStore;
+  readonly sessions: SessionStore;
+  readonly passwordRule: PasswordRule;
+  readonly votes: OutageVotes;
+};
+
+/** Lets people whom an owner has named log in with a passkey while their provider is down. */
+export class BreakGlass {
+  constructor(private readonly parts: BreakGlassDependencies) {}
+
+  get hasProvider(): boolean {
+    return this.parts.votes.sources.size > 0;
+  }
+
+  /** Sorted by username. Throws ADMINISTRATORS_ONLY. */
+  async list(actor: Actor): Promise<BreakGlassPerson[]> {
+    const grants = await readGrants(adminReader(this.parts.context.store, actor));
+    const named = [...grants].filter(([, grant]) => !grant.withdrawn);
+    const people = await Promise.all(named.map(async ([id, grant]) => this.describe(id, grant)));
+    return people.sort((a, b) => (a.username < b.username ? -1 : 1));
+  }
+
+  /** Names a person, or withdraws the name and ends its sessions. For owners. Idempotent. */
+  async set(
+    actor: Actor,
+    { username, named }: { readonly username: string; readonly named: boolean },
+  ): Promise<void> {
+    const { context, service } = this.parts;
+    const { store } = context;
+    const grants = await readGrants(adminReader(store, actor));
+    await requireSchema(store, firstSchemaWith.breakGlass);
+    const account = (await readRecord(store, keys.account(foldUsername(username)), records.account))?.record;
+    if (account?.state !== 'active' && account?.state !== 'disabled')
+      throw new ChatError('ACCOUNT_NOT_FOUND');
+    const key = breakGlassKeys.grant(account.id);
+    await service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireOwner(actor);
+        if (named === (draft.read(key, records.breakGlassGrant)?.withdrawn === false)) return;
+        if (named && grants.size >= breakGlassLimits.people) throw new ChatError('BREAK_GLASS_TOO_MANY');
+        draft.put(key, records.breakGlassGrant.encode({ withdrawn: !named, testedPasskey: '' }));
+        const action = named ? 'break-glass.grant' : 'break-glass.withdraw';
+        draft.log(actor, { action, subjectId: account.id, subject: account.username });
+      },
+    });
+    await afterCommit(async () => this.reconcile(account.id));
+  }
+
+  /** Whether the caller is named, and has yet to add or test a passkey. */
+  async needsTest({ accountId }: Caller): Promise<boolean> {
+    const grant = await findGrant(this.parts.context.store, accountId);
+    return grant !== undefined && !(await this.describe(accountId, grant)).passkeyTested;
+  }
+
+  /** Checks a passkey as a login would. Throws BREAK_GLASS_REFUSED or PASSKEY_REFUSED. */
+  async testPasskey({ accountId }: Caller, answer: string): Promise<void> {
+    const { id } = await this.verify(accountId, answer);
+    const key = breakGlassKeys.grant(accountId);
+    await this.parts.service.change({
+      reads: [key],
+      apply: (draft) => {
+        const grant = draft.read(key, records.breakGlassGrant);
+        if (!grant || grant.withdrawn) throw new ChatError('BREAK_GLASS_REFUSED');
+        draft.put(key, records.breakGlassGrant.encode({ ...grant, testedPasskey: id }));
+      },
+    });
+  }
+
+  /** Undefined if no provider is down. Throws PASSKEY_REFUSED, BREAK_GLASS_REFUSED or the errors of `open`. */
+  async login({ accountId, passkey, address, open }: BreakGlassAttempt): Promise<OpenedSession | undefined> {
+    const { service, sessions, votes } = this.parts;
+    if ((await votes.outages()).length === 0) return undefined;
+    // The passkey comes first, so that no stranger learns who is named.
+    await this.verify(accountId, passkey);
+    if (!(await this.admits(accountId))) throw new ChatError('BREAK_GLASS_REFUSED');
+    const opened = await open();
+    const { username } = opened.account;
+    const key = breakGlassKeys.grant(accountId);
+    try {
+      // No token leaves without an audit entry. A concurrent withdrawal either fails this commit or finds the session.
+      await service.change({
+        reads: [key],
+        apply: (draft) => {
+          if (draft.read(key, records.breakGlassGrant)?.withdrawn !== false)
+            throw new ChatError('BREAK_GLASS_REFUSED');
+          draft.log(
+            { kind: 'account', accountId, address },
+            { action: 'break-glass.login', actor: username, subjectId: accountId, subject: username },
+          );
+        },
+      });
+    } catch (error) {
+      const session = parseSessionToken(opened.token);
+      if (session) await sessions.logout(session);
+      throw error;
+    }
+    return opened;
+  }
+
+  /** Ends the account's break-glass sessions that have lost their reason, and completes a withdrawal. Idempotent. */
+  async reconcile(accountId: string): Promise<void> {
+    const { context, sessions } = this.parts;
+    const { store, logger } = context;
+    const key = breakGlassKeys.grant(accountId);
+    const grant = await readRecord(store, key, records.breakGlassGrant);
+    const open = (await allSessions(store, accountId)).filter(({ breakGlass }) => breakGlass);
+    const isAdmitted = open.length > 0 && (await this.admits(accountId));
+    for (const { id: sessionId, expireTime } of open) {
+      if (isAdmitted && expireTime > confirmedTime(context)) continue;
+      await sessions.logout({ accountId, sessionId });
+      logger.info({ accountId }, 'a break-glass session has ended');
+    }
+    if (grant?.record.withdrawn) {
+      await store.commit({
+        reserve: true,
+        checks: [{ key, revision: grant.revision }],
+        writes: [{ type: 'delete', key }],
+      });
+    }
+    // A concurrent deletion of the account may have missed the grant.
+    if (!(await readRecord(store, keys.profile(accountId), records.profile)))
+      await forgetBreakGlass(store, accountId);
+  }
+
+  private async admits(accountId: string): Promise<boolean> {
+    const { context, votes } = this.parts;
+    if (!(await findGrant(context.store, accountId))) return false;
+    const [sources, outages] = await Promise.all([this.sourcesOf(accountId), votes.outages()]);
+    return sources.length > 0 && sources.every((id) => outages.includes(id));
+  }
+
+  /** The providers through which the person signs in. None for a known leaver. */
+  private async sourcesOf(accountId: string): Promise<readonly string[]> {
+    const { context, passwordRule, votes } = this.parts;
+    const { store } = context;
+    if (!(await findProfile(store, accountId)) || (await isSuspended(store, accountId))) return [];
+    const [refusals = []] = (await store.read([breakGlassKeys.refusalsOf(accountId)])).results;
+    const refusing = refusals.map(({ value }) => records.providerRefusal.decode(value).source);
+    const links = (await new IdentityLinks(context).of(accountId)).filter(({ record }) =>
+      votes.sources.has(record.provider),
+    );
+    if (links.some(({ record }) => refusing.includes(record.provider))) return [];
+    const binding = links.filter((link) => passwordRule.binds(link));
+    return (binding.length > 0 ? binding : links).flatMap(({ record }) =>
+      record.admitted ? [record.provider] : [],
+    );
+  }
+
+  private async verify(accountId: string, answer: string): Promise<PasskeyRecord> {
+    const { passkeys } = this.parts.sessions.secondFactor;
+    if (passkeys.ownerIn(answer) !== accountId) throw new ChatError('PASSKEY_REFUSED');
+    return (await passkeys.verify({ use: 'sign in', accountId }, answer, await this.passkeysOf(accountId)))
+      .passkey;
+  }
+
+  private async passkeysOf(accountId: string): Promise<readonly PasskeyRecord[]> {
+    const factors = await readRecord(this.parts.context.store, keys.factors(accountId), records.factors);
+    return factors?.record.passkeys ?? [];
+  }
+
+  private async describe(accountId: string, grant: BreakGlassGrant): Promise<BreakGlassPerson> {
+    const profile = await readRecord(this.parts.context.store, keys.profile(accountId), records.profile);
+    const passkeys = await this.passkeysOf(accountId);
+    return {
+      username: profile?.record.username ?? '',
+      hasPasskey: passkeys.length > 0,
+      passkeyTested: passkeys.some(({ id }) => id === grant.testedPasskey),
+      eligible: (await this.sourcesOf(accountId)).length > 0,
+    };
+  }
+}

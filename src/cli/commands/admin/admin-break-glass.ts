@@ -1,0 +1,44 @@
+import type { Command } from 'commander';
+import { printable } from '../../../client/display-text/printable.js';
+import { BreakGlassClient } from '../../../client/rpc/break-glass-client.js';
+import { readinessOf } from '../../../model/break-glass.js';
+import { table } from '../../output/lines.js';
+import { administrate, commandsOf } from '../../session/admin-session.js';
+
+type Options = { readonly add?: readonly string[]; readonly remove?: readonly string[] };
+
+const readinessTexts = {
+  ready: 'ready',
+  untested: 'passkey not tested',
+  noPasskey: 'no passkey',
+  ineligible: 'disabled, refused or not linked to a provider',
+} as const;
+
+/** Adds `break-glass` to `admin`. */
+export function addBreakGlassCommand(admin: Command): void {
+  commandsOf(admin)(
+    'break-glass',
+    'show or change who may log in while the identity provider is down',
+    'break-glass',
+    'break-glass --add ann ben',
+  )
+    .option('--add <usernames...>', 'name these people')
+    .option('--remove <usernames...>', 'withdraw these names, and end their break-glass sessions')
+    .action(
+      administrate<Options>(async ({ client, session }, _, { add = [], remove = [] }) => {
+        const calls = BreakGlassClient.of(client);
+        for (const username of remove) await calls.set(username, false);
+        for (const username of add) await calls.set(username, true);
+        const { people } = await calls.list();
+        const rows = people.map((one) => [printable(one.username), readinessTexts[readinessOf(one)]]);
+        session.output.print(rows.length > 0 ? table(rows) : 'Nobody has break-glass access.', {
+          people: people.map(({ username, hasPasskey, passkeyTested, eligible }) => ({
+            username,
+            has_passkey: hasPasskey,
+            passkey_tested: passkeyTested,
+            eligible,
+          })),
+        });
+      }),
+    );
+}

@@ -1,0 +1,19 @@
+/** Times are in milliseconds. */
+export const breakGlassLimits = { people: 100, sessionLifetime: 3_600_000 } as const;
+
+/** Somebody whom an owner has named for break-glass access. */
+export type BreakGlassPerson = {
+  readonly username: string;
+  readonly hasPasskey: boolean;
+  /** A passkey has shown that it verifies its user and works without a username. */
+  readonly passkeyTested: boolean;
+  /** The account is active and linked to a provider or directory that has not refused the person. */
+  readonly eligible: boolean;
+};
+
+/** What the person still lacks, the most serious first. */
+export function readinessOf(person: BreakGlassPerson): 'ineligible' | 'noPasskey' | 'untested' | 'ready' {
+  if (!person.eligible) return 'ineligible';
+  if (!person.hasPasskey) return 'noPasskey';
+  return person.passkeyTested ? 'ready' : 'untested';
+}

@@ -23,6 +23,7 @@ import type { Drafts } from './drafts/drafts.js';
 import type { EmojiStore } from './emoji/emoji-store.js';
 import type { Files } from './files/files.js';
 import type { Folders } from './folders/folder-store.js';
+import type { EscalationPolicies } from './groups/escalation-policies.js';
 import type { Groups } from './groups/groups.js';
 import type { ImportStore } from './imports/import-store.js';
 import type { KeywordStore } from './keywords/keyword-store.js';
@@ -118,6 +119,7 @@ export interface Chat {
   readonly activity: Pick<ActivityList, 'list'>;
   readonly keywords: Pick<KeywordStore, 'list' | 'update'>;
   readonly teams: TeamStore;
+  readonly escalationPolicies: EscalationPolicies;
   readonly stickers: Stickers;
   readonly preferences: Pick<PreferenceStore, 'get' | 'setLayout'>;
   readonly folders: Folders;

@@ -24,6 +24,7 @@ import { createFiles, noFiles } from './files/create-files.js';
 import type { FileOptions } from './files/create-files.js';
 import { FolderStore } from './folders/folder-store.js';
 import { createGroups } from './groups/create-groups.js';
+import { EscalationPolicies } from './groups/escalation-policies.js';
 import { createImports } from './imports/create-imports.js';
 import { KeywordStore } from './keywords/keyword-store.js';
 import { LinkPreviews } from './link-previews/link-previews.js';
@@ -236,6 +237,11 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     messages: core.messages,
     changes: core.changes,
     threads: core.threads,
+    escalationPolicies: new EscalationPolicies({
+      ...core,
+      store: context.store,
+      hooks: bots.escalationHooks,
+    }),
     teams: new TeamStore(context, core.service, accesses, core.groups),
     files,
     stickers,

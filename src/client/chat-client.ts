@@ -571,7 +571,10 @@ export class ChatClient {
       ({ messages }, call) => messages.sendMessage(query, call),
       options,
     );
-    return decodeMessage(requiredField(reply.message));
+    const message = decodeMessage(requiredField(reply.message));
+    const isUrgent = request.content?.type === 'urgent' && !forward && !message.deleted;
+    if (isUrgent && message.content?.type !== 'urgent') throw ClientError.urgencyLost();
+    return message;
   }
 
   /** Receives events from now on, or from the position of an earlier stream. */

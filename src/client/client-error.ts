@@ -20,6 +20,8 @@ export type ClientReason =
   | 'FILE_UNUSABLE'
   /** The request names a message by a number from before a rewind. Nothing was done. */
   | 'MESSAGE_REWOUND'
+  /** An old server has stored an urgent message as an ordinary one. */
+  | 'URGENCY_LOST'
   /** The storage of the outbox cannot be written. The outbox tries again later. */
   | 'OUTBOX_FAILED';
 
@@ -119,6 +121,12 @@ export class ClientError extends Error {
     const message =
       'The service was restored, and the message that this refers to may be lost: check the conversation.';
     return new ClientError(Code.FailedPrecondition, 'MESSAGE_REWOUND', message);
+  }
+
+  static urgencyLost(): ClientError {
+    const message =
+      'The message was sent, but not as urgent, because the server is too old: reach the people in another way.';
+    return new ClientError(Code.FailedPrecondition, 'URGENCY_LOST', message);
   }
 
   static ofConnection(reason: keyof typeof sentences, cause?: unknown): ClientError {

@@ -575,7 +575,10 @@ export class Timeline {
   protected build(): TimelineSnapshot {
     const shown = new Set(this.window.state.messages.map(({ clientMessageId }) => clientMessageId));
     const pending = this.parts.outbox.entries.filter(
-      (entry) => this.isFor(entry.target) && this.awaits(entry) && !shown.has(entry.clientMessageId),
+      (entry) =>
+        this.isFor(entry.target) &&
+        this.awaits(entry) &&
+        (!shown.has(entry.clientMessageId) || entry.problem?.reason === 'URGENCY_LOST'),
     );
     const { isLoading: loading, problem } = this.queue;
     const { left, endSeq, changes } = this;

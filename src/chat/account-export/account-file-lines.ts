@@ -36,6 +36,7 @@ import { mailKeys } from '../store-keys/mail-keys.js';
 import { reminderKeys } from '../store-keys/reminder-keys.js';
 import { serviceKeys } from '../store-keys/service-keys.js';
 import { signInKeys } from '../store-keys/sign-in-keys.js';
+import { acknowledgementLines } from './acknowledgement-lines.js';
 import { threadLines } from './thread-lines.js';
 
 /** Whose account the file describes, and for whom it is made: that person or an administrator. */
@@ -254,6 +255,7 @@ export class FileLines {
       }
       // An administrator's file names other people's messages only by number.
       if (!access || shown.has(message)) lines.push(...reactionLines(id, seq, annotations));
+      lines.push(...(await acknowledgementLines(store, id, message, number)));
     }
     const next = access ? (readableFrom(access.readable, to) ?? 0) : to;
     return { lines, next: found.length < together && next === to ? 0 : next };
@@ -362,6 +364,7 @@ function messageLine(
   }
   return {
     ...{ type: 'message', ...common, text },
+    ...(record.content?.type === 'urgent' && { urgent: record.content.mode }),
     ...(replyTo !== undefined && { reply_to: replyTo }),
     ...(record.thread > 0 && { thread: record.thread }),
     ...(record.alsoToGroup && { also_to_group: true }),

@@ -3,6 +3,7 @@ import { maxEdits } from '../../../chat/commits/messages/log-commit-builder.js';
 import { maxEmojis } from '../../../chat/commits/messages/reaction-change.js';
 import { isVoteKey } from '../../../chat/message-log/votes.js';
 import { pollLimits } from '../../../model/content/content.js';
+import { urgentLimits } from '../../../model/content/urgent.js';
 import { parseReaction } from '../../../model/emoji.js';
 import { contentField, optionId } from './content-field.js';
 import { filesOfMessage } from './file-line.js';
@@ -23,7 +24,7 @@ export const messageExtras = {
 };
 
 /**
- * The lines about changes to messages, by `type`. All of them exist since version 3. `version` lines follow
+ * The lines about changes to messages, by `type`. Most exist since version 3. `version` lines follow
  * `changed_message` and `held_message` lines.
  */
 export const changeLines = [
@@ -40,7 +41,7 @@ export const changeLines = [
      * emoji.
      */
     reactions: z.array(z.strictObject({ emoji, count: count.min(1) })).max(maxKeys),
-    /** Since version 6: the ids of a poll's options in their order; empty for a call. */
+    /** Since version 6: the ids of a poll's options in their order; empty for other content. */
     option_ids: z.array(optionId).max(pollLimits.maxOptions).optional(),
     pinned: z.strictObject({ by: count, time }).optional(),
   }),
@@ -73,5 +74,21 @@ export const changeLines = [
     account_id: id,
     /** The number by which the conversation's messages refer to the account. */
     number: count,
+  }),
+  /** Since version 6: the people whom a step of an urgent message has addressed. Step 0 is the send. */
+  z.strictObject({
+    type: z.literal('recipients'),
+    conversation_id: conversationId,
+    seq,
+    step: count.max(urgentLimits.maxSteps),
+    numbers: z.array(count).max(urgentLimits.maxRecipients),
+  }),
+  /** Since version 6. */
+  z.strictObject({
+    type: z.literal('acknowledgement'),
+    conversation_id: conversationId,
+    seq,
+    number: count,
+    time,
   }),
 ] as const;

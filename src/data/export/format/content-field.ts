@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import type { StoredContent } from '../../../chat/records/stored-content.js';
 import { pollLimits } from '../../../model/content/content.js';
-import { count, text } from './line-fields.js';
+import { count, text, time } from './line-fields.js';
 
 export const optionId = count.min(1).max(2 ** 31);
 
-/** The poll or the call of a message. Since version 6. */
+/** The poll, the call or the urgency of a message. Since version 6. */
 export const contentField = z.union([
   z
     .strictObject({
@@ -28,12 +28,37 @@ export const contentField = z.union([
     outcome: z.enum(['completed', 'missed', 'declined']).optional(),
     seconds: count.max(2 ** 31).optional(),
   }),
+  z.strictObject({
+    type: z.literal('urgent'),
+    mode: z.enum(['any', 'each']),
+    state: z.enum(['open', 'acknowledged', 'resolved', 'cancelled', 'expired']),
+    addressed: count.max(2 ** 31),
+    acknowledged: count.max(2 ** 31),
+    ended_by: count.optional(),
+    end_time: time.optional(),
+    steps_begun: count.max(2 ** 31),
+    version: count.max(2 ** 31),
+  }),
 ]);
 
 export type ContentField = z.infer<typeof contentField>;
 
 export function describeContent(content: StoredContent): ContentField {
   if (content.type === 'call') return content;
+  if (content.type === 'urgent') {
+    const { type, mode, state, endedBy, endTime, version } = content;
+    return {
+      type,
+      mode,
+      state,
+      addressed: content.addressedCount,
+      acknowledged: content.acknowledgedCount,
+      ...(endedBy !== undefined && { ended_by: endedBy }),
+      ...(endTime !== undefined && { end_time: new Date(endTime).toISOString() }),
+      steps_begun: content.stepsBegun,
+      version,
+    };
+  }
   const { lastId, ...poll } = content;
   return { ...poll, options: [...poll.options], last_id: lastId };
 }
@@ -42,6 +67,20 @@ export function storedContent(field: ContentField): StoredContent {
   if (field.type === 'poll') {
     const { last_id: lastId, ...poll } = field;
     return { ...poll, lastId };
+  }
+  if (field.type === 'urgent') {
+    return {
+      type: 'urgent',
+      mode: field.mode,
+      // An import notifies nobody.
+      state: field.state === 'open' ? 'expired' : field.state,
+      addressedCount: field.addressed,
+      acknowledgedCount: field.acknowledged,
+      ...(field.ended_by !== undefined && { endedBy: field.ended_by }),
+      ...(field.end_time !== undefined && { endTime: Date.parse(field.end_time) }),
+      stepsBegun: field.steps_begun,
+      version: field.version,
+    };
   }
   const { type, video, outcome, seconds } = field;
   return { type, video, ...(outcome && { outcome }), ...(seconds !== undefined && { seconds }) };

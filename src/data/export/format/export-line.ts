@@ -213,7 +213,9 @@ export type ExportLine = z.infer<typeof exportLine>;
 export type GroupLine = z.infer<(typeof groupLines)[number]>;
 export type LineOf<Type extends ExportLine['type']> = Extract<ExportLine, { type: Type }>;
 /** Changes to messages since they were sent. */
-export type ChangeLine = LineOf<'changed_message' | 'held_message' | 'version' | 'reaction'>;
+export type ChangeLine = LineOf<
+  'changed_message' | 'held_message' | 'version' | 'reaction' | 'recipients' | 'acknowledgement'
+>;
 /** Lines that follow an `account` line. */
 export type AccountPart = LineOf<
   | 'entry'
@@ -235,7 +237,14 @@ export type Trailer = LineOf<'trailer'>;
 
 const blockTypes: ReadonlySet<string> = new Set(blockLines.map((line) => line.shape.type.value));
 const groupTypes: ReadonlySet<string> = new Set(groupLines.map((line) => line.shape.type.value));
-const changeTypes: ReadonlySet<string> = new Set(['changed_message', 'held_message', 'version', 'reaction']);
+const changeTypes: ReadonlySet<string> = new Set([
+  'changed_message',
+  'held_message',
+  'version',
+  'reaction',
+  'recipients',
+  'acknowledgement',
+]);
 
 export function isChangeLine(line: { readonly type: string }): line is ChangeLine {
   return changeTypes.has(line.type);
@@ -255,7 +264,8 @@ export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'account' && line.folders) return 6;
   if (line.type === 'account' && line.break_glass) return 6;
   if (line.type === 'account' && line.suspension) return 6;
-  if (line.type === 'group' && (line.preview ?? line.read_only)) return 6;
+  if (line.type === 'group' && (line.preview ?? line.read_only ?? line.escalation)) return 6;
+  if (line.type === 'recipients' || line.type === 'acknowledgement') return 6;
   if ('unread_from' in line && line.unread_from !== undefined) return 6;
   if (('client_message_id' in line && 'content' in line) || 'option_ids' in line) return 6;
   if (line.type === 'stickers' || line.type === 'sticker' || (line.type === 'file' && line.kind)) return 6;

@@ -16,6 +16,7 @@ import {
   username,
   section,
 } from './line-fields.js';
+import { policyField } from './policy-field.js';
 import { teamMentionsField } from './team-field.js';
 import { threadFields } from './thread-line.js';
 
@@ -92,10 +93,12 @@ export const groupLines = [
       preview: z.literal(true).optional(),
       /** Since version 6: an administrator has archived the group. */
       read_only: z.literal(true).optional(),
+      escalation: policyField.optional(),
       /** Since version 3: the group was deleted, but a legal hold keeps its data. */
       deleted: z.literal(true).optional(),
     })
     .refine(hasValidTexts)
+    .refine((line) => !line.escalation?.steps.some(({ people }) => Math.max(...people) > line.last_number))
     .refine((line) => line.retention_fixed === undefined || line.retention_days !== undefined),
   /** A deleted group. Its id must not be used again. */
   z.strictObject({ type: z.literal('deleted_group'), id: groupId }),

@@ -1,4 +1,4 @@
-import type { ChangeLine } from '../format/export-line.js';
+import type { ChangeLine, ConversationPart } from '../format/export-line.js';
 
 /** Checks the order of the lines about changes to a conversation's messages. */
 export class ChangeOrder {
@@ -10,6 +10,8 @@ export class ChangeOrder {
   private readonly reactions = new Map<string, number>();
   /** The last reaction, as emoji, order and account. */
   private last = '';
+  /** The last step and the last member's number in these lines of the message. */
+  private urgent = { recipients: -1, acknowledgement: -1 };
 
   /** Whether all lines that belong to the last message have come. */
   get complete(): boolean {
@@ -29,6 +31,7 @@ export class ChangeOrder {
       this.held = held;
       this.seq = line.seq;
       this.versions = line.versions;
+      this.urgent = { recipients: -1, acknowledgement: -1 };
       if (held) return undefined;
       for (const { emoji, count } of line.reactions) this.reactions.set(emoji, count);
       return this.reactions.size === line.reactions.length ? undefined : 'has an emoji twice';
@@ -38,6 +41,12 @@ export class ChangeOrder {
       this.versions -= 1;
       return this.versions < 0 ? 'is an earlier text too many' : undefined;
     }
+    if (line.type === 'recipients' || line.type === 'acknowledgement') {
+      const position = line.type === 'recipients' ? line.step : line.number;
+      if (this.held || !this.complete || position <= this.urgent[line.type]) return 'is out of order';
+      this.urgent[line.type] = position;
+      return undefined;
+    }
     const left = this.reactions.get(line.emoji) ?? 0;
     const place = `${this.seq} ${line.emoji} ${String(line.order).padStart(16, '0')} ${line.account_id}`;
     if (this.versions > 0 || left === 0 || place === this.last) return 'is a reaction out of order';
@@ -46,4 +55,12 @@ export class ChangeOrder {
     else this.reactions.set(line.emoji, left - 1);
     return undefined;
   }
+}
+
+/** The numbers of the people whom a line names as recipients of an urgent message, or as having ended it. */
+export function urgentNumbersIn(line: ConversationPart): readonly number[] {
+  if (line.type === 'recipients') return line.numbers;
+  if (line.type === 'acknowledgement') return [line.number];
+  const content = line.type === 'message' || line.type === 'group_message' ? line.content : undefined;
+  return content?.type === 'urgent' && content.ended_by !== undefined ? [content.ended_by] : [];
 }

@@ -1,6 +1,6 @@
 import type { ConversationPart, LineOf } from '../format/export-line.js';
 import { isChangeLine } from '../format/export-line.js';
-import { ChangeOrder } from './change-order.js';
+import { ChangeOrder, urgentNumbersIn } from './change-order.js';
 
 const parts: readonly string[] = ['message', 'change', 'deleted', 'deletion', 'head'];
 
@@ -30,6 +30,8 @@ export class ConversationOrder {
     const part = isChangeLine(line) ? 'change' : line.type;
     if (this.closed || parts.indexOf(part) < parts.indexOf(this.part)) return 'is out of order';
     this.part = part;
+    if (urgentNumbersIn(line).some((number) => number >= this.memberIds.length))
+      return 'names people who are not there';
     if (isChangeLine(line)) return this.changes.accept(line, this.seq);
     if (!this.changes.complete) return 'comes before all changes of a message';
     if (line.type === 'message') return this.acceptMessage(line);

@@ -1,7 +1,7 @@
 import { foldUsername } from '../../../chat/people/username.js';
 import type { ChangeLine, ConversationPart, LineOf } from '../format/export-line.js';
 import { isChangeLine } from '../format/export-line.js';
-import { ChangeOrder } from './change-order.js';
+import { ChangeOrder, urgentNumbersIn } from './change-order.js';
 import { ThreadOrder } from './thread-order.js';
 
 type Part =
@@ -38,6 +38,8 @@ const partOf: Partial<Record<ConversationPart['type'], Part>> = {
   held_message: 'change',
   version: 'change',
   reaction: 'change',
+  recipients: 'change',
+  acknowledgement: 'change',
   thread: 'thread',
   followers: 'thread',
   report: 'report',
@@ -86,6 +88,7 @@ export class GroupOrder {
     const part = partOf[line.type];
     if (!part || this.closed || parts.indexOf(part) < parts.indexOf(this.part)) return 'is out of order';
     this.part = part;
+    if (!this.knows(urgentNumbersIn(line))) return 'names people who are not there';
     if (isChangeLine(line)) return this.acceptChange(line);
     if (!this.changes.complete) return 'comes before all changes of a message';
     if (line.type === 'member') return this.acceptMember(line);

@@ -3,6 +3,7 @@ import { fileWrites } from '../../../chat/records/attached-file.js';
 import type { PinsRecord } from '../../../chat/records/change-records.js';
 import { records } from '../../../chat/records/records.js';
 import { keys } from '../../../chat/store-keys/keys.js';
+import { urgentKeys } from '../../../chat/store-keys/urgent-keys.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { storedContent } from '../format/content-field.js';
 import type { ContentField } from '../format/content-field.js';
@@ -30,6 +31,14 @@ export class ImportedChanges {
         { key: keys.reaction(id, seq, emoji, order, accountId), value: records.reaction.encode({ number }) },
         { key: keys.reacted(id, accountId, seq, emoji), value: records.reacted.encode({ order }) },
       ];
+    }
+    if (line.type === 'recipients') {
+      const value = records.urgentRecipients.encode({ numbers: line.numbers });
+      return [{ key: urgentKeys.recipients(id, seq, line.step), value }];
+    }
+    if (line.type === 'acknowledgement') {
+      const value = records.acknowledgement.encode({ time: Date.parse(line.time) });
+      return [{ key: urgentKeys.acknowledgement(id, seq, line.number), value }];
     }
     this.version = 0;
     if (line.type === 'held_message') {

@@ -19,6 +19,7 @@ import { keys } from '../../../chat/store-keys/keys.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { ConversationPart, LineOf } from '../format/export-line.js';
 import { isChangeLine } from '../format/export-line.js';
+import { storedPolicy } from '../format/policy-field.js';
 import { importedTurn } from './import-account.js';
 import { ImportedChanges, fileRows, importedExtras } from './import-changes.js';
 import { deletionRow } from './import-conversation.js';
@@ -59,11 +60,15 @@ export class ImportedGroup {
       preview: line.preview ?? false,
       readOnly: line.read_only ?? false,
     });
-    const group = { key: keys.group(id), value };
-    if (handle === '' || line.deleted) return [group];
+    const rows = [{ key: keys.group(id), value }];
+    if (line.escalation) {
+      const policy = records.escalationPolicy.encode(storedPolicy(line.escalation));
+      rows.push({ key: keys.escalationPolicy(id), value: policy });
+    }
+    if (handle === '' || line.deleted) return rows;
     // A time that is long past, so that the reservation counts as complete.
     const reserved = records.handle.encode({ groupId: id, time: 0 });
-    return [group, { key: keys.handle(handle.toLowerCase()), value: reserved }];
+    return [...rows, { key: keys.handle(handle.toLowerCase()), value: reserved }];
   }
 
   /** Rows for a line after the first one. */

@@ -3,19 +3,17 @@ import { records } from '../../../chat/records/records.js';
 import type { MessageRecord } from '../../../chat/records/records.js';
 import type { LegalHoldList, IsHeld } from '../../../chat/service/legal-hold-list.js';
 import { keys, latestFirst } from '../../../chat/store-keys/keys.js';
+import { urgentKeys } from '../../../chat/store-keys/urgent-keys.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { describeContent } from '../format/content-field.js';
-import type { LineOf } from '../format/export-line.js';
+import type { ChangeLine, LineOf } from '../format/export-line.js';
 import { describeFile } from '../format/file-line.js';
 
 /** Exports the changes to a conversation's messages, message by message. */
-export async function* exportChanges(
-  reader: MomentReader,
-  id: string,
-): AsyncGenerator<LineOf<'changed_message' | 'version' | 'reaction'>> {
+export async function* exportChanges(reader: MomentReader, id: string): AsyncGenerator<ChangeLine> {
   const [[stored] = []] = (await reader.read([{ key: keys.pins(id) }])).results;
   const pins = stored && records.pins.decode(stored.value);
   const versions = new BySeq(reader.entries(keys.allVersions(id)));
@@ -47,6 +45,19 @@ export async function* exportChanges(
       const reaction = { emoji: String(emoji), order: Number(order), account_id: String(accountId), number };
       yield { type: 'reaction', ...common, seq, ...reaction };
     }
+    if (annotation.optionIds?.length === 0) yield* urgentLines(reader, id, seq);
+  }
+}
+
+async function* urgentLines(reader: MomentReader, id: string, seq: number): AsyncGenerator<ChangeLine> {
+  const common = { conversation_id: id, seq };
+  for await (const { key, value } of reader.entries(urgentKeys.recipientsOf(id, seq))) {
+    const { numbers } = records.urgentRecipients.decode(value);
+    yield { type: 'recipients', ...common, step: Number(decodeKey(key)[4]), numbers: [...numbers] };
+  }
+  for await (const { key, value } of reader.entries(urgentKeys.acknowledgementsOf(id, seq))) {
+    const { time } = records.acknowledgement.decode(value);
+    yield { type: 'acknowledgement', ...common, number: Number(decodeKey(key)[4]), time: isoTime(time) };
   }
 }
 

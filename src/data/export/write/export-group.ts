@@ -8,6 +8,7 @@ import type { Entry } from '../../../storage/kv/store.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { ExportLine, LineOf } from '../format/export-line.js';
+import { describePolicy } from '../format/policy-field.js';
 import { exportTeamMentions } from '../format/team-field.js';
 import { exportChanges, exportHeld, extrasOf } from './export-changes.js';
 import { deletionLines, messagesIn } from './export-log.js';
@@ -20,8 +21,12 @@ export async function* exportGroup(
   ending: boolean,
   holds: LegalHoldList,
 ): AsyncGenerator<ExportLine> {
-  const { results } = await reader.read([{ key: keys.group(id) }, { key: keys.groupHead(id) }]);
-  const [stored, storedHead] = results.map(([entry]) => entry);
+  const { results } = await reader.read([
+    { key: keys.group(id) },
+    { key: keys.groupHead(id) },
+    { key: keys.escalationPolicy(id) },
+  ]);
+  const [stored, storedHead, policy] = results.map(([entry]) => entry);
   const head = storedHead && records.groupHead.decode(storedHead.value);
   const deleted = ending || head?.closed === true;
   if (!stored || !head || (deleted && !(await holds.inConversation(reader, id)))) {
@@ -29,6 +34,7 @@ export async function* exportGroup(
     return;
   }
   const line = groupLine(id, records.group.decode(stored.value), head.lastNumber);
+  if (policy) line.escalation = describePolicy(records.escalationPolicy.decode(policy.value));
   yield deleted ? { ...line, deleted } : line;
   let memberCount = 0;
   const numbers = new Uint8Array(head.lastNumber + 1);

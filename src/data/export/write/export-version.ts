@@ -124,6 +124,8 @@ async function versionOfGroups(reader: MomentReader, entries: readonly Entry[]):
   const found = settings.results.flat().map(({ value }) => records.group.decode(value));
   if (found.some(({ preview, readOnly }) => preview || readOnly)) return 6;
   if (heads.some(({ hasTeams }) => hasTeams)) return 6;
+  const policies = await reader.read([...groups].map((id) => ({ key: keys.escalationPolicy(id) })));
+  if (policies.results.flat().length > 0) return 6;
   if (heads.some(({ threadTurn }) => threadTurn > 0)) return 4;
   if (found.some(({ topics }) => topics)) return 4;
   if (heads.some(({ reports }) => reports > 0)) return 3;

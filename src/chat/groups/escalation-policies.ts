@@ -1,0 +1,126 @@
+import { urgentLimits } from '../../model/content/urgent.js';
+import type { EscalationPolicy, EscalationStep } from '../../model/content/urgent.js';
+import type { Store } from '../../storage/kv/store.js';
+import type { Caller } from '../context/types.js';
+import { ChatError } from '../errors/chat-error.js';
+import type { Accesses, GroupAccess } from '../membership/access.js';
+import { authorize, requireWritable } from '../membership/group-permissions.js';
+import { readPolicy } from '../membership/read-policy.js';
+import { checkedTeamName, readTeams } from '../people/team-lookup.js';
+import { foldUsername, validateUsername } from '../people/username.js';
+import type { Usernames } from '../people/usernames.js';
+import type { PolicyRecord } from '../records/policy-records.js';
+import { records } from '../records/records.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { keys } from '../store-keys/keys.js';
+import { changeGroup } from '../writer/change-group.js';
+import type { ConversationWriters } from '../writer/conversation-writers.js';
+
+type EscalationPoliciesDependencies = {
+  readonly store: Store;
+  readonly accesses: Accesses;
+  readonly usernames: Usernames;
+  readonly writers: ConversationWriters;
+  readonly hooks: { require(groupId: string, hookId: string): Promise<void> };
+};
+
+/** Who may send urgent messages in a group, and how they escalate. Members read it; owners change it. */
+export class EscalationPolicies {
+  constructor(private readonly dependencies: EscalationPoliciesDependencies) {}
+
+  async get(caller: Caller, groupId: string): Promise<EscalationPolicy> {
+    const { accesses, store } = this.dependencies;
+    const access = await accesses.requireGroup(caller, groupId);
+    return this.view(access, await readPolicy(store, groupId));
+  }
+
+  /** Throws ESCALATION_POLICY_INVALID, MEMBER_NOT_FOUND, TEAM_NOT_FOUND or HOOK_NOT_FOUND. */
+  async set(caller: Caller, groupId: string, policy: EscalationPolicy): Promise<EscalationPolicy> {
+    const { accesses, store, usernames, writers } = this.dependencies;
+    const access = await accesses.requireGroup(caller, groupId);
+    authorize(access.member, 'own');
+    await requireSchema(store, firstSchemaWith.urgent);
+    if (!isValid(policy)) throw new ChatError('ESCALATION_POLICY_INVALID');
+    const steps = policy.steps.map(normalized);
+    await this.requireTeamsAndHooks(groupId, steps);
+    const actor = await usernames.writer(caller);
+    const stored = await changeGroup(writers.group(groupId), {
+      names: [actor.folded, ...steps.flatMap(({ people }) => people)],
+      // The row can hold 1,000 names of teams.
+      weight: 130,
+      apply: (commit) => {
+        commit.actor(actor, 'own');
+        requireWritable(commit.group);
+        const numberOf = (name: string) => {
+          const member = commit.member(name);
+          if (member?.state !== 'in') throw new ChatError('MEMBER_NOT_FOUND', { about: name });
+          return member.number;
+        };
+        const record = {
+          ...policy,
+          steps: steps.map((step) => ({ ...step, people: step.people.map(numberOf) })),
+        };
+        commit.putRow(keys.escalationPolicy(groupId), records.escalationPolicy.encode(record));
+        commit.changeHead({});
+        return record;
+      },
+    });
+    return this.view(access, stored);
+  }
+
+  private async requireTeamsAndHooks(groupId: string, steps: readonly EscalationStep[]): Promise<void> {
+    const { store, hooks } = this.dependencies;
+    const names = [...new Set(steps.flatMap(({ teams }) => teams))];
+    const found = await readTeams(store, names);
+    const missing = names.find((name) => !found.some((team) => team.name === name));
+    if (missing !== undefined) throw new ChatError('TEAM_NOT_FOUND', { about: missing });
+    for (const { hookId } of steps) if (hookId) await hooks.require(groupId, hookId);
+  }
+
+  /** Leaves out deleted accounts. */
+  private async view(access: GroupAccess, record: PolicyRecord): Promise<EscalationPolicy> {
+    const numbers = record.steps.flatMap(({ people }) => people);
+    const memberOf = await this.dependencies.accesses.membersIn(access, [], numbers);
+    const steps = record.steps.map(({ people, hookId, ...step }) => ({
+      ...step,
+      people: people.map((number) => memberOf(number).username).filter((name) => name !== ''),
+      ...(hookId !== '' && { hookId }),
+    }));
+    return { ...record, steps };
+  }
+}
+
+function isValid({ repeatSeconds, steps }: EscalationPolicy): boolean {
+  const { minRepeatSeconds, maxRepeatSeconds, maxSteps, maxStepSeconds, maxNames } = urgentLimits;
+  return (
+    isBetween(repeatSeconds, minRepeatSeconds, maxRepeatSeconds) &&
+    steps.length <= maxSteps &&
+    steps.every(
+      ({ afterSeconds, people, teams, email, hookId }, i) =>
+        isBetween(afterSeconds, (steps[i - 1]?.afterSeconds ?? -1) + 1, maxStepSeconds) &&
+        isBetween(people.length + teams.length, email || hookId ? 0 : 1, maxNames),
+    )
+  );
+}
+
+function isBetween(value: number, min: number, max: number): boolean {
+  return Number.isInteger(value) && value >= min && value <= max;
+}
+
+/** Validates and folds the names, and removes duplicates. */
+function normalized({
+  afterSeconds,
+  people,
+  teams,
+  email,
+  hookId = '',
+}: EscalationStep): Required<EscalationStep> {
+  for (const name of people) validateUsername(name, true);
+  return {
+    afterSeconds,
+    people: [...new Set(people.map(foldUsername))],
+    teams: [...new Set(teams.map(checkedTeamName))],
+    email,
+    hookId,
+  };
+}

@@ -169,6 +169,13 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('group revoke', ['#ops', 'all'], ['revoked']);
   const token = ['bot', 'id', 'scope', 'label', 'create_time', 'token', 'webhook_urls'];
   const hook = ['id', 'url', 'events', 'command', 'with_bots', 'last_number', 'problem', 'stopped', 'secret'];
+  await walkHere('escalation', ['#ops'], ['conversation_id', 'senders', 'repeat_seconds', 'steps']);
+  const [urgent] = objects((await people.cat.run(['--json', 'send', 'ann', '--urgent', 'Fire'])).out);
+  await walkHere('urgent list', [], [...message, 'content']);
+  await walkHere('ack', ['cat', String(urgent?.seq)], [...message, 'content']);
+  await walkHere('urgent show', ['cat', String(urgent?.seq)], ['state', 'next_step_time', 'recipients']);
+  const [mistake] = await walkHere('send', ['cat', '--urgent', 'Smoke'], [...message, 'unreachable']);
+  await walkHere('urgent cancel', ['cat', String(mistake?.seq)], [...message, 'content']);
   await walkHere('bot create', ['#ops', 'alerts'], token);
   const [{ id: tokenId } = {}] = await walkHere('bot token', ['#ops', 'alerts', '--scope', 'read'], token);
   // Nobody writes before the bot is removed, so nothing is called.

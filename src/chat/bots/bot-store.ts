@@ -91,9 +91,11 @@ export class BotStore implements Bots {
     // It could add and invite people, which a guest can't.
     if (scope === 'manage') requireMember(caller);
     requireDeviceName(label);
+    const urgentAlerts = request.urgentAlerts === true && scope !== 'read';
+    if (urgentAlerts) await requireSchema(store, firstSchemaWith.urgent);
     if (bot.tokens.length >= maxTokens) throw new ChatError('BOT_TOKENS_TOO_MANY');
     const { token, sessionId: id } = newSessionToken(bot.accountId, random);
-    const shown = { id, scope, label, createTime: now() };
+    const shown = { id, scope, label, createTime: now(), ...(urgentAlerts && { urgentAlerts }) };
     await this.log.write(caller, 'token', request.conversationId, bot, tokenName(shown));
     await optimistically(async () => {
       const profile = await findProfile(store, bot.accountId);
@@ -120,6 +122,7 @@ export class BotStore implements Bots {
     const { conversationId: groupId } = request;
     const { bot, access } = await this.own(caller, request);
     const wish = this.checked(request);
+    if (wish.events.includes('escalations')) await requireSchema(store, firstSchemaWith.urgent);
     const [rows = []] = (await store.read([botKeys.hooksOf(groupId)])).results;
     if (rows.length >= maxHooks) throw new ChatError('HOOKS_TOO_MANY');
     // A command is the id of its hook, so the check of the commit keeps it unique.

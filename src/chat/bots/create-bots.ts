@@ -8,6 +8,7 @@ import type { Usernames } from '../people/usernames.js';
 import type { ServiceStore } from '../service/service-store.js';
 import type { UnfinishedTasks } from '../tasks/unfinished-tasks.js';
 import type { Threads } from '../threads/threads.js';
+import type { UrgentMessages } from '../urgent/urgent-messages.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { BotAuditLog } from './accounts/bot-audit-log.js';
 import { BotGuard } from './accounts/bot-guard.js';
@@ -36,6 +37,7 @@ type BotsDependencies = {
   readonly messages: Messages;
   readonly changes: MessageChanges;
   readonly threads: Threads;
+  readonly urgent: UrgentMessages;
   readonly tasks: UnfinishedTasks;
   readonly isMyTurn: () => boolean;
 };
@@ -50,7 +52,7 @@ export type BotsModule = {
 
 /** Puts together what bots need. Without `hooks`, nothing runs in the background. */
 export function createBots(dependencies: BotsDependencies, hooks: HookOptions | undefined): BotsModule {
-  const { context, accesses, messages, changes, threads, isMyTurn } = dependencies;
+  const { context, accesses, messages, changes, threads, urgent, isMyTurn } = dependencies;
   const caller = hooks?.caller ?? noHookClient;
   const members = new BotMembers(context, dependencies.writers, dependencies.usernames, dependencies.members);
   const log = new BotAuditLog(context, dependencies.service);
@@ -60,7 +62,7 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
   return {
     bots: new BotStore(context, accesses, members, dependencies.sessions, caller, log),
     botGuard,
-    webhooks: new Webhooks({ context, accesses, messages, changes, threads, guard: botGuard }),
+    webhooks: new Webhooks({ context, accesses, messages, changes, threads, urgent, guard: botGuard }),
     escalationHooks: new EscalationHooks({ context, caller, changes }),
     hookJob: hooks && new HookJob({ context, sender, sweep, isMyTurn, interval: hooks.interval }),
   };

@@ -45,8 +45,12 @@ export class BotAuditLog {
 }
 
 /** Its id as lists show it, and what it permits. */
-export function tokenName({ id, scope }: Pick<BotToken, 'id' | 'scope'>): string {
-  return `${shortTokenId(id)} (${scope})`;
+export function tokenName({
+  id,
+  scope,
+  urgentAlerts,
+}: Pick<BotToken, 'id' | 'scope' | 'urgentAlerts'>): string {
+  return `${shortTokenId(id)} (${scope}${urgentAlerts ? ', urgent alerts' : ''})`;
 }
 
 /** Only the server of its address, because the rest may be a secret. */

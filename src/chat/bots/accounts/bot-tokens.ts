@@ -9,20 +9,23 @@ const never = 253_402_300_799_000;
 
 /** A token is a session with a scope, so that all which checks, ends and backs up sessions covers it. */
 export function encodeToken(
-  { scope, label, createTime }: Omit<BotToken, 'id'>,
+  { scope, label, createTime, urgentAlerts }: Omit<BotToken, 'id'>,
   silenced: boolean,
 ): Uint8Array {
   return encodeSession({
     ...{ ...noDevice, deviceName: label, createTime, expireTime: never },
     ...{ silenced, guest: false, scope },
+    ...(urgentAlerts && { urgentAlerts }),
   });
 }
 
 /** The tokens among the sessions of a bot, oldest first. */
 export function tokensIn(sessions: readonly Entry[] = []): readonly BotToken[] {
   const tokens = sessions.flatMap(({ key, value }) => {
-    const { scope = '', deviceName: label, createTime } = records.session.decode(value);
-    return scope === '' ? [] : [{ id: String(decodeKey(key)[3]), scope, label, createTime }];
+    const { scope = '', deviceName: label, createTime, urgentAlerts } = records.session.decode(value);
+    return scope === ''
+      ? []
+      : [{ id: String(decodeKey(key)[3]), scope, label, createTime, ...(urgentAlerts && { urgentAlerts }) }];
   });
   return tokens.sort((one, other) => one.createTime - other.createTime);
 }

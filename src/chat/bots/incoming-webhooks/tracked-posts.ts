@@ -12,10 +12,14 @@ import { applied, optimistically, readRecord } from '../../store-access/optimist
 import { readRange } from '../../store-access/read-all.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
 import type { Threads } from '../../threads/threads.js';
+import type { UrgentMessages } from '../../urgent/urgent-messages.js';
 import type { BotGuard } from '../accounts/bot-guard.js';
+import { urgencyFor } from './alert-urgency.js';
+import { fitText } from './fit-text.js';
 import type { IncomingPost } from './incoming-post.js';
 import { hashOf, isAbout, stepFor } from './post-steps.js';
-import type { Tracking } from './post-steps.js';
+import type { Step, Tracking } from './post-steps.js';
+import { UrgentAlerts } from './urgent-alerts.js';
 
 export type WebhookDependencies = {
   readonly context: ChatContext;
@@ -23,11 +27,17 @@ export type WebhookDependencies = {
   readonly messages: Pick<Messages, 'send' | 'delete'>;
   readonly changes: Pick<MessageChanges, 'edit' | 'get'>;
   readonly threads: Pick<Threads, 'get'>;
+  readonly urgent: Pick<UrgentMessages, 'resolve'>;
   readonly guard: BotGuard;
 };
 
-/** A bot and its group. `resolves`: see BotRecord. */
-export type Poster = { readonly caller: Caller; readonly groupId: string; readonly resolves: boolean };
+/** A bot and its group. `resolves`: see BotRecord. `urgentAlerts`: see BotToken. */
+export type Poster = {
+  readonly caller: Caller;
+  readonly groupId: string;
+  readonly resolves: boolean;
+  readonly urgentAlerts: boolean;
+};
 
 type Row = { readonly key: Key; readonly record: PostRecord; readonly revision: number };
 
@@ -44,10 +54,15 @@ export const requestLifetime = 24 * 3_600_000;
  * that make a repetition harmless, and then notes that it is done. Whoever finds an unfinished step finishes it first.
  */
 export class TrackedPosts {
-  constructor(private readonly parts: WebhookDependencies) {}
+  private readonly urgent: UrgentAlerts;
+
+  constructor(private readonly parts: WebhookDependencies) {
+    this.urgent = new UrgentAlerts(parts);
+  }
 
   /** Returns the number of the message. */
-  async post(poster: Poster, { text, thread }: IncomingPost, tracking: Tracking): Promise<number> {
+  async post(poster: Poster, post: IncomingPost, tracking: Tracking): Promise<number> {
+    const { text, thread } = post;
     const { context, accesses, guard } = this.parts;
     const { store, now, random } = context;
     const { caller, groupId, resolves } = poster;
@@ -56,7 +71,7 @@ export class TrackedPosts {
     );
     return optimistically(async () => {
       const { row, free } = await this.find(caller.accountId, subject, tracking);
-      if (row && (row.record.text !== '' || row.record.reply !== '')) {
+      if (row && isUnfinished(row.record)) {
         await this.finish(poster, row);
         return undefined;
       }
@@ -73,7 +88,8 @@ export class TrackedPosts {
           ? { id: Buffer.from(random(12)).toString('base64url'), step: 0, seq: 0, thread }
           : before;
       const wakeTime = isNew || state.reply !== '' ? now() : (before?.wakeTime ?? 0);
-      const record = { ...kept, ...state, step: kept.step + 1, knownSeq, time: now(), wakeTime };
+      const urgency = await this.planUrgency(poster, post, row?.record, step);
+      const record = { ...kept, ...state, ...urgency, step: kept.step + 1, knownSeq, time: now(), wakeTime };
       const key = row?.key ?? free;
       const profile = profileCheck(caller.accountId, await callerProfile(store, caller.accountId));
       const result = await store.commit({
@@ -102,6 +118,19 @@ export class TrackedPosts {
       const checks = [profileCheck(caller.accountId, await callerProfile(store, caller.accountId))];
       return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] })) && seq;
     });
+  }
+
+  /** An edit cannot ring, so news about an existing message rings as a reply, which repeats the alert and its mentions. */
+  private async planUrgency(
+    { caller, groupId, urgentAlerts }: Poster,
+    { text, alert }: IncomingPost,
+    before: PostRecord | undefined,
+    { isNew, reply }: Step,
+  ): Promise<Partial<PostRecord> | undefined> {
+    const urgency = urgencyFor(before, alert, urgentAlerts);
+    if (urgency?.urgentAction !== 'ring' || isNew) return urgency;
+    if (await this.urgent.isOpen(caller, groupId, urgency.urgentSeq)) return { ...urgency, urgentAction: '' };
+    return { ...urgency, reply: fitText(`${reply}\n${text}`.trimStart()) };
   }
 
   /** A bot that came after the first message of a thread can't read that message, but sees the thread by its answers. */
@@ -142,13 +171,24 @@ export class TrackedPosts {
 
   /** Carries out the record's step. Returns the number of the message. */
   private async finish(poster: Poster, { key, record, revision }: Row): Promise<number> {
-    const { text, reply, knownSeq, thread } = record;
-    if (text === '' && reply === '') return record.seq;
+    const { text, reply, knownSeq, thread, urgentAction } = record;
+    const { caller, groupId } = poster;
+    if (!isUnfinished(record)) return record.seq;
+    let { urgentSeq = 0 } = record;
+    if (urgentAction === 'resolve') await this.urgent.resolve(caller, groupId, urgentSeq);
+    const sender = urgentAction === 'ring' ? this.urgent : this.parts.messages;
     const id = `hook:${record.id}:${record.step}`;
     const send = async (words: string, clientMessageId: string, replyTo = 0) => {
-      const request = { target: { conversationId: poster.groupId }, text: words, clientMessageId, knownSeq };
-      const into = async (threadSeq: number) =>
-        (await this.parts.messages.send(poster.caller, { ...request, replyTo, threadSeq })).seq;
+      const request = { target: { conversationId: groupId }, text: words, clientMessageId, knownSeq };
+      const into = async (threadSeq: number) => {
+        const sent = await sender.send(caller, { ...request, replyTo, threadSeq });
+        if (sent.content?.type === 'urgent') {
+          // No later request can resolve the message that this one replaces.
+          await this.urgent.resolve(caller, groupId, urgentSeq);
+          urgentSeq = sent.seq;
+        }
+        return sent.seq;
+      };
       return into(thread).catch(async (error: unknown) => {
         if (thread > 0 && error instanceof ChatError && threadGone.includes(error.reason)) return into(0);
         throw error;
@@ -157,7 +197,8 @@ export class TrackedPosts {
     let { seq } = record;
     if (text !== '' && !(seq > 0 && (await this.edit(poster, seq, text, id)))) seq = await send(text, id);
     else if (reply !== '') await send(reply, `${id}:reply`, seq);
-    const value = records.webhookPost.encode({ ...record, seq, text: '', reply: '' });
+    const urgency = urgentAction !== undefined && { urgentAction: '' as const, urgentSeq };
+    const value = records.webhookPost.encode({ ...record, ...urgency, seq, text: '', reply: '' });
     await this.parts.context.store.commit({
       reserve: true,
       checks: [{ key, revision }],
@@ -181,4 +222,8 @@ export class TrackedPosts {
       throw error;
     }
   }
+}
+
+function isUnfinished({ text, reply, urgentAction = '' }: PostRecord): boolean {
+  return text !== '' || reply !== '' || urgentAction !== '';
 }

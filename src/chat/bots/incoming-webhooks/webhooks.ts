@@ -8,6 +8,7 @@ import { records } from '../../records/records.js';
 import { readRecord } from '../../store-access/optimistic.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
 import { keys } from '../../store-keys/keys.js';
+import { tokensIn } from '../accounts/bot-tokens.js';
 import { alertmanagerPost, isAlertmanagers } from './alertmanager-post.js';
 import { payloadOf } from './incoming-post.js';
 import type { IncomingPost } from './incoming-post.js';
@@ -43,7 +44,7 @@ export class Webhooks {
   /** Returns the number of the message that the request has posted or changed. */
   async post(caller: Caller, request: WebhookRequest): Promise<number> {
     const { context, messages, guard } = this.parts;
-    const { groupId, key, bot, headSeq } = await this.begin(caller);
+    const { groupId, key, bot, headSeq, urgentAlerts } = await this.begin(caller);
     const read = await postIn(request.payload);
     const { thread = 0 } = request;
     const post = thread > 0 ? { ...read, thread } : read;
@@ -57,7 +58,7 @@ export class Webhooks {
     }
     const tracking = trackingOf(post, request);
     if (tracking) {
-      const poster = { caller, groupId, resolves };
+      const poster = { caller, groupId, resolves, urgentAlerts };
       const work = async () => this.tracked.post(poster, post, tracking);
       const { requestId = '' } = request;
       return requestId === '' || tracking.kind === 'once'
@@ -97,13 +98,24 @@ export class Webhooks {
     assertNotSilenced(caller);
     this.parts.guard.count(caller);
     const profile = await callerProfile(store, caller.accountId);
-    const [[entry] = []] = (await store.read([{ ...keys.groupEntries(caller.accountId), limit: 1 }])).results;
+    const [[entry] = [], session] = (
+      await store.read([
+        { ...keys.groupEntries(caller.accountId), limit: 1 },
+        { key: keys.session(caller.accountId, caller.sessionId) },
+      ])
+    ).results;
     const groupId = entry ? String(decodeKey(entry.key)[3]) : '';
     const key = botKeys.bot(groupId, foldUsername(profile.record.username));
     const bot = await readRecord(store, key, records.bot);
     if (!bot) throw new ChatError('CONVERSATION_NOT_FOUND');
     const { head } = await this.parts.accesses.require(caller, groupId);
-    return { groupId, key, bot, headSeq: head.seq };
+    return {
+      groupId,
+      key,
+      bot,
+      headSeq: head.seq,
+      urgentAlerts: tokensIn(session)[0]?.urgentAlerts ?? false,
+    };
   }
 
   private newId(): string {

@@ -1,0 +1,46 @@
+import { expect, it } from 'vitest';
+import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
+import { objects, startPeople } from '../testkit/cli/cli-people.js';
+
+it('sends, lists, acknowledges and cancels urgent messages', async () => {
+  const { ana, ben } = (await startPeople('ben', 'ana')).people;
+  for (const options of [['--each'], ['--wait'], ['--urgent', '--to', ''], ['--urgent', '--timeout', '1s']])
+    expect((await ana.run(['send', 'ben', ...options, 'Fire'])).status).toBe(2);
+  const sent = await ana.run(['send', 'ben', '--urgent', 'Fire']);
+  expect(sent.out).toBe('Sent, number 1.\n');
+  expect(sent.err).toContain('Cannot be reached now: ben (no device).');
+  expect((await ben.run(['urgent'])).out).toContain('ana (urgent, not acknowledged yet): Fire');
+  expect((await ben.run(['ack', 'ana', '1'])).out).toBe('Message 1: acknowledged by ben.\n');
+  expect((await ben.run(['urgent'])).out).toBe('');
+  expect((await ana.run(['urgent', 'show', 'ben', '1'])).out).toContain('ben: acknowledged');
+  expect((await ben.run(['read', 'ana'])).out).toContain('ana (urgent, acknowledged by ben): Fire');
+
+  expect((await ana.run(['send', 'ben', '--urgent', '--wait', '--timeout', '0s', 'Smoke'])).status).toBe(8);
+  expect((await ben.run(['urgent', 'cancel', 'ana', '2'])).status).toBe(1);
+  expect((await ana.run(['urgent', 'cancel', 'ben', '2'])).out).toContain('cancelled');
+
+  const waiting = ana.run(['--json', 'send', 'ben', '--urgent', '--wait', 'Flood']);
+  const urgent = UrgentClient.of(ben.client);
+  await expect.poll(async () => urgent.listPending()).toHaveLength(1);
+  for (const { message } of await urgent.listPending()) await urgent.acknowledge(message);
+  const { status, out } = await waiting;
+  expect(status).toBe(0);
+  expect(objects(out).at(-1)).toMatchObject({
+    content: { urgent: { state: 'acknowledged', ended_by: 'ben' } },
+  });
+});
+
+it("changes a part of a group's policy, and the choice for quiet hours", async () => {
+  const { ana, ben } = (await startPeople('ben', 'ana')).people;
+  await ana.run(['group', 'create', 'Ops', 'ben', '--handle', 'ops']);
+  const policy = async (...words: string[]) => ana.run(['escalation', '#ops', ...words]);
+  for (const step of ['ben', '5m', '5m +sms', '5m team:', '5m hook:a hook:b'])
+    expect((await policy('--step', step)).status).toBe(2);
+  await policy('--step', '0s @ben', '--step', '5m ana,ben +email');
+  expect((await policy('--senders', 'admins')).out).toMatch(/step 1 +0s ben\nstep 2 +5m ana ben \+email/);
+  expect((await ben.run(['send', '#ops', '--urgent', 'Fire'])).err).toContain('URGENT_DENIED');
+  expect((await policy('--clear-steps')).out).toMatch(/admins\nrepeat +2m\nsteps +none/);
+
+  expect((await ben.run(['quiet', 'allow', '--urgent'])).out).toContain('urgent messages');
+  expect((await ben.run(['quiet', 'allow', '--urgent', '--remove'])).out).not.toContain('urgent messages');
+});

@@ -1,0 +1,88 @@
+import { expect, it } from 'vitest';
+import type { WebhookRequest } from '../../src/chat/bots/incoming-webhooks/webhooks.js';
+import { minute, startBotWorld, titled } from '../testkit/domain/bots.js';
+
+async function world() {
+  const all = await startBotWorld();
+  const { chat, ann, id: conversationId, clock } = all;
+  const plain = await all.addBot('alerts');
+  const { token } = await chat.bots.createToken(ann, {
+    ...plain.named,
+    scope: 'post',
+    label: '',
+    urgentAlerts: true,
+  });
+  const caller = await chat.sessions.authenticate(token);
+  const post = async (payload: unknown, more: Omit<WebhookRequest, 'payload'> = {}) => {
+    clock.now += minute / 6;
+    return { conversationId, seq: await chat.webhooks.post(caller, { payload, ...more }) };
+  };
+  /** Of all urgent messages. */
+  const states = async () => {
+    const seqs = Array.from({ length: 30 }, (_, at) => at + 1);
+    const messages = await chat.changes.get(ann, { conversationId, seqs });
+    return messages.flatMap(({ content }) => (content?.type === 'urgent' ? content.state : []));
+  };
+  return { ...all, plain, post, states };
+}
+
+/** Alertmanager's own format. Each letter is an alert. */
+function alerts(firing: string, ended = '', startsAt = '2026-01-01T00:00:00Z') {
+  const listed = (hosts: string, status: string) =>
+    hosts.split('').map((host) => ({ status, labels: { host }, fingerprint: host, startsAt }));
+  const status = firing === '' ? 'resolved' : 'firing';
+  return { status, groupKey: 'k', alerts: [...listed(firing, 'firing'), ...listed(ended, 'resolved')] };
+}
+
+it('copies, repeats and partial ends ring once; an alert that joins after the acknowledgement rings again', async () => {
+  const { chat, ben, post, states } = await world();
+  const [first] = await Promise.all([post(alerts('a')), post(alerts('a'))]);
+  await post(alerts('ab'));
+  expect(await states()).toEqual(['open']);
+  await chat.urgent.acknowledge(ben, first);
+  for (const payload of [alerts('ab'), alerts('a', 'b'), alerts('ab'), alerts('a')]) await post(payload);
+  expect(await states()).toEqual(['acknowledged']);
+  await post(alerts('ac'));
+  await post(alerts('c', 'a'));
+  expect(await states()).toEqual(['acknowledged', 'open']);
+  await post(alerts('', 'c'));
+  expect(await states()).toEqual(['acknowledged', 'resolved']);
+});
+
+it('a new firing rings, and late copies of the earlier one neither ring nor silence it', async () => {
+  const { post, states } = await world();
+  const later = '2026-01-02T00:00:00Z';
+  for (const payload of [alerts('a'), alerts('', 'a'), alerts('a')]) await post(payload);
+  expect(await states()).toEqual(['resolved']);
+  for (const payload of [alerts('a', '', later), alerts('', 'a'), alerts('a', '', later)])
+    await post(payload);
+  expect(await states()).toEqual(['resolved', 'open']);
+  await post(alerts('', 'a', later));
+  expect(await states()).toEqual(['resolved', 'resolved']);
+});
+
+it.each(['', 'key'])("alerts in Slack's format ring and resolve, with the key '%s'", async (key) => {
+  const { post, states } = await world();
+  for (const state of ['FIRING:1', 'FIRING:1', 'RESOLVED', 'FIRING:1'])
+    await post(titled(`[${state}] Hot`), { key });
+  expect(await states()).toEqual(['resolved', 'open']);
+});
+
+it('other posts, other tokens and the repeat of a deleted alert do not ring', async () => {
+  const { chat, ann, plain, post, states } = await world();
+  await post({ text: 'Deployed.' });
+  await chat.webhooks.post(plain.caller, { payload: titled('[FIRING:1] Warm') });
+  const { conversationId, seq } = await post(alerts('a'));
+  await chat.messages.delete(ann, { conversationId, seqs: [seq], forEveryone: true });
+  await post(alerts('a'));
+  expect(await states()).toEqual([]);
+});
+
+it('an alert whose urgency is refused is still posted and ended', async () => {
+  const { chat, ann, id, post, states, texts } = await world();
+  await chat.POLICY(ann, id, { senders: 'nobody', repeatSeconds: 120, steps: [] });
+  const fired = await post(alerts('a'));
+  expect((await texts()).at(-1)).toContain('FIRING');
+  expect(await post(alerts('', 'a'))).toEqual(fired);
+  expect(await states()).toEqual([]);
+});

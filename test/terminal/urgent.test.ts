@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { TerminalPerson } from '../testkit/cli/terminal-person.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const escape = '\u001b';
+
+it('sends an urgent message, which rings in a terminal that starts later and is acknowledged there', async () => {
+  const { address } = await startServer();
+  const ann = await TerminalPerson.join([address], 'ann');
+  const ben = await TerminalPerson.join([address], 'ben');
+  await ann.say('ben', 'Hello');
+  const sender = ann.chat();
+  await sender.answer(['ben', '\r'], ['to ben', 'Fire'], ['Fire', `${escape}u`], ['Send as urgent?', 'y']);
+  await sender.shows('Cannot be reached now: ben');
+
+  const recipient = ben.chat();
+  await recipient.answer(['Alt-A', `${escape}a`], ['ben: not acknowledged', 'a']);
+  expect(recipient.raw).toContain('\u0007');
+  await sender.answer(
+    ['urgent, acknowledged by ben', escape],
+    ['choose', `${escape}[A`],
+    ['Enter acknowledgements', '\r'],
+  );
+  await sender.shows('ben: acknowledged');
+});

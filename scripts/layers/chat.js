@@ -22,7 +22,7 @@ export const layers = {
     ['unread'],
     ['conversations'],
     ['delivery', 'groups'],
-    ['presence'],
+    ['presence', 'urgent'],
     ['messages'],
 
     // Features. The core calls them only through `CoreHooks` in create-chat.ts.

@@ -1,3 +1,5 @@
+import type { UrgentMessages } from './urgent/urgent-messages.js';
+import type { Escalations } from './urgent/escalations.js';
 import type { Rewind } from '../model/rewind.js';
 import type { AccountFiles } from './account-export/account-file.js';
 import type { Accounts } from './accounts/accounts.js';
@@ -129,6 +131,8 @@ export interface Chat {
   readonly reminders: Pick<ReminderStore, 'set' | 'list' | 'remove'>;
   /** Delivers the reminders that are due. A started node does this by itself. */
   readonly reminderJob: Pick<ReminderJob, 'round'>;
+  readonly urgent: UrgentMessages;
+  readonly escalations: Escalations;
   readonly emoji: Pick<EmojiStore, 'add' | 'list' | 'remove'>;
   readonly calls: Pick<Calls, 'settings' | 'signal'>;
   readonly linkPreviews: Pick<LinkPreviews, 'get'>;

@@ -1,3 +1,5 @@
+import { UrgentMessages } from './urgent/urgent-messages.js';
+import { Escalations } from './urgent/escalations.js';
 import { AccountFileStore } from './account-export/account-file.js';
 import { createAccounts } from './accounts/create-accounts.js';
 import { ActivityList } from './activity/activity-list.js';
@@ -146,7 +148,13 @@ function createCore(context: ChatContext, options: ChatOptions, hooks: CoreHooks
   const { feed, delivery } = createDelivery(withConversations, hooks, options.heartbeat);
   const live = new PresenceTracker(context, feed, accesses, privacies, blocking.blockCache, share);
   const withDelivery = { ...withConversations, feed, delivery, live };
-  return { ...withDelivery, ...createGroups(withDelivery), ...createMessages(withDelivery) };
+  return {
+    ...withDelivery,
+    ...createGroups(withDelivery),
+    ...createMessages(withDelivery),
+    urgent: new UrgentMessages(withDelivery),
+    escalations: new Escalations(withDelivery),
+  };
 }
 
 /** Connects the core and the features, and fixes the order in which they start, hear of commits and close. */
@@ -236,6 +244,8 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     groups: core.groups,
     messages: core.messages,
     changes: core.changes,
+    urgent: core.urgent,
+    escalations: core.escalations,
     threads: core.threads,
     escalationPolicies: new EscalationPolicies({
       ...core,

@@ -1,3 +1,4 @@
+import { urgentReasons } from './urgent-reasons.js';
 import { botReasons } from './bot-reasons.js';
 import { callReasons } from './call-reasons.js';
 import { changeReasons } from './change-reasons.js';
@@ -240,6 +241,7 @@ export const reasons = {
   ...groupReasons,
   ...threadReasons,
   ...teamReasons,
+  ...urgentReasons,
   ...profileReasons,
   ...changeReasons,
   ...fileReasons,

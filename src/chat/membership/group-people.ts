@@ -1,3 +1,4 @@
+import { peopleInContent } from '../records/stored-content.js';
 import type { Store } from '../../storage/kv/store.js';
 import { lruCache } from '../concurrency/lru-cache.js';
 import type { Member } from '../context/types.js';
@@ -41,10 +42,11 @@ export class GroupPeople {
       if (known && known.changes >= changes) found.set(number, known.member);
       else if (number !== 0) missing.add(number);
     };
-    for (const { sender, mentions, subjects } of messages) {
+    for (const { sender, mentions, subjects, content } of messages) {
       look(sender);
       mentions.forEach(look);
       subjects.forEach(look);
+      peopleInContent(content).forEach(look);
     }
     others.forEach(look);
     const numbers = [...missing];
@@ -58,10 +60,15 @@ export class GroupPeople {
   /** The people in a message, but only if all of them are cached. */
   known(
     groupId: string,
-    { sender, mentions, subjects }: Pick<MessageRecord, 'sender' | 'mentions' | 'subjects'>,
+    {
+      sender,
+      mentions,
+      subjects,
+      content,
+    }: Pick<MessageRecord, 'sender' | 'mentions' | 'subjects' | 'content'>,
   ): MemberLookup | undefined {
     const found = new Map<number, Member>();
-    for (const number of [sender, ...mentions, ...subjects]) {
+    for (const number of [sender, ...mentions, ...subjects, ...peopleInContent(content)]) {
       const known = number === 0 ? undefined : this.remembered.get(nameOf(groupId, number));
       if (known) found.set(number, known.member);
       else if (number !== 0) return undefined;

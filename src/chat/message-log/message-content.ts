@@ -1,15 +1,21 @@
+import type { MemberLookup } from './member-lookup.js';
+import { urgentLimits } from '../../model/content/urgent.js';
 import { pollLimits } from '../../model/content/content.js';
-import type { Content, ContentInput, PollInput } from '../../model/content/content.js';
+import type { Call, Content, ContentInput, PollInput } from '../../model/content/content.js';
 import { legacyContent } from '../../model/content/legacy.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { MessageRecord } from '../records/records.js';
-import type { StoredContent, StoredPoll } from '../records/stored-content.js';
+import type { StoredContent, StoredPoll, StoredUrgent } from '../records/stored-content.js';
 
 /** The most that the fallback text can say. */
 const maxCallSeconds = 100_000 * 60 - 1;
 
 /** Throws POLL_INVALID or CONTENT_INVALID. The limit on the fallback text also limits a poll's size. */
 export function checkContent(content: ContentInput): void {
+  if (content.type === 'urgent') {
+    if ((content.to?.length ?? 0) > urgentLimits.maxNames) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
+    return;
+  }
   if (content.type === 'call') {
     if ((content.seconds ?? 0) > maxCallSeconds) throw new ChatError('CONTENT_INVALID');
     return;
@@ -25,7 +31,7 @@ export function checkContent(content: ContentInput): void {
   if (!isValid) throw new ChatError('POLL_INVALID');
 }
 
-export function newContent(input: ContentInput): StoredContent {
+export function newContent(input: PollInput | Call): StoredContent {
   return input.type === 'poll' ? newPoll(input) : input;
 }
 
@@ -59,8 +65,17 @@ export function pollIn(record: MessageRecord): StoredPoll | undefined {
   return content?.type === 'poll' ? content : undefined;
 }
 
+export function urgentIn({ content }: MessageRecord): StoredUrgent | undefined {
+  return content?.type === 'urgent' ? content : undefined;
+}
+
 /** Without votes: see `withReactions`. */
-export function toContent(content: StoredContent): Content {
+export function toContent(content: StoredContent, people: MemberLookup): Content {
+  if (content.type === 'urgent') {
+    const { endedBy: number, ...summary } = content;
+    const endedBy = number === undefined ? '' : people(number).username;
+    return { ...summary, ...(endedBy !== '' && { endedBy }) };
+  }
   if (content.type === 'call') return content;
   const { type, question, single, closed } = content;
   const options = content.options.map((option) => ({ ...option, votes: 0, own: false }));

@@ -48,7 +48,7 @@ export function toMessage(
     ...(title !== '' && { title }),
     ...(forwardedFrom !== null && { forwardedFrom }),
     ...(editTime > 0 && { editTime }),
-    ...(content && { content: toContent(content) }),
+    ...(content && { content: toContent(content, people) }),
     ...(files.length > 0 && { files: files.map(toFile) }),
     // For clients that can't show files.
     ...(text === '' && { text: files.map(([, name]) => name).join(', '), withoutText: true as const }),

@@ -1,3 +1,4 @@
+import { peopleInContent } from '../records/stored-content.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Change, Store } from '../../storage/kv/store.js';
 import type { EventBody } from '../context/types.js';
@@ -94,7 +95,7 @@ export class MessageUpdates {
 
 /** Numbers of all people who appear in the update. */
 export function peopleInUpdate({ record, mentioned, reacted }: MessageUpdate): readonly number[] {
-  const written = record ? [record.sender, ...record.mentions] : [];
+  const written = record ? [record.sender, ...record.mentions, ...peopleInContent(record.content)] : [];
   return [...written, ...mentioned, ...reacted.flatMap(({ number }) => number ?? [])];
 }
 

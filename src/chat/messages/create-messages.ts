@@ -1,3 +1,4 @@
+import { UrgentSends } from '../urgent/urgent-sends.js';
 import type { Attachments } from '../attachments/attachments.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -50,6 +51,7 @@ export function createMessages(dependencies: MessagesDependencies): MessagesModu
       mentions,
       attachments,
       threadedPages,
+      new UrgentSends(context, accesses),
     ),
     changes: new MessageChangeStore(context, writers, accesses, usernames, views, mentions, ignored),
     sent: new SentMessages(context, writers),

@@ -57,6 +57,7 @@ export class MessageChangeStore implements MessageChanges {
   async edit(caller: Caller, request: Parameters<MessageChanges['edit']>[1]): Promise<Message> {
     assertNotSilenced(caller);
     const { conversationId: id, seq, content, clientEditId, base } = request;
+    if (content?.type === 'urgent') throw new ChatError('CONTENT_INVALID');
     if (content) checkContent(content);
     const text = content ? fallbackText(content) : request.text;
     // The files of a message never change, so they can be looked at before the commit.

@@ -1,4 +1,5 @@
-import { fallbackText } from '../../model/content/fallback.js';
+import type { UrgentSends } from '../urgent/urgent-sends.js';
+import { textWith } from '../../model/content/fallback.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Attachments } from '../attachments/attachments.js';
 import { isUnopened } from '../commits/direct/direct-log.js';
@@ -54,7 +55,8 @@ const staleNameReasons: readonly Reason[] = [
 ];
 
 function validateSend({ text, content, clientMessageId, forward, fileIds = [] }: SendRequest): void {
-  if (content && (forward || fileIds.length > 0)) throw new ChatError('CONTENT_INVALID');
+  if (content && (forward || (fileIds.length > 0 && content.type !== 'urgent')))
+    throw new ChatError('CONTENT_INVALID');
   if (content) checkContent(content);
   const isEmpty = text === '' && fileIds.length === 0;
   if (forward && !isEmpty) throw new ChatError('FORWARD_WITH_TEXT');
@@ -80,6 +82,7 @@ export class MessageStore implements Messages {
     private readonly mentioned: MentionResolver,
     private readonly attachments: Attachments,
     private readonly threaded: ThreadedPages,
+    private readonly urgent: UrgentSends,
   ) {}
 
   takeTurn(session: string): SendTurn {
@@ -88,7 +91,7 @@ export class MessageStore implements Messages {
 
   async send(caller: Caller, given: SendRequest): Promise<Message> {
     assertNotSilenced(caller);
-    const request = given.content ? { ...given, text: fallbackText(given.content) } : given;
+    const request = given.content ? { ...given, text: textWith(given.content, given.text) } : given;
     validateSend(request);
     const { target } = request;
     const resolved = await this.directory.resolveForSending(caller, target);
@@ -123,6 +126,15 @@ export class MessageStore implements Messages {
         ? await this.mentioned.in({ ...caller, ...sender }, conversationId, content.text)
         : { mentioned: [] };
     const opening = isGroup ? undefined : await this.openingOf(caller, conversationId, peerId);
+    const urgency =
+      request.content?.type === 'urgent' && !('unavailable' in content)
+        ? await this.urgent.prepare(caller, conversationId, {
+            ...request.content,
+            ...mentions,
+            opening,
+            clientMessageId,
+          })
+        : undefined;
     const message = {
       sender,
       ...mentions,
@@ -135,6 +147,7 @@ export class MessageStore implements Messages {
       quietly,
       ...content,
       ...place,
+      ...urgency,
     };
     return await this.writers.get(conversationId).append(message);
   }
@@ -175,7 +188,11 @@ export class MessageStore implements Messages {
     target: string,
     { text, content, forward, fileIds = [] }: SendRequest,
   ) {
-    if (content && (await hasSchema(this.context.store, firstSchemaWith.content)))
+    if (
+      content &&
+      content.type !== 'urgent' &&
+      (await hasSchema(this.context.store, firstSchemaWith.content))
+    )
       return { text, content: newContent(content) };
     if (!forward && fileIds.length === 0) return { text };
     if (!forward) {

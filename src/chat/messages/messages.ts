@@ -17,7 +17,7 @@ export type SendRequest = {
   /** With the id of a direct conversation: the other person's account, so that this can be its first message. */
   readonly peerId?: string;
   readonly text: string;
-  /** A poll or a call, in place of `text`. */
+  /** A poll or a call, in place of `text`, or the urgency of `text`. */
   readonly content?: ContentInput | undefined;
   readonly clientMessageId: string;
   readonly knownSeq: number | undefined;

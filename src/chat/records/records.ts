@@ -1,3 +1,4 @@
+import { urgentRecords } from './urgent-records.js';
 import type { Rewind } from '../../model/rewind.js';
 import { botScopes } from '../../model/bots.js';
 import type { BotScope } from '../../model/bots.js';
@@ -275,6 +276,7 @@ export const records = {
   ...reminderRecords,
   ...preferenceRecords,
   ...teamRecords,
+  ...urgentRecords,
   ...policyRecords,
   ...folderRecords,
   account: defineRecord<AccountRecord>(

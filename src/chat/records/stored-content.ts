@@ -1,4 +1,4 @@
-import type { Call, Poll, PollOption } from '../../model/content/content.js';
+import type { Call, Poll, PollOption, Urgent } from '../../model/content/content.js';
 import { kinds } from './record.js';
 
 const { text, number, flag, oneOf } = kinds;
@@ -10,10 +10,19 @@ export type StoredPoll = Omit<Poll, 'options'> & {
   readonly lastId: number;
 };
 
-export type StoredContent = StoredPoll | Call;
+/** `endedBy`: the person's number in the conversation. */
+export type StoredUrgent = Omit<Urgent, 'endedBy'> & { readonly endedBy?: number };
+
+export type StoredContent = StoredPoll | Call | StoredUrgent;
+
+/** Numbers of the people to whom the content refers. */
+export function peopleInContent(content: StoredContent | undefined): readonly number[] {
+  return content?.type === 'urgent' && content.endedBy !== undefined ? [content.endedBy] : [];
+}
 
 export function isStoredContent(value: unknown): value is StoredContent {
   const { type, video, outcome, seconds = 0, question, options, single, closed, lastId } = fieldsOf(value);
+  if (type === 'urgent') return isUrgent(value);
   if (type === 'call')
     return (
       flag(video) &&
@@ -25,6 +34,17 @@ export function isStoredContent(value: unknown): value is StoredContent {
   return type === 'poll' && text(question) && hasOptions && flag(single) && flag(closed) && number(lastId);
 }
 
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
+function isUrgent(value: unknown): boolean {
+  const { mode, state, endedBy = 0, endTime = 0, ...rest } = fieldsOf(value);
+  return (
+    oneOf('any', 'each')(mode) &&
+    oneOf('open', 'acknowledged', 'resolved', 'cancelled', 'expired')(state) &&
+    [rest.addressedCount, rest.acknowledgedCount, rest.stepsBegun, rest.version, endedBy, endTime].every(
+      number,
+    )
+  );
+}
+
+export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' ? { ...value } : {};
 }

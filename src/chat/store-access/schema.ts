@@ -35,6 +35,7 @@ export const firstSchemaWith = {
   fileKinds: 6,
   customEmoji: 6,
   reminders: 6,
+  urgent: 6,
   keywords: 6,
   serviceSetup: 6,
   folders: 6,

@@ -15,6 +15,7 @@ export type AppendRequest = Pick<Append, 'sender' | 'text' | 'clientMessageId' |
       | 'alsoToGroup'
       | 'title'
       | 'content'
+      | 'escalation'
       | 'teams'
       | 'unavailable'
     >
@@ -43,6 +44,7 @@ export function sendOperation(request: AppendRequest): SendOperation {
     alsoToGroup: request.alsoToGroup ?? false,
     title: request.title ?? '',
     content: request.content,
+    escalation: request.escalation,
     unavailable: request.unavailable,
   };
 }

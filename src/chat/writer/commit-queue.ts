@@ -1,3 +1,4 @@
+import { changesUrgent } from '../commits/messages/message-operations.js';
 import { SharedBarrier, outsideRequest, resetBarrier } from '../../storage/kv/read-barrier.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check } from '../../storage/kv/store.js';
@@ -282,5 +283,8 @@ function isAppend<T extends Queued>(operation: T): operation is T & Append {
 
 /** Operations that every kind of conversation supports. */
 function isOfMessages<T extends Queued>(operation: T): operation is T & LogOperation {
-  return ['append', 'delete', 'edit', 'react', 'vote', 'closePoll', 'pin'].includes(operation.type);
+  return (
+    ['append', 'delete', 'edit', 'react', 'vote', 'closePoll', 'pin'].includes(operation.type) ||
+    changesUrgent(operation)
+  );
 }

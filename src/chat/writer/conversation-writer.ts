@@ -4,7 +4,7 @@ import { copyHeld } from '../commits/messages/held-messages.js';
 import { HeldCopyOutdated } from '../commits/messages/log-commit-builder.js';
 import type { LogState } from '../commits/messages/log-commit-builder.js';
 import type { LogKind } from '../commits/messages/log-kind.js';
-import type { ChangedMessage, LogOperation } from '../commits/messages/message-operations.js';
+import type { ChangedMessage, Escalate, LogOperation } from '../commits/messages/message-operations.js';
 import type { Semaphore } from '../concurrency/semaphore.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Message, TimeLimit } from '../context/types.js';
@@ -146,9 +146,20 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
     }
   }
 
-  /** Edits a message or closes its poll. Returns the message after that. */
+  /** Edits a message, closes its poll or answers its urgency. Returns the message after that. */
   async edit(operation: EditOperation): Promise<Message> {
     return this.using(async () => this.submit(operation));
+  }
+
+  /** Is not forwarded: the job that escalates runs on the node that writes. */
+  async escalate(seq: number, change: Escalate['change']): Promise<void> {
+    await this.change((done, reject) => ({
+      type: 'escalate',
+      seq,
+      change,
+      resolve: () => done(undefined),
+      reject,
+    }));
   }
 
   /** Adds or removes a reaction, a vote or a pin. */
@@ -208,6 +219,7 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
         return this.executeSend(operation, attempt);
       case 'edit':
       case 'closePoll':
+      case 'answerUrgent':
         return this.executeEdit(operation, fence);
       case 'delete': {
         const kept = new Map(operation.kept);

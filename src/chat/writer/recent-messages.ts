@@ -1,3 +1,4 @@
+import { changesUrgent } from '../commits/messages/message-operations.js';
 import { firstAnnotation } from '../commits/messages/message-commit-builder.js';
 import type { MessageCommitBuilder } from '../commits/messages/message-commit-builder.js';
 import type { LogOperation } from '../commits/messages/message-operations.js';
@@ -51,6 +52,7 @@ export class RecentMessages {
     const reacted = new Map<string, number>();
     for (const operation of operations) {
       if (operation.type === 'delete' || operation.type === 'pin') return undefined;
+      if (operation.type === 'append' ? operation.escalation : changesUrgent(operation)) return undefined;
       const seq = operation.type === 'append' ? operation.replyTo : operation.seq;
       if (seq === 0) continue;
       const known = this.revision === revision ? this.known.get(seq) : undefined;

@@ -13,6 +13,12 @@ export const urgentLimits = {
   minRepeatSeconds: 30,
   maxRepeatSeconds: 3_600,
   maxRepeats: 30,
+  /** People whom the send and all steps address together. */
+  maxTotalRecipients: 5_000,
+  /** In one conversation. */
+  maxOpen: 100,
+  sendsPerHour: 30,
+  botSendsPerHour: 300,
 };
 
 export type UrgentTarget = { readonly conversationId: string; readonly seq: number };

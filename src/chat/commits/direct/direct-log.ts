@@ -21,7 +21,7 @@ import { keys } from '../../store-keys/keys.js';
 import { LogCommitBuilder } from '../messages/log-commit-builder.js';
 import type { CommitBase, LogState } from '../messages/log-commit-builder.js';
 import type { LogKind } from '../messages/log-kind.js';
-import { appendWeight, changeWeight } from '../messages/message-operations.js';
+import { appendWeight, changeWeight, changesUrgent } from '../messages/message-operations.js';
 import type { Append, Delete, LogOperation, Edit, MessageOperation } from '../messages/message-operations.js';
 
 export type DirectState = LogState & { readonly info: InfoRecord; readonly head: HeadRecord };
@@ -104,7 +104,7 @@ export class DirectLog implements LogKind<DirectState, DirectOperation> {
   }
 
   frees({ type }: DirectOperation): boolean {
-    return type === 'delete' || type === 'block';
+    return type === 'delete' || type === 'block' || changesUrgent({ type });
   }
 }
 
@@ -133,6 +133,8 @@ class DirectDraft extends LogCommitBuilder<DirectOperation, DirectState> {
   protected apply(operation: DirectOperation): void {
     if (operation.type === 'append') this.append(operation);
     else if (operation.type === 'block') this.block(operation);
+    else if (operation.type === 'escalate')
+      this.escalate(operation, this.info?.memberDeleted.every(Boolean) ?? true);
     else if (operation.type === 'delete') {
       this.requireDeleter(operation);
       this.delete(operation);

@@ -262,6 +262,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     if (operation.type === 'append') this.append(operation);
     else if (operation.type === 'delete') this.delete(operation);
     else if (operation.type === 'change') this.changeGroup(operation);
+    else if (operation.type === 'escalate') this.escalate(operation, this.head?.closed ?? true);
     else this.change(operation);
   }
 

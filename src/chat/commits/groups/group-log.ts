@@ -12,7 +12,7 @@ import { readRecord } from '../../store-access/optimistic.js';
 import { keys } from '../../store-keys/keys.js';
 import type { CommitBase } from '../messages/log-commit-builder.js';
 import type { LogKind } from '../messages/log-kind.js';
-import { appendWeight, changeWeight } from '../messages/message-operations.js';
+import { appendWeight, changeWeight, changesUrgent } from '../messages/message-operations.js';
 import type { ReferencedMessages } from '../messages/referenced-messages.js';
 import { readBlockedMentions } from '../threads/blocked-mentions.js';
 import { readThreadBase } from '../threads/thread-base.js';
@@ -125,7 +125,11 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
   }
 
   frees(operation: GroupOperation): boolean {
-    return operation.type === 'delete' || (operation.type === 'change' && operation.frees);
+    return (
+      operation.type === 'delete' ||
+      (operation.type === 'change' && operation.frees) ||
+      changesUrgent(operation)
+    );
   }
 
   private async readAuthors(
@@ -161,6 +165,7 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
 
 function namesIn(operation: GroupOperation): readonly string[] {
   if (operation.type === 'change') return operation.names;
+  if (operation.type === 'escalate') return [];
   if (operation.type === 'delete') return operation.sender ? [operation.sender.folded] : [];
   if (operation.type !== 'append' && operation.type !== 'edit') return [operation.sender.folded];
   return [operation.sender.folded, ...operation.mentioned.filter((name) => name !== '')];

@@ -14,8 +14,13 @@ export function editedContent(
   record: MessageRecord,
   { emojis: used, optionIds }: AnnotationRecord,
 ): StoredContent | undefined {
+  if (record.content?.type === 'urgent') {
+    if (edit.content) throw new ChatError('CONTENT_INVALID');
+    return record.content;
+  }
   const typed = edit.typed || optionIds !== undefined;
   const input = edit.content ?? contentIn({ ...record, text: edit.text, content: undefined });
+  if (input?.type === 'urgent') throw new ChatError('CONTENT_INVALID');
   const before = pollIn(record);
   if (before?.closed) throw new ChatError('POLL_CLOSED');
   // A poll has files only if it was sent as their caption.

@@ -1,3 +1,4 @@
+import { UrgentChanges } from './urgent-changes.js';
 import { isBot } from '../../../model/bots.js';
 import { editableFor } from '../../../model/limits.js';
 import type { Write } from '../../../storage/kv/store.js';
@@ -18,11 +19,13 @@ import { isCurrentVersion, isSameEdit } from './edit-marks.js';
 import { editedContent } from './edited-content.js';
 import { MessageCommitBuilder, firstAnnotation } from './message-commit-builder.js';
 import type {
+  AnswerUrgent,
   Appended,
   Append,
   ClosePoll,
   Delete,
   Edit,
+  Escalate,
   MessageOperation,
   Pin,
 } from './message-operations.js';
@@ -63,12 +66,16 @@ export abstract class LogCommitBuilder<
   readonly appended: { readonly seq: number; readonly record: MessageRecord }[] = [];
   /** Changes to messages that were stored before. */
   readonly messages: MessageCommitBuilder;
+  private readonly urgent: UrgentChanges;
   /** Callbacks that tell each operation its outcome, once the commit is durable. */
   private readonly outcomes: (() => void)[] = [];
   private readonly sent = new Map<string, number>();
 
   constructor(protected readonly base: CommitBase) {
     this.messages = new MessageCommitBuilder(base.conversationId, base.named);
+    this.urgent = new UrgentChanges(base, this.messages, (seq) => {
+      this.log(seq);
+    });
   }
 
   protected abstract get head(): LogHead | undefined;
@@ -154,7 +161,9 @@ export abstract class LogCommitBuilder<
       return;
     }
     if (operation.unavailable) throw operation.unavailable;
+    if (operation.escalation) this.urgent.requireRoom();
     const message = this.write(operation, sender);
+    if (operation.escalation) this.urgent.open(message.seq, operation.escalation);
     this.sent.set(name, message.seq);
     tell({ message });
   }
@@ -218,7 +227,7 @@ export abstract class LogCommitBuilder<
     return title;
   }
 
-  /** Whether the person can close the polls of others. */
+  /** Whether the person can close the polls and cancel the urgent messages of others. */
   protected moderates(_sender: Writer): boolean {
     return false;
   }
@@ -235,6 +244,7 @@ export abstract class LogCommitBuilder<
         this.tell(operation.resolve);
       } else if (operation.type === 'edit') this.edit(operation, message, changer);
       else if (operation.type === 'closePoll') this.closePoll(operation, message, changer);
+      else if (operation.type === 'answerUrgent') this.answerUrgent(operation, changer);
       else if (operation.type === 'pin') this.pin(operation, changer);
       else {
         new ReactionChange(this.messages, operation, changer, () => this.log(operation.seq)).apply();
@@ -296,7 +306,18 @@ export abstract class LogCommitBuilder<
     this.tellChanged(operation);
   }
 
-  private tellChanged(operation: Edit | ClosePoll): void {
+  private answerUrgent(operation: AnswerUrgent, person: number): void {
+    this.urgent.answer(operation, person, this.moderates(operation.sender));
+    this.tellChanged(operation);
+  }
+
+  /** `isGone`: the conversation is being deleted, so none of its rows may be written again. */
+  protected escalate(operation: Escalate, isGone: boolean): void {
+    if (!isGone) this.urgent.escalate(operation);
+    this.tell(operation.resolve);
+  }
+
+  private tellChanged(operation: Edit | ClosePoll | AnswerUrgent): void {
     const { messages } = this;
     const { seq } = operation;
     const annotation = messages.annotation(seq);

@@ -1,3 +1,4 @@
+import { urgentKeys } from '../../store-keys/urgent-keys.js';
 import type { Key, KeyRange, Write } from '../../../storage/kv/store.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { logWrites } from '../../message-log/change-log.js';
@@ -160,6 +161,11 @@ export class MessageCommitBuilder {
     const erased: MessageRecord = { ...record, ...plainMessage, thread: record.thread, text: null, appended };
     this.messages.set(seq, { seq, record: erased, revision, appended });
     this.set({ ...putMessage(this.id, seq, erased), erase: true });
+    if (record.content?.type === 'urgent') {
+      this.remove(urgentKeys.escalation(this.id, seq));
+      this.removeAll(urgentKeys.recipientsOf(this.id, seq));
+      this.removeAll(urgentKeys.acknowledgementsOf(this.id, seq));
+    }
     // A legal hold also keeps the files.
     if (!isHeld) for (const write of fileErasures(this.id, seq, record.files)) this.set(write);
     const annotation = this.annotation(seq);
@@ -194,11 +200,11 @@ export class MessageCommitBuilder {
     for (const write of logWrites(this.id, number, { seqs, changed: false })) this.set(write);
   }
 
-  private put(key: Key, value: Uint8Array): void {
+  put(key: Key, value: Uint8Array): void {
     this.set({ type: 'put', key, value });
   }
 
-  private remove(key: Key): void {
+  remove(key: Key): void {
     this.set({ type: 'delete', key });
   }
 

@@ -1,6 +1,7 @@
+import type { PolicyRecord } from '../../records/policy-records.js';
 import type { ContentInput } from '../../../model/content/content.js';
 import type { EditBase } from '../../../model/edit-base.js';
-import type { Message } from '../../context/types.js';
+import type { Message, Time } from '../../context/types.js';
 import type { ChatError } from '../../errors/chat-error.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import type { Writer } from '../../people/usernames.js';
@@ -23,6 +24,9 @@ export type MentionedTeam = {
   readonly skippedCount: number;
 };
 
+/** `addressed`: the people's numbers in the conversation. */
+export type NewEscalation = Omit<PolicyRecord, 'senders'> & { readonly addressed: readonly number[] };
+
 export type Append = {
   readonly type: 'append';
   readonly sender: Writer;
@@ -44,9 +48,11 @@ export type Append = {
   readonly alsoToGroup: boolean;
   readonly title: string;
   readonly content?: StoredContent | undefined;
+  /** Set for an urgent message. */
+  readonly escalation?: NewEscalation | undefined;
   /**
-   * Set if there is nothing to forward any more. The message is then only compared with earlier copies, not
-   * stored.
+   * Set if there is nothing to forward any more, or the urgency is refused. The message is then only compared
+   * with earlier copies, not stored.
    */
   readonly unavailable: ChatError | undefined;
   /** An earlier search has found no copy of this message before this number. */
@@ -113,6 +119,38 @@ export type Vote = Omit<React, 'type' | 'emoji'> & { readonly type: 'vote'; read
 
 export type ClosePoll = Pick<Edit, 'sender' | 'seq' | 'resolve' | 'reject'> & { readonly type: 'closePoll' };
 
+export type AnswerUrgent = Omit<ClosePoll, 'type'> & {
+  readonly type: 'answerUrgent';
+  readonly action: 'acknowledge' | 'cancel' | 'resolve';
+  /** Numbers of recipients who have left. */
+  readonly departed: readonly number[];
+};
+
+/** Begins what is due at `time`, unless an attempt after `lastAttempt` has begun meanwhile. */
+export type Advance = Pick<AnswerUrgent, 'departed'> & {
+  readonly type: 'advance';
+  readonly time: Time;
+  readonly lastAttempt: number;
+  /** Numbers of the people of the step that is due. */
+  readonly people: readonly number[];
+  /** The time is not in doubt (G13). */
+  readonly mayExpire: boolean;
+};
+
+/** The service's own change to an open urgent message. */
+export type Escalate = Pick<Pin, 'seq' | 'resolve' | 'reject'> & {
+  readonly type: 'escalate';
+  readonly change:
+    | Advance
+    | { readonly type: 'finish'; readonly attempt: number }
+    | { readonly type: 'stop' };
+};
+
+/** These operations work in a full store too. */
+export function changesUrgent({ type }: { readonly type: string }): boolean {
+  return type === 'answerUrgent' || type === 'escalate';
+}
+
 export type Pin = {
   readonly type: 'pin';
   readonly sender: Writer;
@@ -123,14 +161,14 @@ export type Pin = {
 };
 
 /** A change to a stored message, other than its deletion. */
-export type MessageOperation = Edit | React | Vote | ClosePoll | Pin;
+export type MessageOperation = Edit | React | Vote | ClosePoll | AnswerUrgent | Pin;
 
-export type LogOperation = Append | Delete | MessageOperation;
+export type LogOperation = Append | Delete | Escalate | MessageOperation;
 
 /** Approximate size of a new message in a commit. */
-export function appendWeight({ text, files, content }: Append) {
+export function appendWeight({ text, files, content, escalation }: Append) {
   return {
-    operations: 1 + 2 * files.length,
+    operations: 1 + 2 * files.length + (escalation ? changeWeight : 0),
     bytes: text.length * (content ? 6 : 3) + 300 + 700 * files.length,
   };
 }

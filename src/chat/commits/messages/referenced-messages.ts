@@ -1,3 +1,5 @@
+import type { EscalationRecord } from '../../records/urgent-records.js';
+import { urgentKeys } from '../../store-keys/urgent-keys.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ReadRequest, Revision, Store } from '../../../storage/kv/store.js';
 import { decodeMessage } from '../../message-log/message-log.js';
@@ -16,6 +18,8 @@ export type ReferencedMessages = {
   /** The reactions of the people who make the changes, by `reactionName`, with their order. */
   readonly reacted: ReadonlyMap<string, number>;
   readonly pins: PinsRecord;
+  /** All of the conversation, if an operation opens another one. */
+  readonly escalations: ReadonlyMap<number, EscalationRecord>;
 };
 
 const noPins: PinsRecord = { seqs: [], people: [], times: [] };
@@ -25,6 +29,7 @@ export const nothingReferenced: ReferencedMessages = {
   annotations: new Map(),
   reacted: new Map(),
   pins: noPins,
+  escalations: new Map(),
 };
 
 export function reactionName(accountId: string, seq: number, emoji: string): string {
@@ -55,6 +60,8 @@ export async function readReferenced(
     }
     if (operation.type === 'delete') {
       for (const seq of operation.seqs) changed.add(seq);
+    } else if (operation.type === 'escalate') {
+      changed.add(operation.seq);
     } else {
       const { seq, sender } = operation;
       const { accountId } = sender;
@@ -66,7 +73,8 @@ export async function readReferenced(
     }
     if (operation.type === 'delete' || operation.type === 'pin') pins = true;
   }
-  if (changed.size + quoted.size === 0) return nothingReferenced;
+  const urgent = escalationRequests(id, operations);
+  if (changed.size + quoted.size + urgent.length === 0) return nothingReferenced;
   const seqs = [...new Set([...changed, ...quoted])];
   const requests: ReadRequest[] = [
     ...seqs.map((seq) => ({ key: keys.message(id, seq) })),
@@ -90,6 +98,7 @@ export async function readReferenced(
     .filter(([, seq]) => (annotations.get(seq)?.emojis.length ?? 0) > 0)
     .map(([accountId, seq]) => reactedRange(id, accountId, seq, seq + 1));
   const reacted = [...rest, ...(await readAll(store, own, options))].flat();
+  const escalations = (await readAll(store, urgent, options)).flat();
   return {
     messages: new Map(messages.map((message) => [message.seq, message])),
     annotations,
@@ -106,6 +115,18 @@ export async function readReferenced(
         return [reactionName(accountId, seq, emoji), records.reacted.decode(value).order];
       }),
     ),
+    escalations: new Map(
+      escalations.map(({ key, value }) => [Number(decodeKey(key)[3]), records.escalation.decode(value)]),
+    ),
     pins: stored ? records.pins.decode(stored.value) : noPins,
   };
+}
+
+function escalationRequests(id: string, operations: readonly LogOperation[]): readonly ReadRequest[] {
+  if (operations.some((one) => one.type === 'append' && one.escalation)) return [urgentKeys.escalations(id)];
+  return operations.flatMap((one) =>
+    one.type === 'answerUrgent' || one.type === 'escalate'
+      ? [{ key: urgentKeys.escalation(id, one.seq) }]
+      : [],
+  );
 }

@@ -1,5 +1,13 @@
 import type { GroupRequest } from '../../commits/groups/group-requests.js';
-import type { Append, ClosePoll, Edit, Pin, React, Vote } from '../../commits/messages/message-operations.js';
+import type {
+  AnswerUrgent,
+  Append,
+  ClosePoll,
+  Edit,
+  Pin,
+  React,
+  Vote,
+} from '../../commits/messages/message-operations.js';
 import type { Time } from '../../context/types.js';
 import type { Writer } from '../../people/usernames.js';
 
@@ -7,13 +15,13 @@ import type { Writer } from '../../people/usernames.js';
  * Nodes forward operations only to a node with the same version. Raise it when an operation or its result changes:
  * another program would ignore the fields that it does not know.
  */
-export const operationsVersion = 3;
+export const operationsVersion = 4;
 
 type Data<T> = Omit<T, 'resolve' | 'reject'>;
 
 export type SendOperation = Omit<Data<Append>, 'unsentBefore'> & { readonly knownSeq: number | undefined };
 
-export type EditOperation = Data<Edit> | Data<ClosePoll>;
+export type EditOperation = Data<Edit> | Data<ClosePoll> | Data<AnswerUrgent>;
 
 export type ToggleOperation = Data<React> | Data<Vote> | Data<Pin>;
 

@@ -1,0 +1,191 @@
+import { isBot } from '../../../model/bots.js';
+import { urgentLimits } from '../../../model/content/urgent.js';
+import type { UrgentState } from '../../../model/content/urgent.js';
+import type { Time } from '../../context/types.js';
+import { ChatError } from '../../errors/chat-error.js';
+import { urgentIn } from '../../message-log/message-content.js';
+import { records } from '../../records/records.js';
+import type { StoredUrgent } from '../../records/stored-content.js';
+import { dueTimeOf, nextStepTime, waitingIn } from '../../records/urgent-records.js';
+import type { EscalationRecord } from '../../records/urgent-records.js';
+import { urgentKeys } from '../../store-keys/urgent-keys.js';
+import type { MessageCommitBuilder } from './message-commit-builder.js';
+import type { Advance, AnswerUrgent, Escalate, NewEscalation } from './message-operations.js';
+import type { ReferencedMessages } from './referenced-messages.js';
+
+type Base = { readonly conversationId: string; readonly named: ReferencedMessages; readonly now: Time };
+
+/** The changes of one commit to urgent messages. The check of the head orders acknowledgements and attempts (G14). */
+export class UrgentChanges {
+  /** Those that this commit has changed; undefined: ended. */
+  private readonly escalations = new Map<number, EscalationRecord | undefined>();
+  private opened = 0;
+
+  constructor(
+    private readonly base: Base,
+    private readonly messages: MessageCommitBuilder,
+    private readonly log: (seq: number) => void,
+  ) {}
+
+  requireRoom(): void {
+    if (this.base.named.escalations.size + this.opened >= urgentLimits.maxOpen)
+      throw new ChatError('URGENT_OPEN_TOO_MANY');
+  }
+
+  open(seq: number, { addressed, steps, repeatSeconds }: NewEscalation): void {
+    const { now } = this.base;
+    // A step without delay notifies the same people.
+    const begun = steps[0]?.afterSeconds === 0 ? [] : [{ number: 1, step: 0, dueTime: now }];
+    this.opened += 1;
+    this.putRecipients(seq, 0, addressed);
+    this.set(seq, {
+      startTime: now,
+      steps,
+      stepsBegun: 0,
+      repeatSeconds,
+      repeatsLeft: urgentLimits.maxRepeats,
+      repeatTime: now + repeatSeconds * 1_000,
+      lastAttempt: begun.length,
+      begun,
+      addressed,
+      added: [],
+      acknowledged: [],
+    });
+  }
+
+  /** Changes nothing once the message has ended, so a repetition or the loser of a race gets no error. */
+  answer({ seq, action, sender, departed }: AnswerUrgent, person: number, moderates: boolean): void {
+    const { state, mode } = this.summary(seq);
+    const isOwn = this.messages.get(seq).record.sender === person;
+    if (action === 'acknowledge') {
+      if (isOwn || isBot(sender.folded)) throw new ChatError('URGENT_NOT_ADDRESSED');
+    } else if (!isOwn && !moderates) throw new ChatError('URGENT_NOT_YOURS');
+    if (state !== 'open') return;
+    if (action !== 'acknowledge') this.end(seq, action === 'cancel' ? 'cancelled' : 'resolved', person);
+    else if (mode === 'each') this.acknowledgeEach(seq, person, departed);
+    else {
+      this.putAcknowledgement(seq, person);
+      this.update(seq, { acknowledgedCount: 1 });
+      this.end(seq, 'acknowledged', person);
+    }
+  }
+
+  escalate({ seq, change }: Escalate): void {
+    const row = this.get(seq);
+    if (!row) return;
+    if (urgentIn(this.messages.get(seq).record)?.state !== 'open') this.set(seq, undefined);
+    else if (change.type === 'stop') this.end(seq, 'cancelled');
+    else if (change.type === 'finish')
+      this.set(seq, { ...row, begun: row.begun.filter(({ number }) => number !== change.attempt) });
+    else if (change.lastAttempt === row.lastAttempt && dueTimeOf(row) <= change.time) {
+      const left = this.summary(seq).mode === 'each' ? this.settle(seq, row, change.departed) : row;
+      if (left) this.advance(seq, left, change);
+    }
+  }
+
+  private acknowledgeEach(seq: number, person: number, departed: readonly number[]): void {
+    const row = this.get(seq);
+    if (row?.acknowledged.includes(person)) return;
+    if (!row || !waitingIn(row).includes(person)) throw new ChatError('URGENT_NOT_ADDRESSED');
+    this.putAcknowledgement(seq, person);
+    const acknowledgedCount = this.summary(seq).acknowledgedCount + Number(row.addressed.includes(person));
+    this.update(seq, { acknowledgedCount });
+    const after = {
+      ...row,
+      addressed: without(row.addressed, [person]),
+      added: without(row.added, [person]),
+      acknowledged: [...row.acknowledged, person],
+    };
+    this.set(seq, this.settle(seq, after, departed, person));
+  }
+
+  /** Drops leavers, and ends the message if nobody is missing. If all have left without an answer, the steps go on. */
+  private settle(
+    seq: number,
+    row: EscalationRecord,
+    departed: readonly number[],
+    person?: number,
+  ): EscalationRecord | undefined {
+    const addressed = without(row.addressed, departed);
+    const dropped = row.addressed.length - addressed.length;
+    if (dropped > 0) this.update(seq, { addressedCount: this.summary(seq).addressedCount - dropped });
+    if (addressed.length > 0 || row.acknowledged.length === 0) return { ...row, addressed };
+    this.end(seq, 'acknowledged', person);
+    return undefined;
+  }
+
+  private advance(seq: number, row: EscalationRecord, { time, people, mayExpire }: Advance): void {
+    const number = row.lastAttempt + 1;
+    const stepTime = nextStepTime(row);
+    const next = { ...row, repeatTime: time + row.repeatSeconds * 1_000 };
+    if (stepTime !== undefined && stepTime <= time) {
+      const step = row.stepsBegun + 1;
+      const known = [...waitingIn(row), ...row.acknowledged];
+      const room = Math.min(urgentLimits.maxRecipients, urgentLimits.maxTotalRecipients - known.length);
+      const added = without(people, known).slice(0, room);
+      const begun = [...row.begun, { number, step, dueTime: stepTime }];
+      if (added.length > 0) this.putRecipients(seq, step, added);
+      this.update(seq, { stepsBegun: step });
+      this.set(seq, {
+        ...next,
+        stepsBegun: step,
+        lastAttempt: number,
+        begun,
+        added: [...row.added, ...added],
+      });
+    } else if (row.repeatsLeft > 0) {
+      // A repeat replaces an unfinished one.
+      const begun = [
+        ...row.begun.filter(({ step }) => step > 0),
+        { number, step: 0, dueTime: row.repeatTime },
+      ];
+      this.set(seq, { ...next, repeatsLeft: row.repeatsLeft - 1, lastAttempt: number, begun });
+    } else if (mayExpire && row.begun.every(({ step }) => step === 0)) this.end(seq, 'expired');
+    else this.set(seq, next);
+  }
+
+  private end(seq: number, state: UrgentState, endedBy?: number): void {
+    this.update(seq, { state, endTime: this.base.now, ...(endedBy !== undefined && { endedBy }) });
+    this.set(seq, undefined);
+  }
+
+  private summary(seq: number): StoredUrgent {
+    const urgent = urgentIn(this.messages.get(seq).record);
+    if (!urgent) throw new ChatError('NOT_URGENT');
+    return urgent;
+  }
+
+  private update(seq: number, change: Partial<StoredUrgent>): void {
+    const before = this.summary(seq);
+    this.messages.rewrite(this.messages.get(seq), {
+      content: { ...before, ...change, version: before.version + 1 },
+    });
+    this.log(seq);
+  }
+
+  private get(seq: number): EscalationRecord | undefined {
+    return this.escalations.has(seq) ? this.escalations.get(seq) : this.base.named.escalations.get(seq);
+  }
+
+  private set(seq: number, row: EscalationRecord | undefined): void {
+    const key = urgentKeys.escalation(this.base.conversationId, seq);
+    this.escalations.set(seq, row);
+    if (row) this.messages.put(key, records.escalation.encode(row));
+    else this.messages.remove(key);
+  }
+
+  private putRecipients(seq: number, step: number, numbers: readonly number[]): void {
+    const key = urgentKeys.recipients(this.base.conversationId, seq, step);
+    this.messages.put(key, records.urgentRecipients.encode({ numbers }));
+  }
+
+  private putAcknowledgement(seq: number, person: number): void {
+    const key = urgentKeys.acknowledgement(this.base.conversationId, seq, person);
+    this.messages.put(key, records.acknowledgement.encode({ time: this.base.now }));
+  }
+}
+
+function without(all: readonly number[], others: readonly number[]): readonly number[] {
+  const dropped = new Set(others);
+  return all.filter((one) => !dropped.has(one));
+}

@@ -1,0 +1,82 @@
+import { isPolicyStep } from './policy-records.js';
+import type { PolicyStep } from './policy-records.js';
+import type { Time } from '../context/types.js';
+import { defineRecord, kinds } from './record.js';
+import { fieldsOf } from './stored-content.js';
+
+const { text, number, listOf } = kinds;
+
+/** One round of notifications. `number` counts from 1. `step`: from 1; 0: the send or a repeat. */
+export type StoredAttempt = { readonly number: number; readonly step: number; readonly dueTime: Time };
+
+/** Partition conversation: exists exactly while its urgent message is open. People are given by their numbers. */
+export type EscalationRecord = {
+  readonly startTime: Time;
+  /** The group's steps at the time of the send. */
+  readonly steps: readonly PolicyStep[];
+  readonly stepsBegun: number;
+  readonly repeatSeconds: number;
+  readonly repeatsLeft: number;
+  /** When the next repeat is due, or else the expiry. */
+  readonly repeatTime: Time;
+  readonly lastAttempt: number;
+  /** Attempts that have begun and are not finished. */
+  readonly begun: readonly StoredAttempt[];
+  /** Those whom the send has addressed, until they acknowledge. */
+  readonly addressed: readonly number[];
+  /** Those whom steps have added, until they acknowledge. */
+  readonly added: readonly number[];
+  readonly acknowledged: readonly number[];
+};
+
+export function nextStepTime({ startTime, steps, stepsBegun }: EscalationRecord): Time | undefined {
+  const step = steps[stepsBegun];
+  return step && startTime + step.afterSeconds * 1_000;
+}
+
+/** When the next step, repeat or the expiry is due. */
+export function dueTimeOf(record: EscalationRecord): Time {
+  const stepTime = nextStepTime(record);
+  if (stepTime === undefined) return record.repeatTime;
+  return record.repeatsLeft > 0 ? Math.min(stepTime, record.repeatTime) : stepTime;
+}
+
+export function waitingIn({ addressed, added }: EscalationRecord): readonly number[] {
+  return [...addressed, ...added];
+}
+
+function isAttempt(value: unknown): value is StoredAttempt {
+  const fields = fieldsOf(value);
+  return [fields.number, fields.step, fields.dueTime].every(number);
+}
+
+export const urgentRecords = {
+  escalation: defineRecord<EscalationRecord>('escalation', 1, {
+    startTime: number,
+    steps: listOf(isPolicyStep),
+    stepsBegun: number,
+    repeatSeconds: number,
+    repeatsLeft: number,
+    repeatTime: number,
+    lastAttempt: number,
+    begun: listOf(isAttempt),
+    addressed: listOf(number),
+    added: listOf(number),
+    acknowledged: listOf(number),
+  }),
+  /** Partition conversation: those whom the send or one step has newly addressed. */
+  urgentRecipients: defineRecord<{ readonly numbers: readonly number[] }>('list of recipients', 1, {
+    numbers: listOf(number),
+  }),
+  acknowledgement: defineRecord<{ readonly time: Time }>('acknowledgement', 1, { time: number }),
+  /** Partition user: the recent urgent sends, each with a name by which its repetition is recognised. */
+  urgentRate: defineRecord<{ readonly names: readonly string[]; readonly times: readonly Time[] }>(
+    'rate of urgent messages',
+    1,
+    { names: listOf(text), times: listOf(number) },
+  ),
+  /** Partition service: the conversation may have escalations. `idleSince`: when it was seen without any, or 0. */
+  escalationPointer: defineRecord<{ readonly idleSince: Time }>('pointer to escalations', 1, {
+    idleSince: number,
+  }),
+};

@@ -1,0 +1,16 @@
+import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
+import type { Key, KeyRange } from '../../storage/kv/store.js';
+
+export const urgentKeys = {
+  escalation: (id: string, seq: number): Key => encodeKey(['c', id, 'ue', seq]),
+  escalations: (id: string): KeyRange => rangeOf(['c', id, 'ue']),
+  /** `step`: from 1; 0: the send. */
+  recipients: (id: string, seq: number, step: number): Key => encodeKey(['c', id, 'ur', seq, step]),
+  recipientsOf: (id: string, seq: number): KeyRange => rangeOf(['c', id, 'ur', seq]),
+  /** `number`: the person's number in the conversation. */
+  acknowledgement: (id: string, seq: number, number: number): Key => encodeKey(['c', id, 'ua', seq, number]),
+  acknowledgementsOf: (id: string, seq: number): KeyRange => rangeOf(['c', id, 'ua', seq]),
+  rate: (accountId: string): Key => encodeKey(['u', accountId, 'ug']),
+  pointer: (id: string): Key => encodeKey(['s', 'service', 'ug', id]),
+  pointers: (): KeyRange => rangeOf(['s', 'service', 'ug']),
+};

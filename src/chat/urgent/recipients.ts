@@ -1,0 +1,87 @@
+import { isBot } from '../../model/bots.js';
+import type { EscalationStep } from '../../model/content/urgent.js';
+import type { Store } from '../../storage/kv/store.js';
+import { readTeams } from '../people/team-lookup.js';
+import { foldUsername } from '../people/username.js';
+import type { MemberRecord } from '../records/group-records.js';
+import type { PolicyStep } from '../records/policy-records.js';
+import { records } from '../records/records.js';
+import { readAll } from '../store-access/read-all.js';
+import { keys } from '../store-keys/keys.js';
+
+/** Leaves out bots, and accounts that are disabled or deleted. */
+export async function activePeople<T extends { readonly accountId: string; readonly username: string }>(
+  store: Store,
+  all: readonly T[],
+): Promise<readonly T[]> {
+  const people = all.filter(({ username }) => !isBot(username));
+  const rows = await readAll(
+    store,
+    people.map(({ accountId }) => ({ key: keys.profile(accountId) })),
+  );
+  return people.filter((_, i) =>
+    rows[i]?.some(({ value }) => records.profile.decode(value).state === 'active'),
+  );
+}
+
+/** The active members of a group among these people and teams, each once. */
+export async function membersNamed(
+  store: Store,
+  groupId: string,
+  { people, teams }: Pick<EscalationStep, 'people' | 'teams'>,
+): Promise<readonly MemberRecord[]> {
+  const named = new Set(people.map(foldUsername));
+  const inTeams = (await readTeams(store, teams.map(foldUsername))).flatMap(({ members }) => members);
+  // A team can still list a deleted account, whose name belongs to somebody else by now.
+  const ids = new Set(inTeams.map(([accountId]) => accountId));
+  const names = new Set([...named, ...inTeams.map(([, username]) => foldUsername(username))]);
+  const rows = await readAll(
+    store,
+    [...names].map((name) => ({ key: keys.member(groupId, name) })),
+  );
+  const members = rows
+    .flat()
+    .map(({ value }) => records.member.decode(value))
+    .filter((one) => one.state === 'in' && (ids.has(one.accountId) || named.has(foldUsername(one.username))));
+  return activePeople(store, members);
+}
+
+/** The active members of a group among these numbers. */
+export async function membersNumbered(
+  store: Store,
+  groupId: string,
+  numbers: readonly number[],
+): Promise<readonly MemberRecord[]> {
+  const rows = await readAll(
+    store,
+    numbers.map((number) => ({ key: keys.person(groupId, number) })),
+  );
+  const people = rows.flat().flatMap(({ value }) => records.person.decode(value).username || []);
+  const wanted = new Set(numbers);
+  return (await membersNamed(store, groupId, { people, teams: [] })).filter(({ number }) =>
+    wanted.has(number),
+  );
+}
+
+/** The active members of a group whom a step names now, each once. */
+export async function membersOfStep(
+  store: Store,
+  groupId: string,
+  { people, teams }: PolicyStep,
+): Promise<readonly MemberRecord[]> {
+  const inTeams = await membersNamed(store, groupId, { people: [], teams });
+  return [
+    ...(await membersNumbered(store, groupId, people)),
+    ...inTeams.filter(({ number }) => !people.includes(number)),
+  ];
+}
+
+/** Those of these numbers who are no active members any more. A block does not count, since that would reveal it. */
+export async function departedAmong(
+  store: Store,
+  groupId: string,
+  numbers: readonly number[],
+): Promise<readonly number[]> {
+  const present = new Set((await membersNumbered(store, groupId, numbers)).map(({ number }) => number));
+  return numbers.filter((number) => !present.has(number));
+}

@@ -1,0 +1,168 @@
+import type { UrgentDetails, UrgentRecipient, UrgentTarget } from '../../model/content/urgent.js';
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { BlockCache } from '../blocking/block-cache.js';
+import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
+import type { AnswerUrgent } from '../commits/messages/message-operations.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { checkConversationId, isGroupId } from '../context/ids.js';
+import type { Caller, Message } from '../context/types.js';
+import { afterCommit } from '../errors/after-commit.js';
+import { ChatError } from '../errors/chat-error.js';
+import { urgentReasons } from '../errors/urgent-reasons.js';
+import type { Accesses } from '../membership/access.js';
+import { toMessage } from '../message-log/to-message.js';
+import type { MessageViews } from '../message-views/message-views.js';
+import type { Usernames } from '../people/usernames.js';
+import { isReadable } from '../records/readable-ranges.js';
+import { records } from '../records/records.js';
+import { nextStepTime, waitingIn } from '../records/urgent-records.js';
+import { readRecord } from '../store-access/optimistic.js';
+import { readAll, readRange } from '../store-access/read-all.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { keys } from '../store-keys/keys.js';
+import { urgentKeys } from '../store-keys/urgent-keys.js';
+import type { ConversationWriters } from '../writer/conversation-writers.js';
+import { readPointers } from './escalation-pointers.js';
+import { departedAmong } from './recipients.js';
+
+/** An acknowledgement looks for leavers among so many recipients. The next attempt looks at all. */
+const checkedForLeavers = 50;
+const maxPending = 100;
+
+type Dependencies = {
+  readonly context: ChatContext;
+  readonly accesses: Accesses;
+  readonly blockCache: BlockCache;
+  readonly ignored: IgnoredReactions;
+  readonly usernames: Usernames;
+  readonly views: MessageViews;
+  readonly writers: ConversationWriters;
+};
+
+/** Whether a send has stored nothing only because it was urgent. It can be sent plainly under the same id. */
+export function isUrgencyRefused(error: unknown): boolean {
+  return (
+    error instanceof ChatError && (error.reason in urgentReasons || error.reason === 'UPGRADE_UNFINISHED')
+  );
+}
+
+/** What people do with urgent messages. The changes are idempotent, and return the message as it is afterwards. */
+export class UrgentMessages {
+  constructor(private readonly parts: Dependencies) {}
+
+  async acknowledge(caller: Caller, target: UrgentTarget): Promise<Message> {
+    return this.answer(caller, target, 'acknowledge');
+  }
+
+  async cancel(caller: Caller, target: UrgentTarget): Promise<Message> {
+    return this.answer(caller, target, 'cancel');
+  }
+
+  /** The alert behind the message has ended. */
+  async resolve(caller: Caller, target: UrgentTarget): Promise<Message> {
+    return this.answer(caller, target, 'resolve');
+  }
+
+  /** Without `reach`, and without deleted accounts. The message lacks its reactions. */
+  async get(
+    caller: Caller,
+    { conversationId: id, seq }: UrgentTarget,
+  ): Promise<UrgentDetails & { readonly message: Message }> {
+    const { accesses, context } = this.parts;
+    checkConversationId(id);
+    const { access, results } = await accesses.read(caller, id, [
+      { key: keys.message(id, seq) },
+      { key: urgentKeys.escalation(id, seq) },
+      urgentKeys.recipientsOf(id, seq),
+    ]);
+    const [[stored] = [], [open] = [], lists = []] = results;
+    if (!stored || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
+    const record = records.message.decode(stored.value);
+    if (record.text === null) throw new ChatError('MESSAGE_DELETED');
+    const steps = new Map<number, number>();
+    for (const { key, value } of lists) {
+      const step = Number(decodeKey(key)[4]);
+      for (const number of records.urgentRecipients.decode(value).numbers)
+        steps.set(number, steps.get(number) ?? step);
+    }
+    const rows = await readRange(context.store, urgentKeys.acknowledgementsOf(id, seq));
+    const times = new Map(
+      rows.map(({ key, value }) => [Number(decodeKey(key)[4]), records.acknowledgement.decode(value).time]),
+    );
+    const numbers = [...new Set([...steps.keys(), ...times.keys()])];
+    const people = await accesses.membersIn(access, [record], numbers);
+    const message = toMessage(id, seq, record, people);
+    if (message.content?.type !== 'urgent') throw new ChatError('NOT_URGENT');
+    const recipients = numbers.flatMap((number): UrgentRecipient[] => {
+      const { accountId, username, deleted } = people(number);
+      const acknowledgeTime = times.get(number);
+      const step = steps.get(number) ?? 0;
+      return deleted
+        ? []
+        : [{ accountId, username, step, ...(acknowledgeTime !== undefined && { acknowledgeTime }) }];
+    });
+    const next = open && nextStepTime(records.escalation.decode(open.value));
+    return {
+      message,
+      urgent: message.content,
+      recipients,
+      ...(next !== undefined && { nextStepTime: next }),
+    };
+  }
+
+  /** The latest 100 messages that wait for the caller, the oldest first. */
+  async listPending({ accountId }: Caller): Promise<readonly Message[]> {
+    const { store } = this.parts.context;
+    const ids = await readPointers(store);
+    const entries = await readAll(
+      store,
+      ids.map((id) => ({ key: isGroupId(id) ? keys.groupEntry(accountId, id) : keys.entry(accountId, id) })),
+    );
+    const pending: Message[] = [];
+    for (const [i, id] of ids.entries())
+      if (entries[i]?.[0]) pending.push(...(await this.pendingIn(accountId, id)));
+    return pending.sort((a, b) => a.createTime - b.createTime).slice(-maxPending);
+  }
+
+  private async pendingIn(accountId: string, id: string): Promise<readonly Message[]> {
+    const { context, accesses, views, blockCache } = this.parts;
+    const about = await accesses.requests(accountId, id);
+    const { results } = await context.store.read([
+      ...about,
+      { key: keys.group(id) },
+      urgentKeys.escalations(id),
+    ]);
+    const access = accesses.decode(accountId, id, results);
+    const [[group] = [], rows = []] = results.slice(about.length);
+    if (!access || (group && records.group.decode(group.value).readOnly)) return [];
+    const seqs = rows
+      .filter(({ value }) => waitingIn(records.escalation.decode(value)).includes(access.self))
+      .map(({ key }) => Number(decodeKey(key)[3]));
+    if (seqs.length === 0) return [];
+    const blocked = await blockCache.by(accountId);
+    return ((await views.read(accountId, id, seqs)) ?? []).filter(
+      ({ content, senderId, senderDeleted }) =>
+        content?.type === 'urgent' && content.state === 'open' && !senderDeleted && !blocked.has(senderId),
+    );
+  }
+
+  private async answer(
+    caller: Caller,
+    { conversationId: id, seq }: UrgentTarget,
+    action: AnswerUrgent['action'],
+  ): Promise<Message> {
+    const { context, usernames, writers, ignored } = this.parts;
+    checkConversationId(id);
+    await requireSchema(context.store, firstSchemaWith.urgent);
+    const sender = await usernames.writer(caller);
+    const departed = action === 'acknowledge' && isGroupId(id) ? await this.departed(id, seq) : [];
+    const message = await writers.get(id).edit({ type: 'answerUrgent', sender, seq, action, departed });
+    return afterCommit(async () => (await ignored.without(caller.accountId, id, [message]))[0] ?? message);
+  }
+
+  private async departed(id: string, seq: number): Promise<readonly number[]> {
+    const { store } = this.parts.context;
+    const open = await readRecord(store, urgentKeys.escalation(id, seq), records.escalation);
+    return departedAmong(store, id, open?.record.addressed.slice(0, checkedForLeavers) ?? []);
+  }
+}

@@ -1,0 +1,35 @@
+import { isBot } from '../../model/bots.js';
+import { urgentLimits } from '../../model/content/urgent.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { ChatError } from '../errors/chat-error.js';
+import { callerProfile } from '../people/account-lookup.js';
+import { records } from '../records/records.js';
+import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
+import { keys } from '../store-keys/keys.js';
+import { urgentKeys } from '../store-keys/urgent-keys.js';
+
+const hour = 3_600_000;
+
+/** Counts an urgent send, once for each `name`, on all nodes together. Throws URGENT_RATE_EXCEEDED. */
+export async function chargeUrgentSend(context: ChatContext, accountId: string, name: string): Promise<void> {
+  const { store } = context;
+  const key = urgentKeys.rate(accountId);
+  await optimistically(async () => {
+    const profile = await callerProfile(store, accountId);
+    const stored = await readRecord(store, key, records.urgentRate);
+    const { names = [], times = [] } = stored?.record ?? {};
+    if (names.includes(name)) return true;
+    const now = context.now();
+    // A time that a wrong clock has put into the future must not count for ever.
+    const isRecent = (_: unknown, i: number): boolean => Math.abs(now - (times[i] ?? 0)) < hour;
+    const after = { names: [...names.filter(isRecent), name], times: [...times.filter(isRecent), now] };
+    const limit = isBot(profile.record.username) ? urgentLimits.botSendsPerHour : urgentLimits.sendsPerHour;
+    if (after.names.length > limit) throw new ChatError('URGENT_RATE_EXCEEDED');
+    const checks = [
+      { key, revision: stored?.revision ?? null },
+      { key: keys.profile(accountId), revision: profile.revision },
+    ];
+    const value = records.urgentRate.encode(after);
+    return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }], reserve: true }));
+  });
+}

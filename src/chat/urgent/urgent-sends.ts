@@ -1,0 +1,152 @@
+import { isBot } from '../../model/bots.js';
+import { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
+import type { UrgentInput } from '../../model/content/urgent.js';
+import { maxNameLength, namePattern } from '../../model/limits.js';
+import { aliasesOfAll } from '../../model/markup/mentions.js';
+import type { Append, NewEscalation } from '../commits/messages/message-operations.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { isGroupId } from '../context/ids.js';
+import type { Caller } from '../context/types.js';
+import { ChatError } from '../errors/chat-error.js';
+import type { Accesses, GroupAccess } from '../membership/access.js';
+import { authorize, mayMentionAll } from '../membership/group-permissions.js';
+import { memberPages } from '../membership/member-pages.js';
+import { foldUsername } from '../people/username.js';
+import type { MemberRecord } from '../records/group-records.js';
+import { records } from '../records/records.js';
+import { readRecord } from '../store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { keys } from '../store-keys/keys.js';
+import { urgentKeys } from '../store-keys/urgent-keys.js';
+import { writePointer } from './escalation-pointers.js';
+import { readPolicy } from '../membership/read-policy.js';
+import type { PolicyRecord } from '../records/policy-records.js';
+import { activePeople, membersNamed, membersOfStep } from './recipients.js';
+import { chargeUrgentSend } from './urgent-rate.js';
+
+type Send = Pick<Append, 'clientMessageId' | 'mentioned' | 'teams' | 'opening'> & UrgentInput;
+
+/** What precedes the commit of an urgent message: rights, recipients, the rate and the pointer. */
+export class UrgentSends {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly accesses: Accesses,
+  ) {}
+
+  /** Returns a refusal as `unavailable`, because it must not hide that an earlier call has stored the message. */
+  async prepare(
+    caller: Caller,
+    id: string,
+    send: Send,
+  ): Promise<Partial<Pick<Append, 'content' | 'escalation' | 'unavailable'>>> {
+    const { store } = this.context;
+    await requireSchema(store, firstSchemaWith.urgent);
+    try {
+      const escalation = await (isGroupId(id)
+        ? this.inGroup(caller, id, send)
+        : this.inDirect(caller, id, send));
+      const addressedCount = escalation.addressed.length;
+      if (addressedCount === 0) throw new ChatError('URGENT_NO_RECIPIENTS');
+      if (addressedCount > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
+      // The commit checks this again. A refusal here costs no rate.
+      if ((await store.count(urgentKeys.escalations(id))) >= urgentLimits.maxOpen)
+        throw new ChatError('URGENT_OPEN_TOO_MANY');
+      await chargeUrgentSend(this.context, caller.accountId, `${id} ${send.clientMessageId}`);
+      await writePointer(store, id);
+      const counts = { addressedCount, acknowledgedCount: 0, stepsBegun: 0, version: 1 };
+      return { escalation, content: { type: 'urgent', mode: send.mode, state: 'open', ...counts } };
+    } catch (error) {
+      if (!(error instanceof ChatError)) throw error;
+      // Only a storm of the sender's own messages contends for its rate.
+      return { unavailable: error.reason === 'CONTENDED' ? new ChatError('URGENT_RATE_EXCEEDED') : error };
+    }
+  }
+
+  private async inDirect(
+    { accountId }: Caller,
+    id: string,
+    { opening, to = [] }: Send,
+  ): Promise<NewEscalation> {
+    const info = opening ?? (await readRecord(this.context.store, keys.info(id), records.info))?.record;
+    if (!info) throw new ChatError('CONVERSATION_NOT_FOUND');
+    if (info.memberDeleted.includes(true)) throw new ChatError('CONVERSATION_CLOSED');
+    const addressed = info.memberNames.flatMap((name, number) => {
+      const isMeant = to.every((one) => foldUsername(one) === foldUsername(name));
+      return isMeant && info.memberIds[number] !== accountId && !isBot(name) ? [number] : [];
+    });
+    return { addressed, steps: [], repeatSeconds: defaultPolicy.repeatSeconds };
+  }
+
+  private async inGroup(caller: Caller, id: string, send: Send): Promise<NewEscalation> {
+    const { access, results } = await this.accesses.read(caller, id, [{ key: keys.group(id) }]);
+    const [[group] = []] = results;
+    if (access.kind !== 'group' || !group) throw new ChatError('CONVERSATION_NOT_FOUND');
+    const { member } = access;
+    authorize(member, 'post', records.group.decode(group.value));
+    const policy = await readPolicy(this.context.store, id);
+    // An owner has put a bot here to raise alerts.
+    const isTrusted = member.role !== 'member' || isBot(member.username);
+    if (policy.senders === 'nobody' || (policy.senders === 'admins' && !isTrusted))
+      throw new ChatError('URGENT_DENIED');
+    const addressed = await (send.to?.length
+      ? this.named(caller, access, send.to)
+      : this.implied(access, send, policy));
+    return { addressed, steps: policy.steps, repeatSeconds: policy.repeatSeconds };
+  }
+
+  /** Refuses a name that stands for nobody, so that a typing error leaves nobody out. */
+  private async named(
+    { guest }: Caller,
+    access: GroupAccess,
+    names: readonly string[],
+  ): Promise<readonly number[]> {
+    // A guest could find out who is in any team by addressing it.
+    const knowsTeams = !guest || isBot(access.member.username);
+    const members: MemberRecord[] = [];
+    for (const name of names) {
+      if (name.length > maxNameLength || !namePattern.test(name)) throw new ChatError('URGENT_NO_RECIPIENTS');
+      const wanted = { people: [name], teams: knowsTeams ? [name] : [] };
+      const found = await membersNamed(this.context.store, access.id, wanted);
+      if (found.length === 0) throw new ChatError('URGENT_NO_RECIPIENTS', { about: name });
+      members.push(...found);
+    }
+    return othersAmong(members, access);
+  }
+
+  private async implied(
+    access: GroupAccess,
+    { mentioned, teams }: Send,
+    { steps: [first] }: PolicyRecord,
+  ): Promise<readonly number[]> {
+    const { store } = this.context;
+    const isPerson = !isBot(access.member.username);
+    const people = mentioned.filter((name) => name !== '');
+    const members = await membersNamed(store, access.id, { people, teams: [] });
+    const meansAll = (name: string): boolean =>
+      name === '' ||
+      (aliasesOfAll.includes(name) && !members.some((one) => foldUsername(one.username) === name));
+    if (isPerson && mentioned.some(meansAll)) return this.everybody(access);
+    const named = othersAmong(members, access);
+    // A mistyped mention must not wake the whole group. An alert must reach somebody, whatever its text has.
+    if (named.length > 0 || (isPerson && (people.length > 0 || teams))) return named;
+    const onCall = first ? othersAmong(await membersOfStep(store, access.id, first), access) : [];
+    return onCall.length > 0 ? onCall : this.everybody(access);
+  }
+
+  private async everybody(access: GroupAccess): Promise<readonly number[]> {
+    const { store } = this.context;
+    const { id, member, head } = access;
+    if (!isBot(member.username) && !mayMentionAll(member, head.memberCount))
+      throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
+    const numbers: number[] = [];
+    for await (const members of memberPages(store, id)) {
+      numbers.push(...othersAmong(await activePeople(store, members), access));
+      if (numbers.length > urgentLimits.maxRecipients) break;
+    }
+    return numbers;
+  }
+}
+
+function othersAmong(members: readonly MemberRecord[], { self }: GroupAccess): readonly number[] {
+  return [...new Set(members.map(({ number }) => number))].filter((number) => number !== self);
+}

@@ -397,6 +397,11 @@ export type MessageArguments = {
   'customEmoji.remove': { name: string };
   'reminders.set': { time: string };
   'reminders.dueCount': { count: number };
+  'urgent.progress': { count: number; total: string };
+  'urgent.unreached': { names: string };
+  'urgent.nextStep': { time: string };
+  'urgent.step': { count: number };
+  'urgent.addressed': { names: string };
   'push.added': { name: string };
   'push.thread': { group: string };
   'push.picture': { count: number };

@@ -555,6 +555,29 @@ const rules: Record<string, Rule> = {
     may: { ...members, member: 'FailedPrecondition NOT_A_POLL' },
     request: (_, conversationId) => ({ conversationId, seq: 1n }),
   },
+  'holdfast.v1.UrgentService.AcknowledgeMessage': {
+    may: { ...members, member: 'FailedPrecondition NOT_URGENT' },
+    request: (_, conversationId) => ({ conversationId, seq: 1n }),
+  },
+  'holdfast.v1.UrgentService.CancelUrgent': {
+    may: { ...members, member: 'FailedPrecondition NOT_URGENT' },
+    request: (_, conversationId) => ({ conversationId, seq: 1n }),
+  },
+  'holdfast.v1.UrgentService.GetUrgent': {
+    may: { ...members, member: 'FailedPrecondition NOT_URGENT' },
+    request: (_, conversationId) => ({ conversationId, seq: 1n }),
+  },
+  'holdfast.v1.UrgentService.ListPendingUrgent': { may: loggedIn },
+  'holdfast.v1.UrgentService.GetEscalationPolicy': {
+    may: members,
+    group: true,
+    request: (_, conversationId) => ({ conversationId }),
+  },
+  'holdfast.v1.UrgentService.SetEscalationPolicy': {
+    may: members,
+    group: true,
+    request: (_, conversationId) => ({ conversationId, policy: {} }),
+  },
   'holdfast.v1.MessageService.PinMessage': {
     may: members,
     request: (_, conversationId) => ({ conversationId, seq: 1n }),

@@ -30,6 +30,7 @@ import type { SignInService } from '../../src/api/holdfast/v1/sign_in_pb.js';
 import type { StickerService } from '../../src/api/holdfast/v1/sticker_pb.js';
 import type { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import type { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
+import type { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { nodeRoutes } from '../../src/server/routes/node/routes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { RequestContext } from '../../src/server/rpc/route.js';
@@ -60,6 +61,7 @@ type Methods = typeof AccountService.method &
   typeof QuietService.method &
   typeof ScheduledService.method &
   typeof StickerService.method &
+  typeof UrgentService.method &
   typeof ReminderService.method &
   typeof EmojiService.method &
   typeof TeamService.method &

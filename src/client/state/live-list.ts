@@ -32,7 +32,7 @@ export class LiveList<T> {
 
   constructor(private readonly list: (signal: AbortSignal) => Promise<readonly T[]>) {}
 
-  start(model: Model, changed: ChatEvent['type']): void {
+  start(model: Model, changed: ChatEvent['type'] | ((event: ChatEvent) => boolean)): void {
     const onChange = () => {
       const isConnected = model.getSnapshot().connection.state === 'connected';
       if (isConnected && !this.isConnected) void this.load();
@@ -42,7 +42,8 @@ export class LiveList<T> {
       model.subscribe(onChange),
       model.on((event) => {
         const isStale = event.type === 'resync' && event.conversationId === undefined;
-        if (isStale || event.type === changed) void this.load();
+        if (isStale || (typeof changed === 'string' ? event.type === changed : changed(event)))
+          void this.load();
       }),
     ];
     onChange();
@@ -54,7 +55,8 @@ export class LiveList<T> {
     this.closing.abort();
   }
 
-  private async load(): Promise<void> {
+  /** Also for changes of which no event tells. */
+  async load(): Promise<void> {
     const changes = (this.changes += 1);
     if (this.isLoading) return;
     const { signal } = this.closing;

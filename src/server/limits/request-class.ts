@@ -45,6 +45,8 @@ const classes: Readonly<Record<string, RequestClass>> = {
   React: { priority: 'ordinary', timed: true },
   Vote: { priority: 'ordinary', timed: true },
   SendMessage: { priority: 'send', timed: true },
+  AcknowledgeMessage: { priority: 'send', timed: false },
+  CancelUrgent: { priority: 'send', timed: false },
   // The block scheduler already makes the contents of files give way.
   Download: { priority: 'exempt', timed: false },
 };

@@ -19,6 +19,7 @@ import { SecurityService } from '../../../src/api/holdfast/v1/security_pb.js';
 import { SessionService } from '../../../src/api/holdfast/v1/session_pb.js';
 import { StickerService } from '../../../src/api/holdfast/v1/sticker_pb.js';
 import { ThreadService } from '../../../src/api/holdfast/v1/thread_pb.js';
+import { UrgentService } from '../../../src/api/holdfast/v1/urgent_pb.js';
 import { lifetime } from '../lifetime.js';
 
 export const password = 'correct horse';
@@ -40,6 +41,7 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     push: createClient(PushService, transport),
     quiet: createClient(QuietService, transport),
     activity: createClient(ActivityService, transport),
+    urgent: createClient(UrgentService, transport),
     stickers: createClient(StickerService, transport),
     reminders: createClient(ReminderService, transport),
     emoji: createClient(EmojiService, transport),

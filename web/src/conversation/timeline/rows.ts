@@ -110,7 +110,9 @@ export function rowsOf(input: RowsInput): readonly Row[] {
     const place = { first: !belongs(at), last: at + 1 === lines.length || !belongs(at + 1) };
     if (!('message' in line)) {
       const { entry } = line;
-      rows.push({ kind: 'pending', key: `message ${entry.clientMessageId} ${accountId}`, entry, place });
+      // Such an entry stays beside its stored message.
+      const prefix = entry.problem?.reason === 'URGENCY_LOST' ? 'refused' : 'message';
+      rows.push({ kind: 'pending', key: `${prefix} ${entry.clientMessageId} ${accountId}`, entry, place });
       return;
     }
     const { message } = line;

@@ -1,0 +1,49 @@
+import type { Transport } from '@connectrpc/connect';
+import { expect, it, onTestFinished } from 'vitest';
+import { GrpcTransports } from '../../src/client-node/grpc-transports.js';
+import { ChatClient } from '../../src/client/chat-client.js';
+import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
+import { startPeople } from '../testkit/cli/cli-people.js';
+
+const request = {
+  target: { username: 'ben' },
+  text: 'the pump stands',
+  clientMessageId: 'm',
+  content: { type: 'urgent', mode: 'any' },
+} as const;
+
+it('sends, edits, forwards and acknowledges an urgent message', async () => {
+  const { ann, ben } = (await startPeople('ann', 'ben')).people;
+  const [anns, bens] = [UrgentClient.of(ann.client), UrgentClient.of(ben.client)];
+  const sent = await ann.client.sendMessage(request);
+  expect(sent).toMatchObject({ text: request.text, content: { state: 'open', addressedCount: 1 } });
+  expect((await anns.get(sent)).recipients).toMatchObject([{ username: 'ben', reach: 'noDevice' }]);
+  expect((await bens.get(sent)).recipients[0]).not.toHaveProperty('reach');
+  await ann.client.changes.edit({ ...sent, text: 'both stand' });
+  const forward = { target: request.target, text: '', clientMessageId: 'f', forward: sent };
+  expect(await ann.client.sendMessage(forward)).not.toHaveProperty('content');
+  expect(await bens.listPending()).toMatchObject([{ message: { text: 'both stand' }, mayRing: true }]);
+  expect((await bens.acknowledge(sent)).content).toMatchObject({ state: 'acknowledged', endedBy: 'ben' });
+  expect(await bens.listPending()).toEqual([]);
+});
+
+it('reports a server that ignores the urgency', async () => {
+  const { server, people } = await startPeople('ann', 'ben');
+  const transports = new GrpcTransports();
+  onTestFinished(() => transports.close());
+  const inner = transports.create(server.address);
+  const transport: Transport = {
+    stream: async (...all) => inner.stream(...all),
+    unary: async (method, signal, timeout, headers, input) =>
+      inner.unary(method, signal, timeout, headers, { ...input, content: undefined }),
+  };
+  const client = ChatClient.create({
+    servers: [server.address],
+    createTransport: () => transport,
+    addresses: 'grpc',
+  });
+  await expect(client.as(people.ann.saved.token).sendMessage(request)).rejects.toMatchObject({
+    reason: 'URGENCY_LOST',
+    final: true,
+  });
+});

@@ -135,6 +135,13 @@ export const accountRows: readonly Row[] = [
     f.token = (await f.ann.login(ann)).token;
     return {};
   }),
+  reads('listBreakGlass'),
+  writes('setBreakGlass', [2, 2], () => ({ username: 'ben', named: true })),
+  writes('testPasskey', [3, 3], async (f) => {
+    const { key } = await addPasskey(f);
+    await f.ann.setBreakGlass({ username: 'ann', named: true });
+    return { passkey: key.get((await f.ann.startPasskeyLogin({ pageHost })).options) };
+  }),
   reads('startPasskeyLogin', () => ({ pageHost })),
 
   reads('listSignInWays'),

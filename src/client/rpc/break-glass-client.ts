@@ -6,7 +6,7 @@ import type { ExtensibleClient, Failover, RequestOptions } from '../transport/fa
 
 export type BreakGlassList = { readonly people: readonly BreakGlassPerson[]; readonly hasProvider: boolean };
 
-/** Who may log in while the identity provider is down. All methods are idempotent, and throw as those of `ChatClient`. */
+/** Who may log in while the identity provider is down. The methods throw the same errors as those of `ChatClient`. */
 export class BreakGlassClient {
   /** Private at run time too, because it contains the token. */
   readonly #calls: Failover;
@@ -38,7 +38,10 @@ export class BreakGlassClient {
 
   /** `passkey`: the browser's answer to `SecurityClient.startPasskeyLogin`. */
   async testPasskey(passkey: string, options: RequestOptions = {}): Promise<void> {
-    await this.repeat((service, call) => service.testPasskey({ passkey }, call), options);
+    await this.#calls.once(
+      ({ transport }, call) => createClient(BreakGlassService, transport).testPasskey({ passkey }, call),
+      options,
+    );
   }
 
   private async repeat<T>(

@@ -11,7 +11,7 @@ import type { Caller } from '../../context/types.js';
 import { afterCommit } from '../../errors/after-commit.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { findProfile } from '../../people/account-lookup.js';
-import { foldUsername } from '../../people/username.js';
+import { foldUsername, validateUsername } from '../../people/username.js';
 import type { BreakGlassGrant } from '../../records/break-glass-records.js';
 import type { PasskeyRecord } from '../../records/factor-records.js';
 import { records } from '../../records/records.js';
@@ -60,6 +60,7 @@ export class BreakGlass {
     const { context, service } = this.parts;
     const { store } = context;
     const grants = await readGrants(adminReader(store, actor));
+    validateUsername(username);
     await requireSchema(store, firstSchemaWith.breakGlass);
     const account = (await readRecord(store, keys.account(foldUsername(username)), records.account))?.record;
     if (account?.state !== 'active' && account?.state !== 'disabled')
@@ -86,7 +87,8 @@ export class BreakGlass {
   }
 
   /** Checks a passkey as a login would. Throws BREAK_GLASS_REFUSED or PASSKEY_REFUSED. */
-  async testPasskey({ accountId }: Caller, answer: string): Promise<void> {
+  async testPasskey(caller: Caller, answer: string): Promise<void> {
+    const { accountId } = caller;
     const { id } = await this.verify(accountId, answer);
     const key = breakGlassKeys.grant(accountId);
     await this.parts.service.change({
@@ -97,6 +99,8 @@ export class BreakGlass {
         draft.put(key, records.breakGlassGrant.encode({ ...grant, testedPasskey: id }));
       },
     });
+    // Uses up the answer, which could otherwise log in, and tells the person's devices.
+    await this.parts.sessions.secondFactor.provePasskeyAlone(caller, answer);
   }
 
   /** Undefined if no provider is down. Throws PASSKEY_REFUSED, BREAK_GLASS_REFUSED or the errors of `open`. */

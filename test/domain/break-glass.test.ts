@@ -1,0 +1,163 @@
+import { expect, it } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import type { Chat } from '../../src/chat/chat.js';
+import type { Caller } from '../../src/chat/context/types.js';
+import { voteLifetime } from '../../src/chat/single-sign-on/break-glass/outage-votes.js';
+import type { Directory } from '../../src/chat/single-sign-on/identities/directory.js';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { breakGlassLimits } from '../../src/model/break-glass.js';
+import { operator, reasonOf } from '../testkit/domain/admin.js';
+import { start } from '../testkit/domain/provider-nodes.js';
+import { startChat } from '../testkit/domain/test-chat.js';
+import { SoftPasskey } from '../testkit/external/soft-passkey.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+
+const site = { host: 'chat.example', others: [] };
+const named = { username: 'ann', named: true };
+
+async function enrol(chat: Chat, caller: Caller) {
+  const key = new SoftPasskey();
+  const passkey = key.create(await chat.secondFactors.startPasskey(caller, site));
+  await chat.secondFactors.addPasskey(caller, { name: 'Phone', passkey });
+  const answer = async () => key.get(await chat.secondFactors.startPasskeyLogin(site));
+  const login = async () =>
+    chat.sessions.login({
+      username: '',
+      password: '',
+      deviceName: '',
+      second: { passkey: await answer(), remember: true },
+    });
+  return { key, answer, login };
+}
+
+/** Three live voters of five, and a learner. Ann comes from a directory, and is named. */
+async function startCluster() {
+  const store = new MemoryStore();
+  await raiseSchema(store);
+  const clock = { now: 1_700_000_000_000 };
+  const listed = new Set(['ann']);
+  let cutOff: readonly string[] = [];
+  const startNode = async (nodeId: string) => {
+    const directory: Directory = {
+      ...{ name: 'Example', rules: {}, newAccounts: true, mostLeavers: 0 },
+      prove: (name) => Promise.resolve({ subject: name, name, displayName: '', groups: [] }),
+      present: () => Promise.resolve(listed),
+      hasPeople: () => Promise.resolve(true),
+      probeOutage: () => Promise.resolve(cutOff.includes(nodeId)),
+    };
+    const electorate = { nodeId, voters: () => Promise.resolve(new Set(['a', 'b', 'c', 'd', 'e'])) };
+    const node = await startChat({
+      ...{ store, clock, directory: { directory, every: 20 } },
+      signIn: { providers: [], passwords: 'owners' },
+      outages: { electorate, interval: 3_600_000 },
+      retention: { isMyTurn: () => nodeId === 'a' },
+    });
+    return node.chat;
+  };
+  const chat = await startNode('a');
+  const other = await startNode('b');
+  const nodes = [other, await startNode('c'), await startNode('learner'), chat];
+  const downFor = async (...ids: string[]) => {
+    cutOff = ids;
+    for (const node of nodes) await node.outageMonitor.round();
+  };
+  const { token } = await chat.sessions.login({
+    username: 'ann',
+    password: 'of the directory',
+    deviceName: '',
+  });
+  const ann = await chat.sessions.authenticate(token);
+  await chat.breakGlass.set(operator, named);
+  const use = async (session: { token: string }) =>
+    other.sessions.authenticate(session.token, { current: true });
+  return { chat, clock, ann, token, listed, downFor, use, ...(await enrol(chat, ann)) };
+}
+
+it('opens only while a majority of the voters freshly finds the provider down', async () => {
+  const { chat, clock, downFor, login } = await startCluster();
+  await downFor('a', 'b', 'learner');
+  expect([chat.outageMonitor.hasOutage, await reasonOf(login())]).toEqual([false, 'PASSWORDS_OFF']);
+  await downFor('a', 'b', 'c');
+  expect(chat.outageMonitor.hasOutage).toBe(true);
+  await login();
+  clock.now += voteLifetime;
+  expect([chat.outageMonitor.hasOutage, await reasonOf(login())]).toEqual([false, 'PASSWORDS_OFF']);
+});
+
+it('gives a short, audited session that use does not extend, and remembers no device', async () => {
+  const { chat, clock, downFor, login, use } = await startCluster();
+  await downFor('a', 'b', 'c');
+  const session = await login();
+  const end = clock.now + breakGlassLimits.sessionLifetime;
+  expect(session).toMatchObject({ expireTime: end, remembered: '', recoveryCodes: [] });
+  expect(await use(session)).toMatchObject({ breakGlassUntil: end });
+  const log = await chat.auditLog.list(operator, {
+    username: '',
+    actsOnly: true,
+    pageSize: 0,
+    pageToken: '',
+  });
+  expect(log.items[0]).toMatchObject({ action: 'break-glass.login', actor: 'ann' });
+  clock.now = end;
+  expect(await reasonOf(use(session))).toBe('SESSION_EXPIRED');
+});
+
+it('ends only break-glass sessions when the provider returns or the name is withdrawn', async () => {
+  const { chat, ann, token, downFor, login, use } = await startCluster();
+  await downFor('a', 'b', 'c');
+  const first = await login();
+  await downFor('a', 'b', 'c');
+  await use(first);
+  await downFor('a');
+  expect(await reasonOf(use(first))).toBe('SESSION_ENDED');
+  await downFor('a', 'b', 'c');
+  const second = await login();
+  await chat.breakGlass.set(operator, { ...named, named: false });
+  expect(await reasonOf(use(second))).toBe('SESSION_ENDED');
+  expect(await reasonOf(login())).toBe('BREAK_GLASS_REFUSED');
+  expect(await use({ token })).toEqual(ann);
+});
+
+it('needs user verification, and refuses its absence alike for named people and others', async () => {
+  const { chat, ann, key, answer, downFor, login } = await startCluster();
+  await chat.breakGlass.testPasskey(ann, await answer());
+  expect(await chat.breakGlass.list(operator)).toEqual([
+    { username: 'ann', hasPasskey: true, passkeyTested: true, eligible: true },
+  ]);
+  await downFor('a', 'b', 'c');
+  key.unlocked = false;
+  expect(await reasonOf(chat.breakGlass.testPasskey(ann, await answer()))).toBe('PASSKEY_REFUSED');
+  expect(await reasonOf(login())).toBe('PASSKEY_REFUSED');
+  await chat.breakGlass.set(operator, { ...named, named: false });
+  expect(await reasonOf(login())).toBe('PASSKEY_REFUSED');
+});
+
+it('refuses people whom the directory no longer lists, and disabled ones', async () => {
+  const { chat, listed, downFor, login } = await startCluster();
+  const isEligible = async () => (await chat.breakGlass.list(operator)).some(({ eligible }) => eligible);
+  listed.clear();
+  await eventually('ann is missed', async () => !(await isEligible()));
+  await downFor('a', 'b', 'c');
+  expect(await reasonOf(login())).toBe('BREAK_GLASS_REFUSED');
+  listed.add('ann');
+  await eventually('ann is back', isEligible);
+  await chat.administration.disable(operator, { username: 'ann' });
+  expect(await reasonOf(login())).toBe('PASSKEY_REFUSED');
+});
+
+it('refuses somebody whom a provider last refused without a suspension, until the next sign-in', async () => {
+  const { one, identity, enter, refuse } = await start({ suspends: false, recheckInterval: 100 });
+  const { caller } = await enter('ann');
+  const { login } = await enrol(one, caller);
+  await refuse('ann', caller);
+  await one.breakGlass.set(operator, named);
+  const loginDuring = async (fault: typeof identity.fault) => {
+    identity.fault = fault;
+    await one.outageMonitor.round();
+    return login();
+  };
+  expect(await reasonOf(loginDuring('down'))).toBe('BREAK_GLASS_REFUSED');
+  expect(await reasonOf(loginDuring(undefined))).toBe('PASSWORDS_OFF');
+  await enter('ann');
+  expect((await loginDuring('down')).account.username).toBe('ann');
+});

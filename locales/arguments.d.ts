@@ -242,6 +242,8 @@ export type MessageArguments = {
   'log.sentences.account.unsilence': { subject: string };
   'log.sentences.account.reset-link': { subject: string };
   'log.sentences.account.suspend': { subject: string };
+  'log.sentences.break-glass.grant': { subject: string };
+  'log.sentences.break-glass.withdraw': { subject: string };
   'log.sentences.account.resume': { subject: string };
   'log.sentences.account.newcomer': { before: string };
   'log.sentences.account.link': { after: string };

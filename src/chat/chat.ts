@@ -18,6 +18,7 @@ import type { Blocks } from './blocking/blocks.js';
 import type { BotGuard } from './bots/accounts/bot-guard.js';
 import type { Bots } from './bots/accounts/bots.js';
 import type { Webhooks } from './bots/incoming-webhooks/webhooks.js';
+import type { EscalationHooks } from './bots/outgoing-hooks/escalation-hooks.js';
 import type { Calls } from './calls/calls.js';
 import type { Conversations } from './conversations/conversations.js';
 import type { Delivery } from './delivery/delivery.js';
@@ -140,6 +141,7 @@ export interface Chat {
   readonly mail: Mail;
   readonly quiet: Quiet;
   readonly bots: Bots;
+  readonly escalationHooks: EscalationHooks;
   readonly botGuard: Pick<BotGuard, 'count' | 'requireNoLoop'>;
   readonly webhooks: Pick<Webhooks, 'post' | 'edit' | 'delete'>;
   /** The reports for the service's administrators. */

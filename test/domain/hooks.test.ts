@@ -253,3 +253,38 @@ it('a newer export calls no hook and gives no command', async () => {
   const lines = await receiver.lines(3);
   expect(lines.sort()).toEqual(['1 command /sail here', '1 message.created /sail here', '2 message.deleted']);
 });
+
+it('an escalation passes an event that hangs, and keeps its id on another node', async () => {
+  const { chat, store, clock, ann, id, receiver, hook, secret, say } = await world();
+  receiver.reply = ({ body }) => (body.type === 'urgent.escalated' ? {} : undefined);
+  const seq = await say('Fire');
+  await receiver.lines(1);
+  const people = [{ accountId: ann.accountId, username: 'ann' }];
+  const step = { conversationId: id, seq, hookId: hook.id, step: 1, people, link: 'https://chat.example/' };
+  const { signal } = new AbortController();
+  const other = await startChat({ store, clock, hooks });
+  expect(await chat.escalationHooks.send(step, signal)).toBe('sent');
+  await other.chat.escalationHooks.send(step, signal);
+  await chat.escalationHooks.send({ ...step, step: 2 }, signal);
+  const calls = receiver.received.filter(({ body }) => body.type === 'urgent.escalated');
+  expect(calls.map(({ body }) => body.id === calls[0]?.body.id)).toEqual([true, true, false]);
+  const key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
+  for (const { headers, raw, body } of calls) {
+    expect(body).toMatchObject({ text: 'Fire', link: step.link, people: [{ username: 'ann' }] });
+    const signed = createHmac('sha256', key).update(`${body.id}.${clock.now / 1_000}.${raw}`);
+    expect(headers['webhook-signature']).toBe(`v1,${signed.digest('base64')}`);
+  }
+});
+
+it('a hook for escalations gets nothing else, shows its failure, and gets no deleted message', async () => {
+  const { chat, ann, id, receiver, hook, say, state } = await world({ events: ['escalations'] });
+  const seq = await say('Fire');
+  const step = { conversationId: id, seq, hookId: hook.id, step: 1, people: [], link: '' };
+  const send = async () => chat.escalationHooks.send(step, new AbortController().signal);
+  receiver.reply = () => ({ status: 503 });
+  expect(await send()).toBe('failed');
+  expect((await state())?.problem).toContain('503');
+  await chat.messages.delete(ann, { conversationId: id, seqs: [seq], forEveryone: true });
+  expect(await send()).toBe('dropped');
+  expect(receiver.received.map(({ body }) => body.type)).toEqual(['urgent.escalated']);
+});

@@ -80,7 +80,7 @@ it('other posts, other tokens and the repeat of a deleted alert do not ring', as
 
 it('an alert whose urgency is refused is still posted and ended', async () => {
   const { chat, ann, id, post, states, texts } = await world();
-  await chat.POLICY(ann, id, { senders: 'nobody', repeatSeconds: 120, steps: [] });
+  await chat.escalationPolicies.set(ann, id, { senders: 'nobody', repeatSeconds: 120, steps: [] });
   const fired = await post(alerts('a'));
   expect((await texts()).at(-1)).toContain('FIRING');
   expect(await post(alerts('', 'a'))).toEqual(fired);

@@ -129,6 +129,8 @@ export type SessionRecord = {
   readonly scope?: BotScope | '';
   /** Since schema 6: opened while the person's provider was down. Never renewed. */
   readonly breakGlass?: boolean | undefined;
+  /** Since schema 6: see BotToken. */
+  readonly urgentAlerts?: boolean | undefined;
 };
 
 /** Partition user: the devices on which the account was used, as parallel lists (src/chat/auth/sessions/known-devices.ts). */
@@ -342,13 +344,14 @@ export const records = {
   ),
   session: defineRecord<SessionRecord>(
     'session',
-    5,
+    6,
     {
       ...{ deviceName: text, createTime: number, expireTime: number, silenced: flag, guest: flag },
       client: oneOf('', 'browser', 'command-line', 'terminal', 'program'),
       ...{ browser: text, system: text, address: text, device: text, isNew: flag },
       scope: oneOf('', ...botScopes),
       breakGlass: flag,
+      urgentAlerts: flag,
     },
     {
       silenced: { since: 2, before: false },
@@ -361,6 +364,7 @@ export const records = {
       isNew: { since: 3, before: false },
       scope: { since: 4, before: '' },
       breakGlass: { since: 5, before: undefined },
+      urgentAlerts: { since: 6, before: undefined },
     },
   ),
   devices: defineRecord<DevicesRecord>('devices', 1, {

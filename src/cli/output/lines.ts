@@ -1,6 +1,6 @@
 import { urgentSummary } from '../../client-node/urgent-text.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
-import { fallbackText } from '../../model/content/fallback.js';
+import { textWith } from '../../model/content/fallback.js';
 import { pollLines } from './poll-lines.js';
 import { callHint } from '../../client/display-text/call-hint.js';
 import { textWithFiles } from '../../client/display-text/files-text.js';
@@ -37,7 +37,7 @@ export function messageLine(message: Message, group?: string): string {
 
 function textOf({ text, content }: Message): string {
   if (content?.type === 'poll') return pollLines(content).join('\n');
-  return content?.type === 'call' ? fallbackText(content) : text;
+  return textWith(content, text);
 }
 
 /** Below a reported message: who has reported it, and why. */

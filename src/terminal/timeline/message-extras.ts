@@ -1,6 +1,6 @@
 import { teamMentions } from '../../client/markup/team-mentions.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
-import { fallbackText } from '../../model/content/fallback.js';
+import { textWith } from '../../model/content/fallback.js';
 import type { Quote } from '../../client/conversations/quotes.js';
 import { callHint } from '../../client/display-text/call-hint.js';
 import { filesText } from '../../client/display-text/files-text.js';
@@ -28,7 +28,7 @@ type QuoteOptions = {
 /** What follows the sender's name. Files and the options of a poll have rows of their own. */
 export function textOf({ text, withoutText, content }: Message): string {
   if (content?.type === 'poll') return `📊 ${content.question}`;
-  return content?.type === 'call' ? fallbackText(content) : withoutText ? '' : text;
+  return textWith(content, withoutText ? '' : text);
 }
 
 /** What stands above a text: what it replies to, or whose it was first. */

@@ -32,6 +32,7 @@ import { sentence } from '../widgets/form.js';
 import { Attention } from './attention.js';
 import { MessageAlerts } from './message-alerts.js';
 import type { MessageRunner } from './message-alerts.js';
+import { UrgentNotice } from './urgent-notice.js';
 import { watchRewinds } from './watch-rewinds.js';
 import { WorkspaceData } from './workspace-data.js';
 
@@ -69,6 +70,7 @@ export class Workspace {
   private readonly newDevices: NewDeviceNotice;
   private readonly unsentScheduled: UnsentScheduledNotice;
   private readonly dueReminders: DueRemindersNotice;
+  private readonly urgent: UrgentNotice;
   private readonly stop = new AbortController();
   private readonly listKeys: ListKeys;
   private readonly conversationKeys: ConversationKeys;
@@ -128,12 +130,15 @@ export class Workspace {
       showHelp: () => this.panels.showHelp(),
     });
     const files = new FilePanels(panelOpener, { session, stateFolder: logins.stateFolder, say });
+    const actions = new MessageActions(panelOpener, {
+      ...{ session, files, say },
+      openThread: (thread) => this.navigation.openThread(thread),
+      showMove: (open, message) => this.panels.threads.showMove(open, message),
+    });
+    const show = (message: Message) => actions.showUrgent(message);
+    this.urgent = new UrgentNotice({ client, model, say, show, ring: parts.ring });
     this.conversationKeys = new ConversationKeys(this, {
-      actions: new MessageActions(panelOpener, {
-        ...{ session, files, say },
-        openThread: (thread) => this.navigation.openThread(thread),
-        showMove: (open, message) => this.panels.threads.showMove(open, message),
-      }),
+      actions,
       files,
       sending: this.sending,
       completion: this.completion,
@@ -154,6 +159,7 @@ export class Workspace {
     void this.drafts.start();
     this.unsentScheduled.start();
     this.dueReminders.start();
+    this.urgent.start();
     this.data.start();
     this.newDevices.start();
     const { navigation, data, panels, parts } = this;
@@ -182,6 +188,7 @@ export class Workspace {
   async close(): Promise<void> {
     this.unsentScheduled.close();
     this.dueReminders.close();
+    this.urgent.close();
     this.alarm.close();
     this.newDevices.close();
     this.stop.abort();
@@ -285,7 +292,9 @@ export class Workspace {
   }
 
   private onOutbox(event: OutboxEvent): void {
-    if (event.type === 'stored' && event.message.teams) void this.tellUnreached(event.message);
+    if (event.type === 'stored' && event.message.content?.type === 'urgent')
+      void this.urgent.tellUnreachable(event.message);
+    else if (event.type === 'stored' && event.message.teams) void this.tellUnreached(event.message);
     if (event.type !== 'changeStored' && event.type !== 'changeRefused') return;
     const { change } = event.changeEntry;
     if (event.type === 'changeRefused') {
@@ -321,6 +330,9 @@ export class Workspace {
         return true;
       case 'ctrl+g':
         this.panels.showConversation();
+        return true;
+      case 'alt+a':
+        void this.urgent.showPending();
         return true;
       case 'alt+up':
         this.navigation.openBeside(-1);

@@ -10,10 +10,3 @@ export type BreakGlassPerson = {
   /** The account is active and linked to a provider or directory that has not refused the person. */
   readonly eligible: boolean;
 };
-
-/** What the person still lacks, the most serious first. */
-export function readinessOf(person: BreakGlassPerson): 'ineligible' | 'noPasskey' | 'untested' | 'ready' {
-  if (!person.eligible) return 'ineligible';
-  if (!person.hasPasskey) return 'noPasskey';
-  return person.passkeyTested ? 'ready' : 'untested';
-}

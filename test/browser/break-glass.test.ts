@@ -45,7 +45,8 @@ it('a named person logs in with a passkey while the provider is down, until it r
   await ann.page.getByText('Ready for an outage').waitFor();
 
   ben.foreseen = / 40[13] /;
-  await page.getByRole('button', { name: 'Log out', exact: true }).click();
+  await page.getByRole('button', { name: 'Account ben' }).click();
+  await page.getByRole('menuitem', { name: 'Log out' }).click();
   await page.getByRole('button', { name: 'Continue with Example' }).waitFor();
   const offer = page.getByText('The sign-in service is down.');
   expect(await offer.count()).toBe(0);

@@ -54,3 +54,10 @@ export class BreakGlassClient {
     );
   }
 }
+
+/** What the person still lacks, the most serious first. */
+export function readinessOf(person: BreakGlassPerson): 'ineligible' | 'noPasskey' | 'untested' | 'ready' {
+  if (!person.eligible) return 'ineligible';
+  if (!person.hasPasskey) return 'noPasskey';
+  return person.passkeyTested ? 'ready' : 'untested';
+}

@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { SubmitEvent } from 'react';
 import { typedUsername } from '../../../src/client/input/typed-username.js';
-import { BreakGlassClient } from '../../../src/client/rpc/break-glass-client.js';
+import { BreakGlassClient, readinessOf } from '../../../src/client/rpc/break-glass-client.js';
 import type { BreakGlassList } from '../../../src/client/rpc/break-glass-client.js';
-import { readinessOf } from '../../../src/model/break-glass.js';
 import { t } from '../i18n/translate.js';
 import { useServiceRole } from '../session/service-role.js';
 import { useSession } from '../session/session-context.js';

@@ -1,7 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { BreakGlassClient } from '../../../client/rpc/break-glass-client.js';
-import { readinessOf } from '../../../model/break-glass.js';
+import { BreakGlassClient, readinessOf } from '../../../client/rpc/break-glass-client.js';
 import { table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 

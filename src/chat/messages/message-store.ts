@@ -133,6 +133,7 @@ export class MessageStore implements Messages {
             ...mentions,
             opening,
             clientMessageId,
+            knownSeq,
           })
         : undefined;
     const message = {

@@ -11,7 +11,9 @@ const anybody: Member = { accountId: '', username: '', deleted: false };
  * also have the words of fallback texts and names. That does no harm, because each suggestion is compared with these.
  */
 export function textsOf(message: Message): readonly string[] {
-  const { text, withoutText, content, title = '', files = [] } = message;
+  const { text, withoutText, title = '', files = [] } = message;
+  // The text of an urgent message is no fallback.
+  const content = message.content?.type === 'urgent' ? undefined : message.content;
   return [
     withoutText || content ? '' : text,
     ...(content?.type === 'poll'

@@ -2,10 +2,9 @@ import { isBot } from '../../model/bots.js';
 import { urgentLimits } from '../../model/content/urgent.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
-import { callerProfile } from '../people/account-lookup.js';
+import { callerProfile, profileCheck } from '../people/account-lookup.js';
 import { records } from '../records/records.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import { urgentKeys } from '../store-keys/urgent-keys.js';
 
 const hour = 3_600_000;
@@ -25,10 +24,7 @@ export async function chargeUrgentSend(context: ChatContext, accountId: string, 
     const after = { names: [...names.filter(isRecent), name], times: [...times.filter(isRecent), now] };
     const limit = isBot(profile.record.username) ? urgentLimits.botSendsPerHour : urgentLimits.sendsPerHour;
     if (after.names.length > limit) throw new ChatError('URGENT_RATE_EXCEEDED');
-    const checks = [
-      { key, revision: stored?.revision ?? null },
-      { key: keys.profile(accountId), revision: profile.revision },
-    ];
+    const checks = [{ key, revision: stored?.revision ?? null }, profileCheck(accountId, profile)];
     const value = records.urgentRate.encode(after);
     return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }], reserve: true }));
   });

@@ -24,7 +24,8 @@ import type { PolicyRecord } from '../records/policy-records.js';
 import { activePeople, membersNamed, membersOfStep } from './recipients.js';
 import { chargeUrgentSend } from './urgent-rate.js';
 
-type Send = Pick<Append, 'clientMessageId' | 'mentioned' | 'teams' | 'opening'> & UrgentInput;
+type Send = Pick<Append, 'clientMessageId' | 'mentioned' | 'teams' | 'opening'> &
+  UrgentInput & { readonly knownSeq: number | undefined };
 
 /** What precedes the commit of an urgent message: rights, recipients, the rate and the pointer. */
 export class UrgentSends {
@@ -51,7 +52,12 @@ export class UrgentSends {
       // The commit checks this again. A refusal here costs no rate.
       if ((await store.count(urgentKeys.escalations(id))) >= urgentLimits.maxOpen)
         throw new ChatError('URGENT_OPEN_TOO_MANY');
-      await chargeUrgentSend(this.context, caller.accountId, `${id} ${send.clientMessageId}`);
+      // With a later `knownSeq`, the same id can be a new message.
+      await chargeUrgentSend(
+        this.context,
+        caller.accountId,
+        `${id} ${send.clientMessageId} ${send.knownSeq ?? ''}`,
+      );
       await writePointer(store, id);
       const counts = { addressedCount, acknowledgedCount: 0, stepsBegun: 0, version: 1 };
       return { escalation, content: { type: 'urgent', mode: send.mode, state: 'open', ...counts } };

@@ -1,3 +1,4 @@
+import { auditUrgent } from './urgent-audit.js';
 import { records } from '../../../src/chat/records/records.js';
 import { keys } from '../../../src/chat/store-keys/keys.js';
 import type { Store } from '../../../src/storage/kv/store.js';
@@ -12,7 +13,8 @@ export async function auditChanges(store: Store): Promise<string[]> {
     const id = String(row.parts[1]);
     byId.set(id, [...(byId.get(id) ?? []), row]);
   }
-  return [...byId].flatMap(([id, rows]) => auditConversation(rows).map((what) => `${id}: ${what}`));
+  const wrong = [...byId].flatMap(([id, rows]) => auditConversation(rows).map((what) => `${id}: ${what}`));
+  return [...wrong, ...(await auditUrgent(store))];
 }
 
 function auditConversation(rows: readonly Row[]): string[] {

@@ -1,0 +1,27 @@
+import { urgentIn } from '../../../src/chat/message-log/message-content.js';
+import { records } from '../../../src/chat/records/records.js';
+import { keys } from '../../../src/chat/store-keys/keys.js';
+import { readPointers } from '../../../src/chat/urgent/escalation-pointers.js';
+import type { Store } from '../../../src/storage/kv/store.js';
+import { allRows } from './group-audit.js';
+
+/** What is wrong with the rows of urgent messages that are not packed, in a store at rest. */
+export async function auditUrgent(store: Store): Promise<string[]> {
+  const pointers = await readPointers(store);
+  const rows = await allRows(store, keys.conversations());
+  const beside = rows.filter(({ parts }) => ['ua', 'ue', 'ur'].includes(String(parts[2])));
+  const wrong: string[] = [];
+  for (const { parts, value } of rows.filter((row) => row.parts[2] === 'm')) {
+    const [, id, , seq] = parts;
+    const own = beside.filter((row) => row.parts[1] === id && row.parts[3] === seq);
+    const count = (kind: string) => own.filter((row) => row.parts[2] === kind).length;
+    const urgent = urgentIn(records.message.decode(value));
+    const name = `${String(id)}: ${String(seq)}`;
+    const isOpen = urgent?.state === 'open';
+    if (!urgent && own.length > 0) wrong.push(`${name} is not urgent, but has such rows`);
+    if (count('ue') !== Number(isOpen)) wrong.push(`${name} disagrees with its escalation`);
+    if (isOpen && !pointers.includes(String(id))) wrong.push(`${name} has no pointer`);
+    if (urgent && count('ua') < urgent.acknowledgedCount) wrong.push(`${name} lacks acknowledgements`);
+  }
+  return wrong;
+}

@@ -4,7 +4,7 @@ import { importSource } from '../source.js';
 const hour = 3_600_000;
 
 /**
- * By module: a description, the exported constant, and what to divide it by.
+ * By module: a description, the exported constant or a field of it, and what to divide it by.
  * @type {Record<string, [description: string, constant: string, unit?: number][]>}
  */
 const limits = {
@@ -43,6 +43,15 @@ const limits = {
   ],
   'src/model/custom-emoji.ts': [['Custom emoji of the service', 'maxCustomEmoji']],
   'src/model/reminder.ts': [['Reminders of a person', 'maxReminders']],
+  'src/model/content/urgent.ts': [
+    ['People whom an urgent message or one step addresses', 'urgentLimits.maxRecipients'],
+    ['People whom it addresses with all steps', 'urgentLimits.maxTotalRecipients'],
+    ['Steps of an escalation', 'urgentLimits.maxSteps'],
+    ['Repeats of an urgent message', 'urgentLimits.maxRepeats'],
+    ['Open urgent messages in a conversation', 'urgentLimits.maxOpen'],
+    ['Urgent messages of a person in an hour', 'urgentLimits.sendsPerHour'],
+    ['Urgent messages of a bot in an hour', 'urgentLimits.botSendsPerHour'],
+  ],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],
   'src/chat/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],
   'src/model/scheduled.ts': [
@@ -61,8 +70,10 @@ export async function render() {
   for (const [path, entries] of Object.entries(limits)) {
     const constants = await importSource(path);
     for (const [description, name, unit = 1] of entries) {
-      if (typeof constants[name] !== 'number') throw new Error(`${path} exports no number ${name}`);
-      rows.push([description, (constants[name] / unit).toLocaleString('en')]);
+      const [constant = '', field] = name.split('.');
+      const value = field ? constants[constant][field] : constants[constant];
+      if (typeof value !== 'number') throw new Error(`${path} exports no number ${name}`);
+      rows.push([description, (value / unit).toLocaleString('en')]);
     }
   }
   return table(['What', 'Maximum'], rows);

@@ -25,7 +25,7 @@ export const layers = {
   'web/src/conversation': [
     // Features of messages. None of them knows the timeline or the composer.
     ['custom-emoji'],
-    ['editing', 'link-previews', 'mentions', 'reactions', 'stickers', 'threads'],
+    ['editing', 'link-previews', 'mentions', 'reactions', 'stickers', 'threads', 'urgent'],
     ['emoji', 'polls'],
     ['formatting'],
     ['pinned', 'scheduled'],

@@ -39,6 +39,7 @@ const ReauthenticationDialog = lazy(
 );
 const SettingsPage = lazy(async () => (await import('../settings/settings-page.js')).SettingsPage);
 const UnreadPage = lazy(async () => (await import('../unread/unread-page.js')).UnreadPage);
+const UrgentBanner = lazy(async () => (await import('../conversation/urgent/urgent-banner.js')).UrgentBanner);
 const SharePage = lazy(async () => (await import('./share-page.js')).SharePage);
 const ShortcutsDialog = lazy(async () => (await import('./shortcuts-dialog.js')).ShortcutsDialog);
 
@@ -71,52 +72,57 @@ export function Workspace() {
 
   const target = targetOf(route, conversations);
   return (
-    <main className={classes(styles.workspace, route.page !== 'home' && styles.inside)}>
-      <Sidebar onShortcuts={() => setShortcuts(true)} />
-      <section className={styles.pane} aria-label={labelOf(route.page)}>
-        <LazyBoundary
-          key={`${route.page} ${generation}`}
-          waiting={<PaneLoading />}
-          failed={(retry) => <NotLoaded retry={retry} />}
-        >
-          {route.page === 'home' && <EmptyPane />}
-          {(route.page === 'with' || route.page === 'conversation') && target && (
-            <ConversationPane
-              key={formatRoute({ ...route, part: undefined, thread: undefined, at: undefined })}
-              target={target}
-              part={route.part}
-              thread={route.thread}
-            />
-          )}
-          {route.page === 'activity' && <ActivityPage />}
-          {route.page === 'threads' && <ThreadsPage id={route.id} thread={route.thread} />}
-          {route.page === 'new' && <NewGroupPage key={route.username} username={route.username} />}
-          {route.page === 'groups' && <OpenGroupsPage key={route.handle} handle={route.handle} />}
-          {route.page === 'join' && <JoinPage key={route.code} code={route.code} />}
-          {route.page === 'signup' && <AcceptInvitationPage code={route.code} />}
-          {route.page === 'admin' && <AdminPage part={route.part} />}
-          {route.page === 'unread' && <UnreadPage />}
-          {route.page === 'search' && <SearchPage key={route.query} query={route.query} />}
-          {route.page === 'share' && <SharePage />}
-          {route.page === 'settings' && <SettingsPage part={route.part} />}
-          {route.page === 'cluster' && <ClusterPage />}
-        </LazyBoundary>
-      </section>
+    <>
       <LazyBoundary>
-        <DeletionToasts />
-        <BackgroundTasks />
-        <Notifications />
-        <ReauthenticationDialog />
+        <UrgentBanner />
       </LazyBoundary>
-      <LazyBoundary>
-        <Calls />
-      </LazyBoundary>
-      {shortcuts && (
+      <main className={classes(styles.workspace, route.page !== 'home' && styles.inside)}>
+        <Sidebar onShortcuts={() => setShortcuts(true)} />
+        <section className={styles.pane} aria-label={labelOf(route.page)}>
+          <LazyBoundary
+            key={`${route.page} ${generation}`}
+            waiting={<PaneLoading />}
+            failed={(retry) => <NotLoaded retry={retry} />}
+          >
+            {route.page === 'home' && <EmptyPane />}
+            {(route.page === 'with' || route.page === 'conversation') && target && (
+              <ConversationPane
+                key={formatRoute({ ...route, part: undefined, thread: undefined, at: undefined })}
+                target={target}
+                part={route.part}
+                thread={route.thread}
+              />
+            )}
+            {route.page === 'activity' && <ActivityPage />}
+            {route.page === 'threads' && <ThreadsPage id={route.id} thread={route.thread} />}
+            {route.page === 'new' && <NewGroupPage key={route.username} username={route.username} />}
+            {route.page === 'groups' && <OpenGroupsPage key={route.handle} handle={route.handle} />}
+            {route.page === 'join' && <JoinPage key={route.code} code={route.code} />}
+            {route.page === 'signup' && <AcceptInvitationPage code={route.code} />}
+            {route.page === 'admin' && <AdminPage part={route.part} />}
+            {route.page === 'unread' && <UnreadPage />}
+            {route.page === 'search' && <SearchPage key={route.query} query={route.query} />}
+            {route.page === 'share' && <SharePage />}
+            {route.page === 'settings' && <SettingsPage part={route.part} />}
+            {route.page === 'cluster' && <ClusterPage />}
+          </LazyBoundary>
+        </section>
         <LazyBoundary>
-          <ShortcutsDialog onClose={() => setShortcuts(false)} />
+          <DeletionToasts />
+          <BackgroundTasks />
+          <Notifications />
+          <ReauthenticationDialog />
         </LazyBoundary>
-      )}
-    </main>
+        <LazyBoundary>
+          <Calls />
+        </LazyBoundary>
+        {shortcuts && (
+          <LazyBoundary>
+            <ShortcutsDialog onClose={() => setShortcuts(false)} />
+          </LazyBoundary>
+        )}
+      </main>
+    </>
   );
 }
 

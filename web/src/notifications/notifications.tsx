@@ -153,7 +153,7 @@ function unreadIn(conversation: ListedConversation, now: Time): string {
 }
 
 /** Loaded together with the list, so that it is available if the page's node fails. */
-function withNotifications(act: (notes: typeof import('./system-notifications.js')) => void): void {
+export function withNotifications(act: (notes: typeof import('./system-notifications.js')) => void): void {
   if (!canNotify() || Notification.permission !== 'granted') return;
   import('./system-notifications.js').then(act, () => undefined);
 }

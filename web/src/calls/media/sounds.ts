@@ -22,6 +22,11 @@ const tunes = {
     [659, 0.8, 0.5],
     [880, 0.98, 0.9],
   ],
+  urgent: [
+    [988, 0, 0.3],
+    [988, 0.25, 0.3],
+    [1319, 0.5, 0.7],
+  ],
   outgoing: [[425, 0, 1.2]],
   joined: [
     [523, 0, 0.25],
@@ -71,20 +76,46 @@ export function chime(tune: 'joined' | 'left'): void {
 export function useTune(tune: 'incoming' | 'outgoing' | undefined): void {
   useEffect(() => {
     // Browsers keep a tab silent until somebody has used it, so such a tab leaves it to the others.
-    const { userActivation, locks } = navigator as Partial<Navigator>;
-    if (!tune || userActivation?.hasBeenActive === false) return;
-    const stop = new AbortController();
-    const { signal } = stop;
-    const hold = async () => {
-      if (signal.aborted) return;
-      const end = play(tune);
-      await new Promise((resolve) => signal.addEventListener('abort', resolve));
-      end();
-    };
-    // It is refused when the ringing ends before this tab's turn.
-    locks?.request(`holdfast-${tune}`, { signal }, hold).catch(() => undefined);
-    return () => stop.abort();
+    const { userActivation } = navigator as Partial<Navigator>;
+    return tune && userActivation?.hasBeenActive !== false ? playInOneTab(tune) : undefined;
   }, [tune]);
+}
+
+/** Rings for urgent messages, as soon as the browser lets this tab. Returns true while that needs a click or key. */
+export function useAlarm(isOn: boolean): boolean {
+  const [isRunning, setRunning] = useState(false);
+  useEffect(() => {
+    if (!isOn) return;
+    return audio.lend((context) => {
+      const stop = new AbortController();
+      const { signal } = stop;
+      const update = () => setRunning(context.state === 'running');
+      context.addEventListener('statechange', update, { signal });
+      for (const type of ['click', 'keydown'])
+        addEventListener(type, audio.unlock, { signal, capture: true });
+      update();
+      return () => stop.abort();
+    });
+  }, [isOn]);
+  useEffect(() => (isOn && isRunning ? playInOneTab('urgent') : undefined), [isOn, isRunning]);
+  return isOn && !isRunning;
+}
+
+function playInOneTab(tune: keyof typeof tunes): () => void {
+  const { locks } = navigator as Partial<Navigator>;
+  // Pages without HTTPS have no locks.
+  if (!locks) return play(tune);
+  const stop = new AbortController();
+  const { signal } = stop;
+  const hold = async () => {
+    if (signal.aborted) return;
+    const end = play(tune);
+    await new Promise((resolve) => signal.addEventListener('abort', resolve));
+    end();
+  };
+  // It is refused when the ringing ends before this tab's turn.
+  locks.request(`holdfast-${tune}`, { signal }, hold).catch(() => undefined);
+  return () => stop.abort();
 }
 
 /** `level`: of full scale. `every` and `lasts`: milliseconds, so that the pauses between words don't count. */

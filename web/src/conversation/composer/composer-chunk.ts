@@ -8,4 +8,5 @@ export { MentionMenu } from '../mentions/mention-menu.js';
 export { ScheduledLine } from '../scheduled/scheduled-line.js';
 export { SendLater } from '../scheduled/send-later.js';
 export { TopicTitleField } from './topic-title-field.js';
+export { UrgentChoice } from '../urgent/urgent-choice.js';
 export { ComposerTools } from './composer-tools.js';

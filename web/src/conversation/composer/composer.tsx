@@ -7,6 +7,7 @@ import type { OutboxExtras } from '../../../../src/client/outbox/outbox-storage.
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
 import type { Timeline, TimelineSnapshot } from '../../../../src/client/timeline.js';
 import { typedName } from '../../../../src/client/input/typed-name.js';
+import type { UrgentMode } from '../../../../src/model/content/urgent.js';
 import type { ComposerFiles } from '../../files/upload/composer-files.js';
 import {
   ComposeTargetBar,
@@ -17,6 +18,7 @@ import {
   ScheduledLine,
   SendLater,
   ComposerTools,
+  UrgentChoice,
 } from './lazy.js';
 import { FilesToSend, TextAsFile } from '../../files/lazy.js';
 import { takeDoubt } from '../scheduled/attempts.js';
@@ -85,6 +87,7 @@ export function Composer(props: ComposerProps) {
   const text = editing ? edited : written;
   const [problem, setProblem] = useState('');
   const [enclosed, setEnclosed] = useState<ComposerFiles>();
+  const [urgentMode, setUrgentMode] = useState<UrgentMode>();
   const field = useRef<HTMLTextAreaElement>(null);
   const pasted = usePaste(field);
   const begun = useRef(about);
@@ -166,9 +169,13 @@ export function Composer(props: ComposerProps) {
         else props.onSave(text.trimEnd());
         return;
       }
+      const all: OutboxExtras = {
+        ...extras,
+        ...(urgentMode && { content: { type: 'urgent', mode: urgentMode } }),
+      };
       const sending = drafts.send(draft, (typed) => {
-        if (!taken && !addingFiles) return timeline.send(typed.trimEnd(), extras);
-        const add = async () => timeline.send(typed.trimEnd(), { ...extras, files: await taken?.files });
+        if (!taken && !addingFiles) return timeline.send(typed.trimEnd(), all);
+        const add = async () => timeline.send(typed.trimEnd(), { ...all, files: await taken?.files });
         const adding = addingFiles?.then(add, add) ?? add();
         const end = () => addingFiles === adding && (addingFiles = undefined);
         addingFiles = adding;
@@ -176,11 +183,13 @@ export function Composer(props: ComposerProps) {
         return adding;
       });
       message.onGone();
+      setUrgentMode(undefined);
       if (place) model.writing.sent(place);
       await sending;
     } catch (error) {
       if (about?.kind === 'reply') actions.reply(about);
       taken?.putBack();
+      setUrgentMode(urgentMode);
       setProblem(error instanceof ClientError ? error.message : t('conversation.notKept'));
     }
   };
@@ -295,6 +304,16 @@ export function Composer(props: ComposerProps) {
         <LazyBoundary>
           <ComposerTools field={field} text={text} message={isNew ? message : undefined} />
         </LazyBoundary>
+        {isNew && partner.kind !== 'self' && (text !== '' || urgentMode) && (
+          <LazyBoundary>
+            <UrgentChoice
+              {...{ conversation, text }}
+              partnerName={partner.name}
+              mode={urgentMode}
+              onMode={setUrgentMode}
+            />
+          </LazyBoundary>
+        )}
         {isNew && (
           <LazyBoundary waiting={<i className={styles.room} />}>
             <FilesToSend
@@ -311,7 +330,7 @@ export function Composer(props: ComposerProps) {
           <LazyBoundary>
             <SendLater
               {...{ message, field, draft }}
-              isReady={ready}
+              isReady={ready && !urgentMode}
               hasFiles={!!enclosed}
               onProblem={setProblem}
             />

@@ -11,4 +11,5 @@ export const MentionMenu = lazy(async () => (await chunk()).MentionMenu);
 export const ScheduledLine = lazy(async () => (await chunk()).ScheduledLine);
 export const SendLater = lazy(async () => (await chunk()).SendLater);
 export const TopicTitleField = lazy(async () => (await chunk()).TopicTitleField);
+export const UrgentChoice = lazy(async () => (await chunk()).UrgentChoice);
 export const ComposerTools = lazy(async () => (await chunk()).ComposerTools);

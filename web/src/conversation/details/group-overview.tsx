@@ -7,7 +7,7 @@ import { PicturesIcon } from '../../ui/icons/file-icons.js';
 import { BotsLink } from '../../bots/bots-link.js';
 import { Avatar } from '../../people/avatar.js';
 import { Button } from '../../ui/controls/button.js';
-import { PlusIcon } from '../../ui/icons/icons.js';
+import { AlertIcon, PlusIcon } from '../../ui/icons/icons.js';
 import { LinkIcon, LogOutIcon, SettingsIcon, TrashIcon } from '../../ui/icons/secondary-icons.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { Part } from '../../navigation/route.js';
@@ -16,6 +16,7 @@ import { t } from '../../i18n/translate.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import styles from '../../ui/styles/details.module.css';
 import { LeaveGroupDialog } from '../../groups/leave-group-dialog.js';
+import { EscalationDialog } from '../urgent/escalation-dialog.js';
 import { MarkUnreadButton } from './mark-unread-button.js';
 import { SectionButtons } from './section-buttons.js';
 import { TranscriptButton } from './transcript-button.js';
@@ -31,6 +32,7 @@ type GroupOverviewProps = {
 /** Information about a group, its members, and the possible actions. */
 export function GroupOverview({ conversation, group, messages }: GroupOverviewProps) {
   const [ending, setEnding] = useState<'leave' | 'delete'>();
+  const [showsEscalation, setShowsEscalation] = useState(false);
   const { id, title } = conversation;
   const { handle, topic, memberCount, createTime, reportCount = 0 } = group;
   const kept = retentionText(group);
@@ -93,6 +95,10 @@ export function GroupOverview({ conversation, group, messages }: GroupOverviewPr
         <MarkUnreadButton conversation={conversation} />
         <SectionButtons conversation={conversation} />
         <TranscriptButton conversation={conversation} />
+        <Button aria-haspopup="dialog" onClick={() => setShowsEscalation(true)}>
+          <AlertIcon size={18} />
+          {t('urgent.escalation')}
+        </Button>
         {memberCount > 1 && (
           <Button onClick={() => setEnding('leave')}>
             <LogOutIcon size={18} />
@@ -106,6 +112,13 @@ export function GroupOverview({ conversation, group, messages }: GroupOverviewPr
           </Button>
         )}
       </div>
+      {showsEscalation && (
+        <EscalationDialog
+          groupId={id}
+          mayEdit={rights.own && !group.readOnly}
+          onClose={() => setShowsEscalation(false)}
+        />
+      )}
       {ending && (
         <LeaveGroupDialog
           end={ending}

@@ -7,4 +7,5 @@ export const MessageMenu = lazy(async () => (await chunk()).MessageMenu);
 export const MessageQuote = lazy(async () => (await chunk()).MessageQuote);
 export const Reactions = lazy(async () => (await chunk()).Reactions);
 export const ReadReceipt = lazy(async () => (await chunk()).ReadReceipt);
+export const UrgentStatus = lazy(async () => (await chunk()).UrgentStatus);
 export const PendingMenu = lazy(async () => (await chunk()).PendingMenu);

@@ -7,7 +7,7 @@ import type { Message } from '../../../../src/client/types.js';
 import { CallRow } from '../../calls/lazy.js';
 import { useLayout } from '../../session/layout.js';
 import { Byline } from './byline.js';
-import { HoverBar, MessageMenu, MessageQuote, Reactions, ReadReceipt } from './lazy.js';
+import { HoverBar, MessageMenu, MessageQuote, Reactions, ReadReceipt, UrgentStatus } from './lazy.js';
 import { MessageFiles } from '../../files/lazy.js';
 import { ThreadFooter } from '../threads/thread-footer.js';
 import { Avatar } from '../../people/avatar.js';
@@ -60,7 +60,8 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const name = senderDeleted ? '' : reader.nameOf({ accountId: senderId, username: sender });
   const who = own ? t('common.you') : name || t('common.deletedAccount');
   const selecting = selected !== undefined;
-  const hasMore = files ?? replyTo ?? forwardedFrom ?? title;
+  const urgent = message.content?.type === 'urgent' ? message.content : undefined;
+  const hasMore = urgent ?? files ?? replyTo ?? forwardedFrom ?? title;
   const isBare = !deleted && hasMore === undefined && isFewEmoji(text);
   // One's own came in with its pending row.
   const [isNew] = useState(() => !own && serverClock.time() - createTime < newFor);
@@ -124,6 +125,11 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
           </a>
         ) : (
           !(isTeam && first) && <span className="hidden-but-read">{who}: </span>
+        )}
+        {urgent && !deleted && (
+          <LazyBoundary>
+            <UrgentStatus message={message} urgent={urgent} />
+          </LazyBoundary>
         )}
         {title && !deleted && !isTakenFrom(oneLine(text), title) && (
           <p className={styles.title} dir="auto">

@@ -40,6 +40,16 @@ export function QuietExceptions() {
             onChange={({ target }) => void run(async () => quiet.update({ mentions: target.checked }))}
           />
         </label>
+        <label className={rows.row}>
+          <span className={rows.text}>{t('urgent.title')}</span>
+          <input
+            type="checkbox"
+            className={rows.check}
+            disabled={busy}
+            checked={hours.urgent === true}
+            onChange={({ target }) => void run(async () => quiet.update({ urgent: target.checked }))}
+          />
+        </label>
       </div>
       <HeardWords key={hours.words.join()} />
       {problem !== '' && <Notice look="bad">{problem}</Notice>}

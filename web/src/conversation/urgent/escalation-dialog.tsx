@@ -1,0 +1,118 @@
+import { useCallback, useState } from 'react';
+import { BotClient } from '../../../../src/client/rpc/bot-client.js';
+import { UrgentClient, urgentLimits } from '../../../../src/client/rpc/urgent-client.js';
+import type { EscalationPolicy, UrgentSenders } from '../../../../src/client/rpc/urgent-client.js';
+import { t } from '../../i18n/translate.js';
+import { useSession } from '../../session/session-context.js';
+import { Button } from '../../ui/controls/button.js';
+import { RadioGroup } from '../../ui/controls/radio-group.js';
+import { Notice } from '../../ui/feedback/notice.js';
+import { useAction } from '../../ui/feedback/use-action.js';
+import { useLoaded } from '../../ui/feedback/use-loaded.js';
+import { Dialog } from '../../ui/layout/dialog.js';
+import form from '../../ui/styles/form.module.css';
+import styles from './escalation-dialog.module.css';
+import { draftOf, minutesOf, nextDraft, secondsOf, stepOf } from './step-draft.js';
+import { MinutesField, StepFields } from './step-fields.js';
+import { usePolicy } from './use-policy.js';
+
+type EscalationDialogProps = {
+  readonly groupId: string;
+  readonly mayEdit: boolean;
+  readonly onClose: () => void;
+};
+
+const allSenders = ['members', 'admins', 'nobody'] as const;
+
+/** A group's escalation policy. Members read it, and owners change it. */
+export function EscalationDialog(props: EscalationDialogProps) {
+  const { value, problem } = usePolicy(props.groupId);
+  return (
+    <Dialog title={t('urgent.escalation')} description={t('urgent.explanation')} onClose={props.onClose}>
+      {value ? (
+        <PolicyForm {...props} policy={value} />
+      ) : (
+        <Notice look={problem === '' ? 'plain' : 'bad'}>{problem || t('common.loading')}</Notice>
+      )}
+    </Dialog>
+  );
+}
+
+function PolicyForm({
+  groupId,
+  mayEdit,
+  policy,
+  onClose,
+}: EscalationDialogProps & { readonly policy: EscalationPolicy }) {
+  const { client } = useSession().session;
+  const [senders, setSenders] = useState(policy.senders);
+  const [repeat, setRepeat] = useState(minutesOf(policy.repeatSeconds));
+  const [steps, setSteps] = useState(() => policy.steps.map(draftOf));
+  const bots = useLoaded(useCallback(async () => BotClient.of(client, groupId).list(), [client, groupId]));
+  const { busy, problem, run } = useAction();
+  const save = async () => {
+    await UrgentClient.of(client).setPolicy(groupId, {
+      senders,
+      repeatSeconds: secondsOf(repeat),
+      steps: steps.map(stepOf).sort((a, b) => a.afterSeconds - b.afterSeconds),
+    });
+    onClose();
+  };
+  return (
+    <form
+      className={form.form}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void run(save);
+      }}
+    >
+      <fieldset className={styles.fields} disabled={!mayEdit}>
+        <RadioGroup<UrgentSenders>
+          label={t('urgent.whoSends')}
+          value={senders}
+          options={allSenders.map((one) => [one, t(`urgent.senders.${one}`)] as const)}
+          onValue={setSenders}
+        />
+        <MinutesField
+          label={t('urgent.repeat')}
+          minSeconds={urgentLimits.minRepeatSeconds}
+          maxSeconds={urgentLimits.maxRepeatSeconds}
+          value={repeat}
+          onValue={setRepeat}
+        />
+        {steps.map((step, index) => (
+          <fieldset key={step.key} className={styles.step}>
+            <legend>{t('urgent.step', { count: index + 1 })}</legend>
+            <StepFields
+              step={step}
+              bots={bots.value ?? []}
+              onChange={(change) =>
+                setSteps(steps.map((one) => (one === step ? { ...one, ...change } : one)))
+              }
+            />
+            {mayEdit && (
+              <Button onClick={() => setSteps(steps.filter((one) => one !== step))}>
+                {t('common.delete')}
+              </Button>
+            )}
+          </fieldset>
+        ))}
+      </fieldset>
+      {problem !== '' && <Notice look="bad">{problem}</Notice>}
+      {mayEdit && (
+        <div className={form.actions}>
+          <Button
+            disabled={steps.length >= urgentLimits.maxSteps}
+            onClick={() => setSteps([...steps, nextDraft(steps.at(-1))])}
+          >
+            {t('urgent.addStep')}
+          </Button>
+          <Button onClick={onClose}>{t('common.cancel')}</Button>
+          <Button type="submit" look="main" busy={busy}>
+            {t('common.save')}
+          </Button>
+        </div>
+      )}
+    </form>
+  );
+}

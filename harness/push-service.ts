@@ -28,6 +28,9 @@ export class PushService {
   connections = 0;
   url = '';
 
+  /** `checksTokens`: false for senders with wrong clocks, whose tokens have a wrong expiry. */
+  constructor(private readonly options = { checksTokens: true }) {}
+
   async open(): Promise<void> {
     this.server.on('connection', () => (this.connections += 1));
     this.server.listen(0, '127.0.0.1');
@@ -42,7 +45,7 @@ export class PushService {
 
   device(withText = true): PushDevice {
     const path = `/${randomBytes(12).toString('base64url')}`;
-    const device = new PushDevice(`${this.url}${path}`, withText);
+    const device = new PushDevice(`${this.url}${path}`, withText, this.options.checksTokens);
     this.devices.set(path, device);
     return device;
   }
@@ -54,7 +57,12 @@ export class PushService {
 
   private async take(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const parts: Buffer[] = [];
-    for await (const part of request) parts.push(part as Buffer);
+    try {
+      for await (const part of request) parts.push(part as Buffer);
+    } catch {
+      // The sender has died.
+      return;
+    }
     const device = this.devices.get(request.url ?? '');
     const answer = device ? (device.answers.shift() ?? { status: 201 }) : { status: 404 };
     this.requests += 1;
@@ -76,7 +84,11 @@ export class PushDevice {
   /** The next answers of the service. Default: it accepts. */
   answers: Answer[] = [];
 
-  constructor(endpoint: string, withText: boolean) {
+  constructor(
+    endpoint: string,
+    withText: boolean,
+    private readonly checksTokens = true,
+  ) {
     this.subscription = { endpoint, key: this.pair.generateKeys(), secret: this.secret, withText };
   }
 
@@ -85,7 +97,7 @@ export class PushDevice {
   }
 
   take(headers: IncomingHttpHeaders, body: Buffer, origin: string): void {
-    checkToken(headers.authorization ?? '', origin);
+    if (this.checksTokens) checkToken(headers.authorization ?? '', origin);
     const payload = JSON.parse(this.decrypt(body)) as PushPayload;
     (payload.added ? this.additions : this.pushed).push({ headers, payload, time: performance.now() });
   }

@@ -15,6 +15,7 @@ import { clusterThroughput } from './figures/cluster-throughput.js';
 import { delivery } from './figures/delivery.js';
 import { diskBytes } from './figures/disk-bytes.js';
 import { elections } from './figures/elections.js';
+import { escalations } from './figures/escalations.js';
 import { everyday } from './figures/everyday.js';
 import { failoverGap } from './figures/failover-gap.js';
 import { files } from './figures/files.js';
@@ -66,6 +67,7 @@ export const figures: readonly Figure[] = [
   activity,
   keywords,
   push,
+  escalations,
   files,
   longLink,
   longRelay,

@@ -10,6 +10,7 @@ import { checkConversationLists } from './conversation-lists.js';
 import { conversationsOf } from './conversations.js';
 import { checkDeletions } from './deletions.js';
 import { checkDenials } from './denials.js';
+import { checkEscalations } from './escalations.js';
 import { Facts } from './facts.js';
 import { checkFileCopies, checkFiles } from './files.js';
 import { checkBusyGroup } from './groups/busy-group.js';
@@ -67,5 +68,6 @@ export function checkPromises(history: History, nodes: number, findings: Finding
   checkSearches(history, findings);
   checkThreads(history, findings);
   checkScheduled(history, findings);
+  checkEscalations(history, findings);
   checkAdministration(history, nodes, findings);
 }

@@ -2,7 +2,7 @@ import type { Call, History } from '../history/history.js';
 import type { Findings } from './violation.js';
 
 /** Milliseconds by which the service's time may differ from the true time. Wrong clocks are off by minutes at least. */
-const tolerance = 10_000;
+export const clockTolerance = 10_000;
 
 type Finding = readonly [call: Pick<Call, 'id' | 'start'>, kind: string, what: string];
 
@@ -36,7 +36,7 @@ function* wrongDates(history: History, origin: number): Generator<Finding> {
     firstAttempts.set(key, first);
     if (!result.message) continue;
     const dated = result.message.createTime - origin;
-    if (dated < first - tolerance || dated > end + tolerance)
+    if (dated < first - clockTolerance || dated > end + clockTolerance)
       yield [
         call,
         'message-time',
@@ -50,7 +50,7 @@ function* wrongSchedules(history: History, origin: number): Generator<Finding> {
   const { arrived = [], tooLate = [] } = look?.result ?? {};
   for (const call of [...history.of('schedule'), ...history.of('reschedule')]) {
     const { op, id, text, sendTime = -Infinity } = call.request;
-    const earliest = sendTime - tolerance;
+    const earliest = sendTime - clockTolerance;
     if (call.reason === 'SCHEDULED_TIME_INVALID' && origin + call.end < earliest)
       yield [call, 'scheduled-time', 'was refused a time in the near future'];
     if (op === 'schedule' && tooLate.includes(id))

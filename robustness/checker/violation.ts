@@ -15,6 +15,7 @@ export type Violation = {
     | 'G11'
     | 'G12'
     | 'G13'
+    | 'G14'
     | 'run';
   /** A short name for this kind of violation. */
   readonly kind: string;

@@ -7,6 +7,7 @@ import type { ScheduledRequest, ScheduledResult } from './scheduled-record.js';
 import type { SearchRequest, SearchResult } from './search-record.js';
 import type { ThreadRequest, ThreadResult } from './thread-record.js';
 import type { TrafficRecord, Transport } from './transport-record.js';
+import type { UrgentRequest, UrgentResult } from './urgent-record.js';
 
 /** The records of a run, written as JSON lines. Times are those of `moment`. */
 export type HistoryRecord =
@@ -23,7 +24,7 @@ export type Outcome = 'ok' | 'refused' | 'unknown';
 export type CallRecord = {
   readonly type: 'call';
   readonly id: string;
-  /** Name of the client. Each client makes one call at a time, except in the busy group. */
+  /** Name of the client. Each client makes one call at a time, except in the busy and the urgent group. */
   readonly client: string;
   /** Index of the called node; -1 if the client library chooses it. */
   readonly node: number;
@@ -115,6 +116,7 @@ export type Request =
   | (SearchRequest & As)
   | (ThreadRequest & As)
   | (ScheduledRequest & As)
+  | (UrgentRequest & As)
   | { readonly op: 'createAccount'; readonly username: string; readonly password: string }
   | { readonly op: 'login'; readonly username: string; readonly password: string; readonly session: string }
   | ({ readonly op: 'logout' } & As)
@@ -180,6 +182,7 @@ export type Result = GroupResult &
   FileResult &
   ThreadResult &
   ScheduledResult &
+  UrgentResult &
   SearchResult & {
     readonly account?: SeenAccount;
     readonly accounts?: readonly SeenAccount[];

@@ -10,6 +10,7 @@ import { packMutants } from './pack-mutants.js';
 import { scheduledMutants } from './scheduled-mutants.js';
 import { searchMutants } from './search-mutants.js';
 import { threadMutants } from './thread-mutants.js';
+import { urgentMutants } from './urgent-mutants.js';
 
 const calm: readonly FaultKind[] = ['restart', 'kill'];
 
@@ -391,6 +392,7 @@ export const mutants: readonly Mutant[] = [
   ...searchMutants,
   ...threadMutants,
   ...scheduledMutants,
+  ...urgentMutants,
   ...adminMutants,
   ...packMutants,
   ...hostMutants,

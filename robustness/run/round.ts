@@ -5,6 +5,7 @@ import { placeOnHosts } from '../../harness/bed/place-on-hosts.js';
 import type { NodeSetup } from '../../harness/cluster-node.js';
 import { Cluster, placeNodes } from '../../harness/cluster.js';
 import type { Network } from '../../harness/network.js';
+import { PushService } from '../../harness/push-service.js';
 import { Caller } from '../clients/caller.js';
 import type { Login } from '../clients/caller.js';
 import { FileKeeper } from '../clients/file-keeper.js';
@@ -26,6 +27,7 @@ import { enableAll, makeOwner } from './administration.js';
 import { BusyGroup } from './busy-group.js';
 import { openChanging, postLast, readChanging } from './changing.js';
 import { ClientProcesses } from './client-processes.js';
+import { Escalating, escalatingPeople } from './escalating.js';
 import { readEverything, readFiles, sendLast } from './final-reads.js';
 import { createGroups, readGroups, sendLastToGroups } from './groups.js';
 import { Health } from './health.js';
@@ -80,6 +82,7 @@ export class Round {
   private readonly paths: string[];
   private readonly clients = new ClientProcesses();
   private readonly connections: Connections[] = [];
+  private readonly pushService = new PushService({ checksTokens: false });
   private readonly trouble: string[] = [];
   /** Clients in this process. */
   private readonly workloads: { end(): Promise<unknown> }[] = [];
@@ -128,6 +131,7 @@ export class Round {
       // All accounts are created from one address, which would soon reach these limits.
       limits: { account_creations: false, group_additions: false },
       packing: eagerPacking,
+      push: { allowed_addresses: ['127.0.0.1'] },
       // Only a wrong clock makes a message that old.
       ...(hosts && { retention: { max_age_days: 1 } }),
       ...(faults.includes('quota') && { store_quota_bytes: smallQuota }),
@@ -139,6 +143,9 @@ export class Round {
       ? new Cluster(...(await placeOnHosts({ ...setup, ...hosts, proxied: true }, makeNode)))
       : new Cluster(...(await placeNodes(setup, makeNode)));
     if (hosts) this.history.add({ type: 'note', note: 'true time', trueTime: Date.now() });
+    await this.pushService.open();
+    if (hosts)
+      await Promise.all(this.cluster.nodes.map(async ({ host }) => host.reach(this.pushService.server)));
     await this.cluster.start();
     const addresses = this.cluster.nodes.map(({ address, webAddress }) => ({ address, webAddress }));
     const connections = new Connections(addresses, () => transports, new Random(seed));
@@ -160,10 +167,11 @@ export class Round {
     ]);
     const enrol = async (letter: string, count: number) =>
       logInAll(caller, await createPeople(caller, letter, count));
-    const [keepers, searchers, talkers, [planning], [[, busyOwner] = []]] = await Promise.all([
+    const [keepers, searchers, talkers, onCall, [planning], [[, busyOwner] = []]] = await Promise.all([
       enrol('f', 1),
       enrol('w', 2),
       enrol('t', 4),
+      enrol('u', escalatingPeople),
       enrol('l', 1),
       enrol('b', 1),
     ]);
@@ -197,8 +205,9 @@ export class Round {
     planner.start();
     const busyRecorder = new Recorder('busy', this.history, busyConnections);
     const busy = new BusyGroup(busyRecorder, busyOwner, random.fork('busy'), busyPause);
-    this.workloads.push(keeper, searching, threading, planner, packing, busy);
-    await busy.start();
+    const escalating = new Escalating(recorder, onCall, this.pushService, random.fork('urgent'));
+    this.workloads.push(keeper, searching, threading, planner, packing, busy, escalating);
+    await Promise.all([busy.start(), escalating.start(duration)]);
     // Last, because their load would slow down the preparations of the others.
     await this.clients.all((index) => ({
       order: 'start',
@@ -254,6 +263,7 @@ export class Round {
       readChanging(changeCaller, editorLogins, { conversations: changing, nodes }),
       busy.readEverything(),
       packing.read(),
+      escalating.lookAtEverything(),
     ]);
     const [, unsearchable, missed, ...trouble] = await Promise.all([
       reading,
@@ -298,6 +308,7 @@ export class Round {
     await this.clients.close();
     for (const connections of this.connections.splice(0)) connections.close(this.history);
     await this.cluster?.close();
+    this.pushService.close();
     await this.history.close();
   }
 }

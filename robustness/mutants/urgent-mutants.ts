@@ -1,0 +1,44 @@
+import type { Mutant } from './mutant.js';
+
+const changes = 'chat/commits/messages/urgent-changes.js';
+
+/** Servers that escalate urgent messages wrongly. */
+export const urgentMutants: readonly Mutant[] = [
+  {
+    name: 'step-without-delay',
+    does: 'begins all steps of an urgent message at once',
+    breaks: ['G14'],
+    faults: ['restart'],
+    edits: [
+      {
+        file: 'chat/records/urgent-records.js',
+        find: 'startTime + step.afterSeconds',
+        replace: 'startTime + 0',
+      },
+    ],
+  },
+  {
+    name: 'leader-forgets-steps',
+    does: 'does not load the open escalations when it becomes the leader',
+    breaks: ['G14'],
+    faults: ['crash', 'handover'],
+    edits: [{ file: 'chat/urgent/escalations.js', find: 'rows.flat()', replace: '[]' }],
+  },
+  {
+    name: 'escalate-after-end',
+    does: 'goes on with the steps of an acknowledged message',
+    breaks: ['G14'],
+    faults: ['restart'],
+    edits: [
+      { file: changes, find: 'this.messages.remove(key);', replace: 'void key;' },
+      { file: changes, find: "urgentIn(this.messages.get(seq).record)?.state !== 'open'", replace: 'false' },
+    ],
+  },
+  {
+    name: 'acknowledge-twice',
+    does: 'lets a second acknowledgement replace the first',
+    breaks: ['G14'],
+    faults: ['restart'],
+    edits: [{ file: changes, find: "if (state !== 'open')", replace: 'if (false)' }],
+  },
+];

@@ -1,0 +1,201 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import { eventually } from '../../harness/deadline.js';
+import type { PushDevice, PushService } from '../../harness/push-service.js';
+import { UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
+import type { Urgent } from '../../src/api/holdfast/v1/content_pb.js';
+import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
+import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
+import { PushService as PushApi } from '../../src/api/holdfast/v1/push_pb.js';
+import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
+import { urgentLimits } from '../../src/model/content/urgent.js';
+import type { Login, Way } from '../clients/caller.js';
+import { NodeChoice } from '../clients/node-choice.js';
+import { endOf } from '../clients/recorder.js';
+import type { Recorder } from '../clients/recorder.js';
+import type { SeenUrgent, UrgentPush, UrgentRequest } from '../history/urgent-record.js';
+import { moment } from '../moment.js';
+import type { Random } from '../random.js';
+import { untilOk } from './people.js';
+
+/** Milliseconds from the send to each step. */
+const delays = [3_000, 6_000];
+const senderCount = 2;
+/** The senders, one recipient for the send, and one for each step. */
+export const escalatingPeople = senderCount + 1 + delays.length;
+/** Least average milliseconds between two sends. */
+const shortestPause = 1_500;
+/** Milliseconds after the faults within which every step must be attempted. */
+const patience = 30_000;
+
+type Recipient = { readonly username: string; readonly login: Login; readonly device: PushDevice };
+type Sent = { readonly urgent: string; readonly seq: bigint; readonly sender: Login };
+
+/** Sends urgent messages to a group. Half are ignored. Two people acknowledge each of the others at about the time of a step. */
+export class Escalating {
+  private readonly stop = new AbortController();
+  private readonly nodes: NodeChoice;
+  private readonly senders: readonly Login[];
+  /** By the step that adds them. */
+  private readonly recipients: readonly Recipient[];
+  private readonly sent: Sent[] = [];
+  /** The numbers of the messages that may be acknowledged. */
+  private readonly answered = new Set<bigint>();
+  private running: Promise<void> = Promise.resolve();
+  private conversationId = '';
+
+  constructor(
+    private readonly recorder: Recorder,
+    private readonly logins: ReadonlyMap<string, Login>,
+    service: PushService,
+    private readonly random: Random,
+  ) {
+    this.nodes = new NodeChoice(random, recorder.nodeCount);
+    this.senders = [...logins.values()].slice(0, senderCount);
+    this.recipients = [...logins]
+      .slice(senderCount)
+      .map(([username, login]) => ({ username, login, device: service.device() }));
+  }
+
+  /** Spreads the sends that the rate limit allows over at least `duration` milliseconds. */
+  async start(duration: number): Promise<void> {
+    const [owner] = this.senders;
+    if (!owner) throw new Error('nobody can send urgent messages');
+    const group = { title: 'urgent', usernames: [...this.logins.keys()], clientGroupId: 'urgent' };
+    const { conversation } = await this.prepare(owner, ConversationService.method.createGroup, group);
+    this.conversationId = conversation?.id ?? '';
+    const steps = delays.map((delay, i) => ({ afterSeconds: delay / 1_000, people: this.addedBy(i + 1) }));
+    await this.prepare(owner, UrgentService.method.setEscalationPolicy, {
+      conversationId: this.conversationId,
+      policy: { repeatSeconds: urgentLimits.maxRepeatSeconds, steps },
+    });
+    for (const { login, device } of this.recipients) {
+      const { endpoint, key, secret, withText } = device.subscription;
+      const subscription = { endpoint, p256dh: Buffer.from(key), auth: Buffer.from(secret), withText };
+      await this.prepare(login, PushApi.method.setPushSubscription, { subscription });
+    }
+    this.running = this.run(duration);
+    // `end` reports these errors.
+    this.running.catch(() => undefined);
+  }
+
+  async end(): Promise<void> {
+    this.stop.abort();
+    await this.running;
+  }
+
+  /** Records the state and the pushes of each message. */
+  async lookAtEverything(): Promise<void> {
+    const isDone = ({ seq }: Sent) =>
+      this.answered.has(seq) ||
+      new Set(this.pushesOf(seq).map(({ step }) => step)).size === this.recipients.length;
+    // The checker says which were not.
+    await eventually('all steps are attempted', () => this.sent.every(isDone), patience, 100).catch(
+      () => undefined,
+    );
+    for (const [i, { urgent, seq, sender }] of this.sent.entries()) {
+      const look = async (way: Way) =>
+        this.recorder.call({
+          ...recorded(way, sender, { op: 'lookAtUrgent', urgent }),
+          method: UrgentService.method.getUrgent,
+          request: { conversationId: this.conversationId, seq },
+          result: (reply) => ({ urgency: seenUrgent(reply.urgent), pushes: this.pushesOf(seq) }),
+        });
+      await untilOk(look, i % this.nodes.count);
+    }
+  }
+
+  private async run(duration: number): Promise<void> {
+    const { signal } = this.stop;
+    const turns = Array.from({ length: urgentLimits.sendsPerHour }, () => this.senders).flat();
+    const pause = Math.max(shortestPause, duration / turns.length);
+    const messages: Promise<void>[] = [];
+    for (const [i, sender] of turns.entries()) {
+      if (signal.aborted) break;
+      const message = this.send(sender, `urgent-${i}`, i % 2 === 0);
+      // It is awaited below.
+      message.catch(() => undefined);
+      messages.push(message);
+      await sleep(2 * pause * this.random.next(), undefined, { signal }).catch(() => undefined);
+    }
+    await Promise.all(messages);
+  }
+
+  private async send(sender: Login, urgent: string, isIgnored: boolean): Promise<void> {
+    const { random, conversationId } = this;
+    const { reply } = await this.recorder.call({
+      ...recorded(this.nodes.patient(), sender, { op: 'sendUrgent', urgent, delays }),
+      method: MessageService.method.sendMessage,
+      request: {
+        target: { case: 'conversationId', value: conversationId },
+        text: urgent,
+        clientMessageId: urgent,
+        content: { type: { case: 'urgent', value: { to: this.addedBy(0) } } },
+      },
+      result: () => ({}),
+    });
+    this.nodes.move();
+    if (!reply?.message) return;
+    const sent = { urgent, seq: reply.message.seq, sender };
+    this.sent.push(sent);
+    if (isIgnored) return;
+    const { signal } = this.stop;
+    await sleep(random.pick(delays) + random.int(-400, 200), undefined, { signal }).catch(() => undefined);
+    await Promise.all(
+      random.pickSome(this.recipients, 2).map(async ({ login }) => this.acknowledge(login, sent)),
+    );
+  }
+
+  private async acknowledge(login: Login, { urgent, seq }: Sent): Promise<void> {
+    this.nodes.move();
+    const { outcome } = await this.recorder.call({
+      ...recorded(this.nodes.next(), login, { op: 'acknowledge', urgent }),
+      method: UrgentService.method.acknowledgeMessage,
+      request: { conversationId: this.conversationId, seq },
+      result: ({ message }) => {
+        const type = message?.content?.type;
+        return { urgency: seenUrgent(type?.case === 'urgent' ? type.value : undefined) };
+      },
+    });
+    if (outcome !== 'refused') this.answered.add(seq);
+  }
+
+  private addedBy(step: number): string[] {
+    return this.recipients.slice(step, step + 1).map(({ username }) => username);
+  }
+
+  private pushesOf(seq: bigint): UrgentPush[] {
+    const origin = moment() - performance.now();
+    return this.recipients.flatMap(({ device }, step) =>
+      device.pushed.flatMap(({ payload: { urgent }, time }) =>
+        urgent?.seq === Number(seq) ? [{ step, attempt: urgent.attempt, at: origin + time }] : [],
+      ),
+    );
+  }
+
+  /** Not recorded, so that the checker of groups does not know this one. */
+  private async prepare<I extends DescMessage, O extends DescMessage>(
+    { token }: Login,
+    method: DescMethodUnary<I, O>,
+    request: MessageInitShape<I>,
+  ): Promise<MessageShape<O>> {
+    return untilOk<MessageShape<O>>(async ({ node, deadline }) =>
+      this.recorder
+        .connection(node)
+        .call(method, request, { token, deadline })
+        .then((reply) => ({ outcome: 'ok', reason: '', reply }), endOf),
+    );
+  }
+}
+
+function recorded(way: Way, { token, account, session }: Login, request: UrgentRequest) {
+  return { ...way, client: 'urgent', token, call: { ...request, account, session } };
+}
+
+function seenUrgent(urgent: Urgent | undefined): SeenUrgent {
+  return {
+    isAcknowledged: urgent?.state === UrgentState.ACKNOWLEDGED,
+    endedBy: urgent?.endedBy ?? '',
+    stepsBegun: urgent?.stepsBegun ?? 0,
+  };
+}

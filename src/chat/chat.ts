@@ -1,3 +1,4 @@
+import type { Drills } from './drills/create-drills.js';
 import type { UrgentMessages } from './urgent/urgent-messages.js';
 import type { Escalations } from './urgent/escalations.js';
 import type { Rewind } from '../model/rewind.js';
@@ -95,6 +96,7 @@ export interface Chat {
   readonly outsideGroups: Pick<GroupSync, 'refresh' | 'withdraw'>;
   readonly signIns: SignIns;
   readonly breakGlass: Pick<BreakGlass, 'hasProvider' | 'list' | 'set' | 'needsTest' | 'testPasskey'>;
+  readonly drills: Drills;
   readonly outageMonitor: Pick<OutageMonitor, 'hasOutage' | 'round'>;
   readonly directory: Pick<DirectoryLinking, 'connect'>;
   readonly secondFactors: SecondFactors;

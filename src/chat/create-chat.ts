@@ -1,3 +1,4 @@
+import { createDrills } from './drills/create-drills.js';
 import { UrgentMessages } from './urgent/urgent-messages.js';
 import { Escalations } from './urgent/escalations.js';
 import { AccountFileStore } from './account-export/account-file.js';
@@ -210,6 +211,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const { scheduled, scheduler } = createScheduledMessages(core);
   const reminders = new ReminderStore(context, core.views);
   const reminderJob = new ReminderJob({ ...core, reminders, push: notifications.reminderPush });
+  const drills = createDrills({ ...core, keyPair: notifications.keyPair }, options.push, options.mail);
   const { indexer, suggest, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots(core, options.hooks);
   const moderation = createModeration(core);
@@ -270,6 +272,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     scheduler,
     reminders,
     reminderJob,
+    drills,
     emoji,
     calls: new Calls(context, accesses, async (signal) => live.spread(signal), options.calls),
     linkPreviews,
@@ -301,6 +304,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       notifications.mailJob?.start();
       scheduler.start();
       reminderJob.start();
+      for (const job of drills.jobs) job.start();
       sso.sessionReconciler?.start();
       sso.directoryReconciler?.start();
       sso.outageMonitor.start();
@@ -330,6 +334,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         notifications.mailJob?.close(),
         scheduler.close(),
         reminderJob.close(),
+        ...drills.jobs.map(async (job) => job.close()),
         sso.sessionReconciler?.close(),
         sso.directoryReconciler?.close(),
         sso.outageMonitor.close(),

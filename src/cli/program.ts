@@ -35,6 +35,7 @@ import { addSearchCommand } from './commands/messages/search.js';
 import { addMessageCommands } from './commands/messages/send-delete.js';
 import { addThreadCommands } from './commands/messages/thread.js';
 import { addActivityCommands } from './commands/notifications/activity.js';
+import { addDrillCommand } from './commands/notifications/drill.js';
 import { addMuteCommands } from './commands/notifications/mute.js';
 import { addQuietCommand } from './commands/notifications/quiet.js';
 import { addCertsCommand } from './commands/servers/certs.js';
@@ -113,6 +114,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addActivityCommands(program);
   addMuteCommands(program);
   addQuietCommand(program);
+  addDrillCommand(program);
   addReportCommand(program);
   addWatchCommand(program);
   addOutboxCommand(program);

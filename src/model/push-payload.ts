@@ -32,6 +32,8 @@ export type PushPayload = {
   readonly device?: { readonly name: string; readonly address: string };
   /** A reminder about this message is due. Then `id` is its tag and `seq` its time. */
   readonly reminder?: { readonly conversationId: string; readonly seq: number };
+  /** A drill, or a warning that this login expires. `token` is for DrillService.AnswerDrill. */
+  readonly check?: { readonly kind: 'drill' | 'expiry'; readonly token: string };
   /** The author has put the user into the group. */
   readonly added?: true;
   /** Number of unread messages in all conversations, as in the title of the page. Missing: not counted now. */

@@ -101,6 +101,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('reschedule', [later?.id ?? '', '3h'], scheduled);
   await walkHere('unschedule', [later?.id ?? ''], ['id', 'cancelled']);
   await walkHere('remind', ['ben', '2', '20m'], ['conversation_id', 'seq', 'remind_time']);
+  await walkHere('drill', [], ['answered']);
   await walkHere('reminders', [], ['conversation_id', 'seq', 'remind_time', 'due', 'message']);
   await picture().png().toFile(join(home, 'logo.png'));
   await walkHere('emoji add', ['logo', join(home, 'logo.png')], ['name', 'file_id', 'own']);
@@ -302,6 +303,10 @@ it('every command prints one object a line with --json, and nothing else', async
   await run('reset-second-factor', ['eve']);
   await run('confirm-date', [new Date().toISOString().slice(0, 10)], ['time', 'confirmed']);
   await run('break-glass', ['--add', 'eve'], ['people']);
+  await walkHere('admin drill send', here, ['id']);
+  await walkHere('admin drill schedule', ['--every', '4w', ...here], ['schedule']);
+  await walkHere('admin drill list', here, ['drills']);
+  await walkHere('admin drill report', here, ['id', 'create_time', 'people']);
   await run('log-level', ['info'], ['log_level']);
   await run('last-backup', [], ['backup_time', 'due', 'command']);
   // This server sends no mail.

@@ -9,6 +9,7 @@ import type { BreakGlassService } from '../../src/api/holdfast/v1/break_glass_pb
 import type { CallService } from '../../src/api/holdfast/v1/call_pb.js';
 import type { ClusterService } from '../../src/api/holdfast/v1/cluster_pb.js';
 import type { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
+import type { DrillService } from '../../src/api/holdfast/v1/drill_pb.js';
 import type { EmojiService } from '../../src/api/holdfast/v1/emoji_pb.js';
 import type { FileService } from '../../src/api/holdfast/v1/file_pb.js';
 import type { FolderService } from '../../src/api/holdfast/v1/folder_pb.js';
@@ -46,6 +47,7 @@ type Methods = typeof AccountService.method &
   typeof AdminService.method &
   typeof BotService.method &
   typeof BreakGlassService.method &
+  typeof DrillService.method &
   typeof CallService.method &
   typeof ClusterService.method &
   typeof ConversationService.method &

@@ -4,6 +4,7 @@ import { blockedPerson } from '../blocking/block-store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { FileInfo, Message, Time } from '../context/types.js';
+import { drillsOf } from '../drills/drill-rows.js';
 import { readFolders } from '../folders/stored-folders.js';
 import { readKeywords } from '../keywords/keyword-store.js';
 import type { Access, Accesses } from '../membership/access.js';
@@ -118,6 +119,13 @@ export class FileLines {
     if (quiets?.[0]) lines.push(await this.quietHours(records.quiet.decode(quiets[0].value)));
     const { words } = await readKeywords(store, accountId);
     if (words.length > 0) lines.push({ type: 'keywords', words });
+    for (const { drill, result } of await drillsOf(store, accountId))
+      lines.push({
+        type: 'drill',
+        create_time: iso(drill.createTime),
+        reach: result.reach,
+        ...(result.answerTime !== null && { answer_time: iso(result.answerTime) }),
+      });
     if (await findGrant(store, accountId)) lines.push({ type: 'break_glass' });
     if (factors?.[0]) lines.push(...factorLines(records.factors.decode(factors[0].value)));
     for (const { value } of links) {

@@ -2,6 +2,7 @@ import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import type { KeyRange, Write } from '../../storage/kv/store.js';
 import type { SessionStore } from '../auth/sessions/session-store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { forgetDrills } from '../drills/drill-rows.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { GroupDeletion } from '../groups/group-deletion.js';
 import type { GroupMembers } from '../groups/group-members.js';
@@ -73,6 +74,7 @@ export class AccountDeletion {
     for (const range of [...mailKeys.of(accountId), serviceKeys.grantsOf(accountId)]) await this.clear(range);
     await forgetIdentities(this.context.store, accountId);
     await leaveTeams(this.context.store, accountId);
+    await forgetDrills(this.context.store, accountId);
     await forgetBreakGlass(this.context.store, accountId);
     await forgetSuspension(this.context.store, accountId);
     await this.clear(keys.user(accountId));

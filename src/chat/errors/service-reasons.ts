@@ -68,6 +68,11 @@ export const serviceReasons = {
     'FAILED_PRECONDITION',
     'This account, or a group that it was in, is under a legal hold: end the hold first, or disable the account.',
   ],
+  DRILL_NOT_FOUND: ['NOT_FOUND', 'There is no such drill, or it has ended.'],
+  DRILL_INVALID: [
+    'INVALID_ARGUMENT',
+    'Give a valid id, at most 100 names, a time within the next year, and at most 365 days between drills.',
+  ],
   HOLDS_TOO_MANY: ['FAILED_PRECONDITION', 'There can be at most 100 legal holds: end one of them first.'],
   LOG_LEVEL_INVALID: [
     'INVALID_ARGUMENT',

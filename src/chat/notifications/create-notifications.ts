@@ -37,6 +37,7 @@ type NotificationsDependencies = {
 
 export type NotificationsModule = {
   readonly push: Push;
+  readonly keyPair: () => Promise<PushKeyPair>;
   readonly mail: Mail;
   readonly quiet: Quiet;
   readonly notices: NewDeviceNotices;
@@ -59,6 +60,7 @@ export function createNotifications(
   const digests = new DigestMaker(context, accesses, conversations, views, profiles, threads);
   return {
     push,
+    keyPair: keys,
     mail: new MailStore(context, mail?.service),
     quiet: new QuietStore(context),
     reminderPush: services && new ReminderPush(context, services, keys),

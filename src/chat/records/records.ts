@@ -1,3 +1,4 @@
+import { drillRecords } from './drill-records.js';
 import { urgentRecords } from './urgent-records.js';
 import type { Rewind } from '../../model/rewind.js';
 import { botScopes } from '../../model/bots.js';
@@ -272,6 +273,7 @@ export const records = {
   ...factorRecords,
   ...botRecords,
   ...breakGlassRecords,
+  ...drillRecords,
   ...scheduledRecords,
   ...stickerRecords,
   ...emojiRecords,

@@ -18,6 +18,8 @@ export const auditActions = {
   'account.second-factor-reset': 'an administrator removed a second factor',
   'account.export': "an administrator exported an account's data",
   'account.delete': 'an administrator deleted an account',
+  'drill.start': 'an administrator sent a drill',
+  'drill.schedule': 'the schedule of drills was changed',
   'break-glass.grant': 'an owner named somebody for break-glass access',
   'break-glass.withdraw': 'such a name was withdrawn',
   'break-glass.login': 'somebody logged in while the provider was down',

@@ -24,6 +24,7 @@ export const firstSchemaWith = {
   scheduled: 5,
   suspensions: 6,
   breakGlass: 6,
+  drills: 6,
   preferences: 6,
   content: 6,
   extendedScheduledIds: 6,

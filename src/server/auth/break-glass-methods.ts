@@ -17,6 +17,6 @@ export const breakGlassMethods: ReadonlySet<string> = new Set([
   ...['ListActivity', 'ListKeywords', 'ListEmoji', 'ListStickers', 'ListFolders', 'GetLinkPreview'],
   ...['SetReminder', 'ListReminders', 'RemoveReminder', 'ListScheduled', 'CancelScheduled', 'MoveMessage'],
   ...['GetPreferences', 'SetLayout', 'GetQuietHours', 'UpdateQuietHours', 'GetCallSettings', 'SignalCall'],
-  ...['GetPush', 'SetPushSubscription', 'RemovePushSubscription'],
+  ...['GetPush', 'SetPushSubscription', 'RemovePushSubscription', 'GetPendingDrill', 'AnswerDrill'],
   ...['AcknowledgeMessage', 'CancelUrgent', 'GetUrgent', 'ListPendingUrgent', 'GetEscalationPolicy'],
 ]);

@@ -11,6 +11,7 @@ import { certificateRoutes } from './certificate/routes.js';
 import { getStatus } from './cluster/get-status.js';
 import { clusterRoutes } from './cluster/routes.js';
 import { conversationRoutes } from './conversation/routes.js';
+import { drillAdminRoutes, drillRoutes } from './drill/routes.js';
 import { emojiRoutes } from './emoji/routes.js';
 import { fileRoutes } from './file/routes.js';
 import { folderRoutes } from './folder/routes.js';
@@ -45,6 +46,7 @@ export const routes: readonly Route[] = [
   ...callRoutes,
   ...clusterRoutes,
   ...conversationRoutes,
+  ...drillRoutes,
   ...fileRoutes,
   ...importRoutes,
   ...mailRoutes,
@@ -78,6 +80,7 @@ export const operatorRoutes: readonly Route[] = [
   ...backupRoutes,
   ...breakGlassRoutes,
   ...certificateRoutes,
+  ...drillAdminRoutes,
   ...teamRoutes,
   getStatus,
 ];

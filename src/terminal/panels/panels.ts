@@ -19,6 +19,7 @@ import { MessageSearchPanel } from './messages/message-search-panel.js';
 import { PersonalPanels } from './messages/personal-panels.js';
 import { ScheduledPanels } from './messages/scheduled-panels.js';
 import { ThreadPanels } from './messages/thread-panels.js';
+import { DrillNotice } from './notifications/drill-notice.js';
 import { QuietPanel } from './notifications/quiet-panel.js';
 import { PeoplePanel } from './people/people-panel.js';
 
@@ -40,6 +41,7 @@ export class Panels {
   private readonly account: AccountPanels;
   private readonly groups: GroupPanels;
   private readonly personal: PersonalPanels;
+  readonly drill: DrillNotice;
   readonly lost: LostMessages;
   readonly threads: ThreadPanels;
   readonly scheduled: ScheduledPanels;
@@ -49,6 +51,7 @@ export class Panels {
     private readonly parts: PanelsDependencies,
   ) {
     this.account = new AccountPanels(navigation.panelOpener, { ...parts, people: navigation.people });
+    this.drill = new DrillNotice(parts.session.client, parts.say);
     this.lost = new LostMessages(parts.session.client, parts.session.sent);
     this.threads = new ThreadPanels(navigation, parts);
     this.groups = new GroupPanels(navigation, {
@@ -68,6 +71,9 @@ export class Panels {
       new ChoicePanel(this.navigation.panelOpener, 'Menu', '', [
         ...(this.lost.getSnapshot().length > 0
           ? [{ key: 'r', label: 'lost messages', run: () => this.showLost() }]
+          : []),
+        ...(this.drill.isPending
+          ? [{ key: 'y', label: 'answer the drill', run: () => void this.drill.answer() }]
           : []),
         { key: 'f', label: 'search messages', run: () => this.showSearch() },
         { key: 'g', label: 'groups', run: () => this.showGroups() },

@@ -159,6 +159,7 @@ export class Workspace {
     void this.drafts.start();
     this.unsentScheduled.start();
     this.dueReminders.start();
+    this.panels.drill.start();
     this.urgent.start();
     this.data.start();
     this.newDevices.start();
@@ -188,6 +189,7 @@ export class Workspace {
   async close(): Promise<void> {
     this.unsentScheduled.close();
     this.dueReminders.close();
+    this.panels.drill.close();
     this.urgent.close();
     this.alarm.close();
     this.newDevices.close();

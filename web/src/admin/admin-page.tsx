@@ -8,6 +8,7 @@ import type { AdminPart } from '../navigation/route.js';
 import { AccessTab } from './access-tab.js';
 import { t } from '../i18n/translate.js';
 import styles from './admin-page.module.css';
+import { DrillsTab } from './drills-tab.js';
 import { RetentionTab } from './retention-tab.js';
 import { AuditLogTab } from './audit-log-tab.js';
 import { AccountsTab } from './accounts-tab.js';
@@ -24,6 +25,7 @@ const parts: readonly (AdminPart | undefined)[] = [
   'reports',
   'access',
   'keep',
+  'drills',
   'servers',
   'log',
 ];
@@ -65,6 +67,7 @@ export function AdminPage({ part }: { readonly part: AdminPart | undefined }) {
           {role !== undefined && !runsService(role) && <Notice look="warn">{t('admin.staffOnly')}</Notice>}
           {runsService(role) && part === undefined && <AccountsTab isOwner={role === 'owner'} />}
           {runsService(role) && part === 'teams' && <TeamsTab />}
+          {runsService(role) && part === 'drills' && <DrillsTab />}
           {runsService(role) && part === 'groups' && <GroupsTab />}
           {runsService(role) && part === 'reports' && <ReportsTab reports={reports} />}
           {runsService(role) && part === 'access' && <AccessTab />}

@@ -9,6 +9,7 @@ import {
   NotificationOffer,
   QuietLine,
   RefusedNote,
+  DrillLine,
   SecurityLine,
   UnsentLine,
   ViewLinks,
@@ -156,6 +157,7 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
           <UnsentLine />
           <NewNodesLine />
           <SecurityLine />
+          <DrillLine />
           <NoStorageLine />
           <QuietLine />
         </LazyBoundary>

@@ -65,6 +65,21 @@ export function newDeviceEmail(
   return { to: to.address, id: to.id, subject: t('mail.deviceSubject'), text };
 }
 
+export function expiryEmail(
+  login: { readonly username: string; readonly deviceName: string; readonly expireTime: Time },
+  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  pages: readonly string[],
+): Email {
+  const { t } = serverMessages[to.language];
+  const about = [
+    login.username,
+    oneLine(login.deviceName),
+    new Date(login.expireTime).toISOString().slice(0, 10),
+  ];
+  const text = [t('mail.expiry'), '', `    ${about.filter(Boolean).join(', ')}`, '', ...pages].join('\n');
+  return { to: to.address, id: to.id, subject: t('mail.expirySubject'), text };
+}
+
 export function testEmail(to: string): Email {
   const text = 'This message is a test: the mail settings of Holdfast work.';
   return { to, subject: 'Holdfast can send mail', text };

@@ -18,6 +18,7 @@ import { addLastBackupCommand } from './admin-backup.js';
 import { addBreakGlassCommand } from './admin-break-glass.js';
 import { addClockCommand } from './admin-clock.js';
 import { addComplianceCommands } from './admin-compliance.js';
+import { addDrillCommands } from './admin-drill.js';
 import { addGroupsCommand } from './admin-groups.js';
 import { addMailCommand } from './admin-mail.js';
 import { addModerationCommands } from './admin-moderation.js';
@@ -178,6 +179,7 @@ export function addAdminCommand(program: Command): void {
   addLastBackupCommand(admin);
   addMailCommand(admin);
   addBreakGlassCommand(admin);
+  addDrillCommands(admin);
 }
 
 function articleOf(role: ServiceRole): string {

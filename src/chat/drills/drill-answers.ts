@@ -1,0 +1,94 @@
+import { drillLimits } from '../../model/drill.js';
+import type { Time } from '../../model/types.js';
+import { SharedSecret } from '../auth/secrets/shared-secret.js';
+import { encodeSession, lifetime } from '../auth/sessions/session-renewal.js';
+import type { ChatContext } from '../context/chat-context.js';
+import type { Caller } from '../context/types.js';
+import { ChatError } from '../errors/chat-error.js';
+import { callerProfile } from '../people/account-lookup.js';
+import { records } from '../records/records.js';
+import { isSuspended } from '../service/suspension.js';
+import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
+import { drillKeys } from '../store-keys/drill-keys.js';
+import { keys } from '../store-keys/keys.js';
+import { drillsOf, updateRow } from './drill-rows.js';
+
+type Device = Pick<Caller, 'accountId' | 'sessionId'>;
+
+const purpose = 'device check';
+
+/** Milliseconds that a renewal must gain, so that repeated answers write nothing. */
+const minRenewal = 3_600_000;
+
+/** People's answers to drills and to expiry warnings. */
+export class DrillAnswers {
+  private readonly secret: SharedSecret;
+
+  constructor(private readonly context: ChatContext) {
+    this.secret = new SharedSecret(context);
+  }
+
+  async isPending({ accountId }: Device): Promise<boolean> {
+    return (await this.openDrills(accountId)).some(({ result }) => result.answerTime === null);
+  }
+
+  /** Renews the login and answers all open drills. Returns whether there are any. */
+  async answer(device: Device): Promise<boolean> {
+    const { store, now } = this.context;
+    await this.renew(device);
+    const open = await this.openDrills(device.accountId);
+    for (const { drill } of open)
+      await updateRow(
+        store,
+        drillKeys.result(drill.id, device.accountId),
+        records.drillResult,
+        ({ answerTime }) => (answerTime === null ? { answerTime: now() } : undefined),
+      );
+    return open.length > 0;
+  }
+
+  /** Lets a notification call `answer` for its device, and nothing else. */
+  async token({ accountId, sessionId }: Device, expireTime: Time): Promise<string> {
+    return this.secret.seal(purpose, [accountId, sessionId, expireTime]);
+  }
+
+  /** Throws DRILL_NOT_FOUND for a wrong or old token, and SESSION_ENDED or SESSION_EXPIRED. */
+  async answerWith(token: string): Promise<boolean> {
+    const { store, now } = this.context;
+    const [accountId, sessionId, expireTime] = (await this.secret.open(purpose, token)) ?? [];
+    if (typeof accountId !== 'string' || typeof sessionId !== 'string' || now() >= Number(expireTime))
+      throw new ChatError('DRILL_NOT_FOUND');
+    await callerProfile(store, accountId);
+    if (await isSuspended(store, accountId)) throw new ChatError('SESSION_ENDED');
+    return this.answer({ accountId, sessionId });
+  }
+
+  private async openDrills(accountId: string) {
+    const { store, now } = this.context;
+    return (await drillsOf(store, accountId)).filter(
+      ({ drill }) => now() < drill.createTime + drillLimits.answerPeriod,
+    );
+  }
+
+  /** Moves only the idle expiry. A provider's limit is kept apart from it, and still ends the session. */
+  private async renew({ accountId, sessionId }: Device): Promise<void> {
+    const { store, now } = this.context;
+    const key = keys.session(accountId, sessionId);
+    await optimistically(async () => {
+      const session = await readRecord(store, key, records.session);
+      if (!session) throw new ChatError('SESSION_ENDED');
+      const { record, revision } = session;
+      if (now() >= record.expireTime) throw new ChatError('SESSION_EXPIRED');
+      const expireTime = now() + lifetime;
+      if (record.breakGlass || expireTime - record.expireTime < minRenewal) return true;
+      const value = encodeSession({ ...record, expireTime });
+      return applied(
+        await store.commit({
+          reserve: true,
+          checks: [{ key, revision }],
+          writes: [{ type: 'put', key, value }],
+        }),
+      );
+    });
+  }
+}

@@ -1,0 +1,112 @@
+import { drillLimits } from '../../model/drill.js';
+import type { DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
+import { keyAfter } from '../../storage/kv/key-codec.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { isId } from '../context/ids.js';
+import { ChatError } from '../errors/chat-error.js';
+import type { DrillRecord } from '../records/drill-records.js';
+import { records } from '../records/records.js';
+import type { ServiceStore } from '../service/service-store.js';
+import type { Actor } from '../service/staff.js';
+import { readRecord } from '../store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { drillKeys } from '../store-keys/drill-keys.js';
+import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';
+import { readDrills } from './drill-rows.js';
+
+const idPattern = /^[\w-]{1,64}$/;
+const pageSize = 1_000;
+const day = 24 * 3_600_000;
+
+/** What administrators do with drills. All methods throw ADMINISTRATORS_ONLY. */
+export class DrillStore {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly service: ServiceStore,
+  ) {}
+
+  /** Idempotent by `id`. The leader's job pushes the drill. */
+  async start(actor: Actor, id: string, to: readonly string[]): Promise<void> {
+    const { store } = this.context;
+    await this.admit(actor);
+    if (!idPattern.test(id)) throw new ChatError('DRILL_INVALID');
+    const audience = await resolveAudience(store, to);
+    const key = drillKeys.drill(id);
+    const drill = await this.service.change({
+      reads: [key],
+      adds: true,
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        const known = draft.read(key, records.drill);
+        if (known) return known;
+        const created: DrillRecord = { ...audience, id, createTime: draft.now, state: 'listing' };
+        draft.put(key, records.drill.encode(created));
+        draft.log(actor, { action: 'drill.start' });
+        return created;
+      },
+    });
+    await listAudience(store, drill);
+  }
+
+  /** Undefined removes the schedule. */
+  async setSchedule(actor: Actor, schedule: DrillSchedule | undefined): Promise<void> {
+    await this.admit(actor);
+    const value = schedule && (await this.encodeSchedule(schedule));
+    const key = drillKeys.schedule();
+    await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        if (value) draft.put(key, value);
+        else if (draft.revisionOf(key) === undefined) return;
+        else draft.delete(key);
+        draft.log(actor, { action: 'drill.schedule' });
+      },
+    });
+  }
+
+  async list(actor: Actor): Promise<DrillList> {
+    const { store } = this.context;
+    await this.admit(actor);
+    const drills = (await readDrills(store)).slice(0, drillLimits.kept);
+    const stored = (await readRecord(store, drillKeys.schedule(), records.drillSchedule))?.record;
+    const to = stored && (await audienceNames(store, stored));
+    return {
+      drills,
+      schedule: stored && to && { to, nextTime: stored.nextTime, intervalDays: stored.intervalDays },
+    };
+  }
+
+  async results(
+    actor: Actor,
+    id: string,
+    pageToken = '',
+  ): Promise<{ readonly results: readonly DrillResult[]; readonly nextPageToken: string }> {
+    const { store } = this.context;
+    await this.admit(actor);
+    if (!idPattern.test(id) || !(await readRecord(store, drillKeys.drill(id), records.drill)))
+      throw new ChatError('DRILL_NOT_FOUND');
+    if (pageToken !== '' && !isId(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
+    const range = drillKeys.results(id);
+    const start = pageToken === '' ? range.start : keyAfter(drillKeys.result(id, pageToken));
+    const [entries = []] = (await store.read([{ ...range, start, limit: pageSize }])).results;
+    const results = entries.map(({ value }) => records.drillResult.decode(value));
+    return { results, nextPageToken: results[pageSize - 1]?.accountId ?? '' };
+  }
+
+  private async encodeSchedule({ to, nextTime, intervalDays }: DrillSchedule): Promise<Uint8Array> {
+    const daysAhead = (nextTime - this.context.now()) / day;
+    if (daysAhead <= 0 || daysAhead > drillLimits.intervalDays + 1 || intervalDays > drillLimits.intervalDays)
+      throw new ChatError('DRILL_INVALID');
+    return records.drillSchedule.encode({
+      ...(await resolveAudience(this.context.store, to)),
+      nextTime,
+      intervalDays,
+    });
+  }
+
+  private async admit(actor: Actor): Promise<void> {
+    await this.service.change({ apply: ({ staff }) => staff.requireAdministrator(actor) });
+    await requireSchema(this.context.store, firstSchemaWith.drills);
+  }
+}

@@ -1,0 +1,86 @@
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { confirmedTime } from '../context/confirmed-time.js';
+import type { MailOptions } from '../notifications/create-notifications.js';
+import { expiryEmail } from '../notifications/email/email-templates.js';
+import { records } from '../records/records.js';
+import type { SessionRecord } from '../records/records.js';
+import { isSuspended } from '../service/suspension.js';
+import { importUnfinished } from '../store-access/import-state.js';
+import { readRecord } from '../store-access/optimistic.js';
+import { readAll, readRange } from '../store-access/read-all.js';
+import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
+import { drillKeys } from '../store-keys/drill-keys.js';
+import { keys } from '../store-keys/keys.js';
+import { mailKeys } from '../store-keys/mail-keys.js';
+import type { CheckPush } from './check-push.js';
+import { activePeople } from './drill-audience.js';
+
+/** Milliseconds before the expiry at which a warning is due. */
+const leads = [14, 3].map((days) => days * 24 * 3_600_000);
+
+type Login = SessionRecord & {
+  readonly accountId: string;
+  readonly sessionId: string;
+  readonly username: string;
+};
+
+/** Warns of idle logins that will soon expire. Nothing is due while the time is in doubt (G13). */
+export class ExpiryWarnings {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly push: CheckPush,
+    private readonly mail: MailOptions | undefined,
+  ) {}
+
+  async round(isWanted: () => boolean = () => true): Promise<void> {
+    const { store } = this.context;
+    if (!(await hasSchema(store, firstSchemaWith.drills)) || (await importUnfinished(store))) return;
+    for await (const people of activePeople(store)) {
+      const sessions = await readAll(
+        store,
+        people.map(({ id }) => keys.sessions(id)),
+      );
+      for (const [i, { id: accountId, username }] of people.entries())
+        for (const { key, value } of sessions[i] ?? []) {
+          if (!isWanted()) return;
+          await this.warn({
+            ...records.session.decode(value),
+            accountId,
+            username,
+            sessionId: String(decodeKey(key).at(-1)),
+          });
+        }
+    }
+    for (const { key, value, revision } of await readRange(store, drillKeys.warnings()))
+      if (records.expiryWarning.decode(value).expireTime <= confirmedTime(this.context))
+        await store.commit({ reserve: true, checks: [{ key, revision }], writes: [{ type: 'delete', key }] });
+  }
+
+  private async warn(login: Login): Promise<void> {
+    const { store } = this.context;
+    const { accountId, sessionId, expireTime } = login;
+    const left = expireTime - confirmedTime(this.context);
+    const due = leads.filter((lead) => left <= lead).length;
+    if (due === 0 || left <= 0 || login.breakGlass) return;
+    const key = drillKeys.warning(accountId, sessionId);
+    const stored = (await readRecord(store, key, records.expiryWarning))?.record;
+    const last = stored?.expireTime === expireTime ? stored : { pushed: 0, mailed: 0 };
+    if (Math.min(last.pushed, last.mailed) >= due || (await isSuspended(store, accountId))) return;
+    const pushed = last.pushed < due && (await this.push.expiry(login, expireTime, due)) ? due : last.pushed;
+    const mailed = last.mailed < due && (await this.email(login, due)) ? due : last.mailed;
+    const value = records.expiryWarning.encode({ expireTime, pushed, mailed });
+    await store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
+  }
+
+  /** False if it has to be tried again. */
+  private async email(login: Login, number: number): Promise<boolean> {
+    if (!this.mail) return true;
+    const box = (await readRecord(this.context.store, mailKeys.box(login.accountId), records.mailBox))
+      ?.record;
+    if (!box || box.address === '') return true;
+    const id = `${login.sessionId.slice(0, 16)}-${login.expireTime}-${number}`;
+    const { result } = await this.mail.service.send(expiryEmail(login, { ...box, id }, this.mail.pages()));
+    return result === 'accepted' || result === 'refused';
+  }
+}

@@ -1,0 +1,15 @@
+import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
+import type { Key, KeyRange } from '../../storage/kv/store.js';
+
+/** Keys of drills and of expiry warnings. */
+export const drillKeys = {
+  drill: (id: string): Key => encodeKey(['s', 'service', 'dr', id]),
+  drills: (): KeyRange => rangeOf(['s', 'service', 'dr']),
+  result: (id: string, accountId: string): Key => encodeKey(['s', 'service', 'drp', id, accountId]),
+  results: (id: string): KeyRange => rangeOf(['s', 'service', 'drp', id]),
+  schedule: (): Key => encodeKey(['s', 'service', 'drs']),
+  warning: (accountId: string, sessionId: string): Key =>
+    encodeKey(['s', 'service', 'drw', accountId, sessionId]),
+  warningsOf: (accountId: string): KeyRange => rangeOf(['s', 'service', 'drw', accountId]),
+  warnings: (): KeyRange => rangeOf(['s', 'service', 'drw']),
+};

@@ -1,0 +1,132 @@
+import type { Command } from 'commander';
+import { printable } from '../../../client/display-text/printable.js';
+import { DrillClient } from '../../../client/rpc/drill-client.js';
+import { serverClock } from '../../../client/transport/server-clock.js';
+import { secondsToAnswer } from '../../../model/drill.js';
+import type { DrillSchedule } from '../../../model/drill.js';
+import { duration } from '../../arguments/duration.js';
+import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { iso } from '../../json/iso-time.js';
+import { localTime, table } from '../../output/lines.js';
+import { administrate, commandsOf } from '../../session/admin-session.js';
+import { examples } from '../../session/command.js';
+import { sendTimeOf } from '../messages/send-time.js';
+
+type ScheduleOptions = {
+  readonly to?: readonly string[];
+  readonly at?: string;
+  readonly every?: number;
+  readonly off?: boolean;
+};
+
+const day = 24 * 3_600_000;
+const toHelp = 'people and teams (default: everybody)';
+const reachTexts = {
+  pending: 'being sent',
+  pushed: 'pushed',
+  noDevice: 'no device',
+  refused: 'refused by the push service',
+  unreachable: 'the push service does not respond',
+  quiet: 'quiet hours',
+} as const;
+
+/** Adds `drill` to `admin`. */
+export function addDrillCommands(admin: Command): void {
+  const command = commandsOf(
+    admin
+      .command('drill')
+      .description('test whether urgent messages would reach people')
+      .addHelpText('after', examples('holdfast admin drill send')),
+  );
+  command('send', 'send a drill now', 'drill send', 'drill send --to oncall ann')
+    .option('--to <names...>', toHelp)
+    .action(
+      administrate<Pick<ScheduleOptions, 'to'>>(async ({ client, session }, _, { to = [] }) => {
+        const id = await DrillClient.of(client).start(to);
+        session.output.print(`Drill ${id} has started.`, { id });
+      }),
+    );
+  command(
+    'schedule',
+    'show, replace or remove the schedule',
+    "drill schedule --at 'tomorrow 10:00' --every 4w",
+  )
+    .option('--to <names...>', toHelp)
+    .option('--at <time>', 'the first drill (default: after one interval)')
+    .option('--every <interval>', 'whole days, such as 30d or 4w (default: once)', duration)
+    .option('--off', 'remove the schedule')
+    .action(
+      administrate<ScheduleOptions>(async ({ client, session }, _, options) => {
+        const calls = DrillClient.of(client);
+        const wanted = scheduleOf(options);
+        if (wanted || options.off) await calls.setSchedule(wanted);
+        const { schedule } = await calls.list();
+        session.output.print(schedule ? scheduleText(schedule) : 'No drill is scheduled.', {
+          schedule: schedule
+            ? { to: schedule.to, next_time: iso(schedule.nextTime), interval_days: schedule.intervalDays }
+            : null,
+        });
+      }),
+    );
+  command('list', 'list the drills, newest first', 'drill list').action(
+    administrate(async ({ client, session }) => {
+      const { drills } = await DrillClient.of(client).list();
+      const rows = drills.map(({ id, createTime }) => [localTime(createTime), printable(id)]);
+      session.output.print(rows.length > 0 ? table(rows) : 'There has been no drill.', {
+        drills: drills.map(({ id, createTime }) => ({ id, create_time: iso(createTime) })),
+      });
+    }),
+  );
+  command('report', 'show who has answered, and who has no working device', 'drill report')
+    .option('--id <id>', 'the drill (default: the newest)')
+    .action(
+      administrate<{ readonly id?: string }>(async ({ client, session }, _, { id }) => {
+        const calls = DrillClient.of(client);
+        const drill = (await calls.list()).drills.find((one) => id === undefined || one.id === id);
+        if (!drill) throw new CliError(exitStatus.refused, 'there is no such drill');
+        const people = (await calls.results(drill.id)).map((one) => ({
+          username: one.username,
+          reach: one.reach,
+          seconds: secondsToAnswer(drill, one),
+        }));
+        const rows = people.map(({ username, reach, seconds }) => [
+          printable(username),
+          seconds === null ? 'no answer' : `${seconds} s`,
+          reachTexts[reach],
+        ]);
+        const answered = people.filter(({ seconds }) => seconds !== null).length;
+        session.output.print(
+          [`${localTime(drill.createTime)}: ${answered} of ${people.length} answered.`, table(rows)]
+            .flat()
+            .join('\n'),
+          {
+            id: drill.id,
+            create_time: iso(drill.createTime),
+            people: people.map((one) => ({
+              ...one,
+              reach: one.reach === 'noDevice' ? 'no_device' : one.reach,
+            })),
+          },
+        );
+      }),
+    );
+}
+
+function scheduleOf({ to, at, every, off }: ScheduleOptions): DrillSchedule | undefined {
+  if ((to ?? at ?? every) === undefined) return undefined;
+  if (off || (at ?? every) === undefined)
+    throw new CliError(exitStatus.usage, 'give --at or --every, or only --off');
+  const interval = every ?? 0;
+  if (interval % day !== 0) throw new CliError(exitStatus.usage, '--every takes whole days, such as 30d');
+  const now = serverClock.time();
+  return {
+    to: to ?? [],
+    nextTime: at === undefined ? now + interval : sendTimeOf(at, now),
+    intervalDays: interval / day,
+  };
+}
+
+function scheduleText({ to, nextTime, intervalDays }: DrillSchedule): string {
+  const repeat = intervalDays > 0 ? `, then every ${intervalDays}d` : '';
+  return `Next drill for ${printable(to.join(', ')) || 'everybody'}: ${localTime(nextTime)}${repeat}.`;
+}

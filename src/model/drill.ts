@@ -1,0 +1,39 @@
+export const drillLimits = {
+  /** Drills whose reports are kept. */
+  kept: 24,
+  /** Names of people and teams in one request. */
+  names: 100,
+  /** Milliseconds for which a drill can be answered. */
+  answerPeriod: 24 * 3_600_000,
+  intervalDays: 365,
+} as const;
+
+/** What became of a person's push, in the order of the API's enum. */
+export const drillReaches = ['pending', 'pushed', 'noDevice', 'refused', 'unreachable', 'quiet'] as const;
+export type DrillReach = (typeof drillReaches)[number];
+
+export type Drill = { readonly id: string; readonly createTime: number };
+
+export type DrillSchedule = {
+  /** Names of people and teams. Empty: everybody. */
+  readonly to: readonly string[];
+  readonly nextTime: number;
+  /** 0: once. */
+  readonly intervalDays: number;
+};
+
+export type DrillList = { readonly drills: readonly Drill[]; readonly schedule: DrillSchedule | undefined };
+
+export type DrillResult = {
+  readonly username: string;
+  readonly reach: DrillReach;
+  readonly answerTime: number | null;
+};
+
+/** Null without an answer. */
+export function secondsToAnswer({ createTime }: Drill, { answerTime }: DrillResult): number | null {
+  return answerTime === null ? null : Math.max(0, Math.round((answerTime - createTime) / 1_000));
+}
+
+/** Milliseconds after which an open client asks again whether a drill is pending. */
+export const drillPollInterval = 60_000;

@@ -1,0 +1,56 @@
+import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { DrillService } from '../../../api/holdfast/v1/drill_pb.js';
+import { drillReaches } from '../../../model/drill.js';
+import { actorOf } from '../../auth/admin-actor.js';
+import { authenticate } from '../../auth/authenticate.js';
+import { unary } from '../../rpc/route.js';
+import type { Route } from '../../rpc/route.js';
+
+const { method } = DrillService;
+
+/** The methods of DrillService for administrators. */
+export const drillAdminRoutes: readonly Route[] = [
+  unary(method.startDrill, 'change', async (call, { id, to }) => {
+    await call.chat.drills.admin.start(await actorOf(call), id, to);
+    return {};
+  }),
+  unary(method.setDrillSchedule, 'change', async (call, { schedule }) => {
+    const nextTime = schedule?.nextTime ? timestampMs(schedule.nextTime) : 0;
+    await call.chat.drills.admin.setSchedule(await actorOf(call), schedule && { ...schedule, nextTime });
+    return {};
+  }),
+  unary(method.listDrills, 'read', async (call) => {
+    const { drills, schedule } = await call.chat.drills.admin.list(await actorOf(call));
+    return {
+      drills: drills.map(({ id, createTime }) => ({ id, createTime: timestampFromMs(createTime) })),
+      ...(schedule && {
+        schedule: { ...schedule, to: [...schedule.to], nextTime: timestampFromMs(schedule.nextTime) },
+      }),
+    };
+  }),
+  unary(method.listDrillResults, 'read', async (call, { id, pageToken }) => {
+    const page = await call.chat.drills.admin.results(await actorOf(call), id, pageToken);
+    const results = page.results.map(({ username, reach, answerTime }) => ({
+      username,
+      reach: drillReaches.indexOf(reach),
+      ...(answerTime !== null && { answerTime: timestampFromMs(answerTime) }),
+    }));
+    return { results, nextPageToken: page.nextPageToken };
+  }),
+];
+
+/** The methods of DrillService. */
+export const drillRoutes: readonly Route[] = [
+  ...drillAdminRoutes,
+  unary(method.getPendingDrill, 'read', async (call) => ({
+    pending: await call.chat.drills.answers.isPending(await authenticate(call)),
+  })),
+  unary(method.answerDrill, 'change', async (call, { pushToken }) => {
+    const { answers } = call.chat.drills;
+    return {
+      answered: await (pushToken === ''
+        ? answers.answer(await authenticate(call))
+        : answers.answerWith(pushToken)),
+    };
+  }),
+];

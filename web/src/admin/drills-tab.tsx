@@ -1,0 +1,130 @@
+import { useEffect, useState } from 'react';
+import { DrillClient } from '../../../src/client/rpc/drill-client.js';
+import { secondsToAnswer } from '../../../src/model/drill.js';
+import type { Drill, DrillList, DrillResult } from '../../../src/model/drill.js';
+import { t } from '../i18n/translate.js';
+import { useSession } from '../session/session-context.js';
+import { Button } from '../ui/controls/button.js';
+import { TextField } from '../ui/controls/text-field.js';
+import { Notice } from '../ui/feedback/notice.js';
+import { useAction } from '../ui/feedback/use-action.js';
+import { forNames } from '../ui/input/typing.js';
+import { Section } from '../ui/layout/section.js';
+import { exactTime } from '../ui/time/times.js';
+
+import rows from '../ui/styles/settings-row.module.css';
+import styles from './fields.module.css';
+
+/** Milliseconds between two reads of the report that is shown. */
+const refreshInterval = 5_000;
+
+/** Sends and schedules drills, and shows their reports. */
+export function DrillsTab() {
+  const { session } = useSession();
+  const [calls] = useState(() => DrillClient.of(session.client));
+  const [list, setList] = useState<DrillList>();
+  const [chosen, setChosen] = useState<Drill>();
+  const [names, setNames] = useState('');
+  const [time, setTime] = useState('');
+  const [days, setDays] = useState('');
+  const { busy, problem, run } = useAction();
+  // With older servers the list stays empty, and sending explains why.
+  useEffect(() => void calls.list().then(setList, () => undefined), [calls]);
+  const change = (action: () => Promise<unknown>) =>
+    void run(async () => {
+      await action();
+      setList(await calls.list());
+      setChosen(undefined);
+    });
+  const to = names.split(/[\s,]+/).filter(Boolean);
+  const wanted = { to, nextTime: new Date(time).getTime(), intervalDays: Number(days) };
+  const { drills = [], schedule } = list ?? {};
+  const shown = chosen ?? drills[0];
+  return (
+    <>
+      <Section title={t('admin.parts.drills')} lead={t('drills.lead')}>
+        <div className={styles.fields}>
+          <TextField label={t('drills.to')} {...forNames} value={names} onValue={setNames} />
+          <div>
+            <Button disabled={busy} onClick={() => change(async () => calls.start(to))}>
+              {t('drills.send')}
+            </Button>
+          </div>
+          <TextField label={t('drills.next')} type="datetime-local" value={time} onValue={setTime} />
+          <TextField label={t('drills.interval')} type="number" min={0} value={days} onValue={setDays} />
+          <div>
+            <Button
+              disabled={busy || Number.isNaN(wanted.nextTime) || !/^\d{0,4}$/.test(days)}
+              onClick={() => change(async () => calls.setSchedule(wanted))}
+            >
+              {t('drills.schedule')}
+            </Button>
+          </div>
+          {problem !== '' && <Notice look="bad">{problem}</Notice>}
+        </div>
+      </Section>
+      {schedule && (
+        <Section title={t('drills.next')}>
+          <div className={rows.row}>
+            <div className={rows.text}>
+              <p className={rows.name}>{[exactTime(schedule.nextTime), ...schedule.to].join(' · ')}</p>
+              {schedule.intervalDays > 0 && (
+                <p className={rows.note}>{`${t('drills.interval')}: ${schedule.intervalDays}`}</p>
+              )}
+            </div>
+            <Button disabled={busy} onClick={() => change(async () => calls.setSchedule(undefined))}>
+              {t('security.remove')}
+            </Button>
+          </div>
+        </Section>
+      )}
+      {drills.map((drill) =>
+        drill.id === shown?.id ? (
+          <DrillReport key={drill.id} calls={calls} drill={drill} />
+        ) : (
+          <div key={drill.id}>
+            <Button onClick={() => setChosen(drill)}>{exactTime(drill.createTime)}</Button>
+          </div>
+        ),
+      )}
+    </>
+  );
+}
+
+function DrillReport({ calls, drill }: { readonly calls: DrillClient; readonly drill: Drill }) {
+  const [results, setResults] = useState<readonly DrillResult[]>();
+  useEffect(() => {
+    const read = () => void calls.results(drill.id).then(setResults, () => undefined);
+    read();
+    const timer = setInterval(read, refreshInterval);
+    return () => clearInterval(timer);
+  }, [calls, drill.id]);
+  if (!results) return null;
+  const answered = results.filter(({ answerTime }) => answerTime !== null).length;
+  return (
+    <Section
+      title={exactTime(drill.createTime)}
+      lead={`${t('drills.answered')}: ${answered}/${results.length}`}
+    >
+      <ul className={rows.list}>
+        {results.map((result) => (
+          <li key={result.username} className={rows.row}>
+            <div className={rows.text}>
+              <p className={rows.name}>{result.username}</p>
+              <p
+                className={rows.note}
+              >{`${answerText(secondsToAnswer(drill, result))} · ${t(`drills.reach.${result.reach}`)}`}</p>
+            </div>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+function answerText(seconds: number | null): string {
+  if (seconds === null) return t('drills.unanswered');
+  const [unit, value] =
+    seconds < 120 ? (['second', seconds] as const) : (['minute', Math.round(seconds / 60)] as const);
+  return `${t('drills.answered')}: ${value.toLocaleString(document.documentElement.lang, { style: 'unit', unit })}`;
+}

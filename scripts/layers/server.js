@@ -58,6 +58,7 @@ export const layers = {
       'stream',
       'team',
       'thread',
+      'urgent',
     ],
     ['.'],
   ],

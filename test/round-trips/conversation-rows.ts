@@ -34,6 +34,13 @@ async function poll(f: Fixture): Promise<{ conversationId: string; seq: bigint }
   return { conversationId, seq };
 }
 
+const urgency = { content: { type: { case: 'urgent', value: {} } } } as const;
+
+async function urgent(f: Fixture, sender = f.ann): Promise<{ conversationId: string; seq: bigint }> {
+  const { conversationId, seq } = defined((await sender.sendMessage(message(group(f), urgency))).message);
+  return { conversationId, seq };
+}
+
 export const conversationRows: readonly Row[] = [
   writes('sendMessage: direct', [1, 2], () => message(byName('ben'))),
   writes('sendMessage: direct, by id', [1, 2], (f) =>
@@ -90,6 +97,20 @@ export const conversationRows: readonly Row[] = [
   writes('vote', [1, 2], async (f) => ({ ...(await poll(f)), optionId: 2 })),
   writes('closePoll', [1, 2], poll),
   reads('listVoters', async (f) => ({ ...(await poll(f)), optionId: 1 })),
+  // The sender's rate and the pointer are in other partitions.
+  writes('sendMessage: urgent', [4, 4], (f) => message(group(f), urgency)),
+  writes('acknowledgeMessage', [2, 2], async (f) => urgent(f, f.ben)),
+  writes('cancelUrgent', [2, 2], urgent),
+  reads('getUrgent', urgent),
+  reads('listPendingUrgent', async (f) => {
+    await urgent(f, f.ben);
+    return {};
+  }),
+  reads('getEscalationPolicy', (f) => f.group),
+  writes('setEscalationPolicy', [2, 2], (f) => ({
+    ...f.group,
+    policy: { steps: [{ people: ['ben'], hookId: f.hook.hookId }] },
+  })),
   writes('pinMessage', [1, 2], (f) => f.unread),
   writes('deleteMessages: for oneself', [2, 2], (f) => ({ ...f.group, seqs: [f.unread.seq] })),
   writes('deleteMessages: for everyone', [3, 3], (f) => ({

@@ -34,6 +34,7 @@ import { stickerRoutes } from './sticker/routes.js';
 import { streamRoutes } from './stream/routes.js';
 import { teamRoutes } from './team/routes.js';
 import { threadRoutes } from './thread/routes.js';
+import { urgentRoutes } from './urgent/routes.js';
 import { joinTokenRoutes } from './join-token/routes.js';
 
 /** The methods on the clients' ports. Each service has a folder that is named after its file in `proto/`. */
@@ -69,6 +70,7 @@ export const routes: readonly Route[] = [
   ...streamRoutes,
   ...teamRoutes,
   ...threadRoutes,
+  ...urgentRoutes,
 ];
 
 /** What can be called through the socket in the data folder. */

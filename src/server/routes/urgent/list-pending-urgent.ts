@@ -1,0 +1,10 @@
+import { UrgentService } from '../../../api/holdfast/v1/urgent_pb.js';
+import { authenticate } from '../../auth/authenticate.js';
+import { encodeMessage } from '../../codec/encode.js';
+import { unary } from '../../rpc/route.js';
+
+export const listPendingUrgent = unary(UrgentService.method.listPendingUrgent, 'read', async (call) => {
+  const caller = await authenticate(call);
+  const pending = (await call.chat.urgent.listPending(caller)).map((message) => ({ message, mayRing: true }));
+  return { pending: pending.map(({ message, mayRing }) => ({ message: encodeMessage(message), mayRing })) };
+});

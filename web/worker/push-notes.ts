@@ -35,16 +35,26 @@ async function show(payload: PushPayload): Promise<void> {
   // An edit can replace a message that the push service still had, and then it is the first that the device gets.
   const isNew = seq > last;
   if (seq === 0) for (const note of shown) note.close();
-  else if ((isNew ? !(await isWatched()) : quiet && shown.length > 0) || isApple) {
+  else if (
+    (isNew ? payload.check !== undefined || !(await isWatched()) : quiet && shown.length > 0) ||
+    isApple
+  ) {
     // A message that is repeated must not take the place of a later one. A quiet one must: the later one is deleted.
     const later = quiet ? undefined : shown.find((note) => seqOf(note) > seq);
     const { title, body } = later ?? textOf(payload);
-    const data: unknown = later?.data ?? { seq, hash: hashOf(payload) };
+    const data: unknown = later?.data ?? { seq, hash: hashOf(payload), check: payload.check };
     if (isApple) for (const note of shown) note.close();
     // A phone makes a sound for each message, but not for one that it has shown before.
     const silent = !isNew;
-    const look = { icon: '/icon-192.png', badge: '/icon-badge.png', silent, renotify: !silent };
-    const requireInteraction = later?.requireInteraction ?? payload.rings === true;
+    const look = {
+      icon: '/icon-192.png',
+      badge: '/icon-badge.png',
+      silent,
+      renotify: !silent,
+      ...buttonOf(payload),
+    };
+    const requireInteraction =
+      later?.requireInteraction ?? (payload.rings === true || payload.check !== undefined);
     await worker.registration.showNotification(title, { ...look, requireInteraction, body, tag, data });
   }
   if (unread === undefined || !('setAppBadge' in navigator)) return;
@@ -57,11 +67,16 @@ export async function noteShown({ tag, seq }: ShownByPage): Promise<void> {
   await navigator.locks.request('holdfast-notes', async () => lastShown(tag, seq));
 }
 
+function buttonOf({ check }: PushPayload) {
+  return check && { actions: [{ action: 'answer', title: t(`push.${check.kind}Answer`) }] };
+}
+
 function seqOf(note: Notification): number {
   return (note.data as ShownByPage).seq;
 }
 
 function textOf(payload: PushPayload): { title: string; body: string } {
+  if (payload.check) return { title: t(`push.${payload.check.kind}`), body: '' };
   if (payload.reminder) {
     const hasContent = (payload.text ?? payload.files ?? payload.summary) !== undefined;
     return { title: t('push.reminder'), body: hasContent ? saidIn(payload) : '' };
@@ -88,7 +103,8 @@ function apart(text: string): string {
 }
 
 /** As `formatRoute` in web/src/navigation/route.ts. */
-function hashOf({ id, thread, device, reminder, with: username = '' }: PushPayload): string {
+function hashOf({ id, check, thread, device, reminder, with: username = '' }: PushPayload): string {
+  if (check) return '#/';
   if (device) return '#/settings/devices';
   if (reminder)
     return `#/conversation/${reminder.conversationId}/${thread ? `thread/${thread}/` : ''}${reminder.seq}`;

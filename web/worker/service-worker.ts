@@ -3,6 +3,7 @@
 // share.
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { pageHeaders } from '../../src/wire/page-headers.js';
+import { answerCheck } from './answer-check.js';
 import { noteShown, showPush } from './push-notes.js';
 import type { ShownByPage } from './push-notes.js';
 import { sharePath, takeShared } from './shared-content.js';
@@ -52,8 +53,18 @@ worker.addEventListener('message', (event) => {
 worker.addEventListener('notificationclick', (event) => {
   const { hash } = event.notification.data as { readonly hash: string };
   event.notification.close();
+  const { check } = event.notification.data as Pick<PushPayload, 'check'>;
+  if (check) {
+    event.waitUntil(answerOrShow(check.token, event.action !== '', hash));
+    return;
+  }
   event.waitUntil(showPage(hash));
 });
+
+/** Not every system shows buttons, so a click on the notification answers too. */
+async function answerOrShow(token: string, isButton: boolean, hash: string): Promise<void> {
+  if (!(await answerCheck(token)) || !isButton) await showPage(hash);
+}
 
 /** Shows an address in an open tab, or in a new one. */
 async function showPage(hash: string): Promise<void> {

@@ -10,7 +10,7 @@ import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
-import { sendTimeOf } from '../messages/send-time.js';
+import { sendTimeOf } from '../../arguments/send-time.js';
 
 type ScheduleOptions = {
   readonly to?: readonly string[];

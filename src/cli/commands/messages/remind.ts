@@ -11,7 +11,7 @@ import { iso } from '../../json/iso-time.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, shortened, table } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
-import { sendTimeOf } from './send-time.js';
+import { sendTimeOf } from '../../arguments/send-time.js';
 
 export function addReminderCommands(program: Command): void {
   program

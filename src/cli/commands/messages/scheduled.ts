@@ -11,7 +11,7 @@ import { namesOf } from '../../output/conversation-names.js';
 import { localTime, shortened, table } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
 import { textToSend } from '../../session/text-input.js';
-import { sendTimeOf, withWholeTime } from './send-time.js';
+import { sendTimeOf, withWholeTime } from '../../arguments/send-time.js';
 
 /** Commands for messages that the servers send later. */
 export function addScheduledCommands(program: Command): void {

@@ -1,6 +1,6 @@
-import { dayWords, typedTime } from '../../../client/input/typed-time.js';
-import type { Time } from '../../../client/types.js';
-import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { dayWords, typedTime } from '../../client/input/typed-time.js';
+import type { Time } from '../../client/types.js';
+import { CliError, exitStatus } from '../errors/cli-error.js';
 
 /** The most words after the first one that belong to a time, as in `tomorrow at 9:00 pm`. */
 const mostWords = 3;

@@ -38,6 +38,20 @@ export const adminRows: readonly Row[] = [
   reads('getStatus'),
   reads('ping'),
   reads('getServiceRole'),
+  writes('startDrill', [4, 4], () => ({ id: 'one' })),
+  writes('setDrillSchedule', [2, 2], (f) => ({
+    schedule: { nextTime: timestampFromMs(f.clock.now + 60_000) },
+  })),
+  reads('listDrills'),
+  reads('listDrillResults', async (f) => {
+    await f.ann.startDrill({ id: 'one' });
+    return { id: 'one' };
+  }),
+  reads('getPendingDrill'),
+  writes('answerDrill', [2, 2], async (f) => {
+    await f.ann.startDrill({ id: 'one' });
+    return {};
+  }),
   writes('setServiceRole', [4, 4], () => ({ username: 'ben', role: ServiceRole.ADMINISTRATOR })),
   reads('listManagedAccounts'),
   writes('addAccount', [5, 5], () => ({ username: 'fay', password })),

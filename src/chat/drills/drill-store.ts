@@ -6,6 +6,7 @@ import { isId } from '../context/ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { DrillRecord } from '../records/drill-records.js';
 import { records } from '../records/records.js';
+import { adminReader } from '../service/admin-reader.js';
 import type { ServiceStore } from '../service/service-store.js';
 import type { Actor } from '../service/staff.js';
 import { readRecord } from '../store-access/optimistic.js';
@@ -106,7 +107,7 @@ export class DrillStore {
   }
 
   private async admit(actor: Actor): Promise<void> {
-    await this.service.change({ apply: ({ staff }) => staff.requireAdministrator(actor) });
+    await adminReader(this.context.store, actor).read([]);
     await requireSchema(this.context.store, firstSchemaWith.drills);
   }
 }

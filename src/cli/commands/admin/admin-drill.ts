@@ -97,7 +97,7 @@ export function addDrillCommands(admin: Command): void {
         const answered = people.filter(({ seconds }) => seconds !== null).length;
         session.output.print(
           [`${localTime(drill.createTime)}: ${answered} of ${people.length} answered.`, table(rows)]
-            .flat()
+
             .join('\n'),
           {
             id: drill.id,

@@ -1,12 +1,20 @@
 import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
-import { DrillService } from '../../../api/holdfast/v1/drill_pb.js';
-import { drillReaches } from '../../../model/drill.js';
+import { DrillReach, DrillService } from '../../../api/holdfast/v1/drill_pb.js';
 import { actorOf } from '../../auth/admin-actor.js';
 import { authenticate } from '../../auth/authenticate.js';
 import { unary } from '../../rpc/route.js';
 import type { Route } from '../../rpc/route.js';
 
 const { method } = DrillService;
+
+const reaches = {
+  pending: DrillReach.UNSPECIFIED,
+  pushed: DrillReach.PUSHED,
+  noDevice: DrillReach.NO_DEVICE,
+  refused: DrillReach.REFUSED,
+  unreachable: DrillReach.UNREACHABLE,
+  quiet: DrillReach.QUIET,
+};
 
 /** The methods of DrillService for administrators. */
 export const drillAdminRoutes: readonly Route[] = [
@@ -32,7 +40,7 @@ export const drillAdminRoutes: readonly Route[] = [
     const page = await call.chat.drills.admin.results(await actorOf(call), id, pageToken);
     const results = page.results.map(({ username, reach, answerTime }) => ({
       username,
-      reach: drillReaches.indexOf(reach),
+      reach: reaches[reach],
       ...(answerTime !== null && { answerTime: timestampFromMs(answerTime) }),
     }));
     return { results, nextPageToken: page.nextPageToken };

@@ -34,8 +34,18 @@ export type PushPayload = {
   readonly reminder?: { readonly conversationId: string; readonly seq: number };
   /** A drill, or a warning that this login expires. `token` is for DrillService.AnswerDrill. */
   readonly check?: { readonly kind: 'drill' | 'expiry'; readonly token: string };
+  /** An urgent message waits. Then `id` is its `urgentTag`, and `seq` grows with each attempt; 0 ends it. */
+  readonly urgent?: { readonly conversationId: string; readonly seq: number; readonly token: string };
   /** The author has put the user into the group. */
   readonly added?: true;
   /** Number of unread messages in all conversations, as in the title of the page. Missing: not counted now. */
   readonly unread?: number;
 };
+
+/** A POST to this path, followed by a token, acknowledges. 200: done; 410: the token is void; 503: try again. */
+export const acknowledgePath = '/acknowledge/';
+
+/** Older workers open `#/conversation/TAG`, which is the message. */
+export function urgentTag(message: { readonly conversationId: string; readonly seq: number }): string {
+  return `${message.conversationId}/${message.seq}`;
+}

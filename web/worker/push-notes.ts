@@ -16,7 +16,7 @@ const generationsPath = '/shown-generations';
 const cacheName = 'notes';
 const mostKept = 200;
 
-const { t } = pushMessages(new URL(worker.location.href).searchParams.get('language') ?? 'en');
+export const { t } = pushMessages(new URL(worker.location.href).searchParams.get('language') ?? 'en');
 const rightToLeft = /[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}]/u;
 
 /** One after the other, also with the page: Chromium forgets a notification that is read while it is being shown. */
@@ -75,7 +75,7 @@ function seqOf(note: Notification): number {
   return (note.data as ShownByPage).seq;
 }
 
-function textOf(payload: PushPayload): { title: string; body: string } {
+export function textOf(payload: PushPayload): { title: string; body: string } {
   if (payload.check) return { title: t(`push.${payload.check.kind}`), body: '' };
   if (payload.reminder) {
     const hasContent = (payload.text ?? payload.files ?? payload.summary) !== undefined;
@@ -119,13 +119,13 @@ async function isWatched(): Promise<boolean> {
 }
 
 /** iPhones take permission from pages that get a message and show nothing, and a tag replaces nothing on them. */
-async function isPushedByApple(): Promise<boolean> {
+export async function isPushedByApple(): Promise<boolean> {
   const subscription = await worker.registration.pushManager.getSubscription().catch(() => null);
   return subscription !== null && new URL(subscription.endpoint).hostname.endsWith('push.apple.com');
 }
 
 /** Returns the number of the last message that was shown of a conversation, and remembers this one. */
-async function lastShown(id: string, seq: number): Promise<number> {
+export async function lastShown(id: string, seq: number): Promise<number> {
   try {
     return await updateNumber(shownPath, id, (last) => Math.max(last, seq));
   } catch {
@@ -135,7 +135,7 @@ async function lastShown(id: string, seq: number): Promise<number> {
 }
 
 /** After a restore, new messages get the numbers of lost ones. Returns whether this is the conversation's first since. */
-async function forgetLostNumbers({ id, generation }: PushPayload): Promise<boolean> {
+export async function forgetLostNumbers({ id, generation }: PushPayload): Promise<boolean> {
   if (generation === undefined) return false;
   try {
     if ((await updateNumber(generationsPath, id, () => generation)) === generation) return false;

@@ -7,6 +7,7 @@ import { answerCheck } from './answer-check.js';
 import { noteShown, showPush } from './push-notes.js';
 import type { ShownByPage } from './push-notes.js';
 import { sharePath, takeShared } from './shared-content.js';
+import { acknowledge, acknowledgeAction, showUrgent } from './urgent-notes.js';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 /** Paths of the page's files. The build inserts them. */
@@ -43,7 +44,9 @@ worker.addEventListener('fetch', (event) => {
 });
 
 worker.addEventListener('push', (event) => {
-  if (event.data) event.waitUntil(showPush(event.data.json() as PushPayload));
+  if (!event.data) return;
+  const payload = event.data.json() as PushPayload;
+  event.waitUntil(payload.urgent ? showUrgent(payload, payload.urgent) : showPush(payload));
 });
 
 worker.addEventListener('message', (event) => {
@@ -58,7 +61,7 @@ worker.addEventListener('notificationclick', (event) => {
     event.waitUntil(answerOrShow(check.token, event.action !== '', hash));
     return;
   }
-  event.waitUntil(showPage(hash));
+  event.waitUntil(event.action === acknowledgeAction ? acknowledge(event.notification) : showPage(hash));
 });
 
 /** Not every system shows buttons, so a click on the notification answers too. */

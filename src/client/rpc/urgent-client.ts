@@ -18,6 +18,7 @@ import type { ExtensibleClient, Failover, RequestOptions } from '../transport/fa
 import type { Message } from '../types.js';
 
 export { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
+export { urgentTag } from '../../model/push-payload.js';
 export type {
   EscalationPolicy,
   EscalationStep,

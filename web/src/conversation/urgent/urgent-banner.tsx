@@ -49,11 +49,11 @@ function BannerRow({ message, mayRing }: PendingUrgent) {
   const body = previewOf(message, open.saved.accountId, nameOf);
   const hash = formatRoute({ page: 'conversation', id: conversationId, thread: threadSeq, at: seq });
   const tag = urgentTag(message);
-  // For browsers without push. A push has the same tag, and replaces this notification.
+  // For browsers without push. A push has the same tag and a higher number, and replaces this notification.
   const notify = useEffectEvent(() => {
     announce(`${title}: ${body}`);
     if (!isAnyTabWatched())
-      withNotifications(({ show }) => show({ tag, title, body, seq, hash, rings: true }));
+      withNotifications(({ show }) => show({ tag, title, body, seq: 0, hash, rings: true }));
   });
   useEffect(() => {
     if (mayRing) notify();

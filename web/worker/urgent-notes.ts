@@ -1,0 +1,65 @@
+// The notification of an urgent message stays, rings for each attempt, and can acknowledge while no page is open.
+import { acknowledgePath } from '../../src/model/push-payload.js';
+import type { PushPayload } from '../../src/model/push-payload.js';
+import { postToAnyNode } from './post-to-any-node.js';
+import { forgetLostNumbers, isPushedByApple, lastShown, t, textOf } from './push-notes.js';
+
+const worker = self as unknown as ServiceWorkerGlobalScope;
+
+type UrgentPush = NonNullable<PushPayload['urgent']>;
+type NoteData = { readonly seq: number; readonly hash: string; readonly path: string | undefined };
+type Note = { readonly title: string; readonly body: string; readonly tag: string; readonly data: NoteData };
+
+export const acknowledgeAction = 'acknowledge';
+/** The end counts as the last attempt, because push services keep no order. */
+const endNumber = Number.MAX_SAFE_INTEGER;
+
+export async function showUrgent(payload: PushPayload, urgent: UrgentPush): Promise<void> {
+  await navigator.locks.request('holdfast-notes', async () => {
+    const { id: tag, thread } = payload;
+    const { conversationId, seq, token } = urgent;
+    const path = acknowledgePath + token;
+    const attempt = payload.seq || endNumber;
+    await forgetLostNumbers(payload);
+    const last = await lastShown(tag, attempt);
+    const hasEnded = Math.max(last, attempt) === endNumber;
+    const isApple = await isPushedByApple();
+    if (hasEnded || isApple) await close(tag);
+    const hash = `#/conversation/${conversationId}/${thread ? `thread/${thread}/` : ''}${seq}`;
+    if (hasEnded && isApple) {
+      await display(
+        { title: t('push.urgent'), body: t('push.urgentEnded'), tag, data: { seq, hash, path: undefined } },
+        true,
+      );
+    } else if (!hasEnded && (attempt > last || isApple)) {
+      const { title, body } = textOf(payload);
+      await display(
+        { title: `${t('push.urgent')} · ${title}`, body, tag, data: { seq, hash, path } },
+        attempt <= last,
+      );
+    }
+  });
+}
+
+/** If no node accepts the acknowledgement, the notification returns and says so. */
+export async function acknowledge(notification: Notification): Promise<void> {
+  const { title, tag } = notification;
+  const data = notification.data as NoteData;
+  const isAccepted = data.path !== undefined && (await postToAnyNode(data.path));
+  await navigator.locks.request('holdfast-notes', async () => {
+    const last = await lastShown(tag, isAccepted ? endNumber : 0);
+    if (isAccepted || last === endNumber) await close(tag);
+    else await display({ title, body: t('push.notAcknowledged'), tag, data }, false);
+  });
+}
+
+async function display({ title, ...note }: Note, silent: boolean): Promise<void> {
+  const isOpen = note.data.path !== undefined;
+  const actions = isOpen ? [{ action: acknowledgeAction, title: t('push.acknowledge') }] : [];
+  const look = { icon: '/icon-192.png', badge: '/icon-badge.png', silent, renotify: !silent, actions };
+  await worker.registration.showNotification(title, { ...note, ...look, requireInteraction: isOpen });
+}
+
+async function close(tag: string): Promise<void> {
+  for (const note of await worker.registration.getNotifications({ tag })) note.close();
+}

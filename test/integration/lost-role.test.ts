@@ -56,6 +56,16 @@ it('an administrator does and sees nothing more once the role is taken away, at 
   const cluster = { clock: new ServiceClock(machineClock(), true) } as RequestContext['cluster'];
   const base = { chat, limits, cluster, addresses: { servers: [], webServers: [] }, setLogLevel: () => true };
 
+  const orphanedGroupWith = async (member: string) => {
+    const username = `${member}owner`;
+    const created = await first.chat.groups.create(
+      await first.join(username),
+      groupOf({ usernames: [member] }),
+    );
+    await admin.disable(operator, { username });
+    return created;
+  };
+
   let made = 0;
   for (const route of adminRoutes) {
     const { name, input } = route.method;
@@ -67,13 +77,14 @@ it('an administrator does and sees nothing more once the role is taken away, at 
       await reports.report(pat, { conversationId, seq: 1, reason: '' });
       if (name === 'ReleaseUsername') await admin.delete(operator, { username, freeName: false });
       await admin.setRole(operator, { username: 'eve', role: 'administrator' });
+      const { id } = name === 'AssignGroupOwner' ? await orphanedGroupWith(username) : group;
       // Each method takes what it knows of it.
       const request = create(input, {
         ...{ username: name === 'AddAccount' ? `${username}x` : username, password, role: 4, pattern: '*' },
         ...{ conversationId, seq: 1n, seqs: [1n], silenced: true, settings: { logDays: 100 + made } },
         ...{ invitationId: 'A'.repeat(22), level: 'info', time: timestampNow() },
         ...{ subject: { case: 'username', value: username }, held: true },
-        ...{ group: { case: 'conversationId', value: group.id }, retentionDays: made },
+        ...{ group: { case: 'conversationId', value: id }, retentionDays: made },
       });
       [left, hasRead] = [steps, false];
       const call = new RequestContext(base, `Bearer ${token}`, undefined, () => '');

@@ -21,7 +21,7 @@ type Answer = { readonly status: number; readonly headers?: Record<string, strin
  */
 export class PushService {
   private readonly devices = new Map<string, PushDevice>();
-  private readonly server = createServer((request, response) => void this.take(request, response));
+  readonly server = createServer((request, response) => void this.take(request, response));
   private waiting: (() => void)[] = [];
   /** The requests so far, with those that were not accepted. */
   requests = 0;

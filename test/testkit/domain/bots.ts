@@ -58,10 +58,12 @@ export class Receiver {
   /** Undefined: it stays silent. */
   reply: (request: Received) => Reply | undefined = () => ({});
   url = '';
+  readonly server = createServer();
 
   static async start(): Promise<Receiver> {
     const receiver = new Receiver();
-    const server = createServer((request, response) => {
+    const { server } = receiver;
+    server.on('request', (request, response) => {
       const answer = (raw: string) => {
         const one = { headers: request.headers, raw, body: JSON.parse(raw) as HookBody };
         receiver.received.push(one);

@@ -1,17 +1,22 @@
 import type { TestNode } from '../cluster/test-cluster.js';
 import { program } from '../server/server-process.js';
 
-/** What `holdfast status` prints on the node's host. */
-export async function statusOn(node: TestNode): Promise<string> {
+/** Runs a command as the operator on the node's host, and returns its output. */
+export async function operate(node: TestNode, ...args: string[]): Promise<string> {
   return node.host.run([
     process.execPath,
     program,
-    'status',
+    ...args,
     '--config',
     node.configPath,
     '--node-id',
     node.id,
   ]);
+}
+
+/** What `holdfast status` prints on the node's host. */
+export async function statusOn(node: TestNode): Promise<string> {
+  return operate(node, 'status');
 }
 
 /** The value of a metric without labels; NaN if it is missing. */

@@ -6,6 +6,7 @@ import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller } from '../context/types.js';
 import type { PushKeyPair, PushServices } from '../notifications/push/push-service.js';
+import { QuietPeriods } from '../notifications/quiet-hours/quiet-periods.js';
 import { records } from '../records/records.js';
 import { isSuspended } from '../service/suspension.js';
 import { readRecord } from '../store-access/optimistic.js';
@@ -33,6 +34,9 @@ export class CheckPush {
     const { store } = this.context;
     const [entries = []] = (await store.read([pushKeys.subscriptionsOf(accountId)])).results;
     if (entries.length === 0 || (await isSuspended(store, accountId))) return 'noDevice';
+    const quiet = (await readRecord(store, keys.quiet(accountId), records.quiet))?.record;
+    const now = this.context.now();
+    if (quiet && new QuietPeriods(quiet, now, now).of(quiet.hours).length > 0) return 'quiet';
     const check: Check = { kind: 'drill', seq: createTime, endTime: createTime + drillLimits.answerPeriod };
     const outcomes = await Promise.all(
       entries.map(async ({ key }) =>

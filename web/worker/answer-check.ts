@@ -1,10 +1,9 @@
-/** Answers a drill or an expiry warning without a page. Returns whether the server has accepted the answer. */
+import { postToAnyNode } from './post-to-any-node.js';
+
+/** Answers a drill or an expiry warning without a page. Returns whether a node has accepted the answer. */
 export async function answerCheck(pushToken: string): Promise<boolean> {
-  const response = await fetch('/holdfast.v1.DrillService/AnswerDrill', {
-    method: 'POST',
+  return postToAnyNode('/holdfast.v1.DrillService/AnswerDrill', {
     headers: { 'content-type': 'application/json', 'connect-protocol-version': '1' },
     body: JSON.stringify({ pushToken }),
-    signal: AbortSignal.timeout(5_000),
-  }).catch(() => undefined);
-  return response?.ok === true;
+  });
 }

@@ -6,6 +6,7 @@ export type Entry = {
   readonly heading: Field;
   readonly fields: readonly Field[];
   readonly inThread?: boolean;
+  readonly urgent?: boolean;
 };
 export type TranscriptFormat = 'markdown' | 'html';
 
@@ -53,12 +54,19 @@ const head = `<!doctype html>
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <style>
-body { font: 1rem/1.45 system-ui, sans-serif; max-width: 48rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: anywhere }
-article, footer { border-top: 1px solid #ccc; margin-top: .75rem; padding-top: .5rem; break-inside: avoid }
-h2, p { font-size: .875rem; margin: .25rem 0; color: #444 }
-bdi { color: #000; border: 1px solid #ddd; border-radius: .25rem; padding: 0 .25rem }
-blockquote { white-space: pre-wrap; margin: .25rem 0; padding: 0 .75rem; border-inline-start: 3px solid #999 }
+:root { color-scheme: light dark }
+body { font: 1rem/1.5 system-ui, sans-serif; max-width: 48rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: anywhere }
+main > p:last-of-type { margin-bottom: 1.5rem }
+article, footer { border-top: 1px solid #8885; padding: .5rem .75rem; break-inside: avoid }
+h1 { font-size: 1.5rem }
+h2, p, footer { font-size: .875rem; font-weight: normal; color: light-dark(#555, #bbb) }
+h2, p { margin: .25rem 0 }
+:is(h2, p) bdi { color: CanvasText; background: #8882; border-radius: .25rem; padding: 0 .25rem }
+h2 bdi { font-weight: bold }
+blockquote { white-space: pre-wrap; margin: .25rem 0; padding: 0 .75rem; border-inline-start: 3px solid #8888 }
 .thread { margin-left: 2rem }
+.urgent { background: #d331 }
+.urgent blockquote { border-color: #d33 }
 @media print { body { max-width: none; margin: 0 } }
 </style>`;
 
@@ -73,8 +81,10 @@ export const writers: Readonly<Record<TranscriptFormat, Writer>> = {
       const title = escaped(`${entry.heading.label} ${entry.heading.value ?? ''}`);
       return `${head}\n<title>${title}</title>\n</head>\n<body>\n<main>\n${htmlEntry('h1', entry)}`;
     },
-    entry: (entry) =>
-      `<article${entry.inThread ? ' class="thread"' : ''}>\n${htmlEntry('h2', entry)}</article>\n`,
+    entry(entry) {
+      const classes = `${entry.inThread ? 'thread' : ''} ${entry.urgent ? 'urgent' : ''}`.trim();
+      return `<article class="${classes}">\n${htmlEntry('h2', entry)}</article>\n`;
+    },
     end: (label) => `</main>\n<footer>${escaped(label)}</footer>\n</body>\n</html>\n`,
   },
 };

@@ -1,4 +1,3 @@
-import { systemClock } from '../async/clock.js';
 import type { Clock } from '../async/clock.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
@@ -31,11 +30,9 @@ const patience = 30_000;
 export async function* transcript(
   client: ChatClient,
   request: TranscriptRequest,
-  {
-    signal = new AbortController().signal,
-    clock = systemClock,
-  }: { readonly signal?: AbortSignal; readonly clock?: Clock } = {},
+  { signal = new AbortController().signal }: { readonly signal?: AbortSignal } = {},
 ): AsyncGenerator<string> {
+  const { clock, rewinds } = client;
   const { since, until, timeZone = new Intl.DateTimeFormat().resolvedOptions().timeZone } = request;
   const [writer, at, options] = [writers[request.format], timeTextIn(timeZone), { signal, patience }];
   const read = <T>(call: () => Promise<T>) => withinRate(call, clock, signal);
@@ -44,6 +41,7 @@ export async function* transcript(
     title,
     headSeq,
   } = await read(() => client.getConversation(request.target, { signal }));
+  const { generation } = rewinds;
 
   async function entryOf(message: Message, notes: readonly Field[] = []): Promise<string> {
     const { seq, createTime, editTime, deleted, content, threadSeq } = message;
@@ -62,7 +60,12 @@ export async function* transcript(
       fields.push({ label: 'This message was deleted while the transcript was made.' });
     }
     const heading = { label: `${seq} · ${at(createTime)} ·`, value: senderText(message) };
-    return writer.entry({ heading, fields, inThread: threadSeq !== undefined });
+    return writer.entry({
+      heading,
+      fields,
+      inThread: threadSeq !== undefined,
+      urgent: content?.type === 'urgent',
+    });
   }
 
   yield writer.begin({
@@ -93,6 +96,8 @@ export async function* transcript(
     count += 1;
   }
   signal.throwIfAborted();
+  // The parts would mix two histories.
+  if (rewinds.generation !== generation) throw ClientError.ofConnection('HISTORY_REWOUND');
   yield writer.end(`End of the transcript. Messages in the period: ${count}.`);
 }
 

@@ -1,9 +1,14 @@
 import { expect, it } from 'vitest';
 import type { WebhookRequest } from '../../src/chat/bots/incoming-webhooks/webhooks.js';
-import { minute, startBotWorld, titled } from '../testkit/domain/bots.js';
+import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
+import { startChat } from '../testkit/domain/test-chat.js';
+import { dyingAfter } from '../testkit/store/faulty-store.js';
+
+/** No node runs the job of escalations. */
+const retention = { isMyTurn: () => false };
 
 async function world() {
-  const all = await startBotWorld();
+  const all = await startBotWorld({ retention });
   const { chat, ann, id: conversationId, clock } = all;
   const plain = await all.addBot('alerts');
   const { token } = await chat.bots.createToken(ann, {
@@ -19,11 +24,11 @@ async function world() {
   };
   /** Of all urgent messages. */
   const states = async () => {
-    const seqs = Array.from({ length: 30 }, (_, at) => at + 1);
+    const seqs = Array.from({ length: 60 }, (_, at) => at + 1);
     const messages = await chat.changes.get(ann, { conversationId, seqs });
     return messages.flatMap(({ content }) => (content?.type === 'urgent' ? content.state : []));
   };
-  return { ...all, plain, post, states };
+  return { ...all, plain, caller, post, states };
 }
 
 /** Alertmanager's own format. Each letter is an alert. */
@@ -78,11 +83,78 @@ it('other posts, other tokens and the repeat of a deleted alert do not ring', as
   expect(await states()).toEqual([]);
 });
 
-it('an alert whose urgency is refused is still posted and ended', async () => {
-  const { chat, ann, id, post, states, texts } = await world();
+it('the group learns of a refused urgency, and a later repeat rings', async () => {
+  const { chat, clock, ann, id, post, states, texts } = await world();
   await chat.escalationPolicies.set(ann, id, { senders: 'nobody', repeatSeconds: 120, steps: [] });
-  const fired = await post(alerts('a'));
-  expect((await texts()).at(-1)).toContain('FIRING');
-  expect(await post(alerts('', 'a'))).toEqual(fired);
-  expect(await states()).toEqual([]);
+  await post(alerts('a'));
+  await post(alerts('a'));
+  expect(await texts()).toEqual([
+    expect.stringContaining('FIRING'),
+    expect.stringMatching(/does not ring.*allows no urgent/),
+  ]);
+  await chat.escalationPolicies.set(ann, id, { senders: 'admins', repeatSeconds: 120, steps: [] });
+  clock.now += hour;
+  await post(alerts('a'));
+  expect(await states()).toEqual(['open']);
+  await post(alerts('', 'a'));
+  expect(await states()).toEqual(['resolved']);
 });
+
+it.each([2, 240])('a sender that reports no ends rings again after %i hours', async (hours) => {
+  const { chat, clock, ben, post, states } = await world();
+  await chat.urgent.acknowledge(ben, await post(titled('[FIRING:1] Hot')));
+  clock.now += hours * hour;
+  await post(titled('[FIRING:1] Hot'));
+  expect(await states()).toEqual(['acknowledged', 'open']);
+});
+
+it('an alert rings although it has first come with an ordinary token', async () => {
+  const { chat, plain, post, states } = await world();
+  await chat.webhooks.post(plain.caller, { payload: titled('[FIRING:1] Hot') });
+  await post(titled('[FIRING:1] Hot'));
+  expect(await states()).toEqual(['open']);
+});
+
+it('an alert that has expired unacknowledged rings again', async () => {
+  const { chat, clock, post, states } = await world();
+  const sent = await post(alerts('a'));
+  for (let open = await chat.escalations.begin(sent); open; open = await chat.escalations.begin(sent)) {
+    for (const { number } of open.begun) await chat.escalations.finish(sent, number);
+    clock.now += hour;
+  }
+  await post(alerts('a'));
+  expect(await states()).toEqual(['expired', 'open']);
+});
+
+it('all alerts of a storm ring', async () => {
+  const { post, states } = await world();
+  await Promise.all(Array.from({ length: 40 }, async (_, i) => post({ ...alerts('a'), groupKey: `k${i}` })));
+  expect(await states()).toHaveLength(40);
+});
+
+it.each([
+  { senders: 'members', messages: 1, firing: ['open'], ended: ['resolved'] },
+  { senders: 'nobody', messages: 2, firing: [], ended: [] },
+] as const)(
+  'rings or warns once, wherever a node dies (senders: $senders)',
+  async ({ senders, messages, firing, ended }) => {
+    for (let commits = 0, deaths = 1; deaths > 0; commits += 1) {
+      const { chat, store, clock, ann, id, caller, post, states, texts } = await world();
+      await chat.escalationPolicies.set(ann, id, { senders, repeatSeconds: 120, steps: [] });
+      deaths = 0;
+      for (const [payload, expected] of [
+        [alerts('a'), firing],
+        [alerts('', 'a'), ended],
+      ] as const) {
+        const dying = await startChat({ store: dyingAfter(store, commits), clock, retention });
+        deaths += await dying.chat.webhooks.post(caller, { payload }).then(
+          () => 0,
+          () => 1,
+        );
+        await post(payload);
+        expect(await states()).toEqual(expected);
+        expect(await texts()).toHaveLength(messages);
+      }
+    }
+  },
+);

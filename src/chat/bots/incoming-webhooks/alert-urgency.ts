@@ -2,7 +2,9 @@ import type { AlertUrgency } from '../../records/bot-records.js';
 import type { Alert } from './incoming-post.js';
 import { hashOf, mostKnown } from './post-steps.js';
 
-const calm: AlertUrgency = { urgentAction: '', urgentSeq: 0, urgentIds: [], urgentCount: 0 };
+/** With these fields, any alert that fires is news. */
+export const unannounced = { urgentIds: [], urgentCount: 0 } as const;
+const calm: AlertUrgency = { urgentAction: '', urgentSeq: 0, ...unannounced };
 
 /**
  * Decides whether a request about an alert rings, or resolves the message that rings. `mayRing`: its token makes alerts urgent.

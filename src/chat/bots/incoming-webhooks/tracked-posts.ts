@@ -14,12 +14,12 @@ import { botKeys } from '../../store-keys/bot-keys.js';
 import type { Threads } from '../../threads/threads.js';
 import type { UrgentMessages } from '../../urgent/urgent-messages.js';
 import type { BotGuard } from '../accounts/bot-guard.js';
-import { urgencyFor } from './alert-urgency.js';
+import { unannounced, urgencyFor } from './alert-urgency.js';
 import { fitText } from './fit-text.js';
 import type { IncomingPost } from './incoming-post.js';
-import { hashOf, isAbout, stepFor } from './post-steps.js';
+import { hashOf, isAbout, postLifetime, stepFor } from './post-steps.js';
 import type { Step, Tracking } from './post-steps.js';
-import { UrgentAlerts } from './urgent-alerts.js';
+import { lacksUrgency, UrgentAlerts } from './urgent-alerts.js';
 
 export type WebhookDependencies = {
   readonly context: ChatContext;
@@ -76,7 +76,8 @@ export class TrackedPosts {
         return undefined;
       }
       const before = row && !(await this.isLost(poster, row.record, tracking)) ? row.record : undefined;
-      const step = stepFor(before, { text, tracking, now: now(), resolves });
+      const step =
+        stepFor(before, { text, tracking, now: now(), resolves }) ?? firstRing(poster, post, before);
       if (!step) return before?.seq;
       const { isNew, ...state } = step;
       if (isNew) await guard.requireNoLoop(caller, groupId, '');
@@ -128,9 +129,15 @@ export class TrackedPosts {
     { isNew, reply }: Step,
   ): Promise<Partial<PostRecord> | undefined> {
     const urgency = urgencyFor(before, alert, urgentAlerts);
-    if (urgency?.urgentAction !== 'ring' || isNew) return urgency;
-    if (await this.urgent.isOpen(caller, groupId, urgency.urgentSeq)) return { ...urgency, urgentAction: '' };
-    return { ...urgency, reply: fitText(`${reply}\n${text}`.trimStart()) };
+    if (!urgency || !urgentAlerts || !alert || alert.resolved) return urgency;
+    const state = await this.urgent.stateOf(caller, groupId, urgency.urgentSeq);
+    // Without ids, what looks like a repeat can be another outage.
+    const isStale = this.parts.context.now() - (before?.time ?? 0) > postLifetime;
+    const mayBeNews = alert.ids.length === 0 && (reply !== '' || isStale);
+    if (urgency.urgentAction !== 'ring' && !mayBeNews && state !== 'expired') return urgency;
+    if (isNew) return { ...urgency, urgentAction: 'ring' };
+    if (state === 'open') return { ...urgency, urgentAction: '' };
+    return { ...urgency, urgentAction: 'ring', reply: fitText(`${reply}\n${text}`.trimStart()) };
   }
 
   /** A bot that came after the first message of a thread can't read that message, but sees the thread by its answers. */
@@ -174,7 +181,8 @@ export class TrackedPosts {
     const { text, reply, knownSeq, thread, urgentAction } = record;
     const { caller, groupId } = poster;
     if (!isUnfinished(record)) return record.seq;
-    let { urgentSeq = 0 } = record;
+    const { urgentSeq = 0 } = record;
+    let urgency: Partial<PostRecord> = urgentAction === undefined ? {} : { urgentAction: '' };
     if (urgentAction === 'resolve') await this.urgent.resolve(caller, groupId, urgentSeq);
     const sender = urgentAction === 'ring' ? this.urgent : this.parts.messages;
     const id = `hook:${record.id}:${record.step}`;
@@ -185,8 +193,8 @@ export class TrackedPosts {
         if (sent.content?.type === 'urgent') {
           // No later request can resolve the message that this one replaces.
           await this.urgent.resolve(caller, groupId, urgentSeq);
-          urgentSeq = sent.seq;
-        }
+          urgency = { ...urgency, urgentSeq: sent.seq };
+        } else if (urgentAction === 'ring' && lacksUrgency(sent)) urgency = { ...urgency, ...unannounced };
         return sent.seq;
       };
       return into(thread).catch(async (error: unknown) => {
@@ -197,7 +205,6 @@ export class TrackedPosts {
     let { seq } = record;
     if (text !== '' && !(seq > 0 && (await this.edit(poster, seq, text, id)))) seq = await send(text, id);
     else if (reply !== '') await send(reply, `${id}:reply`, seq);
-    const urgency = urgentAction !== undefined && { urgentAction: '' as const, urgentSeq };
     const value = records.webhookPost.encode({ ...record, ...urgency, seq, text: '', reply: '' });
     await this.parts.context.store.commit({
       reserve: true,
@@ -222,6 +229,17 @@ export class TrackedPosts {
       throw error;
     }
   }
+}
+
+/** A step that changes no text, for an alert that has so far come only with tokens that do not ring. */
+function firstRing(
+  { urgentAlerts }: Poster,
+  { alert }: IncomingPost,
+  before: PostRecord | undefined,
+): Step | undefined {
+  if (!urgentAlerts || !alert || !before || before.resolved || before.urgentAction !== undefined)
+    return undefined;
+  return { ...before, isNew: false };
 }
 
 function isUnfinished({ text, reply, urgentAction = '' }: PostRecord): boolean {

@@ -156,7 +156,10 @@ function withTokenOptions(command: Command): Command {
     .argument('<bot>', nameHelp)
     .addOption(new Option('--scope <scope>', help).choices(botScopes).default('post'))
     .option('--label <text>', 'where the token is used, for the list')
-    .option('--urgent-alerts', 'alerts that begin to fire at this webhook are urgent messages');
+    .option(
+      '--urgent-alerts',
+      'firing alerts, as Alertmanager sends them, are urgent messages; other posts are not',
+    );
 }
 
 function eventsIn(text: string): readonly HookEvent[] {

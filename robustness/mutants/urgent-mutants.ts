@@ -25,6 +25,19 @@ export const urgentMutants: readonly Mutant[] = [
     edits: [{ file: 'chat/urgent/escalations.js', find: 'rows.flat()', replace: '[]' }],
   },
   {
+    name: 'attempt-without-id',
+    does: 'gives each push of an attempt another id',
+    breaks: ['G14'],
+    faults: ['crash'],
+    edits: [
+      {
+        file: 'chat/escalation/urgent-channels.js',
+        find: '...heading,',
+        replace: '...heading, seq: performance.now(),',
+      },
+    ],
+  },
+  {
     name: 'escalate-after-end',
     does: 'goes on with the steps of an acknowledged message',
     breaks: ['G14'],

@@ -167,8 +167,10 @@ export class Escalating {
   private pushesOf(seq: bigint): UrgentPush[] {
     const origin = moment() - performance.now();
     return this.recipients.flatMap(({ device }, step) =>
-      device.pushed.flatMap(({ payload: { urgent }, time }) =>
-        urgent?.seq === Number(seq) ? [{ step, attempt: urgent.attempt, at: origin + time }] : [],
+      device.pushed.flatMap(({ payload, time }) =>
+        payload.urgent?.seq === Number(seq)
+          ? [{ step, attempt: `${payload.id} ${payload.seq}`, at: origin + time }]
+          : [],
       ),
     );
   }

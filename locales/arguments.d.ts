@@ -419,4 +419,5 @@ export type MessageArguments = {
   'signIn.question': { who: string; address: string };
   'signIn.goOn': { provider: string };
   'signIn.failed': { message: string; reason: string };
+  'urgent.subject': { name: string };
 };

@@ -1,5 +1,7 @@
 import type { Drills } from './drills/create-drills.js';
 import type { UrgentMessages } from './urgent/urgent-messages.js';
+import type { AcknowledgeTokens } from './escalation/acknowledge-tokens.js';
+import type { Reachability } from './escalation/reachability.js';
 import type { Escalations } from './urgent/escalations.js';
 import type { Rewind } from '../model/rewind.js';
 import type { AccountFiles } from './account-export/account-file.js';
@@ -135,6 +137,8 @@ export interface Chat {
   /** Delivers the reminders that are due. A started node does this by itself. */
   readonly reminderJob: Pick<ReminderJob, 'round'>;
   readonly urgent: UrgentMessages;
+  readonly reachability: Reachability;
+  readonly acknowledgeTokens: AcknowledgeTokens;
   readonly escalations: Escalations;
   readonly emoji: Pick<EmojiStore, 'add' | 'list' | 'remove'>;
   readonly calls: Pick<Calls, 'settings' | 'signal'>;

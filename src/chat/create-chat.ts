@@ -23,6 +23,10 @@ import { createDelivery } from './delivery/create-delivery.js';
 import type { DeliveryHooks } from './delivery/create-delivery.js';
 import { DraftStore } from './drafts/draft-store.js';
 import { EmojiStore } from './emoji/emoji-store.js';
+import { AcknowledgeTokens } from './escalation/acknowledge-tokens.js';
+import { Reachability } from './escalation/reachability.js';
+import { EscalationJob } from './escalation/escalation-job.js';
+import { UrgentChannels } from './escalation/urgent-channels.js';
 import { createFiles, noFiles } from './files/create-files.js';
 import type { FileOptions } from './files/create-files.js';
 import { FolderStore } from './folders/folder-store.js';
@@ -197,6 +201,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       chunkFetcher.take(batch);
       notifications.pushJob?.take(batch);
       hookJob?.take(batch);
+      escalationJob.take(batch);
     },
   };
   const core = createCore(context, options, hooks);
@@ -214,6 +219,18 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const drills = createDrills({ ...core, keyPair: notifications.keyPair }, options.push, options.mail);
   const { indexer, suggest, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots(core, options.hooks);
+  const acknowledgeTokens = new AcknowledgeTokens(context, core.urgent);
+  const reachability = new Reachability(context, core.urgent, live, options.push !== undefined);
+  const channels = new UrgentChannels({
+    ...core,
+    ...bots,
+    notifications,
+    reachability,
+    acknowledgeTokens,
+    services: options.push,
+    mail: options.mail,
+  });
+  const escalationJob = new EscalationJob({ ...core, channels });
   const moderation = createModeration(core);
   const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
   const sso = createSingleSignOn(
@@ -248,6 +265,8 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     changes: core.changes,
     urgent: core.urgent,
     escalations: core.escalations,
+    reachability,
+    acknowledgeTokens,
     threads: core.threads,
     escalationPolicies: new EscalationPolicies({
       ...core,
@@ -301,6 +320,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       if (options.search?.index) indexer.start(incarnation);
       notifications.pushJob?.start();
       hookJob?.start();
+      escalationJob.start();
       notifications.mailJob?.start();
       scheduler.start();
       reminderJob.start();
@@ -331,6 +351,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         indexer.close(),
         notifications.pushJob?.close(),
         hookJob?.close(),
+        escalationJob.close(),
         notifications.mailJob?.close(),
         scheduler.close(),
         reminderJob.close(),

@@ -39,6 +39,8 @@ export type QuietHours = {
   readonly words: readonly string[];
   /** Messages with `@name` come through. */
   readonly mentions: boolean;
+  /** Urgent messages come through. */
+  readonly urgent?: boolean;
   readonly conversations: readonly ConversationHours[];
 };
 

@@ -16,7 +16,6 @@ import { AlertMaker } from './push/alert-maker.js';
 import { PushJob } from './push/push-job.js';
 import type { PushKeyPair, PushServices } from './push/push-service.js';
 import { PushStore } from './push/push-store.js';
-import type { Push } from './push/push.js';
 import { QuietStore } from './quiet-hours/quiet-store.js';
 import type { Quiet } from './quiet-hours/quiet.js';
 import { ReminderPush } from './reminder-push.js';
@@ -36,7 +35,7 @@ type NotificationsDependencies = {
 };
 
 export type NotificationsModule = {
-  readonly push: Push;
+  readonly push: PushStore;
   readonly keyPair: () => Promise<PushKeyPair>;
   readonly mail: Mail;
   readonly quiet: Quiet;

@@ -21,6 +21,8 @@ export type QuietRecord = {
   readonly people: readonly string[];
   readonly words: readonly string[];
   readonly mentions: boolean;
+  /** Urgent messages come through. */
+  readonly urgent?: boolean | undefined;
   /** Conversations with own hours, as parallel lists. */
   readonly conversationIds: readonly string[];
   readonly conversationHours: readonly HoursRecord[];
@@ -29,19 +31,25 @@ export type QuietRecord = {
 const hours = listOf(listOf(number));
 
 export const quietRecords = {
-  quiet: defineRecord<QuietRecord>('record of quiet hours', 1, {
-    timeZone: text,
-    hours,
-    askedFrom: number,
-    askedUntil: number,
-    endedFrom: number,
-    endedUntil: number,
-    people: listOf(text),
-    words: listOf(text),
-    mentions: flag,
-    conversationIds: listOf(text),
-    conversationHours: listOf(hours),
-  }),
+  quiet: defineRecord<QuietRecord>(
+    'record of quiet hours',
+    2,
+    {
+      timeZone: text,
+      hours,
+      askedFrom: number,
+      askedUntil: number,
+      endedFrom: number,
+      endedUntil: number,
+      people: listOf(text),
+      words: listOf(text),
+      mentions: flag,
+      conversationIds: listOf(text),
+      conversationHours: listOf(hours),
+      urgent: flag,
+    },
+    { urgent: { since: 2, before: undefined } },
+  ),
 };
 
 export const neverQuiet: QuietRecord = {

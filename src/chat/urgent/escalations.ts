@@ -38,6 +38,8 @@ export type Attempt = StoredAttempt & {
 export type OpenEscalation = UrgentTarget & {
   /** When `begin` has something to do. */
   readonly dueTime: Time;
+  /** When the next step is due. */
+  readonly stepTime: Time | undefined;
   /** Not finished yet. */
   readonly begun: readonly Attempt[];
 };
@@ -86,7 +88,7 @@ function toOpen({ conversationId, seq }: UrgentTarget, row: EscalationRecord): O
       hook: step?.hookId === '' ? undefined : step?.hookId,
     };
   });
-  return { conversationId, seq, dueTime: dueTimeOf(row), begun };
+  return { conversationId, seq, dueTime: dueTimeOf(row), stepTime: nextStepTime(row), begun };
 }
 
 /** The open urgent messages, for the job that notifies people (G14). Several nodes may call it at once. */

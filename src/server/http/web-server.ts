@@ -29,6 +29,8 @@ import type { ServerContext, Route } from '../rpc/route.js';
 import { handlePreflight, allowEveryOrigin } from './cors.js';
 import { filesPath } from './file-paths.js';
 import { FileRequests } from './file-requests.js';
+import { acknowledgePath } from '../../model/push-payload.js';
+import { handleAcknowledgeLink } from './acknowledge-links.js';
 import { handleMailLink, mailPath } from './mail-links.js';
 import { isDisconnected } from './request-stream.js';
 import { handleSignIn, isSignInPath } from './sign-in-requests.js';
@@ -165,6 +167,11 @@ export class WebServer {
         const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
         const relay = this.ready ? undefined : this.relay;
         await withReadBarrier(() => handleWebhook({ call, log: this.log, hold, relay }, request, response));
+        return;
+      }
+      if (path.startsWith(acknowledgePath)) {
+        hold.end();
+        await withReadBarrier(() => handleAcknowledgeLink(this.base, request, response));
         return;
       }
       if (path.startsWith(mailPath)) {

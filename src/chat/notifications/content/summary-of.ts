@@ -6,7 +6,7 @@ import { withTitle } from './with-title.js';
 
 /** Undefined for an ordinary message, and for a file with a title. `wordsOf`: shortens a text, without its markup. */
 export function summaryOf(message: Message, wordsOf: (text: string) => string): ContentSummary | undefined {
-  const { content } = message;
+  const content = message.content?.type === 'urgent' ? undefined : message.content;
   const kind = soleKind(message);
   if (!content && !kind) return undefined;
   // In a group with topics, the server makes up a missing title.

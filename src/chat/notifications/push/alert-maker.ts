@@ -23,6 +23,7 @@ import type { MessageRecord } from '../../records/records.js';
 import { storedRecord } from '../../store-access/optimistic.js';
 import { keys } from '../../store-keys/keys.js';
 import { pushKeys } from '../../store-keys/push-keys.js';
+import { urgentKeys } from '../../store-keys/urgent-keys.js';
 import type { OwnThread } from '../../threads/thread-reader.js';
 import type { ThreadReaders } from '../../threads/thread-readers.js';
 import { conversationPages } from '../../conversations/conversation-pages.js';
@@ -185,7 +186,11 @@ export class AlertMaker {
     const isSilent = (one: Message) =>
       one.seq > (shown?.seq ?? 0) &&
       quietEffect(quietRules(quiet, one.createTime, now, id), one, { username, now }) === 'silent';
-    const unread = heard.map(({ seq, record }) => toMessage(id, seq, record, people));
+    const unread: Message[] = [];
+    for (const { seq, record } of heard) {
+      const one = toMessage(id, seq, record, people);
+      if (one.content?.type !== 'urgent' || !(await this.isAddressed(one, access))) unread.push(one);
+    }
     const message = unread
       .filter((one) => !blocked.has(one.senderId) && !isSilent(one) && !isHandledCall(one))
       .reduce<Message | undefined>((last, one) => (last && last.seq > one.seq ? last : one), undefined);
@@ -205,6 +210,13 @@ export class AlertMaker {
       message,
       payload: { id, seq: message.seq, ...history, ...place, sender, ...content },
     };
+  }
+
+  /** The recipients of an urgent message get its own notification instead. */
+  private async isAddressed({ conversationId, seq }: Message, { self }: Access): Promise<boolean> {
+    const [rows = []] = (await this.context.store.read([urgentKeys.recipientsOf(conversationId, seq)]))
+      .results;
+    return rows.some(({ value }) => records.urgentRecipients.decode(value).numbers.includes(self));
   }
 
   /** The threads in which these messages are answers, by their roots. */

@@ -43,6 +43,7 @@ export function changedQuiet(before: QuietRecord, change: ResolvedChange, now: T
     ...(timeZone !== '' && { timeZone }),
     ...(hours && { hours: encodeHours(hours) }),
     ...{ people, words: [...words.values()], mentions: mentions ?? before.mentions },
+    urgent: (change.urgent ?? before.urgent) === true ? true : undefined,
     ...conversationsAfter(before, change.conversations ?? []),
   };
   const hasHours = [after.hours, ...after.conversationHours].some((all) => all.length > 0);

@@ -9,7 +9,7 @@ import type { QuietRecord } from '../../records/quiet-records.js';
 import { records } from '../../records/records.js';
 import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
 import { readAll } from '../../store-access/read-all.js';
-import { requireSchema } from '../../store-access/schema.js';
+import { firstSchemaWith, requireSchema } from '../../store-access/schema.js';
 import { keys } from '../../store-keys/keys.js';
 import { changedQuiet, decodeHours } from './quiet-changes.js';
 import { QuietPeriods } from './quiet-periods.js';
@@ -32,7 +32,7 @@ export class QuietStore implements Quiet {
   async update({ accountId }: Caller, change: QuietChange): Promise<QuietHours> {
     const { store, now } = this.context;
     const { addPeople = [], removePeople = [], ...rest } = change;
-    await requireSchema(store, 3);
+    await requireSchema(store, change.urgent === true ? firstSchemaWith.urgent : 3);
     const [added, removed] = [await this.idsOf(addPeople), await this.idsOf(removePeople)];
     const missing = added.findIndex((id) => id === undefined);
     if (missing >= 0) throw new ChatError('ACCOUNT_NOT_FOUND', { about: addPeople[missing] ?? '' });
@@ -71,6 +71,7 @@ export class QuietStore implements Quiet {
     return {
       ...{ timeZone, hours: decodeHours(hours), periods: periods.of(hours) },
       ...(askedUntil > now && { until: askedUntil }),
+      ...(record.urgent === true && { urgent: true }),
       ...{ people: await namesOf(this.context.store, record.people), words, mentions },
       conversations: conversationIds.map((conversationId, i) => {
         const own = conversationHours[i] ?? [];

@@ -16,6 +16,8 @@ export type QuietChange = {
   readonly addWords?: readonly string[] | undefined;
   readonly removeWords?: readonly string[] | undefined;
   readonly mentions?: boolean | undefined;
+  /** Urgent messages come through. */
+  readonly urgent?: boolean | undefined;
   /** `hours` undefined: the person's own hours apply again. */
   readonly conversations?:
     | readonly { readonly conversationId: string; readonly hours: readonly WeeklyHours[] | undefined }[]

@@ -36,6 +36,7 @@ export const quietField = z.strictObject({
     )
     .max(maxHeardWords),
   mentions: z.boolean(),
+  urgent: z.literal(true).optional(),
   conversations: z.array(z.strictObject({ id: conversationId, hours })).max(maxOwnHours),
 });
 
@@ -50,6 +51,7 @@ export function exportQuiet({ value }: Entry): QuietField {
     ...(askedUntil > 0 && { asked: periodOf(askedFrom, askedUntil) }),
     ...(endedUntil > 0 && { ended: periodOf(endedFrom, endedUntil) }),
     ...{ people: [...people], words: [...words], mentions },
+    ...(record.urgent === true && { urgent: true as const }),
     conversations: record.conversationIds.map((one, i) => {
       return { id: one, hours: hoursOf(record.conversationHours[i] ?? []) };
     }),
@@ -59,7 +61,7 @@ export function exportQuiet({ value }: Entry): QuietField {
 export function quietRow(accountId: string, field: QuietField): NewEntry {
   const { time_zone: timeZone, asked, ended, people, words, mentions, conversations } = field;
   const value = records.quiet.encode({
-    ...{ timeZone, hours: field.hours, people, words, mentions },
+    ...{ timeZone, hours: field.hours, people, words, mentions, urgent: field.urgent },
     ...{ askedFrom: timeOf(asked?.from), askedUntil: timeOf(asked?.until) },
     ...{ endedFrom: timeOf(ended?.from), endedUntil: timeOf(ended?.until) },
     conversationIds: conversations.map((one) => one.id),

@@ -9,7 +9,7 @@ import { unary } from '../../rpc/route.js';
 export const getUrgent = unary(UrgentService.method.getUrgent, 'read', async (call, request) => {
   const caller = await authenticate(call);
   const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
-  const { urgent, nextStepTime, recipients } = await call.chat.urgent.get(caller, target);
+  const { urgent, nextStepTime, recipients } = await call.chat.reachability.details(caller, target);
   return {
     urgent: encodeUrgent(urgent),
     ...(nextStepTime !== undefined && { nextStepTime: timestampFromMs(nextStepTime) }),

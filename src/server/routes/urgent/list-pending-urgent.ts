@@ -5,6 +5,6 @@ import { unary } from '../../rpc/route.js';
 
 export const listPendingUrgent = unary(UrgentService.method.listPendingUrgent, 'read', async (call) => {
   const caller = await authenticate(call);
-  const pending = (await call.chat.urgent.listPending(caller)).map((message) => ({ message, mayRing: true }));
+  const pending = await call.chat.reachability.pending(caller);
   return { pending: pending.map(({ message, mayRing }) => ({ message: encodeMessage(message), mayRing })) };
 });

@@ -1,0 +1,189 @@
+import type { UrgentTarget } from '../../model/content/urgent.js';
+import { urgentTag } from '../../model/push-payload.js';
+import { Job } from '../../platform/jobs/job.js';
+import type { JobResult } from '../../platform/jobs/job.js';
+import { withReadBarrier } from '../../storage/kv/read-barrier.js';
+import type { ChangeBatch } from '../../storage/kv/store.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { escalationChange } from '../urgent/escalations.js';
+import type { Attempt, Escalations, OpenEscalation } from '../urgent/escalations.js';
+import { NotifiedPeople } from './notified-people.js';
+import type { UrgentChannels } from './urgent-channels.js';
+
+/** Milliseconds. */
+const interval = 500;
+const sweepInterval = 3_600_000;
+const retryDelays = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000, 120_000];
+/** Repeats that one run begins. Steps have no limit, so they overtake a backlog. */
+const repeatsPerRun = 10;
+
+type Dependencies = {
+  readonly context: ChatContext;
+  readonly escalations: Escalations;
+  readonly channels: UrgentChannels;
+  readonly isMyTurn: () => boolean;
+};
+
+/** Keeps G14. The leader loads the open escalations, follows their changes, and starts a task for all that is due. */
+export class EscalationJob {
+  private readonly job: Job;
+  private readonly notified: NotifiedPeople;
+  private readonly open = new Map<string, OpenEscalation>();
+  /** Messages that some devices may have to stop showing. */
+  private readonly toSilence = new Map<string, UrgentTarget>();
+  private readonly tasks = new Map<string, Promise<void>>();
+  /** Undefined until the escalations are loaded. */
+  private changes: NonNullable<ReturnType<typeof escalationChange>>[] | undefined;
+  private lastSweep: number;
+
+  constructor(private readonly parts: Dependencies) {
+    const { context } = parts;
+    this.notified = new NotifiedPeople(context.store);
+    this.lastSweep = context.elapsed();
+    this.job = new Job({
+      name: 'escalations',
+      observer: context.jobObserver,
+      interval,
+      firstDelay: 0,
+      cooldown: 100,
+      run: async () => this.run(),
+      onError: (error, failures) => {
+        this.changes = undefined;
+        if (failures === 1) context.logger.warn({ err: error }, 'escalations could not be loaded yet');
+      },
+    });
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  /** Undefined: the feed has missed changes. */
+  take(batch: ChangeBatch | undefined): void {
+    if (!batch) this.changes = undefined;
+    if (!batch || !this.changes) return;
+    for (const change of batch.changes) {
+      const found = escalationChange(change);
+      if (found) this.changes.push(found);
+    }
+    if (this.changes.length > 0) this.job.wake();
+  }
+
+  async close(): Promise<void> {
+    await this.job.close();
+    await Promise.all(this.tasks.values());
+  }
+
+  private async run(): Promise<JobResult> {
+    const { context, escalations, isMyTurn } = this.parts;
+    if (!isMyTurn()) {
+      this.changes = undefined;
+      return 'skipped';
+    }
+    if (!this.changes) await withReadBarrier(async () => this.load());
+    for (const { open, ...target } of this.changes?.splice(0) ?? []) {
+      if (open) this.open.set(urgentTag(target), open);
+      else this.open.delete(urgentTag(target));
+      this.toSilence.set(urgentTag(target), target);
+    }
+    this.startDue();
+    for (const [tag, target] of this.toSilence)
+      if (this.spawn(`silence ${tag}`, async (isLast) => this.silence(target, isLast)))
+        this.toSilence.delete(tag);
+    if (context.elapsed() - this.lastSweep >= sweepInterval) {
+      this.lastSweep = context.elapsed();
+      this.spawn('sweep', async () => escalations.dropIdlePointers().then(() => true));
+    }
+    return undefined;
+  }
+
+  private async load(): Promise<void> {
+    this.changes = [];
+    this.open.clear();
+    for (const one of await this.parts.escalations.list()) this.open.set(urgentTag(one), one);
+    for (const target of await this.notified.targets()) this.toSilence.set(urgentTag(target), target);
+  }
+
+  private startDue(): void {
+    const now = this.parts.context.now();
+    const repeats: OpenEscalation[] = [];
+    for (const one of this.open.values()) {
+      for (const attempt of one.begun)
+        this.spawn(attempt.id, async (isLast) => this.deliver(one, attempt, isLast));
+      if ((one.stepTime ?? Infinity) <= now) this.begin(one);
+      else if (one.dueTime <= now) repeats.push(one);
+    }
+    let room = repeatsPerRun;
+    for (const one of repeats.sort((a, b) => a.dueTime - b.dueTime))
+      if (room > 0 && this.begin(one)) room -= 1;
+  }
+
+  private begin(one: OpenEscalation): boolean {
+    return this.spawn(`begin ${urgentTag(one)}`, async () => {
+      const after = await this.parts.escalations.begin(one);
+      if (!after) this.changes?.push({ ...one, open: undefined });
+      // An expiry can have to wait for an attempt, or for confirmed time.
+      else if (after.dueTime === one.dueTime) await this.job.sleep(4 * interval);
+      return true;
+    });
+  }
+
+  private async deliver(target: UrgentTarget, attempt: Attempt, isLast: boolean): Promise<boolean> {
+    const { context, escalations, channels } = this.parts;
+    const audience = await escalations.audience(target);
+    if (!audience) {
+      if (!(await escalations.begin(target))) this.changes?.push({ ...target, open: undefined });
+      return true;
+    }
+    const ids = audience.recipients.map(({ accountId }) => accountId);
+    await this.notified.add(target, ids);
+    const isDone = await channels.notify(attempt, audience, this.job.signal);
+    if (this.job.closed) return false;
+    // A silencing push may have overtaken this attempt.
+    await this.notified.add(target, ids);
+    this.toSilence.set(urgentTag(target), target);
+    if (!isDone && !isLast) return false;
+    if (!isDone) context.logger.warn({ attempt: attempt.id }, 'an urgent notification was given up');
+    await escalations.finish(target, attempt.number);
+    return true;
+  }
+
+  private async silence(target: UrgentTarget, isLast: boolean): Promise<boolean> {
+    const notified = await this.notified.of(target);
+    if (notified.length === 0) return true;
+    const audience = await this.parts.escalations.audience(target);
+    const waiting = new Set(audience?.recipients.map(({ accountId }) => accountId));
+    const ids = notified.filter((id) => !waiting.has(id));
+    if (!(await this.parts.channels.silence(target, ids)) && !isLast) return false;
+    await this.notified.remove(target, ids);
+    return true;
+  }
+
+  /** False if the task is running already. */
+  private spawn(name: string, work: (isLast: boolean) => Promise<boolean>): boolean {
+    if (this.tasks.has(name)) return false;
+    this.tasks.set(
+      name,
+      this.retry(work).finally(() => this.tasks.delete(name)),
+    );
+    return true;
+  }
+
+  /** Only a channel's failures use up retries. The store's do not. */
+  private async retry(work: (isLast: boolean) => Promise<boolean>): Promise<void> {
+    let hasWarned = false;
+    for (let failures = 0; !this.job.closed && this.parts.isMyTurn();) {
+      const delay = retryDelays[failures];
+      try {
+        if (await withReadBarrier(async () => work(delay === undefined))) return;
+        failures += 1;
+        await this.job.sleep(delay ?? 0);
+      } catch (error) {
+        if (!hasWarned && !this.job.signal.aborted)
+          this.parts.context.logger.warn({ err: error }, 'an escalation has to be tried again');
+        hasWarned = true;
+        await this.job.sleep(2 * interval);
+      }
+    }
+  }
+}

@@ -1,0 +1,37 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { serverMessages } from '../../model/i18n/server-messages.js';
+import { acknowledgePath } from '../../model/push-payload.js';
+import type { ServerContext } from '../rpc/route.js';
+import { sendPlainPage } from './plain-page.js';
+
+/** Only POST acknowledges an urgent message, because mail scanners open all links. */
+export async function handleAcknowledgeLink(
+  { chat }: Pick<ServerContext, 'chat'>,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  request.resume();
+  const [path = '', query] = (request.url ?? '').split('?', 2);
+  const language = new URLSearchParams(query).get('language') === 'de' ? 'de' : 'en';
+  const { t } = serverMessages[language];
+  const title = t('urgent.acknowledge');
+  const send = (status: number, text: string, form = ''): void =>
+    sendPlainPage(
+      response,
+      status,
+      { language, title, content: `<p>${text}</p>${form}` },
+      { 'access-control-allow-origin': '*' },
+    );
+  if (request.method === 'GET' || request.method === 'HEAD') {
+    send(200, t('urgent.request'), `<form method="post"><button>${title}</button></form>`);
+  } else if (request.method === 'POST') {
+    try {
+      if (await chat.acknowledgeTokens.redeem(path.slice(acknowledgePath.length)))
+        send(200, t('urgent.done'));
+      else send(410, t('urgent.old'));
+    } catch {
+      // The store does not answer at the moment.
+      send(503, t('unsubscribe.failed'));
+    }
+  } else response.writeHead(405, { allow: 'GET, HEAD, POST' }).end();
+}

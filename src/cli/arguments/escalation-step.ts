@@ -3,26 +3,33 @@ import type { EscalationStep } from '../../client/rpc/urgent-client.js';
 import { seconds, secondsText } from './duration.js';
 import { usernamesIn } from './typed-people.js';
 
-/** Parses a step such as `5m ann team:leads +email hook:5f0c2a9be417`. Throws InvalidArgumentError. */
+/** Parses a step such as `5m ann @leads +email hook:5f0c2a9be417`. Teams are among `people`. Throws InvalidArgumentError. */
 export function parseStep(text: string): EscalationStep {
   const [time = '', ...words] = usernamesIn(text.split(/\s+/));
   const afterSeconds = seconds(time);
-  const named = (kind: string) =>
-    words.filter((word) => word.startsWith(kind)).map((word) => word.slice(kind.length));
-  const [hookId, another] = named('hook:');
+  const [hookId, another] = words.flatMap((word) => /^hook:(.*)/.exec(word)?.[1] ?? []);
   if (
     words.length === 0 ||
     another !== undefined ||
-    !words.every((word) => /^(\+email|(team:|hook:)?[^+:]+)$/.test(word))
+    !words.every((word) => /^(\+email|(hook:)?[^+:]+)$/.test(word))
   )
-    throw new InvalidArgumentError('After the time, give usernames, team:NAME, +email or one hook:ID.');
+    throw new InvalidArgumentError('After the time, give people, teams, +email or one hook:ID.');
   return {
     afterSeconds,
     people: words.filter((word) => !/[+:]/.test(word)),
-    teams: usernamesIn(named('team:')),
+    teams: [],
     email: words.includes('+email'),
     ...(hookId !== undefined && { hookId }),
   };
+}
+
+/** Moves the names of teams from `people` to `teams`. No account has the name of a team. */
+export function separateTeams(
+  step: EscalationStep,
+  teams: readonly { readonly name: string }[],
+): EscalationStep {
+  const isTeam = (typed: string) => teams.some(({ name }) => name === typed.toLowerCase());
+  return { ...step, people: step.people.filter((name) => !isTeam(name)), teams: step.people.filter(isTeam) };
 }
 
 /** The form that `parseStep` reads. */
@@ -30,7 +37,7 @@ export function formatStep({ afterSeconds, people, teams, email, hookId }: Escal
   return [
     secondsText(afterSeconds),
     ...people,
-    ...teams.map((name) => `team:${name}`),
+    ...teams.map((name) => `@${name}`),
     ...(email ? ['+email'] : []),
     ...(hookId === undefined ? [] : [`hook:${hookId}`]),
   ].join(' ');

@@ -30,7 +30,9 @@ function eventsText({ command, events, withBots }: Hook): string {
   return command === '' ? `${events.join(',')}${withBots ? ' with bots' : ''}` : 'command';
 }
 
-function stateText({ stopped, problem, lastNumber }: Hook): string {
+function stateText({ stopped, problem, lastNumber, events }: Hook): string {
+  // Escalations are not counted.
+  if (problem === '' && events.join() === 'escalations') return 'no problem known';
   return stopped ? `stopped: ${problem}` : problem === '' ? `${lastNumber} sent` : `failing: ${problem}`;
 }
 

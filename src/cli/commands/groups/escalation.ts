@@ -1,10 +1,11 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
+import { TeamClient } from '../../../client/rpc/team-client.js';
 import { UrgentClient } from '../../../client/rpc/urgent-client.js';
 import type { EscalationPolicy, EscalationStep, UrgentSenders } from '../../../client/rpc/urgent-client.js';
 import { seconds, secondsText } from '../../arguments/duration.js';
-import { formatStep, parseStep } from '../../arguments/escalation-step.js';
+import { formatStep, parseStep, separateTeams } from '../../arguments/escalation-step.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
 import { table } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
@@ -30,7 +31,7 @@ export function addEscalationCommand(program: Command): void {
     .option('--repeat <time>', 'how often people are notified again, from 30s to 1h', seconds)
     .option(
       '--step <step>',
-      'the time after the send, then usernames, team:NAME, +email or hook:ID; repeat it to give all steps',
+      'the time after the send, then people, teams, +email or hook:ID; repeat it to give all steps',
       appendStep,
     )
     .addOption(new Option('--clear-steps', 'remove all steps').conflicts('step'))
@@ -39,7 +40,7 @@ export function addEscalationCommand(program: Command): void {
       'after',
       examples(
         "holdfast escalation '#ops'",
-        "holdfast escalation '#ops' --step '0s team:oncall' --step '5m ann +email'",
+        "holdfast escalation '#ops' --step '0s @oncall' --step '5m ann +email'",
         "holdfast escalation '#ops' --senders admins --repeat 5m",
       ),
     )
@@ -49,7 +50,8 @@ export function addEscalationCommand(program: Command): void {
           const { client } = await session.loggedIn();
           const { id } = await groupFrom(client, group);
           const urgent = UrgentClient.of(client);
-          const steps = clearSteps ? [] : step;
+          const teams = step ? await TeamClient.of(client).list() : [];
+          const steps = clearSteps ? [] : step?.map((one) => separateTeams(one, teams));
           const change = {
             ...(senders && { senders }),
             ...(repeat !== undefined && { repeatSeconds: repeat }),

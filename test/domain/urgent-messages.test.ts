@@ -1,54 +1,26 @@
 import { expect, it } from 'vitest';
-import type { Caller } from '../../src/chat/context/types.js';
-import type { SendRequest } from '../../src/chat/messages/messages.js';
 import { textsOf } from '../../src/chat/search/searched-texts.js';
 import { urgentKeys } from '../../src/chat/store-keys/urgent-keys.js';
-import { defaultPolicy, urgentLimits } from '../../src/model/content/urgent.js';
-import type { EscalationPolicy, UrgentInput, UrgentTarget } from '../../src/model/content/urgent.js';
+import { urgentLimits } from '../../src/model/content/urgent.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { operator } from '../testkit/domain/admin.js';
-import { groupOf } from '../testkit/domain/group-requests.js';
 import { MemoryContents, inStore, packing, sendMany } from '../testkit/domain/packs.js';
 import { Subscriber, password, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
+import {
+  any,
+  each,
+  expectRefusal,
+  hour,
+  retention,
+  startUrgent,
+  step,
+} from '../testkit/domain/urgent-group.js';
 import { WriterLink } from '../testkit/network/writer-link.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
-import { MemoryStore } from '../testkit/store/memory-store.js';
-import { setSchema } from '../testkit/store/set-schema.js';
-
-const any: UrgentInput = { type: 'urgent', mode: 'any' };
-const each: UrgentInput = { type: 'urgent', mode: 'each' };
-const step = { afterSeconds: 60, people: ['dan'], teams: [], email: false };
-const hour = 3_600_000;
-/** No node runs the job, so that the tests begin each attempt. */
-const retention = { isMyTurn: () => false };
-
-async function expectRefusal(request: Promise<unknown>, reason: string): Promise<void> {
-  await expect(request).rejects.toMatchObject({ reason });
-}
-
-/** Ben sends to Ann's group. */
-async function start(options: Parameters<typeof startChat>[0] = {}, schema = 6) {
-  const store = new MemoryStore();
-  await setSchema(store, schema);
-  const { chat, join, clock } = await startChat({ store, retention, ...options });
-  const [ann, ben, cat, dan] = [await join('ann'), await join('ben'), await join('cat'), await join('dan')];
-  const { id } = await chat.groups.create(ann, groupOf({ handle: 'ops', usernames: ['ben', 'cat', 'dan'] }));
-  const send = (text: string, more: Partial<SendRequest> = {}, from: Caller = ben) =>
-    new ThreadCalls(chat, from, id).send(text, { content: any, ...more });
-  const setPolicy = (policy: Partial<EscalationPolicy>) =>
-    chat.escalationPolicies.set(ann, id, { ...defaultPolicy, ...policy });
-  const notified = async (target: UrgentTarget) =>
-    (await chat.escalations.audience(target))?.recipients
-      .map(({ username }) => username)
-      .sort()
-      .join();
-  const summary = async (target: UrgentTarget) => (await chat.urgent.get(ben, target)).urgent;
-  return { chat, store, clock, join, ann, ben, cat, dan, id, send, setPolicy, notified, summary };
-}
 
 it('addresses those named, else those mentioned, else the first step, else everybody', async () => {
-  const { chat, ben, send, setPolicy, notified } = await start();
+  const { chat, ben, send, setPolicy, notified } = await startUrgent();
   await chat.teams.create(operator, { name: 'oncall', usernames: ['ben', 'cat'] });
   expect(await notified(await send('fire'))).toBe('ann,cat,dan');
   await setPolicy({ steps: [step] });
@@ -65,11 +37,11 @@ it('addresses those named, else those mentioned, else the first step, else every
 });
 
 it('is refused before schema 6', async () => {
-  await expectRefusal((await start({}, 5)).send('fire'), 'UPGRADE_UNFINISHED');
+  await expectRefusal((await startUrgent({}, 5)).send('fire'), 'UPGRADE_UNFINISHED');
 });
 
 it('the first acknowledgement ends it for all, also in a thread and after an edit', async () => {
-  const { chat, store, join, ben, cat, dan, send } = await start();
+  const { chat, store, join, ben, cat, dan, send } = await startUrgent();
   const root = await send('root', { content: undefined });
   const sent = await send('@cat fire', { threadSeq: root.seq });
   const target = { conversationId: sent.conversationId, seq: sent.seq };
@@ -91,13 +63,13 @@ it('the first acknowledgement ends it for all, also in a thread and after an edi
       body.message.content.state !== 'open',
   );
   expect(event.body).toMatchObject({ message: { content } });
-  expect((await chat.urgent.acknowledge(cat, sent)).content).toEqual(content);
+  expect((await chat.urgent.acknowledge(dan, sent)).content).toEqual(content);
   expect(await chat.urgent.listPending(cat)).toEqual([]);
   expect(await auditChanges(store)).toEqual([]);
 });
 
 it('waits for each recipient except leavers, and people of later steps silence only themselves', async () => {
-  const { chat, clock, ann, cat, dan, id, send, setPolicy, notified, summary } = await start();
+  const { chat, clock, ann, cat, dan, id, send, setPolicy, notified, summary } = await startUrgent();
   await setPolicy({ steps: [step] });
   const sent = await send('@ann @cat fire', { content: each });
   await expectRefusal(chat.urgent.acknowledge(dan, sent), 'URGENT_NOT_ADDRESSED');
@@ -114,7 +86,7 @@ it('waits for each recipient except leavers, and people of later steps silence o
 });
 
 it('two nodes begin a step once, and none after an acknowledgement', async () => {
-  const { chat, store, clock, cat, send, setPolicy, summary } = await start();
+  const { chat, store, clock, cat, send, setPolicy, summary } = await startUrgent();
   const other = (await startChat({ store, clock, retention })).chat;
   await setPolicy({ steps: [step, { ...step, afterSeconds: 90 }] });
   const sent = await send('@cat fire');
@@ -133,7 +105,7 @@ it('two nodes begin a step once, and none after an acknowledgement', async () =>
 });
 
 it('expires after the last repeat, once every step is delivered, and its pointer goes later', async () => {
-  const { chat, store, clock, send, setPolicy, summary } = await start();
+  const { chat, store, clock, send, setPolicy, summary } = await startUrgent();
   await setPolicy({ steps: [{ ...step, afterSeconds: 86_400 }] });
   const sent = await send('fire');
   const last = urgentLimits.maxRepeats + 2;
@@ -153,7 +125,7 @@ it('expires after the last repeat, once every step is delivered, and its pointer
 });
 
 it('the rate holds across nodes, and a repeated send neither counts nor opens anything', async () => {
-  const { chat, store, clock, ben, cat, id, send, setPolicy } = await start({
+  const { chat, store, clock, ben, cat, id, send, setPolicy } = await startUrgent({
     writers: new WriterLink().options,
   });
   const link = new WriterLink();
@@ -172,7 +144,7 @@ it('the rate holds across nodes, and a repeated send neither counts nor opens an
 });
 
 it('concurrent sends do not exceed the limit of a conversation', async () => {
-  const { chat, clock, ann, ben, cat, send } = await start();
+  const { chat, clock, ann, ben, cat, send } = await startUrgent();
   for (let i = 1; i < urgentLimits.maxOpen; i += 1) {
     clock.now += hour / 10;
     await send('fire');
@@ -184,7 +156,7 @@ it('concurrent sends do not exceed the limit of a conversation', async () => {
 });
 
 it('a blocker is not notified, and the sender cannot tell', async () => {
-  const { chat, ben, cat, send, notified } = await start();
+  const { chat, ben, cat, send, notified } = await startUrgent();
   const direct = { target: { username: 'cat' } };
   const before = await send('fire', direct);
   expect(await notified(before)).toBe('cat');
@@ -198,7 +170,7 @@ it('a blocker is not notified, and the sender cannot tell', async () => {
 });
 
 it.each(['cancel', 'message', 'group', 'account', 'archive'] as const)('stops: %s', async (way) => {
-  const { chat, store, ann, ben, cat, id, send, notified } = await start();
+  const { chat, store, ann, ben, cat, id, send, notified } = await startUrgent();
   const sent = await send('fire');
   await {
     cancel: () => chat.urgent.cancel(ann, sent),
@@ -214,7 +186,7 @@ it.each(['cancel', 'message', 'group', 'account', 'archive'] as const)('stops: %
 });
 
 it('a silenced reader of announcements acknowledges a packed message in a full store', async () => {
-  const { chat, store, clock, ann, cat, id, send } = await start(packing(new MemoryContents()));
+  const { chat, store, clock, ann, cat, id, send } = await startUrgent(packing(new MemoryContents()));
   const sent = await send('fire');
   await chat.groups.update(ann, { conversationId: id, posting: 'moderators' });
   await sendMany(chat, [ann], id, 200);

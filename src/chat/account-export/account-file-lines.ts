@@ -263,7 +263,8 @@ export class FileLines {
       }
       // An administrator's file names other people's messages only by number.
       if (!access || shown.has(message)) lines.push(...reactionLines(id, seq, annotations));
-      lines.push(...(await acknowledgementLines(store, id, message, number)));
+      if (record.content?.type === 'urgent' || kept.has(seq))
+        lines.push(...(await acknowledgementLines(store, id, seq, number)));
     }
     const next = access ? (readableFrom(access.readable, to) ?? 0) : to;
     return { lines, next: found.length < together && next === to ? 0 : next };

@@ -1,5 +1,4 @@
 import type { Store } from '../../storage/kv/store.js';
-import type { StoredMessage } from '../message-log/message-log.js';
 import { records } from '../records/records.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { urgentKeys } from '../store-keys/urgent-keys.js';
@@ -8,10 +7,10 @@ import { urgentKeys } from '../store-keys/urgent-keys.js';
 export async function acknowledgementLines(
   store: Pick<Store, 'read'>,
   id: string,
-  { seq, record }: StoredMessage,
+  seq: number,
   number: number,
 ): Promise<readonly string[]> {
-  if (record.content?.type !== 'urgent' || number < 0) return [];
+  if (number < 0) return [];
   const stored = await readRecord(
     store,
     urgentKeys.acknowledgement(id, seq, number),

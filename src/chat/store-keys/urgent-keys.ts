@@ -1,11 +1,12 @@
 import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
-import type { Key, KeyRange } from '../../storage/kv/store.js';
+import type { Key, KeyRange, Write } from '../../storage/kv/store.js';
 
 export const urgentKeys = {
   escalation: (id: string, seq: number): Key => encodeKey(['c', id, 'ue', seq]),
   escalations: (id: string): KeyRange => rangeOf(['c', id, 'ue']),
   /** `step`: from 1; 0: the send. */
   recipients: (id: string, seq: number, step: number): Key => encodeKey(['c', id, 'ur', seq, step]),
+  allRecipients: (id: string): KeyRange => rangeOf(['c', id, 'ur']),
   recipientsOf: (id: string, seq: number): KeyRange => rangeOf(['c', id, 'ur', seq]),
   /** `number`: the person's number in the conversation. */
   acknowledgement: (id: string, seq: number, number: number): Key => encodeKey(['c', id, 'ua', seq, number]),
@@ -14,3 +15,11 @@ export const urgentKeys = {
   pointer: (id: string): Key => encodeKey(['s', 'service', 'ug', id]),
   pointers: (): KeyRange => rangeOf(['s', 'service', 'ug']),
 };
+
+/** Deletes a message's recipients and acknowledgements. */
+export function urgentErasures(id: string, seq: number): readonly Write[] {
+  return [
+    { type: 'deleteRange', ...urgentKeys.recipientsOf(id, seq) },
+    { type: 'deleteRange', ...urgentKeys.acknowledgementsOf(id, seq) },
+  ];
+}

@@ -24,6 +24,7 @@ import { keys } from '../store-keys/keys.js';
 import { urgentKeys } from '../store-keys/urgent-keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { dropIdlePointers, readPointers } from './escalation-pointers.js';
+import { isOutdated } from './is-outdated.js';
 import { activePeople, departedAmong, membersNumbered, membersOfStep } from './recipients.js';
 
 export type Attempt = StoredAttempt & {
@@ -60,6 +61,7 @@ type Loaded = {
   readonly directHead?: HeadRecord;
   /** The group is archived, or the account of the sender or of the only recipient is deleted. */
   readonly isStopped: boolean;
+  readonly isOutdated: boolean;
 };
 
 /** What a change in the store means for an escalation; undefined for other rows. Without `open`, it has ended. */
@@ -106,7 +108,8 @@ export class Escalations {
     const { context } = this.parts;
     const loaded = await this.load(target);
     if (!loaded) return undefined;
-    if (loaded.isStopped) await this.commit(target, { type: 'stop' });
+    if (loaded.isStopped) await this.commit(target, { type: 'stop', state: 'cancelled' });
+    else if (loaded.isOutdated) await this.commit(target, { type: 'stop', state: 'expired' });
     else if (dueTimeOf(loaded.row) > context.now()) return toOpen(target, loaded.row);
     else await this.commit(target, await this.advanceOf(target, loaded));
     const key = urgentKeys.escalation(target.conversationId, target.seq);
@@ -119,7 +122,7 @@ export class Escalations {
     const { context, blockCache } = this.parts;
     const { conversationId: id, seq } = target;
     const loaded = await this.load(target);
-    if (!loaded || loaded.isStopped || !urgentIn(loaded.record)) return undefined;
+    if (!loaded || loaded.isStopped || loaded.isOutdated || !urgentIn(loaded.record)) return undefined;
     const { row, record, people, directHead } = loaded;
     const message = toMessage(id, seq, record, people);
     const waiting = waitingIn(row);
@@ -185,23 +188,24 @@ export class Escalations {
       { key: keys.message(id, seq) },
       { key: isGroup ? keys.group(id) : keys.info(id) },
       { key: isGroup ? keys.groupHead(id) : keys.head(id) },
+      { key: keys.rewind() },
     ]);
     const [open, message, about, head] = results.map(([entry]) => entry?.value);
     if (!open || !message || !about || !head) return undefined;
     const row = records.escalation.decode(open);
     const record = records.message.decode(message);
+    const common = { row, record, isOutdated: isOutdated(this.parts.context, row, results.at(-1)?.[0]) };
     if (!isGroup) {
       const info = records.info.decode(about);
       if (info.memberDeleted.every(Boolean)) return undefined;
       const directHead = records.head.decode(head);
-      return { row, record, people: directMembers(info), directHead, isStopped: directHead.closed };
+      return { ...common, people: directMembers(info), directHead, isStopped: directHead.closed };
     }
     const { closed, changes } = records.groupHead.decode(head);
     if (closed) return undefined;
     const people = await this.parts.people.of(id, [record], [], changes);
     return {
-      row,
-      record,
+      ...common,
       people,
       isStopped: records.group.decode(about).readOnly || people(record.sender).deleted,
     };

@@ -1,5 +1,6 @@
 import type { UrgentDetails, UrgentRecipient, UrgentTarget } from '../../model/content/urgent.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Entry } from '../../storage/kv/store.js';
 import type { BlockCache } from '../blocking/block-cache.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import type { AnswerUrgent } from '../commits/messages/message-operations.js';
@@ -16,13 +17,13 @@ import type { Usernames } from '../people/usernames.js';
 import { isReadable } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
 import { nextStepTime, waitingIn } from '../records/urgent-records.js';
-import { readRecord } from '../store-access/optimistic.js';
 import { readAll, readRange } from '../store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { keys } from '../store-keys/keys.js';
 import { urgentKeys } from '../store-keys/urgent-keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { readPointers } from './escalation-pointers.js';
+import { isOutdated } from './is-outdated.js';
 import { departedAmong } from './recipients.js';
 
 /** An acknowledgement looks for leavers among so many recipients. The next attempt looks at all. */
@@ -79,12 +80,7 @@ export class UrgentMessages {
     if (!stored || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
     const record = records.message.decode(stored.value);
     if (record.text === null) throw new ChatError('MESSAGE_DELETED');
-    const steps = new Map<number, number>();
-    for (const { key, value } of lists) {
-      const step = Number(decodeKey(key)[4]);
-      for (const number of records.urgentRecipients.decode(value).numbers)
-        steps.set(number, steps.get(number) ?? step);
-    }
+    const steps = stepsIn(lists);
     const rows = await readRange(context.store, urgentKeys.acknowledgementsOf(id, seq));
     const times = new Map(
       rows.map(({ key, value }) => [Number(decodeKey(key)[4]), records.acknowledgement.decode(value).time]),
@@ -131,12 +127,16 @@ export class UrgentMessages {
       ...about,
       { key: keys.group(id) },
       urgentKeys.escalations(id),
+      { key: keys.rewind() },
     ]);
     const access = accesses.decode(accountId, id, results);
-    const [[group] = [], rows = []] = results.slice(about.length);
+    const [[group] = [], rows = [], [rewind] = []] = results.slice(about.length);
     if (!access || (group && records.group.decode(group.value).readOnly)) return [];
     const seqs = rows
-      .filter(({ value }) => waitingIn(records.escalation.decode(value)).includes(access.self))
+      .filter(({ value }) => {
+        const row = records.escalation.decode(value);
+        return waitingIn(row).includes(access.self) && !isOutdated(context, row, rewind);
+      })
       .map(({ key }) => Number(decodeKey(key)[3]));
     if (seqs.length === 0) return [];
     const blocked = await blockCache.by(accountId);
@@ -155,14 +155,37 @@ export class UrgentMessages {
     checkConversationId(id);
     await requireSchema(context.store, firstSchemaWith.urgent);
     const sender = await usernames.writer(caller);
-    const departed = action === 'acknowledge' && isGroupId(id) ? await this.departed(id, seq) : [];
-    const message = await writers.get(id).edit({ type: 'answerUrgent', sender, seq, action, departed });
+    const people = action === 'acknowledge' ? await this.peopleOf(caller, id, seq) : { departed: [] };
+    const message = await writers.get(id).edit({ type: 'answerUrgent', sender, seq, action, ...people });
     return afterCommit(async () => (await ignored.without(caller.accountId, id, [message]))[0] ?? message);
   }
 
-  private async departed(id: string, seq: number): Promise<readonly number[]> {
-    const { store } = this.parts.context;
-    const open = await readRecord(store, urgentKeys.escalation(id, seq), records.escalation);
-    return departedAmong(store, id, open?.record.addressed.slice(0, checkedForLeavers) ?? []);
+  private async peopleOf(
+    caller: Caller,
+    id: string,
+    seq: number,
+  ): Promise<Pick<AnswerUrgent, 'reader' | 'departed'>> {
+    const { accesses, context } = this.parts;
+    const { access, results } = await accesses.read(caller, id, [
+      { key: urgentKeys.escalation(id, seq) },
+      urgentKeys.recipientsOf(id, seq),
+    ]);
+    const [[open] = [], lists = []] = results;
+    const waiting = open && isGroupId(id) ? records.escalation.decode(open.value).addressed : [];
+    return {
+      reader: { number: access.self, step: stepsIn(lists).get(access.self) },
+      departed: await departedAmong(context.store, id, waiting.slice(0, checkedForLeavers)),
+    };
   }
+}
+
+/** The step that first addressed each recipient, by the person's number. */
+function stepsIn(lists: readonly Entry[]): ReadonlyMap<number, number> {
+  const steps = new Map<number, number>();
+  for (const { key, value } of lists) {
+    const step = Number(decodeKey(key)[4]);
+    for (const number of records.urgentRecipients.decode(value).numbers)
+      steps.set(number, steps.get(number) ?? step);
+  }
+  return steps;
 }

@@ -122,7 +122,7 @@ export class UrgentSends {
   private async implied(
     access: GroupAccess,
     { mentioned, teams }: Send,
-    { steps: [first] }: PolicyRecord,
+    { steps }: PolicyRecord,
   ): Promise<readonly number[]> {
     const { store } = this.context;
     const isPerson = !isBot(access.member.username);
@@ -135,8 +135,12 @@ export class UrgentSends {
     const named = othersAmong(members, access);
     // A mistyped mention must not wake the whole group. An alert must reach somebody, whatever its text has.
     if (named.length > 0 || (isPerson && (people.length > 0 || teams))) return named;
-    const onCall = first ? othersAmong(await membersOfStep(store, access.id, first), access) : [];
-    return onCall.length > 0 ? onCall : this.everybody(access);
+    // A refusal because of an empty or huge team would prevent the later steps.
+    for (const step of steps) {
+      const onCall = othersAmong(await membersOfStep(store, access.id, step), access);
+      if (onCall.length > 0) return onCall.slice(0, urgentLimits.maxRecipients);
+    }
+    return this.everybody(access);
   }
 
   private async everybody(access: GroupAccess): Promise<readonly number[]> {

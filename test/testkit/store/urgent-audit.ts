@@ -17,8 +17,10 @@ export async function auditUrgent(store: Store): Promise<string[]> {
     const count = (kind: string) => own.filter((row) => row.parts[2] === kind).length;
     const urgent = urgentIn(records.message.decode(value));
     const name = `${String(id)}: ${String(seq)}`;
+    const kept = { key: keys.kept(String(id), Number(seq)) };
+    const isHeld = own.length > 0 && (await store.read([kept])).results.flat().length > 0;
     const isOpen = urgent?.state === 'open';
-    if (!urgent && own.length > 0) wrong.push(`${name} is not urgent, but has such rows`);
+    if (!urgent && !isHeld && own.length > 0) wrong.push(`${name} is not urgent, but has such rows`);
     if (count('ue') !== Number(isOpen)) wrong.push(`${name} disagrees with its escalation`);
     if (isOpen && !pointers.includes(String(id))) wrong.push(`${name} has no pointer`);
     if (urgent && count('ua') < urgent.acknowledgedCount) wrong.push(`${name} lacks acknowledgements`);

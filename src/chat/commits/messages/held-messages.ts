@@ -8,9 +8,10 @@ import { records } from '../../records/records.js';
 import { LegalHoldList } from '../../service/legal-hold-list.js';
 import { readAll } from '../../store-access/read-all.js';
 import { keys, latestFirst } from '../../store-keys/keys.js';
+import { urgentErasures } from '../../store-keys/urgent-keys.js';
 
 // Messages under a legal hold are deleted like any others, but their texts are kept until the hold ends. The
-// last text is copied to a row of its own before the deletion. Earlier texts stay where they are.
+// last text is copied to a row of its own before the deletion. Earlier texts and acknowledgements stay where they are.
 
 /** Number of texts per commit, and of rows per read. */
 const together = 32;
@@ -76,7 +77,9 @@ export async function eraseHeldCopies(store: Store, id: string): Promise<void> {
       const earlier = { type: 'deleteRange' as const, ...keys.versions(id, seq) };
       const kept = { type: 'delete' as const, key: keys.kept(id, seq) };
       // If the deletion itself failed, the message still needs its earlier texts.
-      return message?.text === null ? [kept, earlier, ...heldFileErasures(id, seq, files)] : [kept];
+      return message?.text === null
+        ? [kept, earlier, ...heldFileErasures(id, seq, files), ...urgentErasures(id, seq)]
+        : [kept];
     });
     if (writes.length > 0) await store.commit({ reserve: true, checks: [], writes });
     start = keyAfter(last.key);

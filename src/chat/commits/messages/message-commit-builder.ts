@@ -1,4 +1,3 @@
-import { urgentKeys } from '../../store-keys/urgent-keys.js';
 import type { Key, KeyRange, Write } from '../../../storage/kv/store.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { logWrites } from '../../message-log/change-log.js';
@@ -10,6 +9,7 @@ import type { PinsRecord, AnnotationRecord, VersionRecord } from '../../records/
 import { records } from '../../records/records.js';
 import type { MessageRecord } from '../../records/records.js';
 import { keys } from '../../store-keys/keys.js';
+import { urgentErasures, urgentKeys } from '../../store-keys/urgent-keys.js';
 import { reactionName } from './referenced-messages.js';
 import type { ReferencedMessages } from './referenced-messages.js';
 
@@ -163,8 +163,7 @@ export class MessageCommitBuilder {
     this.set({ ...putMessage(this.id, seq, erased), erase: true });
     if (record.content?.type === 'urgent') {
       this.remove(urgentKeys.escalation(this.id, seq));
-      this.removeAll(urgentKeys.recipientsOf(this.id, seq));
-      this.removeAll(urgentKeys.acknowledgementsOf(this.id, seq));
+      if (!isHeld) for (const write of urgentErasures(this.id, seq)) this.set(write);
     }
     // A legal hold also keeps the files.
     if (!isHeld) for (const write of fileErasures(this.id, seq, record.files)) this.set(write);

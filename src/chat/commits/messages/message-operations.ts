@@ -124,6 +124,8 @@ export type AnswerUrgent = Omit<ClosePoll, 'type'> & {
   readonly action: 'acknowledge' | 'cancel' | 'resolve';
   /** Numbers of recipients who have left. */
   readonly departed: readonly number[];
+  /** Of the person who acknowledges. `step`: the one that has addressed the person, if any; 0: the send. */
+  readonly reader?: { readonly number: number; readonly step: number | undefined };
 };
 
 /** Begins what is due at `time`, unless an attempt after `lastAttempt` has begun meanwhile. */
@@ -143,7 +145,7 @@ export type Escalate = Pick<Pin, 'seq' | 'resolve' | 'reject'> & {
   readonly change:
     | Advance
     | { readonly type: 'finish'; readonly attempt: number }
-    | { readonly type: 'stop' };
+    | { readonly type: 'stop'; readonly state: 'cancelled' | 'expired' };
 };
 
 /** These operations work in a full store too. */

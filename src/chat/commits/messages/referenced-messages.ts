@@ -20,6 +20,8 @@ export type ReferencedMessages = {
   readonly pins: PinsRecord;
   /** All of the conversation, if an operation opens another one. */
   readonly escalations: ReadonlyMap<number, EscalationRecord>;
+  /** The earlier acknowledgements of the people who acknowledge, by `acknowledgementName`. */
+  readonly acknowledged: ReadonlySet<string>;
 };
 
 const noPins: PinsRecord = { seqs: [], people: [], times: [] };
@@ -30,7 +32,12 @@ export const nothingReferenced: ReferencedMessages = {
   reacted: new Map(),
   pins: noPins,
   escalations: new Map(),
+  acknowledged: new Set(),
 };
+
+export function acknowledgementName(seq: number, number: number): string {
+  return `${seq} ${number}`;
+}
 
 export function reactionName(accountId: string, seq: number, emoji: string): string {
   return `${accountId} ${seq} ${emoji}`;
@@ -98,7 +105,12 @@ export async function readReferenced(
     .filter(([, seq]) => (annotations.get(seq)?.emojis.length ?? 0) > 0)
     .map(([accountId, seq]) => reactedRange(id, accountId, seq, seq + 1));
   const reacted = [...rest, ...(await readAll(store, own, options))].flat();
-  const escalations = (await readAll(store, urgent, options)).flat();
+  const answers = operations.flatMap((one) =>
+    one.type === 'answerUrgent' && one.reader ? [{ seq: one.seq, number: one.reader.number }] : [],
+  );
+  const earlier = answers.map(({ seq, number }) => ({ key: urgentKeys.acknowledgement(id, seq, number) }));
+  const found = await readAll(store, [...earlier, ...urgent], options);
+  const escalations = found.slice(earlier.length).flat();
   return {
     messages: new Map(messages.map((message) => [message.seq, message])),
     annotations,
@@ -117,6 +129,9 @@ export async function readReferenced(
     ),
     escalations: new Map(
       escalations.map(({ key, value }) => [Number(decodeKey(key)[3]), records.escalation.decode(value)]),
+    ),
+    acknowledged: new Set(
+      answers.filter((_, i) => found[i]?.[0]).map(({ seq, number }) => acknowledgementName(seq, number)),
     ),
     pins: stored ? records.pins.decode(stored.value) : noPins,
   };

@@ -11,6 +11,7 @@ import type { EscalationRecord } from '../../records/urgent-records.js';
 import { urgentKeys } from '../../store-keys/urgent-keys.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
 import type { Advance, AnswerUrgent, Escalate, NewEscalation } from './message-operations.js';
+import { acknowledgementName } from './referenced-messages.js';
 import type { ReferencedMessages } from './referenced-messages.js';
 
 type Base = { readonly conversationId: string; readonly named: ReferencedMessages; readonly now: Time };
@@ -19,6 +20,8 @@ type Base = { readonly conversationId: string; readonly named: ReferencedMessage
 export class UrgentChanges {
   /** Those that this commit has changed; undefined: ended. */
   private readonly escalations = new Map<number, EscalationRecord | undefined>();
+  /** The acknowledgements that this commit writes. */
+  private readonly acknowledged = new Set<string>();
   private opened = 0;
 
   constructor(
@@ -53,15 +56,17 @@ export class UrgentChanges {
     });
   }
 
-  /** Changes nothing once the message has ended, so a repetition or the loser of a race gets no error. */
-  answer({ seq, action, sender, departed }: AnswerUrgent, person: number, moderates: boolean): void {
+  /** Only the first end counts. A repetition or the loser of a race gets no error. */
+  answer({ seq, action, sender, departed, reader }: AnswerUrgent, person: number, moderates: boolean): void {
     const { state, mode } = this.summary(seq);
     const isOwn = this.messages.get(seq).record.sender === person;
     if (action === 'acknowledge') {
       if (isOwn || isBot(sender.folded)) throw new ChatError('URGENT_NOT_ADDRESSED');
     } else if (!isOwn && !moderates) throw new ChatError('URGENT_NOT_YOURS');
-    if (state !== 'open') return;
-    if (action !== 'acknowledge') this.end(seq, action === 'cancel' ? 'cancelled' : 'resolved', person);
+    if (state !== 'open') {
+      if (reader?.number === person) this.acknowledgeLate(seq, person, reader.step);
+    } else if (action !== 'acknowledge')
+      this.end(seq, action === 'cancel' ? 'cancelled' : 'resolved', person);
     else if (mode === 'each') this.acknowledgeEach(seq, person, departed);
     else {
       this.putAcknowledgement(seq, person);
@@ -74,13 +79,24 @@ export class UrgentChanges {
     const row = this.get(seq);
     if (!row) return;
     if (urgentIn(this.messages.get(seq).record)?.state !== 'open') this.set(seq, undefined);
-    else if (change.type === 'stop') this.end(seq, 'cancelled');
+    else if (change.type === 'stop') this.end(seq, change.state);
     else if (change.type === 'finish')
       this.set(seq, { ...row, begun: row.begun.filter(({ number }) => number !== change.attempt) });
     else if (change.lastAttempt === row.lastAttempt && dueTimeOf(row) <= change.time) {
       const left = this.summary(seq).mode === 'each' ? this.settle(seq, row, change.departed) : row;
       if (left) this.advance(seq, left, change);
     }
+  }
+
+  /** Only for the record: the message keeps its end. */
+  private acknowledgeLate(seq: number, person: number, step: number | undefined): void {
+    const name = acknowledgementName(seq, person);
+    if (this.acknowledged.has(name) || this.base.named.acknowledged.has(name)) return;
+    const { mode, acknowledgedCount, addressedCount } = this.summary(seq);
+    if (mode === 'each' && step === undefined) throw new ChatError('URGENT_NOT_ADDRESSED');
+    const counts = (mode === 'any' || step === 0) && acknowledgedCount < addressedCount;
+    this.putAcknowledgement(seq, person);
+    this.update(seq, { acknowledgedCount: acknowledgedCount + Number(counts) });
   }
 
   private acknowledgeEach(seq: number, person: number, departed: readonly number[]): void {
@@ -121,7 +137,12 @@ export class UrgentChanges {
     if (stepTime !== undefined && stepTime <= time) {
       const step = row.stepsBegun + 1;
       const known = [...waitingIn(row), ...row.acknowledged];
-      const room = Math.min(urgentLimits.maxRecipients, urgentLimits.maxTotalRecipients - known.length);
+      // Large teams must leave room for the people of later steps.
+      const reserved = (row.steps.length - step) * urgentLimits.maxNames;
+      const room = Math.min(
+        urgentLimits.maxRecipients,
+        urgentLimits.maxTotalRecipients - known.length - reserved,
+      );
       const added = without(people, known).slice(0, room);
       const begun = [...row.begun, { number, step, dueTime: stepTime }];
       if (added.length > 0) this.putRecipients(seq, step, added);
@@ -181,6 +202,7 @@ export class UrgentChanges {
 
   private putAcknowledgement(seq: number, person: number): void {
     const key = urgentKeys.acknowledgement(this.base.conversationId, seq, person);
+    this.acknowledged.add(acknowledgementName(seq, person));
     this.messages.put(key, records.acknowledgement.encode({ time: this.base.now }));
   }
 }

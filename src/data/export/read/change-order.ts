@@ -43,7 +43,7 @@ export class ChangeOrder {
     }
     if (line.type === 'recipients' || line.type === 'acknowledgement') {
       const position = line.type === 'recipients' ? line.step : line.number;
-      if (this.held || !this.complete || position <= this.urgent[line.type]) return 'is out of order';
+      if (!this.complete || position <= this.urgent[line.type]) return 'is out of order';
       this.urgent[line.type] = position;
       return undefined;
     }

@@ -9,7 +9,7 @@ import type { Entry } from '../../../storage/kv/store.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { describeContent } from '../format/content-field.js';
-import type { ChangeLine, LineOf } from '../format/export-line.js';
+import type { ChangeLine } from '../format/export-line.js';
 import { describeFile } from '../format/file-line.js';
 
 /** Exports the changes to a conversation's messages, message by message. */
@@ -66,7 +66,7 @@ export async function* exportHeld(
   reader: MomentReader,
   id: string,
   holds: LegalHoldList,
-): AsyncGenerator<LineOf<'held_message' | 'version'>> {
+): AsyncGenerator<ChangeLine> {
   let isHeld: IsHeld | undefined;
   let isFirst = true;
   for await (const { key, value } of reader.entries(keys.allKept(id))) {
@@ -93,6 +93,7 @@ export async function* exportHeld(
       const former = records.version.decode(version.value);
       yield { type: 'version', ...common, text: former.text, time: isoTime(former.time) };
     }
+    yield* urgentLines(reader, id, seq);
   }
 }
 

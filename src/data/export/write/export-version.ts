@@ -9,6 +9,7 @@ import { keys } from '../../../chat/store-keys/keys.js';
 import { mailKeys } from '../../../chat/store-keys/mail-keys.js';
 import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
 import { signInKeys } from '../../../chat/store-keys/sign-in-keys.js';
+import { urgentKeys } from '../../../chat/store-keys/urgent-keys.js';
 import { isBot } from '../../../model/bots.js';
 import { nameInShortcode } from '../../../model/custom-emoji.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
@@ -96,6 +97,9 @@ async function versionOfChanges(
     ids.push(id);
   }
   if (ids.length === 0) return 1;
+  // A deleted message under a legal hold has recipients, but no annotation.
+  const urgent = await reader.read(ids.map((id) => ({ ...urgentKeys.allRecipients(id), limit: 1 })));
+  if (urgent.results.flat().length > 0) return 6;
   const { results } = await reader.read(ids.map((id) => ({ ...keys.annotations(id), limit: 1 })));
   const changed = ids.filter((_, i) => results[i]?.[0]);
   for (const id of changed)

@@ -111,6 +111,8 @@ export type ChatOptions = {
   readonly push?: PushServices | undefined;
   /** Default: bots can have no hooks. */
   readonly hooks?: HookOptions | undefined;
+  /** The addresses of the page, for links in hooks. Default: none. */
+  readonly pages?: () => readonly string[];
   /** Default: no mail is sent. */
   readonly mail?: MailOptions | undefined;
   /** Default: people sign in with passwords only. */
@@ -229,6 +231,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     acknowledgeTokens,
     services: options.push,
     mail: options.mail,
+    pages: options.mail?.pages ?? options.pages,
   });
   const escalationJob = new EscalationJob({ ...core, channels });
   const moderation = createModeration(core);

@@ -134,6 +134,7 @@ export class ChatWiring {
       files,
       packs: this.packs,
       search: this.search,
+      pages: () => linkOrigins(this.parts.addresses()),
       mail: config.mail && {
         service: new SmtpMail(config.mail, now),
         patience: config.mail.awayTime,

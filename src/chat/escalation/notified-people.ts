@@ -2,7 +2,7 @@ import type { UrgentTarget } from '../../model/content/urgent.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store, Write } from '../../storage/kv/store.js';
 import { readRange } from '../store-access/read-all.js';
-import { urgentKeys } from '../store-keys/urgent-keys.js';
+import { notifiedKeys } from '../store-keys/notified-keys.js';
 
 const rowsPerCommit = 50;
 
@@ -11,14 +11,14 @@ export class NotifiedPeople {
   constructor(private readonly store: Store) {}
 
   async targets(): Promise<readonly UrgentTarget[]> {
-    return (await readRange(this.store, urgentKeys.allNotified())).map(({ key }) => {
+    return (await readRange(this.store, notifiedKeys.all())).map(({ key }) => {
       const [id, seq] = decodeKey(key).slice(-3);
       return { conversationId: String(id), seq: Number(seq) };
     });
   }
 
   async of({ conversationId, seq }: UrgentTarget): Promise<readonly string[]> {
-    const rows = await readRange(this.store, urgentKeys.notifiedOf(conversationId, seq));
+    const rows = await readRange(this.store, notifiedKeys.of(conversationId, seq));
     return rows.map(({ key }) => String(decodeKey(key).at(-1)));
   }
 
@@ -29,7 +29,7 @@ export class NotifiedPeople {
         .filter((id) => !known.has(id))
         .map((id) => ({
           type: 'put',
-          key: urgentKeys.notified(target.conversationId, target.seq, id),
+          key: notifiedKeys.person(target.conversationId, target.seq, id),
           value: Uint8Array.of(1),
         })),
     );
@@ -37,7 +37,7 @@ export class NotifiedPeople {
 
   async remove({ conversationId, seq }: UrgentTarget, accountIds: readonly string[]): Promise<void> {
     await this.write(
-      accountIds.map((id) => ({ type: 'delete', key: urgentKeys.notified(conversationId, seq, id) })),
+      accountIds.map((id) => ({ type: 'delete', key: notifiedKeys.person(conversationId, seq, id) })),
     );
   }
 

@@ -32,6 +32,7 @@ type Dependencies = {
   readonly reachability: Reachability;
   readonly acknowledgeTokens: AcknowledgeTokens;
   readonly services: PushServices | undefined;
+  readonly pages: (() => readonly string[]) | undefined;
   readonly mail: MailOptions | undefined;
 };
 
@@ -44,7 +45,7 @@ export class UrgentChannels {
   constructor(private readonly parts: Dependencies) {}
 
   async notify(attempt: Attempt, { message, recipients }: Audience, signal: AbortSignal): Promise<boolean> {
-    const { context, profiles, reachability, acknowledgeTokens, escalationHooks, mail } = this.parts;
+    const { context, profiles, reachability, acknowledgeTokens, escalationHooks, pages } = this.parts;
     const { conversationId, seq, createTime, threadSeq } = message;
     const group = await readRecord(context.store, keys.group(conversationId), records.group);
     const id = urgentTag(message);
@@ -57,7 +58,7 @@ export class UrgentChannels {
     };
     const hook = this.once(attempt.id, async () => {
       if (attempt.hook === undefined) return true;
-      const page = mail?.pages()[0];
+      const page = pages?.()[0];
       const link = page === undefined ? '' : new URL(`/#/conversation/${id}`, page).href;
       const people = recipients.map(({ accountId, username }) => ({ accountId, username }));
       return (

@@ -5,7 +5,10 @@ import type { Caller } from '../../src/chat/context/types.js';
 import { voteLifetime } from '../../src/chat/single-sign-on/break-glass/outage-votes.js';
 import type { Directory } from '../../src/chat/single-sign-on/identities/directory.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { breakGlassKeys } from '../../src/chat/store-keys/break-glass-keys.js';
 import { breakGlassLimits } from '../../src/model/break-glass.js';
+import { backupText, restoreText } from '../testkit/data/backup.js';
+import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';
 import { start } from '../testkit/domain/provider-nodes.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -28,6 +31,20 @@ async function enrol(chat: Chat, caller: Caller) {
       second: { passkey: await answer(), remember: true },
     });
   return { key, answer, login };
+}
+
+/** Oldest first. */
+async function auditedSessions(chat: Chat): Promise<string[]> {
+  const { items } = await chat.auditLog.list(operator, {
+    username: '',
+    actsOnly: true,
+    pageSize: 0,
+    pageToken: '',
+  });
+  return items
+    .filter(({ action }) => /^break-glass\.(login|end)$/.test(action))
+    .map(({ action, actor, count }) => `${action} ${actor} ${count}`)
+    .reverse();
 }
 
 /** Three live voters of five, and a learner. Ann comes from a directory, and is named. */
@@ -70,7 +87,7 @@ async function startCluster() {
   await chat.breakGlass.set(operator, named);
   const use = async (session: { token: string }) =>
     other.sessions.authenticate(session.token, { current: true });
-  return { chat, clock, ann, token, listed, downFor, use, ...(await enrol(chat, ann)) };
+  return { chat, store, clock, ann, token, listed, downFor, use, ...(await enrol(chat, ann)) };
 }
 
 it('opens only while a majority of the voters freshly finds the provider down', async () => {
@@ -91,13 +108,7 @@ it('gives a short, audited session that use does not extend, and remembers no de
   const end = clock.now + breakGlassLimits.sessionLifetime;
   expect(session).toMatchObject({ expireTime: end, remembered: '', recoveryCodes: [] });
   expect(await use(session)).toMatchObject({ breakGlassUntil: end });
-  const log = await chat.auditLog.list(operator, {
-    username: '',
-    actsOnly: true,
-    pageSize: 0,
-    pageToken: '',
-  });
-  expect(log.items[0]).toMatchObject({ action: 'break-glass.login', actor: 'ann' });
+  expect(await auditedSessions(chat)).toEqual(['break-glass.login ann 1']);
   clock.now = end;
   expect(await reasonOf(use(session))).toBe('SESSION_EXPIRED');
 });
@@ -160,4 +171,82 @@ it('refuses somebody whom a provider last refused without a suspension, until th
   expect(await reasonOf(loginDuring(undefined))).toBe('PASSWORDS_OFF');
   await enter('ann');
   expect((await loginDuring('down')).account.username).toBe('ann');
+});
+
+it.each(['return', 'logout', 'expiry', 'withdrawal', 'disabling'])(
+  'audits the end by %s once',
+  async (cause) => {
+    const { chat, store, clock, downFor, login, use } = await startCluster();
+    await downFor('a', 'b', 'c');
+    const caller = await use(await login());
+    await downFor('a', 'b', 'c');
+    expect(await auditedSessions(chat)).toEqual(['break-glass.login ann 1']);
+    if (cause === 'return') await downFor();
+    if (cause === 'logout') await chat.sessions.logout(caller);
+    if (cause === 'expiry') clock.now += breakGlassLimits.sessionLifetime;
+    if (cause === 'withdrawal') await chat.breakGlass.set(operator, { ...named, named: false });
+    if (cause === 'disabling') await chat.administration.disable(operator, { username: 'ann' });
+    await Promise.all([downFor('a', 'b', 'c'), downFor('a', 'b', 'c')]);
+    expect(await auditedSessions(chat)).toEqual(['break-glass.login ann 1', 'break-glass.end ann 1']);
+    expect(await store.count(breakGlassKeys.grants())).toBe(cause === 'withdrawal' ? 0 : 1);
+  },
+);
+
+it('remembers an absence from the directory from before the person was named', async () => {
+  const { chat, store, listed, downFor, login } = await startCluster();
+  await chat.breakGlass.set(operator, { ...named, named: false });
+  listed.clear();
+  await eventually('ann is missed', async () => (await store.count(breakGlassKeys.refusals())) === 1);
+  await chat.breakGlass.set(operator, named);
+  await downFor('a', 'b', 'c');
+  expect(await reasonOf(login())).toBe('BREAK_GLASS_REFUSED');
+});
+
+it.each([
+  { isExclusive: true, passwords: 'everybody', suspends: true },
+  { isExclusive: true, passwords: 'everybody', suspends: false },
+  { isExclusive: false, passwords: 'owners', suspends: true },
+  { isExclusive: false, passwords: 'owners', suspends: false },
+] as const)('refuses leavers of each kind, also after `enable`: %j', async (settings) => {
+  const { one, identity, enter, prove } = await start({ ...settings, admits: ['staff'] });
+  const usernames = ['ann', 'ben', 'eve'];
+  const logins = [];
+  for (const username of usernames) {
+    identity.people[username] = { groups: ['staff'] };
+    logins.push((await enrol(one, (await enter(username)).caller)).login);
+    await one.breakGlass.set(operator, { username, named: true });
+  }
+  await one.signIns.notice('work', await identity.notice({ sub: 'ann' }));
+  identity.people.ben = { groups: [] };
+  await prove('ben');
+  identity.fault = 'down';
+  await one.outageMonitor.round();
+  const expected = ['BREAK_GLASS_REFUSED', 'BREAK_GLASS_REFUSED', 'none'];
+  expect(await Promise.all(logins.map(async (login) => reasonOf(login())))).toEqual(expected);
+  for (const username of usernames) await one.administration.enable(operator, { username });
+  expect(await Promise.all(logins.map(async (login) => reasonOf(login())))).toEqual(expected);
+  identity.fault = undefined;
+  identity.people.ben = { groups: ['staff'] };
+  for (const username of usernames) await enter(username);
+  expect((await one.breakGlass.list(operator)).map(({ eligible }) => eligible)).toEqual([true, true, true]);
+});
+
+it('exports and backups carry refusals and grants, and deleting the account removes them', async () => {
+  const { one, store, identity, enter } = await start({ suspends: false });
+  const rowsIn = async (copy: Pick<typeof store, 'count'>) => [
+    await copy.count(breakGlassKeys.refusals()),
+    await copy.count(breakGlassKeys.grants()),
+  ];
+  await enter('ann');
+  await one.signIns.notice('work', await identity.notice({ sub: 'ann' }));
+  for (const grants of [0, 1]) {
+    await one.breakGlass.set(operator, { ...named, named: grants > 0 });
+    const [text, imported, restored] = [await exportText(store), await openStore(), await openStore()];
+    await importText(imported, text);
+    await restoreText(restored, await backupText(store));
+    for (const copy of [imported, restored]) expect(await rowsIn(copy)).toEqual([1, grants]);
+    expect(bodyOf(await exportText(imported))).toEqual(bodyOf(text));
+  }
+  await one.administration.delete(operator, { username: 'ann', freeName: true });
+  await expect.poll(async () => rowsIn(store)).toEqual([0, 0]);
 });

@@ -181,3 +181,26 @@ it('takes a locked account for a refusal, not for a directory that is broken', a
   expect(await directory.hasPeople()).toBe(true);
   expect(await directory.prove('ann', 'hers')).toBeUndefined();
 });
+
+it('takes a directory that hangs or has gone for an outage, but no mistake in the settings', async () => {
+  const slapd = await Slapd.start();
+  const isDown = async (change: Partial<LdapSettings>) =>
+    new LdapDirectory(slapd.settings(change)).probeOutage();
+  const secure = { url: `ldaps://localhost:${slapd.securePort}` };
+  const mistakes = [
+    { password: 'wrong' },
+    { password: '' },
+    { base: 'dc=other' },
+    { ca: `${slapd.ca}.gone` },
+    { tls: 'none' },
+  ] as const;
+  for (const change of [{}, secure, ...mistakes])
+    expect(await isDown(change), JSON.stringify(change)).toBe(false);
+  slapd.signal('SIGSTOP');
+  for (const change of [{}, secure])
+    await expect.poll(async () => isDown({ ...change, patience: 200 })).toBe(true);
+  slapd.signal('SIGCONT');
+  expect(await isDown({})).toBe(false);
+  slapd.signal('SIGKILL');
+  for (const change of [{}, secure]) await expect.poll(async () => isDown(change)).toBe(true);
+});

@@ -52,6 +52,10 @@ const limits = {
     ['Urgent messages of a person in an hour', 'urgentLimits.sendsPerHour'],
     ['Urgent messages of a bot in an hour', 'urgentLimits.botSendsPerHour'],
   ],
+  'src/model/break-glass.ts': [
+    ['People with break-glass access', 'breakGlassLimits.people'],
+    ['Hours of a break-glass session', 'breakGlassLimits.sessionLifetime', hour],
+  ],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],
   'src/chat/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],
   'src/model/scheduled.ts': [

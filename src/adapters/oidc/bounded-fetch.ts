@@ -3,8 +3,21 @@ export class OutageError extends Error {
   override readonly name = 'OutageError';
 }
 
-/** The other end is up, and refuses further requests for now. */
-export class ThrottledError extends OutageError {}
+/** The other end has answered with status 429 or 5xx. */
+export class StatusError extends OutageError {
+  constructor(
+    origin: string,
+    readonly status: number,
+  ) {
+    super(`${origin} answers ${status}`);
+  }
+}
+
+/** The outage among an error and its causes. */
+export function outageIn(error: unknown): OutageError | undefined {
+  for (let one = error; one instanceof Error; one = one.cause) if (one instanceof OutageError) return one;
+  return undefined;
+}
 
 export type FetchLimits = {
   /** Milliseconds for the whole answer. */
@@ -26,8 +39,7 @@ export function boundedFetch({ time, bytes }: FetchLimits, send: Fetch = fetch):
       const answer = await send(url, { ...options, redirect: 'manual', signal: AbortSignal.any(signals) });
       const body = await readWithin(answer, bytes);
       const { status, statusText, headers } = answer;
-      if (status === 429) throw new ThrottledError(`${new URL(url).origin} answers ${status}`);
-      if (status >= 500) throw new OutageError(`${new URL(url).origin} answers ${status}`);
+      if (status >= 500 || status === 429) throw new StatusError(new URL(url).origin, status);
       const isEmpty = status === 204 || status === 205 || status === 304;
       return new Response(isEmpty ? null : body, { status, statusText, headers });
     } catch (error) {

@@ -7,9 +7,10 @@ import type {
   SignInProvider,
   TokenCheck,
 } from '../../chat/single-sign-on/identities/sign-in-provider.js';
-import { OutageError, ThrottledError, boundedFetch } from './bounded-fetch.js';
+import { boundedFetch, outageIn } from './bounded-fetch.js';
 import type { OidcConnection } from './oidc-connection.js';
 import type { OidcSettings } from './oidc-settings.js';
+import { OutageProbe } from './outage-probe.js';
 import { ProviderHealth } from './provider-health.js';
 import type { ProviderLogger } from './provider-health.js';
 
@@ -27,7 +28,7 @@ type Known = { readonly connection: OidcConnection; readonly time: number };
 export class OidcProvider implements SignInProvider {
   readonly health: ProviderHealth;
   private connecting: Promise<Known> | undefined;
-  private probeFailed = false;
+  private readonly probe: OutageProbe;
   private last: Known | undefined;
 
   constructor(
@@ -38,6 +39,20 @@ export class OidcProvider implements SignInProvider {
     private readonly fetch = boundedFetch(limits),
   ) {
     this.health = new ProviderHealth(settings.id, logger);
+    this.probe = new OutageProbe({
+      health: this.health,
+      now,
+      fetchDiscovery: async () =>
+        fetch(`${settings.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`, {
+          headers: { 'cache-control': 'no-cache' },
+        }),
+      refresh: async (token) => {
+        const { isAboutToken } = await import('./oidc-connection.js');
+        await (await this.connect()).check(token).catch((error: unknown) => {
+          if (!isAboutToken(error)) throw error;
+        });
+      },
+    });
   }
 
   get id(): string {
@@ -90,17 +105,7 @@ export class OidcProvider implements SignInProvider {
   }
 
   async probeOutage(): Promise<boolean> {
-    const url = `${this.settings.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
-    try {
-      await this.fetch(url, { headers: { 'cache-control': 'no-cache' } });
-      // A probe that succeeds must not hide the failures of other calls.
-      if (this.probeFailed) this.health.note('ok');
-      this.probeFailed = false;
-    } catch (error) {
-      this.probeFailed = isOutage(error) && !(error instanceof ThrottledError);
-      if (this.probeFailed) this.health.note('down', error);
-    }
-    return this.probeFailed;
+    return this.probe.run();
   }
 
   async readNotice(message: string): Promise<LogoutNotice> {
@@ -115,7 +120,7 @@ export class OidcProvider implements SignInProvider {
       return result;
     } catch (cause) {
       const { isDenial } = await import('./oidc-connection.js');
-      if (isOutage(cause)) {
+      if (outageIn(cause)) {
         this.health.note('down', cause);
         throw new ChatError('SIGN_IN_PROVIDER_DOWN', { cause });
       }
@@ -149,9 +154,4 @@ export class OidcProvider implements SignInProvider {
     const connection = await Connection.open(this.settings, this.fetch, this.now);
     return { connection, time: performance.now() };
   }
-}
-
-function isOutage(error: unknown): boolean {
-  for (let one = error; one instanceof Error; one = one.cause) if (one instanceof OutageError) return true;
-  return false;
 }

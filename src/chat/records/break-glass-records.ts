@@ -9,6 +9,8 @@ export type BreakGlassGrant = {
   readonly withdrawn: boolean;
   /** The passkey that has last passed the person's test; '': none. */
   readonly testedPasskey: string;
+  /** The sessions whose login is in the audit log, and whose end is not yet. */
+  readonly sessionIds: readonly string[];
 };
 
 /** The providers that one node has found down. */
@@ -18,6 +20,7 @@ export const breakGlassRecords = {
   breakGlassGrant: defineRecord<BreakGlassGrant>('break-glass grant', 1, {
     withdrawn: flag,
     testedPasskey: text,
+    sessionIds: listOf(text),
   }),
   providerRefusal: defineRecord<{ readonly source: string }>('refusal by a provider', 1, { source: text }),
   outageVote: defineRecord<OutageVote>('outage vote', 1, { sources: listOf(text), time: number }),

@@ -23,6 +23,7 @@ export const auditActions = {
   'break-glass.grant': 'an owner named somebody for break-glass access',
   'break-glass.withdraw': 'such a name was withdrawn',
   'break-glass.login': 'somebody logged in while the provider was down',
+  'break-glass.end': 'such a session ended',
   'username.release': "a deleted account's name was released",
   'invitation.create': 'an invitation to the service was created',
   'invitation.revoke': 'such an invitation was revoked',

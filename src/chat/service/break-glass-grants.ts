@@ -1,10 +1,13 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Store } from '../../storage/kv/store.js';
+import type { Store, Write } from '../../storage/kv/store.js';
 import type { BreakGlassGrant } from '../records/break-glass-records.js';
 import { records } from '../records/records.js';
 import { readRecord } from '../store-access/optimistic.js';
+import { readPages } from '../store-access/read-pages.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
 import { breakGlassKeys } from '../store-keys/break-glass-keys.js';
+
+const batchSize = 400;
 
 /** By account id, including those that are being withdrawn. */
 export async function readGrants(store: Pick<Store, 'read'>): Promise<ReadonlyMap<string, BreakGlassGrant>> {
@@ -40,6 +43,27 @@ export async function noteVerdict(
     checks: [],
     writes: [wasRefused ? { type: 'delete', key } : { type: 'put', key, value }],
   });
+}
+
+/** For a source that judges all its people at once. Includes those who are not named, because they may be later. */
+export async function replaceRefusals(
+  store: Store,
+  source: string,
+  accountIds: readonly string[],
+): Promise<void> {
+  if (!(await hasSchema(store, firstSchemaWith.breakGlass))) return;
+  const missing = new Set(accountIds);
+  const writes: Write[] = [];
+  for await (const { entries } of readPages(store, breakGlassKeys.refusals(), batchSize)) {
+    for (const { key } of entries) {
+      const [accountId, refusedBy] = decodeKey(key).slice(-2);
+      if (refusedBy === source && !missing.delete(String(accountId))) writes.push({ type: 'delete', key });
+    }
+  }
+  const value = records.providerRefusal.encode({ source });
+  for (const id of missing) writes.push({ type: 'put', key: breakGlassKeys.refusal(id, source), value });
+  for (let at = 0; at < writes.length; at += batchSize)
+    await store.commit({ reserve: true, checks: [], writes: writes.slice(at, at + batchSize) });
 }
 
 /** For an account that is being deleted. Idempotent. */

@@ -27,6 +27,8 @@ export class Slapd {
     readonly securePort: number,
     readonly ca: string,
     private readonly admin: Client,
+    /** Pauses, resumes or kills the process. */
+    readonly signal: (signal: 'SIGSTOP' | 'SIGCONT' | 'SIGKILL') => void,
   ) {}
 
   static async start(): Promise<Slapd> {
@@ -48,6 +50,7 @@ export class Slapd {
       tlsOptions: { ca: await readFile(ca), host: 'localhost' },
     });
     onTestFinished(async () => {
+      child.kill('SIGCONT');
       await admin.unbind().catch(() => undefined);
       child.kill();
       await ended;
@@ -59,7 +62,7 @@ export class Slapd {
         () => false,
       );
     });
-    const slapd = new Slapd(port, securePort, ca, admin);
+    const slapd = new Slapd(port, securePort, ca, admin, (signal) => void child.kill(signal));
     await slapd.add(base, { objectClass: ['organization', 'dcObject'], dc: 'example', o: 'Example' });
     for (const ou of ['people', 'groups'])
       await slapd.add(`ou=${ou},${base}`, { objectClass: 'organizationalUnit', ou });

@@ -36,11 +36,15 @@ export function ProviderButtons({
       },
       () => undefined,
     );
+  }, [calls]);
+  const needsProvider = ways !== undefined && (ways.providers.length > 0 || ways.passwordsForOwners);
+  useEffect(() => {
+    if (!needsProvider) return undefined;
     const timer = setInterval(() => {
       if (!document.hidden) calls.ways().then(setWays, () => undefined);
     }, refreshInterval);
     return () => clearInterval(timer);
-  }, [calls]);
+  }, [calls, needsProvider]);
   const offer = ways?.breakGlass ? <Notice look="warn">{t('breakGlass.offer')}</Notice> : null;
   if (!ways || ways.providers.length === 0) return offer;
   const begin = async (provider: string) => {

@@ -70,9 +70,10 @@ export class BreakGlass {
       reads: [key],
       apply: (draft) => {
         draft.staff.requireOwner(actor);
-        if (named === (draft.read(key, records.breakGlassGrant)?.withdrawn === false)) return;
+        const { withdrawn = true, sessionIds = [] } = draft.read(key, records.breakGlassGrant) ?? {};
+        if (named !== withdrawn) return;
         if (named && grants.size >= breakGlassLimits.people) throw new ChatError('BREAK_GLASS_TOO_MANY');
-        draft.put(key, records.breakGlassGrant.encode({ withdrawn: !named, testedPasskey: '' }));
+        draft.put(key, records.breakGlassGrant.encode({ withdrawn: !named, testedPasskey: '', sessionIds }));
         const action = named ? 'break-glass.grant' : 'break-glass.withdraw';
         draft.log(actor, { action, subjectId: account.id, subject: account.username });
       },
@@ -112,14 +113,17 @@ export class BreakGlass {
     if (!(await this.admits(accountId))) throw new ChatError('BREAK_GLASS_REFUSED');
     const opened = await open();
     const { username } = opened.account;
+    const sessionId = parseSessionToken(opened.token)?.sessionId ?? '';
     const key = breakGlassKeys.grant(accountId);
     try {
       // No token leaves without an audit entry. A concurrent withdrawal either fails this commit or finds the session.
       await service.change({
         reads: [key],
         apply: (draft) => {
-          if (draft.read(key, records.breakGlassGrant)?.withdrawn !== false)
-            throw new ChatError('BREAK_GLASS_REFUSED');
+          const grant = draft.read(key, records.breakGlassGrant);
+          if (!grant || grant.withdrawn) throw new ChatError('BREAK_GLASS_REFUSED');
+          const sessionIds = [...grant.sessionIds, sessionId];
+          draft.put(key, records.breakGlassGrant.encode({ ...grant, sessionIds }));
           draft.log(
             { kind: 'account', accountId, address },
             { action: 'break-glass.login', actor: username, subjectId: accountId, subject: username },
@@ -127,8 +131,7 @@ export class BreakGlass {
         },
       });
     } catch (error) {
-      const session = parseSessionToken(opened.token);
-      if (session) await sessions.logout(session);
+      await sessions.logout({ accountId, sessionId });
       throw error;
     }
     return opened;
@@ -137,26 +140,39 @@ export class BreakGlass {
   /** Ends the account's break-glass sessions that have lost their reason, and completes a withdrawal. Idempotent. */
   async reconcile(accountId: string): Promise<void> {
     const { context, sessions } = this.parts;
-    const { store, logger } = context;
-    const key = breakGlassKeys.grant(accountId);
-    const grant = await readRecord(store, key, records.breakGlassGrant);
+    const { store } = context;
+    // Read before the sessions, so that a session that it lists and that is missing has ended.
+    const grant = (await readRecord(store, breakGlassKeys.grant(accountId), records.breakGlassGrant))?.record;
     const open = (await allSessions(store, accountId)).filter(({ breakGlass }) => breakGlass);
     const isAdmitted = open.length > 0 && (await this.admits(accountId));
+    const ended = new Set(grant?.sessionIds);
     for (const { id: sessionId, expireTime } of open) {
-      if (isAdmitted && expireTime > confirmedTime(context)) continue;
-      await sessions.logout({ accountId, sessionId });
-      logger.info({ accountId }, 'a break-glass session has ended');
+      if (isAdmitted && expireTime > confirmedTime(context)) ended.delete(sessionId);
+      else await sessions.logout({ accountId, sessionId });
     }
-    if (grant?.record.withdrawn) {
-      await store.commit({
-        reserve: true,
-        checks: [{ key, revision: grant.revision }],
-        writes: [{ type: 'delete', key }],
-      });
-    }
+    const profile = await readRecord(store, keys.profile(accountId), records.profile);
     // A concurrent deletion of the account may have missed the grant.
-    if (!(await readRecord(store, keys.profile(accountId), records.profile)))
-      await forgetBreakGlass(store, accountId);
+    if (!profile) await forgetBreakGlass(store, accountId);
+    else if (ended.size > 0 || grant?.withdrawn)
+      await this.auditEnds(accountId, profile.record.username, ended);
+  }
+
+  /** Logs each end once, whatever has caused it. A withdrawn grant goes with its last session. */
+  private async auditEnds(accountId: string, username: string, ended: ReadonlySet<string>): Promise<void> {
+    const key = breakGlassKeys.grant(accountId);
+    const who = { actorId: accountId, actor: username, subjectId: accountId, subject: username };
+    await this.parts.service.change({
+      reads: [key],
+      apply: (draft) => {
+        const grant = draft.read(key, records.breakGlassGrant);
+        if (!grant) return;
+        const sessionIds = grant.sessionIds.filter((id) => !ended.has(id));
+        const count = grant.sessionIds.length - sessionIds.length;
+        if (count > 0) draft.log(undefined, { action: 'break-glass.end', ...who, count });
+        if (grant.withdrawn && sessionIds.length === 0) draft.delete(key);
+        else if (count > 0) draft.put(key, records.breakGlassGrant.encode({ ...grant, sessionIds }));
+      },
+    });
   }
 
   private async admits(accountId: string): Promise<boolean> {
@@ -176,11 +192,14 @@ export class BreakGlass {
     const links = (await new IdentityLinks(context).of(accountId)).filter(({ record }) =>
       votes.sources.has(record.provider),
     );
-    if (links.some(({ record }) => refusing.includes(record.provider))) return [];
+    const admitting = links.flatMap(({ record }) => (record.admitted ? [record.provider] : []));
+    // A refusal from before schema 6 shows only in the link.
+    if (
+      links.some(({ record: { provider } }) => refusing.includes(provider) || !admitting.includes(provider))
+    )
+      return [];
     const binding = links.filter((link) => passwordRule.binds(link));
-    return (binding.length > 0 ? binding : links).flatMap(({ record }) =>
-      record.admitted ? [record.provider] : [],
-    );
+    return (binding.length > 0 ? binding : links).map(({ record }) => record.provider);
   }
 
   private async verify(accountId: string, answer: string): Promise<PasskeyRecord> {

@@ -3,7 +3,7 @@ import type { JobResult } from '../../../platform/jobs/job.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { records } from '../../records/records.js';
-import { noteVerdict, readGrants } from '../../service/break-glass-grants.js';
+import { replaceRefusals } from '../../service/break-glass-grants.js';
 import { importUnfinished } from '../../store-access/import-state.js';
 import { readAll } from '../../store-access/read-all.js';
 import { readPages } from '../../store-access/read-pages.js';
@@ -85,10 +85,11 @@ export class DirectoryReconciler {
     const admitted = people.filter(({ record }) => record.admitted);
     // An account has several links if its owner has connected a new entry. One that is present is enough.
     const here = accountsOf(people.filter(({ record }) => present.has(record.subject)));
-    await this.noteVerdicts(accountsOf(people), here);
     const absent = [...accountsOf(admitted)].filter((accountId) => !here.has(accountId));
     // People whom an administrator has disabled would otherwise count as missing for ever.
     const gone = await this.active(absent);
+    // Break-glass access ends at the first absence, even if too many are missing to disable anybody.
+    await replaceRefusals(this.parts.context.store, directoryId, absent);
     const known = accountsOf(admitted).size - absent.length + gone.length;
     const before = this.missing;
     this.missing = new Set(gone);
@@ -112,13 +113,6 @@ export class DirectoryReconciler {
       const own = admitted.filter((link) => link.accountId === accountId);
       if (!this.job.closed) await accounts.disable(accountId, own);
     }
-  }
-
-  /** Break-glass access ends at the first absence, even if too many are missing to disable anybody. */
-  private async noteVerdicts(linked: ReadonlySet<string>, present: ReadonlySet<string>): Promise<void> {
-    const { store } = this.parts.context;
-    for (const id of (await readGrants(store)).keys())
-      if (linked.has(id)) await noteVerdict(store, id, directoryId, present.has(id) ? 'accepted' : 'refused');
   }
 
   private async syncTeams(links: readonly Link[]): Promise<void> {

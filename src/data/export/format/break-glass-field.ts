@@ -34,6 +34,10 @@ export function breakGlassRows(accountId: string, field: BreakGlassField): NewEn
     key: breakGlassKeys.refusal(accountId, source),
     value: records.providerRefusal.encode({ source }),
   }));
-  const value = records.breakGlassGrant.encode({ withdrawn: false, testedPasskey: field.tested_passkey });
+  const value = records.breakGlassGrant.encode({
+    withdrawn: false,
+    testedPasskey: field.tested_passkey,
+    sessionIds: [],
+  });
   return field.named ? [...refusals, { key: breakGlassKeys.grant(accountId), value }] : refusals;
 }

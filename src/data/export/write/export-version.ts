@@ -26,6 +26,7 @@ import { readServiceLine } from '../format/service-line.js';
 /** The version that the store's data needs. */
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if ((await reader.page(breakGlassKeys.grants(), 1)).entries.length > 0) return 6;
+  if ((await reader.page(breakGlassKeys.refusals(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.teams(), 1)).entries.length > 0) return 6;
   if (await hasFileKindsOrEmoji(reader)) return 6;

@@ -52,8 +52,9 @@ it('two of three nodes open break-glass access while the directory hangs, and en
     'BREAK_GLASS_RESTRICTED',
   );
   expect(await refusalOf(admin.listAuditLog({}, emergency))).toContain('BREAK_GLASS_RESTRICTED');
-  const download = other.client.accounts.exportAccount({}, emergency)[Symbol.asyncIterator]();
-  expect(await refusalOf(download.next())).toContain('BREAK_GLASS_RESTRICTED');
+  expect(await refusalOf(other.client.accounts.exportAccount({}, emergency))).toContain(
+    'BREAK_GLASS_RESTRICTED',
+  );
   const hook = await fetch(`${other.webAddress}/hooks/${token}`, {
     method: 'POST',
     body: '{"text":"hello"}',

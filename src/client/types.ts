@@ -193,6 +193,7 @@ export type ChatEvent =
   | { readonly type: 'stickersChanged' }
   | { readonly type: 'remindersChanged' }
   | { readonly type: 'emojiChanged' }
+  | { readonly type: 'drillChanged' }
   | { readonly type: 'preferencesChanged' }
   | { readonly type: 'foldersChanged' }
   /** The account is used on a new device, or one was confirmed or logged out. */

@@ -34,6 +34,3 @@ export type DrillResult = {
 export function secondsToAnswer({ createTime }: Drill, { answerTime }: DrillResult): number | null {
   return answerTime === null ? null : Math.max(0, Math.round((answerTime - createTime) / 1_000));
 }
-
-/** Milliseconds after which an open client asks again whether a drill is pending. */
-export const drillPollInterval = 60_000;

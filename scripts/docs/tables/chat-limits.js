@@ -52,6 +52,11 @@ const limits = {
     ['Urgent messages of a person in an hour', 'urgentLimits.sendsPerHour'],
     ['Urgent messages of a bot in an hour', 'urgentLimits.botSendsPerHour'],
   ],
+  'src/model/drill.ts': [
+    ['Kept reports of drills', 'drillLimits.kept'],
+    ['Named people and teams of a drill', 'drillLimits.names'],
+    ['Hours to answer a drill', 'drillLimits.answerPeriod', hour],
+  ],
   'src/model/break-glass.ts': [
     ['People with break-glass access', 'breakGlassLimits.people'],
     ['Hours of a break-glass session', 'breakGlassLimits.sessionLifetime', hour],

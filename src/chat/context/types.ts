@@ -149,6 +149,7 @@ export type EventBody =
   | { readonly type: 'stickersChanged' }
   | { readonly type: 'remindersChanged' }
   | { readonly type: 'emojiChanged' }
+  | { readonly type: 'drillChanged' }
   | { readonly type: 'preferencesChanged' }
   | { readonly type: 'foldersChanged' }
   | { readonly type: 'devicesChanged' }

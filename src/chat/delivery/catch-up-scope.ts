@@ -6,6 +6,7 @@ import { readEntryPages } from '../membership/conversation-entries.js';
 import { readOwnDirects } from '../membership/own-directs.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import { scheduledKeys } from '../records/scheduled-records.js';
+import { drillKeys } from '../store-keys/drill-keys.js';
 import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { folderKeys } from '../store-keys/folder-keys.js';
 import { keys } from '../store-keys/keys.js';
@@ -43,8 +44,16 @@ export async function changedLists(
     lists.push({ body: { type: 'securityChanged' }, key: keys.factors(accountId) });
     lists.push({ body: { type: 'preferencesChanged' }, key: keys.preferences(accountId) });
   }
-  const { results } = await context.store.read(lists.map(({ key }) => ({ key })));
-  return lists.map(({ body }, i) => ({ body, changed: results[i]?.[0]?.revision ?? 0 }));
+  const { results } = await context.store.read([
+    ...lists.map(({ key }) => ({ key })),
+    ...(personal ? [drillKeys.drills()] : []),
+  ]);
+  // A drill's row changes once its people are listed.
+  const bodies: readonly EventBody[] = [...lists.map(({ body }) => body), { type: 'drillChanged' }];
+  return bodies.map((body, i) => ({
+    body,
+    changed: Math.max(0, ...(results[i] ?? []).map(({ revision }) => revision)),
+  }));
 }
 
 /** Registers the subscriber for the changes of all its conversations. */

@@ -64,6 +64,7 @@ export type FeedChange =
   | { readonly type: 'stickers' }
   | { readonly type: 'reminders' }
   | { readonly type: 'emoji' }
+  | { readonly type: 'drill' }
   /** The subscriber's preferences have changed. */
   | { readonly type: 'preferences' }
   /** The subscriber's folders have changed. */

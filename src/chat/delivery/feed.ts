@@ -12,6 +12,7 @@ import type { PrivacyStore } from '../people/privacy-store.js';
 import { everything } from '../records/readable-ranges.js';
 import type { Readable } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
+import { drilledAccount } from '../store-keys/drill-keys.js';
 import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { partitionOf } from '../store-keys/partition.js';
 import type { Partition } from '../store-keys/partition.js';
@@ -226,6 +227,8 @@ export class Feed {
       if (isAccount(change)) this.followAccount(change, revision);
       if (change.key.length === emojiHead.length && emojiHead.equals(change.key))
         offers.add([...this.joined.keys()], { type: 'emoji' });
+      const drilled = change.type === 'put' ? drilledAccount(change.key) : undefined;
+      if (drilled !== undefined) offers.add(this.byAccount.all(drilled), { type: 'drill' });
       if (isMemberRow(change))
         act(change, (partition) => this.followMember(change, partition, revision, offers));
     }

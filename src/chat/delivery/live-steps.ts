@@ -18,6 +18,7 @@ const personalLists = [
   'stickers',
   'reminders',
   'emoji',
+  'drill',
   'preferences',
   'folders',
   'devices',

@@ -238,6 +238,8 @@ export function eventJson(event: ChatEvent) {
       return { event: 'stickers_changed' };
     case 'remindersChanged':
       return { event: 'reminders_changed' };
+    case 'drillChanged':
+      return { event: 'drill_changed' };
     case 'emojiChanged':
       return { event: 'emoji_changed' };
     case 'scheduledChanged':

@@ -294,6 +294,7 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       if (event.value.preferences) return { type: 'preferencesChanged' };
       if (event.value.stickers) return { type: 'stickersChanged' };
       if (event.value.reminders) return { type: 'remindersChanged' };
+      if (event.value.drill) return { type: 'drillChanged' };
       if (event.value.emoji) return { type: 'emojiChanged' };
       if (event.value.folders) return { type: 'foldersChanged' };
       return drafts ? { type: 'draftsChanged' } : saved ? { type: 'savedChanged' } : undefined;

@@ -178,6 +178,8 @@ function encodeBody(body: EventBody) {
       return { case: 'personal', value: { stickers: true } };
     case 'remindersChanged':
       return { case: 'personal', value: { reminders: true } };
+    case 'drillChanged':
+      return { case: 'personal', value: { drill: true } };
     case 'emojiChanged':
       return { case: 'personal', value: { emoji: true } };
     case 'scheduledChanged':

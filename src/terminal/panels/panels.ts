@@ -51,7 +51,7 @@ export class Panels {
     private readonly parts: PanelsDependencies,
   ) {
     this.account = new AccountPanels(navigation.panelOpener, { ...parts, people: navigation.people });
-    this.drill = new DrillNotice(parts.session.client, parts.say);
+    this.drill = new DrillNotice(parts.session.client, parts.model, parts.say);
     this.lost = new LostMessages(parts.session.client, parts.session.sent);
     this.threads = new ThreadPanels(navigation, parts);
     this.groups = new GroupPanels(navigation, {

@@ -1,37 +1,24 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { DrillClient } from '../../../../src/client/rpc/drill-client.js';
-import { drillPollInterval } from '../../../../src/model/drill.js';
-import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
+import { sessionList } from '../../session/session-list.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 
+const usePending = sessionList('drillChanged', async (client) => [await DrillClient.of(client).isPending()]);
+
 /** Asks for the answer to an open drill. */
 export function DrillLine() {
   const { client } = useSession().session;
-  const [isPending, setPending] = useState(false);
+  const { items: pending } = usePending();
+  // No event follows the answer to a drill that is over.
+  const [answered, setAnswered] = useState<typeof pending>();
   const { busy, problem, run } = useAction();
-  useEffect(() => {
-    const read = () => {
-      // Older servers have no drills.
-      if (!document.hidden)
-        void DrillClient.of(client)
-          .isPending()
-          .then(setPending, () => undefined);
-    };
-    read();
-    const timer = setInterval(read, drillPollInterval);
-    document.addEventListener('visibilitychange', read);
-    return () => {
-      clearInterval(timer);
-      document.removeEventListener('visibilitychange', read);
-    };
-  }, [client]);
-  if (!isPending) return null;
+  if (pending?.[0] !== true || pending === answered) return null;
   const answer = async () => {
     await DrillClient.of(client).answer();
-    setPending(false);
+    setAnswered(pending);
   };
   return (
     <Notice look="warn">

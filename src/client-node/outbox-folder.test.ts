@@ -82,5 +82,10 @@ it('keeps a change where version 0.3 does not take it for a message', async () =
   await storage.put({ ...record, change: { kind: 'edit', conversationId: 'c', seq: 1, text: 'new' } });
   expect(await readdir(join(folder, 'outbox/account'))).toEqual(['key.change']);
   await storage.remove('key');
+  const urgent = { ...record, content: { type: 'urgent', mode: 'each', to: ['ben'] } } as const;
+  await storage.put(urgent);
+  expect(await readdir(join(folder, 'outbox/account'))).toEqual(['key.change']);
+  expect(await storage.load()).toEqual([urgent]);
+  await storage.remove('key');
   expect(await storage.load()).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { needsNewClient } from '../client/outbox/outbox-storage.js';
 import type { OutboxRecord, OutboxStorage } from '../client/outbox/outbox-storage.js';
 import { isFound } from '../client/rules/conversation-names.js';
 import { namesIn, readPrivateFile, removePrivateFile, writePrivateFile } from './private-file.js';
@@ -9,7 +10,7 @@ import { accountPath } from './state-folder.js';
 
 const messageFields = { conversationId: z.string(), seq: z.number() };
 const baseSchema = z.object({ editTime: z.number().optional(), clientEditId: z.string().optional() });
-const contentSchema = z.discriminatedUnion('type', [
+export const contentSchema = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('poll'),
     question: z.string(),
@@ -96,7 +97,7 @@ const recordSchema = z.object({
 
 const fileSchema = z.object({ version: z.literal(1), record: recordSchema });
 
-/** Version 0.3 takes every `.json` file for a new message. */
+/** Version 0.3 takes every `.json` file for an ordinary new message. */
 const endings = { message: '.json', change: '.change' };
 /** Milliseconds after which an unfinished file counts as abandoned. */
 const leftAlone = 3_600_000;
@@ -141,7 +142,7 @@ export class OutboxFolder implements OutboxStorage {
     // Programs without groups then report a username that does not exist, instead of a damaged file.
     const stored = isFound(target) ? target : { ...target, username: target.group };
     const text = JSON.stringify({ version: 1, record: { ...record, target: stored } }, null, 2);
-    await writePrivateFile(this.path(record.key, record.change ? 'change' : 'message'), `${text}\n`);
+    await writePrivateFile(this.path(record.key, needsNewClient(record) ? 'change' : 'message'), `${text}\n`);
   }
 
   async remove(key: string): Promise<void> {

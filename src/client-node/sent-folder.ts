@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { sentName } from '../client/rewind/sent-storage.js';
 import type { SentKey, SentRecord, SentStorage } from '../client/rewind/sent-storage.js';
+import { contentSchema } from './outbox-folder.js';
 import { fileFailure, namesIn, readPrivateFile, writePrivateFile } from './private-file.js';
 import { accountPath } from './state-folder.js';
 
@@ -23,6 +24,7 @@ const recordSchema = identitySchema.extend({
   threadSeq: z.number().optional(),
   alsoToGroup: z.boolean().optional(),
   title: z.string().optional(),
+  content: contentSchema.optional(),
   forward: nameSchema.optional(),
   referents: z.array(identitySchema).optional(),
 });

@@ -7,6 +7,7 @@ import { ChatModel } from '../../src/client/chat-model.js';
 import { ChatSession } from '../../src/client/chat-session.js';
 import { MemoryOutboxStorage } from '../../src/client/outbox/outbox-storage.js';
 import { LostMessages } from '../../src/client/rewind/lost-messages.js';
+import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { TerminalPerson } from '../testkit/cli/terminal-person.js';
 import { clientOf, password, signUp } from '../testkit/client/chat-user.js';
@@ -234,4 +235,35 @@ it('a program that stores only its stream position resumes on a restored service
     seen.push(event.type === 'message' ? event.message.text : event.type);
   expect(seen).toContain('missed');
   expect(seen).not.toContain('resync');
+});
+
+it('a lost urgent message is urgent again, unless it has ended or is old', async () => {
+  const { service, session, outbox, drained, ben, lost } = await start();
+  const { client, sent } = session;
+  const { id: conversationId } = await client.groups.create({ title: 'Ops', usernames: ['ben'] });
+  await service.backUp();
+  const content = { type: 'urgent', mode: 'each', to: ['ben'] } as const;
+  for (const text of ['ended', 'old', 'open'])
+    await outbox.add({ target: { conversationId }, text, content });
+  await drained();
+  await sent.settled();
+  const folder = new SentFolder(await temporaryFolder(), 'ann');
+  for (const key of await sent.storage.keys()) {
+    const record = await sent.storage.get(key);
+    if (record) await folder.put(record);
+    expect(await folder.get(key)).toMatchObject({ content });
+    if (record?.text === 'ended') sent.update(await UrgentClient.of(ben()).acknowledge(key));
+    if (record?.text !== 'old') continue;
+    await sent.storage.remove(key);
+    await sent.storage.put({ ...record, createTime: key.createTime - 7_200_000 });
+  }
+  await service.restore();
+  await service.serve('restored');
+  await client.listSessions();
+
+  expect((await lost.check()).map(({ lacks }) => lacks)).toEqual([[], ['urgency'], []]);
+  expect(await lost.resend()).toBe(3);
+  expect(await UrgentClient.of(ben()).listPending()).toMatchObject([
+    { message: { text: 'open', content: { mode: 'each' } } },
+  ]);
 });

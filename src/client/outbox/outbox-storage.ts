@@ -75,3 +75,8 @@ export class MemoryOutboxStorage implements OutboxStorage {
     return Promise.resolve();
   }
 }
+
+/** Version 0.3 would send such a record as an ordinary message, so shared storages keep it out of its sight. */
+export function needsNewClient({ change, content }: OutboxRecord): boolean {
+  return change !== undefined || content?.type === 'urgent';
+}

@@ -5,13 +5,15 @@ import { KeptHistory, unlessRefused } from './kept-history.js';
 import type { SentRecord, SentStorage } from './sent-storage.js';
 
 const day = 86_400_000;
+/** Milliseconds after which a lost urgent message is too old to wake people. */
+const maxUrgentAge = 3_600_000;
 
 export type LostMessage = SentRecord & {
   /**
    * What is lost with it. conversation, original (of a forwarded message): it can't be sent again. thread: it goes to the
-   * conversation. quote, files: it is sent without them.
+   * conversation. quote, files, urgency: it is sent without them.
    */
-  readonly lacks: readonly ('conversation' | 'original' | 'thread' | 'quote' | 'files')[];
+  readonly lacks: readonly ('conversation' | 'original' | 'thread' | 'quote' | 'files' | 'urgency')[];
   /** Undefined if it can't be sent again. */
   readonly destination: { readonly target: Target; readonly knownSeq: number } | undefined;
   /** Why a server has refused to take it again. */
@@ -79,6 +81,7 @@ async function findIn(
       if (isGone(threadSeq)) lacks.push('thread');
       if (isGone(replyTo)) lacks.push('quote');
       if (!forward && fileNames.length > 0) lacks.push('files');
+      if (record.content && client.clock.time() - createTime > maxUrgentAge) lacks.push('urgency');
     }
     const hasContent = forward ? !lacksOriginal : record.text !== '';
     lost.push({ ...record, lacks, destination: hasContent ? destination : undefined });

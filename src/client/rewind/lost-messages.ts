@@ -71,7 +71,8 @@ export class LostMessages {
         const threadSeq = lacks.includes('thread') ? undefined : renumber(one.threadSeq);
         const replyTo = lacks.includes('quote') ? undefined : renumber(one.replyTo);
         const alsoToGroup = threadSeq !== undefined && one.alsoToGroup;
-        const extras = { forward, title, quietly, threadSeq, replyTo, alsoToGroup };
+        const content = lacks.includes('urgency') ? undefined : one.content;
+        const extras = { forward, title, quietly, threadSeq, replyTo, alsoToGroup, content };
         try {
           stored.set(one, await client.sendMessage({ ...destination, text, clientMessageId, ...extras }));
         } catch (error) {

@@ -6,6 +6,7 @@ const lackTexts = {
   thread: 'Its thread is lost, so it goes to the conversation.',
   quote: 'The message that it replied to is lost.',
   files: 'Add its files again yourself:',
+  urgency: 'It is over an hour old, so it will not be urgent again.',
 };
 
 export function lostSummary(count: number): string {

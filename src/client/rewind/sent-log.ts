@@ -9,7 +9,9 @@ const maxRecords = 500;
 /** Milliseconds for which a message is kept. */
 const maxAge = 14 * 86_400_000;
 
-type Origin = Pick<SentRecord, 'forward' | 'quietly' | 'referents'> & { readonly target: OutboxTarget };
+type Origin = Pick<SentRecord, 'forward' | 'quietly' | 'referents' | 'content'> & {
+  readonly target: OutboxTarget;
+};
 
 /**
  * The messages that this device has sent lately, in case a rewind loses them. It follows their edits and deletions.
@@ -25,7 +27,7 @@ export class SentLog {
     private readonly rewinds: RewindTracker,
   ) {}
 
-  add(message: Message, { target, forward, quietly, referents }: Origin): void {
+  add(message: Message, { target, forward, quietly, referents, content }: Origin): void {
     if (message.deleted) return;
     const { conversationId, seq, createTime, clientMessageId, replyTo, threadSeq, alsoToGroup, title } =
       message;
@@ -35,6 +37,7 @@ export class SentLog {
       replyTo: replyTo === threadSeq ? undefined : replyTo,
       target: { ...target, conversationId },
       text: ownText(message),
+      ...(content && isEscalating(message) && { content }),
       fileNames: message.files?.map(({ name }) => name) ?? [],
     };
     this.write(() => this.storage.put(record));
@@ -70,7 +73,8 @@ export class SentLog {
         const present = await visibleMessages(client, id, seqs, { signal });
         // What another history lacks is lost, not deleted.
         if (this.rewinds.generation !== generation) break;
-        for (const message of present) if (message.deleted || message.editTime) this.update(message);
+        for (const message of present)
+          if (message.deleted || message.editTime || message.content?.type === 'urgent') this.update(message);
         this.remove(
           id,
           seqs.filter((seq) => !present.some((one) => one.seq === seq)),
@@ -86,10 +90,11 @@ export class SentLog {
     const key = { ...message, generation: this.rewinds.generation };
     this.write(async () => {
       const record = await this.storage.get(key);
-      if (record)
-        await (message.deleted
-          ? this.storage.remove(key)
-          : this.storage.put({ ...record, text: ownText(message) }));
+      if (!record) return;
+      const { content: _, ...ordinary } = record;
+      await (message.deleted
+        ? this.storage.remove(key)
+        : this.storage.put({ ...(isEscalating(message) ? record : ordinary), text: ownText(message) }));
     });
   }
 
@@ -146,4 +151,8 @@ export class SentLog {
 
 function ownText({ text, withoutText }: Message): string {
   return withoutText ? '' : text;
+}
+
+function isEscalating({ content }: Message): boolean {
+  return content?.type === 'urgent' && content.state === 'open';
 }

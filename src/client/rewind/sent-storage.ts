@@ -4,7 +4,7 @@ import type { MessageIdentity } from './kept-history.js';
 /** `generation`: of the history in which the message has this number. */
 export type SentKey = MessageIdentity & { readonly generation: number };
 
-/** A message that a server has acknowledged, with its latest text: plain data. */
+/** A message that a server has acknowledged, with its latest text: plain data. `content`: only urgency that is open. */
 export type SentRecord = SentKey &
   Omit<MessageExtras, 'fileIds'> & {
     readonly clientMessageId: string;

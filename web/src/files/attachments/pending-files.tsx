@@ -2,6 +2,7 @@ import { memo, useEffect, useMemo, useState } from 'react';
 import { fileSize } from '../../../../src/client/files/file-name.js';
 import { waitingKind } from '../../../../src/client/files/waiting-kind.js';
 import { fitsKind } from '../../../../src/model/content/file-kind.js';
+import { extrasOf } from '../../../../src/client/outbox/outbox-entry.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { WaitingFile } from '../../../../src/client/outbox/outbox-files.js';
 import type { FileInfo } from '../../../../src/client/types.js';
@@ -139,13 +140,14 @@ async function sizeOf(content: Blob): Promise<Pick<FileInfo, 'width' | 'height'>
 
 /** For a picture from which a server can't remove private details. */
 async function sendUnchanged(
-  { key, target, text, replyTo, quietly, files = [] }: OutboxEntry,
+  entry: OutboxEntry,
   { outbox, client }: ReturnType<typeof useSession>['session'],
 ): Promise<void> {
+  const { key, target, text, files = [] } = entry;
   const again = files.map(async (file): Promise<WaitingFile> => {
     const content = (await contents.get(file.clientFileId)) ?? new Blob();
     return { ...file, keepDetails: true, clientFileId: await contents.add(client.random.id(), content) };
   });
-  await outbox.add({ target, text, replyTo, quietly, files: await Promise.all(again) });
+  await outbox.add({ ...extrasOf(entry), target, text, files: await Promise.all(again) });
   await outbox.drop(key);
 }

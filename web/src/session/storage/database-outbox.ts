@@ -1,4 +1,5 @@
 import type { IDBPObjectStore } from 'idb';
+import { needsNewClient } from '../../../../src/client/outbox/outbox-storage.js';
 import type { OutboxRecord, OutboxStorage } from '../../../../src/client/outbox/outbox-storage.js';
 import type { HoldfastDatabase, HoldfastSchema } from './database.js';
 
@@ -28,7 +29,7 @@ export class DatabaseOutbox implements OutboxStorage {
   async put(record: OutboxRecord): Promise<void> {
     const key: [string, string] = [this.accountId, record.key];
     const put = async (): Promise<void> =>
-      this.change((outbox) => outbox.put(record, record.change ? ['change', ...key] : key));
+      this.change((outbox) => outbox.put(record, needsNewClient(record) ? ['change', ...key] : key));
     try {
       await put();
     } catch (error) {

@@ -53,10 +53,15 @@ function LostItem({ message }: { readonly message: LostMessage }) {
     original: t('lost.original'),
     thread: t('lost.thread'),
     quote: t('lost.quote'),
+    urgency: t('lost.urgency'),
     files: t('lost.files', { names: fileNames.map(isolated).join(', ') }),
   };
   const details = [refusal, ...lacks.map((lack) => lackTexts[lack])].join(' ').trim();
-  const heading = [target.group ?? target.username, dateAndTime(createTime)];
+  const heading = [
+    target.group ?? target.username,
+    dateAndTime(createTime),
+    message.content && t('urgent.label'),
+  ];
   return (
     <li className={styles.item}>
       <div className={styles.head}>

@@ -113,6 +113,16 @@ it('gives a short, audited session that use does not extend, and remembers no de
   expect(await reasonOf(use(session))).toBe('SESSION_EXPIRED');
 });
 
+it('answers a drill without extending the session', async () => {
+  const { chat, clock, downFor, login, use } = await startCluster();
+  await downFor('a', 'b', 'c');
+  const session = await login();
+  await chat.drills.admin.start(operator, 'one', []);
+  expect(await chat.drills.answers.answer(await use(session))).toBe(true);
+  clock.now += breakGlassLimits.sessionLifetime;
+  expect(await reasonOf(use(session))).toBe('SESSION_EXPIRED');
+});
+
 it('ends only break-glass sessions when the provider returns or the name is withdrawn', async () => {
   const { chat, ann, token, downFor, login, use } = await startCluster();
   await downFor('a', 'b', 'c');

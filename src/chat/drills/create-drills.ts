@@ -2,7 +2,7 @@ import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { MailOptions } from '../notifications/create-notifications.js';
-import type { PushKeyPair, PushServices } from '../notifications/push/push-service.js';
+import type { DevicePush } from '../notifications/push/device-push.js';
 import type { ServiceStore } from '../service/service-store.js';
 import { CheckPush } from './check-push.js';
 import { DrillAnswers } from './drill-answers.js';
@@ -13,7 +13,6 @@ import { ExpiryWarnings } from './expiry-warnings.js';
 type DrillsDependencies = {
   readonly context: ChatContext;
   readonly service: ServiceStore;
-  readonly keyPair: () => Promise<PushKeyPair>;
   readonly isMyTurn: () => boolean;
 };
 
@@ -26,12 +25,12 @@ export type Drills = {
 };
 
 export function createDrills(
-  { context, service, keyPair, isMyTurn }: DrillsDependencies,
-  services: PushServices | undefined,
+  { context, service, isMyTurn }: DrillsDependencies,
+  devicePush: DevicePush,
   mail: MailOptions | undefined,
 ): Drills {
   const answers = new DrillAnswers(context);
-  const push = new CheckPush(context, answers, services, keyPair);
+  const push = new CheckPush(context, answers, devicePush);
   const sender = new DrillSender(context, push);
   const warnings = new ExpiryWarnings(context, push, mail);
   const jobOf = (name: string, interval: number, work: DrillSender | ExpiryWarnings): Job => {

@@ -13,6 +13,7 @@ import { MailStore } from './email/mail-store.js';
 import type { Mail } from './email/mail.js';
 import { NewDeviceNotices } from './new-device-notices.js';
 import { AlertMaker } from './push/alert-maker.js';
+import { DevicePush } from './push/device-push.js';
 import { PushJob } from './push/push-job.js';
 import type { PushKeyPair, PushServices } from './push/push-service.js';
 import { PushStore } from './push/push-store.js';
@@ -37,6 +38,7 @@ type NotificationsDependencies = {
 export type NotificationsModule = {
   readonly push: PushStore;
   readonly keyPair: () => Promise<PushKeyPair>;
+  readonly devicePush: DevicePush;
   readonly mail: Mail;
   readonly quiet: Quiet;
   readonly notices: NewDeviceNotices;
@@ -60,6 +62,7 @@ export function createNotifications(
   return {
     push,
     keyPair: keys,
+    devicePush: new DevicePush(context, push, services),
     mail: new MailStore(context, mail?.service),
     quiet: new QuietStore(context),
     reminderPush: services && new ReminderPush(context, services, keys),

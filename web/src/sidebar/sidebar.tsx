@@ -144,6 +144,9 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
       {/* The most urgent first. */}
       <div className={styles.notes}>
         <LazyBoundary>
+          <DrillLine />
+        </LazyBoundary>
+        <LazyBoundary>
           <RewindNotes />
         </LazyBoundary>
         <LazyBoundary>
@@ -157,7 +160,6 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
           <UnsentLine />
           <NewNodesLine />
           <SecurityLine />
-          <DrillLine />
           <NoStorageLine />
           <QuietLine />
         </LazyBoundary>

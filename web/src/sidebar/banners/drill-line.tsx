@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { DrillClient } from '../../../../src/client/rpc/drill-client.js';
+import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { sessionList } from '../../session/session-list.js';
 import { Button } from '../../ui/controls/button.js';

@@ -165,6 +165,7 @@ export class FileLines {
       ...{ type: 'quiet_hours', time_zone: timeZone, hours: decodeHours(record.hours) },
       ...(askedUntil > this.context.now() && { until: iso(askedUntil) }),
       ...{ people: names.map(({ username }) => username), words, mentions },
+      ...(record.urgent && { urgent: true }),
       conversations: conversationIds.map((id, i) => ({ id, hours: decodeHours(conversationHours[i] ?? []) })),
     };
   }

@@ -50,6 +50,15 @@ export const botField = z.strictObject({
 
 export type BotField = z.infer<typeof botField>;
 
+/** Whether the bot has a token or a hook for urgent messages, which exist since version 6. */
+export function escalates(bot: BotField | undefined): boolean {
+  if (!bot) return false;
+  return (
+    bot.tokens.some((token) => token.urgent_alerts) ||
+    bot.hooks.some(({ events }) => events.includes('escalations'))
+  );
+}
+
 /** Returns a function that finds the field of an account, or undefined if it is no bot of a group. */
 export async function readBots(reader: MomentReader) {
   const bots = new Map<string, Pick<BotField, 'group_id' | 'resolves'>>();

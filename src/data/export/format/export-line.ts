@@ -6,9 +6,10 @@ import { isImported } from '../../../chat/records/imported-id.js';
 import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
 import { isBot } from '../../../model/bots.js';
 import { blockLines, blocks } from './block-line.js';
-import { botField } from './bot-field.js';
+import { botField, escalates } from './bot-field.js';
 import { breakGlassField } from './break-glass-field.js';
 import { changeLines, messageExtras } from './change-line.js';
+import { drillLines, isDrillLine } from './drill-line.js';
 import { emojiLine } from './emoji-line.js';
 import { factorsField } from './factors-field.js';
 import { fileLines } from './file-line.js';
@@ -199,6 +200,7 @@ export const exportLine = z.discriminatedUnion('type', [
   emojiLine,
   ...fileLines,
   importedPersonLine,
+  ...drillLines,
   serviceLine,
   z.strictObject({
     type: z.literal('trailer'),
@@ -256,7 +258,8 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
-  if (line.type === 'emoji' || line.type === 'reminder') return 6;
+  if (line.type === 'emoji' || line.type === 'reminder' || isDrillLine(line)) return 6;
+  if (line.type === 'account' && (line.quiet?.urgent ?? escalates(line.bot))) return 6;
   if (line.type === 'account' && line.layout) return 6;
   if (line.type === 'account' && line.keywords) return 6;
   if (line.type === 'account' && isTeamReservation(line)) return 6;

@@ -2,6 +2,7 @@ import { records } from '../../../chat/records/records.js';
 import { keys } from '../../../chat/store-keys/keys.js';
 import { Commits } from '../../store-io/commits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
+import { drillRow } from '../format/drill-line.js';
 import { emojiRows } from '../format/emoji-line.js';
 import type { ExportLine, LineOf } from '../format/export-line.js';
 import { importedPersonRow } from '../format/imported-person-line.js';
@@ -112,6 +113,10 @@ export class ImportPlan {
         return emojiRows(line);
       case 'imported_person':
         return [importedPersonRow(line)];
+      case 'drill_schedule':
+      case 'drill':
+      case 'drill_result':
+        return [drillRow(line)];
       case 'service':
         return serviceRows(line);
       case 'trailer':

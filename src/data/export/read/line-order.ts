@@ -1,3 +1,5 @@
+import { followsDrillLine, isDrillLine } from '../format/drill-line.js';
+import type { DrillLine } from '../format/drill-line.js';
 import { versionOf } from '../format/export-line.js';
 import type { ExportLine, FormatVersion, LineOf } from '../format/export-line.js';
 import { AccountOrder } from './account-order.js';
@@ -14,6 +16,7 @@ export class LineOrder {
   private conversation: Pick<ConversationOrder, 'id' | 'closed' | 'accept'> | undefined;
   private accountsDone = false;
   private serviceDone = false;
+  private drill: DrillLine | undefined;
   /** The last `imported_person`; '': none has come. */
   private person = '';
   /** The name of the last `emoji`; '': none has come. */
@@ -37,6 +40,12 @@ export class LineOrder {
       this.serviceDone = true;
       return this.endConversation() ?? this.endFile();
     }
+    if (isDrillLine(line)) {
+      if (!followsDrillLine(line, this.drill)) return 'is out of order';
+      this.drill = line;
+      return this.endConversation() ?? this.endFile();
+    }
+    if (this.drill && line.type !== 'trailer') return 'follows the drills';
     if (line.type === 'imported_person') {
       if (line.hash <= this.person) return 'is a person out of order';
       this.person = line.hash;

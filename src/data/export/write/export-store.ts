@@ -16,6 +16,7 @@ import { MomentReader, isoTime } from '../../store-io/moment-reader.js';
 import { orPackMissing } from '../../store-io/pack-content.js';
 import type { Wait } from '../../store-io/retry.js';
 import { TransferError } from '../../store-io/transfer-error.js';
+import { exportDrills } from '../format/drill-line.js';
 import { exportEmoji } from '../format/emoji-line.js';
 import { formatName } from '../format/export-line.js';
 import type { ExportLine } from '../format/export-line.js';
@@ -63,6 +64,7 @@ export async function* exportStore(
     if (version >= 3) yield* exportFiles(reader, options.contents);
     if (version >= 6) yield* exportEmoji(reader);
     yield* importedPersonLines(reader);
+    if (version >= 6) yield* exportDrills(reader);
     const service = await readServiceLine(reader);
     if (service) yield service;
   } catch (cause) {

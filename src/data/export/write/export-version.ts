@@ -3,6 +3,7 @@ import { importKeys } from '../../../chat/records/import-records.js';
 import { preferencesOf } from '../../../chat/records/preference-records.js';
 import { records } from '../../../chat/records/records.js';
 import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
+import { botKeys } from '../../../chat/store-keys/bot-keys.js';
 import { breakGlassKeys } from '../../../chat/store-keys/break-glass-keys.js';
 import { emojiUse } from '../../../chat/store-keys/emoji-keys.js';
 import { keys } from '../../../chat/store-keys/keys.js';
@@ -15,6 +16,8 @@ import { nameInShortcode } from '../../../model/custom-emoji.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
+import { escalates, readBots } from '../format/bot-field.js';
+import { exportDrills } from '../format/drill-line.js';
 import type { FormatVersion } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
 import { readServiceLine } from '../format/service-line.js';
@@ -29,6 +32,7 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if ((await reader.page(breakGlassKeys.refusals(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.teams(), 1)).entries.length > 0) return 6;
+  if (!(await exportDrills(reader).next()).done || (await hasEscalatingBot(reader))) return 6;
   if (await hasFileKindsOrEmoji(reader)) return 6;
   if ((await reader.read([{ key: serviceKeys.setup() }])).results[0]?.[0]) return 6;
   const hasMail = (await reader.page(mailKeys.boxes(), 1)).entries.length > 0;
@@ -61,7 +65,8 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
     return isDecided || displayName !== '' || status !== '' || rest.picture !== '' || hides ? 3 : 1;
   }
   // These rows remain after the last block has ended, because hidden messages stay hidden.
-  if (kind === 'bn' || kind === 'dn' || kind === 'kn' || kind === 'q') return 3;
+  if (kind === 'bn' || kind === 'dn' || kind === 'kn') return 3;
+  if (kind === 'q') return records.quiet.decode(value).urgent ? 6 : 3;
   if (kind === 'pf') return preferencesOf({ value }).layout ? 6 : 1;
   if (kind === 'y') return factorsOf({ key, value, revision: 0 }) ? 3 : 1;
   if (kind === 'tp' || kind === 'tm') return 4;
@@ -109,6 +114,13 @@ async function versionOfChanges(
       if (optionIds || emojis.some((emoji) => nameInShortcode(emoji) !== undefined)) return 6;
     }
   return changed.length > 0 ? 3 : 1;
+}
+
+async function hasEscalatingBot(reader: MomentReader): Promise<boolean> {
+  const botOf = await readBots(reader);
+  for await (const { value } of reader.entries(botKeys.bots()))
+    if (escalates(await botOf(records.bot.decode(value).accountId))) return true;
+  return false;
 }
 
 async function hasFileKindsOrEmoji(reader: MomentReader): Promise<boolean> {

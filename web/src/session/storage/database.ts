@@ -15,8 +15,8 @@ export interface HoldfastSchema extends DBSchema {
   /** The login has the key `current`, a device that is remembered for a username `remembered/USERNAME`. */
   session: { key: string; value: StoredSession };
   /**
-   * Outboxes of all accounts that have used this browser. Keys are [account id, key of the record]. Those of changes begin
-   * with 'change', because a cached page of version 0.3 takes all records under an account id for new messages.
+   * Outboxes of all accounts that have used this browser. Keys are [account id, key of the record]. Those of changes and
+   * urgent messages begin with 'change', because a cached page of version 0.3 sends all others as ordinary messages.
    */
   outbox: { key: [string, string] | ['change', string, string]; value: OutboxRecord };
 }

@@ -4,17 +4,28 @@ import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
+import { PushService } from '../testkit/external/push-service.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
-const browser = TestBrowser.use();
+const browser = TestBrowser.use({ whole: true });
 
-it('an owner sends a drill, answers it and reads the report', async () => {
+it('an owner sends a drill, which is answered in the page and from a notification', async () => {
   const home = await temporaryFolder();
-  const settings = { server_data: join(home, 'data') };
+  const settings = { server_data: join(home, 'data'), push: { allowed_addresses: ['127.0.0.1'] } };
   const { address, webAddress } = await startServer(settings);
   const config = join(home, 'config.json');
   await writeFile(config, JSON.stringify(settings));
+  const origin = webAddress.replace('127.0.0.1', 'localhost');
+  const service = await PushService.start();
+  const device = service.device();
+  const { endpoint, key, secret } = device.subscription;
+  const [p256dh, auth] = [key, secret].map((bytes) => Buffer.from(bytes).toString('base64'));
+  const ben = await browser.person({ permissions: ['notifications'], hosts: ['localhost'], keepsPage: true });
+  await ben.context.addInitScript(`window.pushDevice = ${JSON.stringify({ endpoint, p256dh, auth })}`);
+  await Promise.all([ben.calls.response('SetPushSubscription'), ben.signUp(origin, 'ben')]);
+  await ben.closeTab();
+
   const ann = await browser.person();
   await ann.signUp(webAddress, 'ann');
   const shell = new CommandLine(home, address);
@@ -25,14 +36,37 @@ it('an owner sends a drill, answers it and reads the report', async () => {
   await page.getByRole('menuitem', { name: 'Administration' }).click();
   await page.getByRole('link', { name: 'Drills' }).click();
   await page.getByRole('button', { name: 'Send drill now' }).click();
-  await page.getByText('Answered: 0/1').waitFor();
-  await page.reload();
+  await page.getByText('Answered: 0/2').waitFor();
   const answer = page.getByRole('button', { name: 'I am here' });
   await answer.waitFor();
+  await page.getByLabel('Next drill').fill(new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 16));
+  await page.getByLabel('Days between drills').fill('28');
+  await page.getByRole('button', { name: 'Schedule drill' }).click();
+  await page.getByText('Days between drills: 28').waitFor();
   expect(await violations(ann)).toEqual([]);
   await answer.click();
-  await page.getByText('Answered: 1/1').waitFor();
-  expect((await shell.run(['admin', 'drill', 'report', '--config', config])).out).toContain(
-    '1 of 1 answered',
+  await answer.waitFor({ state: 'hidden' });
+
+  const devTools = await ben.context.newCDPSession(ben.page);
+  const registered = new Promise<string>((resolve) => {
+    devTools.on('ServiceWorker.workerRegistrationUpdated', ({ registrations: [one] }) => {
+      if (one) resolve(one.registrationId);
+    });
+  });
+  await devTools.send('ServiceWorker.enable');
+  const pushed = () => device.pushed.find(({ payload }) => payload.check)?.payload;
+  await service.until(() => pushed() !== undefined);
+  const data = JSON.stringify(pushed());
+  await devTools.send('ServiceWorker.deliverPushMessage', { origin, registrationId: await registered, data });
+  const withEach = async (code: string) =>
+    ben.context
+      .serviceWorkers()[0]
+      ?.evaluate<unknown>(
+        `navigator.locks.request('holdfast-notes', () => registration.getNotifications()).then((all) => all.map((notification) => ${code}))`,
+      );
+  await expect.poll(async () => withEach('notification.actions[0].title')).toEqual(['I am here']);
+  await withEach(
+    `dispatchEvent(Object.assign(new Event('notificationclick'), { notification, action: 'answer', waitUntil() {} }))`,
   );
+  await page.getByText('Answered: 2/2').waitFor();
 });

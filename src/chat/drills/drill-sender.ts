@@ -1,6 +1,7 @@
 import { drillLimits } from '../../model/drill.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
+import { findProfile } from '../people/account-lookup.js';
 import type { DrillRecord, DrillResultRecord } from '../records/drill-records.js';
 import { records } from '../records/records.js';
 import { clearRange } from '../store-access/clear-range.js';
@@ -92,6 +93,12 @@ export class DrillSender {
       result.answerTime === null &&
       confirmedTime(this.context) < drill.createTime + retryPeriod;
     if (result.reach !== 'pending' && !isRetry) return true;
+    if (!(await findProfile(this.context.store, result.accountId))) {
+      // The account's deletion may have come before this row was written.
+      const key = drillKeys.result(drill.id, result.accountId);
+      await this.context.store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
+      return true;
+    }
     const reach = await this.push.drill(result.accountId, drill);
     if (reach !== result.reach)
       await updateRow(

@@ -94,7 +94,9 @@ export function DrillsTab() {
 function DrillReport({ calls, drill }: { readonly calls: DrillClient; readonly drill: Drill }) {
   const [results, setResults] = useState<readonly DrillResult[]>();
   useEffect(() => {
-    const read = () => void calls.results(drill.id).then(setResults, () => undefined);
+    const read = () => {
+      if (!document.hidden) void calls.results(drill.id).then(setResults, () => undefined);
+    };
     read();
     const timer = setInterval(read, refreshInterval);
     return () => clearInterval(timer);

@@ -6,6 +6,7 @@ import { sessionList } from '../../session/session-list.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
+import styles from './new-device-note.module.css';
 
 const usePending = sessionList('drillChanged', async (client) => [await DrillClient.of(client).isPending()]);
 
@@ -22,11 +23,16 @@ export function DrillLine() {
     setAnswered(pending);
   };
   return (
-    <Notice look="warn">
-      {problem || t('drills.ask')}{' '}
-      <Button busy={busy} onClick={() => void run(answer)}>
-        {t('drills.answer')}
-      </Button>
-    </Notice>
+    <div className={styles.place}>
+      <Notice look="warn">
+        <p className={styles.title}>{t('drills.ask')}</p>
+        {problem !== '' && <p>{problem}</p>}
+        <div className={styles.actions}>
+          <Button busy={busy} onClick={() => void run(answer)}>
+            {t('drills.answer')}
+          </Button>
+        </div>
+      </Notice>
+    </div>
   );
 }

@@ -1,16 +1,24 @@
+import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { UrgentMode, UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
+import { UrgentSenders } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
+import type { Person } from '../testkit/browser/browser.js';
+import { createLogin } from '../testkit/browser/stored-login.js';
 import { violations } from '../testkit/browser/violations.js';
-import { connect, join, login } from '../testkit/client/api-client.js';
+import { connect, join, login, withToken } from '../testkit/client/api-client.js';
+import { untilAvailable } from '../testkit/client/until-available.js';
+import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { PushService } from '../testkit/external/push-service.js';
 import { shared } from '../testkit/lifetime.js';
 import { startServer } from '../testkit/server/running-server.js';
 
-type Person = Parameters<typeof violations>[0];
+const browser = TestBrowser.use({ whole: true, intercepts: true });
+const server = shared(async () => startServer());
 
-const browser = TestBrowser.use({ whole: true });
-const server = shared(async () => startServer({ push: { allowed_addresses: ['127.0.0.1'] } }));
+const content = { type: { case: 'urgent' as const, value: { mode: UrgentMode.ANY } } };
 
+const bannerIn = (page: Page) => page.getByRole('region', { name: 'Urgent messages' });
 const button = ({ page }: Person, name: string) => page.getByRole('button', { name, exact: true });
 const status = ({ page }: Person) => page.locator('[data-row]').getByRole('group', { name: 'Urgent' }).last();
 
@@ -28,7 +36,7 @@ async function sendUrgent(person: Person, to: string, text: string): Promise<voi
 
 it('shows a banner, also after a reload, until the message is acknowledged or stopped', async () => {
   const [ann, ben] = [await signedUp('ann'), await signedUp('ben')];
-  const banner = ben.page.getByRole('region', { name: 'Urgent messages' });
+  const banner = bannerIn(ben.page);
   await ann.talkTo('ben');
   await sendUrgent(ann, 'ben', 'The database is down');
   await banner.getByText('The database is down').waitFor();
@@ -65,8 +73,10 @@ it("addresses a group's first step, and tells the sender who cannot be reached",
   expect(await violations(cat)).toEqual([]);
   await button(cat, 'Save').click();
   await page.getByRole('dialog', { name: 'Escalation' }).waitFor({ state: 'detached' });
-  await cat.field('Crew').fill('The disk is full');
+  await cat.field('Crew').fill('@all Help');
   await button(cat, 'Urgent').click();
+  await page.getByText('Alerts until acknowledged: All members').waitFor();
+  await cat.field('Crew').fill('The disk is full');
   await page.getByText('Alerts until acknowledged: @dan').waitFor();
   expect(await violations(cat)).toEqual([]);
   await cat.field('Crew').press('Enter');
@@ -75,19 +85,88 @@ it("addresses a group's first step, and tells the sender who cannot be reached",
   expect(await violations(cat)).toEqual([]);
 });
 
-it('acknowledges from the notification while no page is open', async () => {
-  const origin = server().webAddress.replace('127.0.0.1', 'localhost');
+it('rings in one tab when a later step adds the user, also in a thread, and falls silent without a server', async () => {
+  const gus = await signedUp('gus');
+  const client = connect(server().address);
+  const hal = await join(client, 'hal');
+  await join(client, 'ida');
+  const { conversation } = await client.conversations.createGroup(
+    { title: 'Ops', usernames: ['gus', 'ida'] },
+    hal,
+  );
+  const conversationId = conversation?.id ?? '';
+  const steps = [{ afterSeconds: 1, people: ['gus'] }];
+  await client.urgent.setEscalationPolicy(
+    { conversationId, policy: { senders: UrgentSenders.MEMBERS, repeatSeconds: 120, steps } },
+    hal,
+  );
+  const second = await gus.context.newPage();
+  await Promise.all([gus.calls.response('ListPendingUrgent'), second.goto(server().webAddress)]);
+  const tabs = [second, gus.page];
+  for (const tab of tabs) await tab.getByRole('searchbox', { name: 'Find people' }).click();
+  const target = { case: 'conversationId' as const, value: conversationId };
+  const { message: root } = await client.messages.sendMessage(
+    { target, text: 'Tonight', clientMessageId: 'a' },
+    hal,
+  );
+  const text = '@ida The primary database in Frankfurt has refused all writes since 03:12, and payments fail';
+  await client.messages.sendMessage(
+    { target, text, clientMessageId: 'b', threadSeq: root?.seq ?? 0n, content },
+    hal,
+  );
+  for (const tab of tabs) await bannerIn(tab).getByText('payments fail').waitFor();
+  const alarms = async () =>
+    gus.page.evaluate<number[]>(
+      `navigator.locks.query().then(({ held, pending }) => [held, pending].map((all) => all.filter(({ name }) => name === 'holdfast-urgent').length))`,
+    );
+  await expect.poll(alarms).toEqual([1, 1]);
+  await bannerIn(gus.page).getByRole('link').click();
+  await status(gus).waitFor();
+
+  const release = await gus.hold('AcknowledgeMessage');
+  await bannerIn(gus.page).getByRole('button').click();
+  await expect.poll(alarms).toEqual([0, 0]);
+  expect(await bannerIn(second).count()).toBe(1);
+  release();
+  for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
+
+  const { message } = await client.messages.sendMessage(
+    { target, text: 'Oops', clientMessageId: 'c', content },
+    hal,
+  );
+  await bannerIn(second).waitFor();
+  await client.messages.deleteMessages(
+    { conversationId, seqs: [message?.seq ?? 0n], forEveryone: true },
+    hal,
+  );
+  await bannerIn(second).waitFor({ state: 'detached' });
+});
+
+it("acknowledges from the notification while no page is open and the page's node is dead", async () => {
+  const cluster = await TestCluster.start(3, { push: { allowed_addresses: ['127.0.0.1'] } });
+  await cluster.pagesKnowAll();
+  const origin = cluster.node(0).webAddress;
+  const { client, webAddress } = cluster.node(1);
   const service = await PushService.start();
   const device = service.device();
   const { endpoint, key, secret } = device.subscription;
   const [p256dh, auth] = [key, secret].map((bytes) => Buffer.from(bytes).toString('base64'));
-  const fay = await browser.person({ permissions: ['notifications'], hosts: ['localhost'], keepsPage: true });
+  const fay = await browser.person({ permissions: ['notifications'], keepsPage: true, keepsCopy: false });
+  fay.nodesFail = true;
   await fay.context.addInitScript(`window.pushDevice = ${JSON.stringify({ endpoint, p256dh, auth })}`);
   await Promise.all([fay.calls.response('SetPushSubscription'), fay.signUp(origin, 'fay')]);
   await fay.closeTab();
-  const eve = await signedUp('eve');
-  await eve.talkTo('fay');
-  await sendUrgent(eve, 'fay', 'Fire');
+  const eve = withToken((await createLogin(webAddress, 'eve')).token.text);
+  const request = {
+    target: { case: 'username' as const, value: 'fay' },
+    text: 'Fire',
+    clientMessageId: 'a',
+    content,
+  };
+  const { message } = await untilAvailable(async () => client.messages.sendMessage(request, eve));
+  const name = { conversationId: message?.conversationId ?? '', seq: message?.seq ?? 0n };
+  const state = async () =>
+    (await untilAvailable(async () => client.urgent.getUrgent(name, eve))).urgent?.state;
 
   const devTools = await fay.context.newCDPSession(fay.page);
   const registered = new Promise<string>((resolve) => {
@@ -98,24 +177,44 @@ it('acknowledges from the notification while no page is open', async () => {
   await devTools.send('ServiceWorker.enable');
   const pushed = () => device.pushed.find(({ payload }) => payload.urgent)?.payload;
   await service.until(() => pushed() !== undefined);
-  await devTools.send('ServiceWorker.deliverPushMessage', {
-    origin,
-    registrationId: await registered,
-    data: JSON.stringify(pushed()),
-  });
+  const deliver = async (change: object = {}) =>
+    devTools.send('ServiceWorker.deliverPushMessage', {
+      origin,
+      registrationId: await registered,
+      data: JSON.stringify({ ...pushed(), ...change }),
+    });
+  const inWorker = async (code: string) => fay.context.serviceWorkers()[0]?.evaluate<unknown>(code);
   const withEach = async (code: string) =>
-    fay.context
-      .serviceWorkers()[0]
-      ?.evaluate<unknown>(
-        `navigator.locks.request('holdfast-notes', () => registration.getNotifications()).then((all) => all.map((notification) => ${code}))`,
-      );
-  const shown = async () =>
-    withEach('[notification.body, notification.requireInteraction, notification.actions[0].title]');
-  await expect.poll(shown).toEqual([['Fire', true, 'Acknowledge']]);
+    inWorker(
+      `navigator.locks.request('holdfast-notes', () => registration.getNotifications()).then((all) => Promise.all(all.map((notification) => ${code})))`,
+    );
+  const shown = async () => withEach('notification.body');
+  await deliver();
+  await expect.poll(shown).toEqual(['Fire']);
+  expect(await withEach('[notification.requireInteraction, notification.actions[0].title]')).toEqual([
+    [true, 'Acknowledge'],
+  ]);
+
+  await cluster.node(0).kill();
+  expect(await state()).toBe(UrgentState.OPEN);
   // Only the browser's own events may extend the worker's life.
   await withEach(
-    `dispatchEvent(Object.assign(new Event('notificationclick'), { notification, action: 'acknowledge', waitUntil() {} }))`,
+    `new Promise((waitUntil) => dispatchEvent(Object.assign(new Event('notificationclick'), { notification, action: 'acknowledge', waitUntil })))`,
   );
-  await status(eve).getByText('1 of 1 acknowledged').waitFor();
+  expect(await state()).toBe(UrgentState.ACKNOWLEDGED);
   await expect.poll(shown).toEqual([]);
+
+  // The end overtakes an attempt.
+  await deliver({ id: 'other/1', seq: 0 });
+  await deliver({ id: 'other/1', text: 'Overtaken' });
+  await deliver({ id: 'other/2', text: 'Ended without a push' });
+  await expect.poll(shown).toEqual(['Ended without a push']);
+  await fay.page.goto(origin);
+  await fay.loggedInAs('fay');
+  await expect.poll(shown).toEqual([]);
+
+  await fay.closeTab();
+  await inWorker('{ const later = Date.now() + 600_000; Date.now = () => later; 0 }');
+  await deliver({ id: 'other/1', seq: (pushed()?.seq ?? 0) + 1, text: 'Waits again' });
+  await expect.poll(shown).toEqual(['Waits again']);
 });

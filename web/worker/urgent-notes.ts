@@ -11,18 +11,21 @@ type NoteData = { readonly seq: number; readonly hash: string; readonly path: st
 type Note = { readonly title: string; readonly body: string; readonly tag: string; readonly data: NoteData };
 
 export const acknowledgeAction = 'acknowledge';
-/** The end counts as the last attempt, because push services keep no order. */
-const endNumber = Number.MAX_SAFE_INTEGER;
+/**
+ * Milliseconds after the end in which attempts count as overtaken, because push services keep no order. Not for ever: a
+ * message waits again after a block is lifted, and its number is given again after a restore.
+ */
+const overtakenFor = 60_000;
 
 export async function showUrgent(payload: PushPayload, urgent: UrgentPush): Promise<void> {
   await navigator.locks.request('holdfast-notes', async () => {
     const { id: tag, thread } = payload;
     const { conversationId, seq, token } = urgent;
     const path = acknowledgePath + token;
-    const attempt = payload.seq || endNumber;
+    const attempt = payload.seq;
     await forgetLostNumbers(payload);
     const last = await lastShown(tag, attempt);
-    const hasEnded = Math.max(last, attempt) === endNumber;
+    const hasEnded = await trackEnd(tag, attempt === 0);
     const isApple = await isPushedByApple();
     if (hasEnded || isApple) await close(tag);
     const hash = `#/conversation/${conversationId}/${thread ? `thread/${thread}/` : ''}${seq}`;
@@ -47,17 +50,23 @@ export async function acknowledge(notification: Notification): Promise<void> {
   const data = notification.data as NoteData;
   const isAccepted = data.path !== undefined && (await postToAnyNode(data.path));
   await navigator.locks.request('holdfast-notes', async () => {
-    const last = await lastShown(tag, isAccepted ? endNumber : 0);
-    if (isAccepted || last === endNumber) await close(tag);
+    if (await trackEnd(tag, isAccepted)) await close(tag);
     else await display({ title, body: t('push.notAcknowledged'), tag, data }, false);
   });
+}
+
+/** Returns whether the message ends now, or has just ended. */
+async function trackEnd(tag: string, endsNow: boolean): Promise<boolean> {
+  const endTime = await lastShown(`end of ${tag}`, endsNow ? Date.now() : 0);
+  return endsNow || Math.abs(Date.now() - endTime) < overtakenFor;
 }
 
 async function display({ title, ...note }: Note, silent: boolean): Promise<void> {
   const isOpen = note.data.path !== undefined;
   const actions = isOpen ? [{ action: acknowledgeAction, title: t('push.acknowledge') }] : [];
   const look = { icon: '/icon-192.png', badge: '/icon-badge.png', silent, renotify: !silent, actions };
-  await worker.registration.showNotification(title, { ...note, ...look, requireInteraction: isOpen });
+  const data = { ...note.data, urgentTime: Date.now() };
+  await worker.registration.showNotification(title, { ...note, ...look, data, requireInteraction: isOpen });
 }
 
 async function close(tag: string): Promise<void> {

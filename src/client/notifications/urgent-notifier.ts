@@ -5,6 +5,14 @@ import type { ChatModel } from '../chat-model.js';
 import { LiveList } from '../state/live-list.js';
 import type { ChatEvent, Message } from '../types.js';
 
+const silencing = new Set<ChatEvent['type']>([
+  'messageDeleted',
+  'conversationLeft',
+  'accountDeleted',
+  'blocksChanged',
+  'quietChanged',
+]);
+
 export type UrgentNotifierDependencies = {
   /** `UrgentClient.listPending`. */
   readonly list: (signal: AbortSignal) => Promise<readonly PendingUrgent[]>;
@@ -22,6 +30,8 @@ export class UrgentNotifier {
   /** The messages that have rung since the last repeat. */
   private readonly rung = new Set<string>();
   private isWaiting = false;
+  /** An event has told of an urgent message since the last list. */
+  private isExpecting = false;
 
   constructor(private readonly dependencies: UrgentNotifierDependencies) {
     this.pending = new LiveList(dependencies.list);
@@ -29,7 +39,7 @@ export class UrgentNotifier {
 
   start(model: Pick<ChatModel, 'getSnapshot' | 'subscribe' | 'on'>): void {
     this.pending.subscribe(() => this.onLoaded());
-    this.pending.start(model, (event) => this.mayAdd(event));
+    this.pending.start(model, (event) => this.mayChange(event));
   }
 
   close(): void {
@@ -37,15 +47,22 @@ export class UrgentNotifier {
     this.pending.close();
   }
 
-  private mayAdd(event: ChatEvent): boolean {
-    if (event.type === 'message' || event.type === 'messageChanged')
-      return event.message.content?.type === 'urgent';
-    return event.type === 'resync' || (event.type === 'quietChanged' && this.isWaiting);
+  private mayChange(event: ChatEvent): boolean {
+    if (event.type === 'message' || event.type === 'messageChanged') {
+      const isUrgent = event.message.content?.type === 'urgent';
+      this.isExpecting ||= isUrgent;
+      return isUrgent;
+    }
+    if (event.type === 'resync') return true;
+    // A list that is on its way may have the message.
+    const mayHaveAny = this.isWaiting || this.isExpecting;
+    return mayHaveAny && silencing.has(event.type);
   }
 
   private onLoaded(): void {
     const { items = [], error } = this.pending.getSnapshot();
     if (error || this.closing.signal.aborted) return;
+    this.isExpecting = false;
     for (const { message, mayRing } of items) {
       const key = `${message.conversationId} ${message.seq}`;
       if (!mayRing || this.rung.has(key)) continue;

@@ -49,11 +49,6 @@ export class LiveList<T> {
     onChange();
   }
 
-  /** For changes that are not one type of event. */
-  refresh(): void {
-    if (this.isConnected) void this.load();
-  }
-
   close(): void {
     for (const stop of this.unsubscribe) stop();
     clearTimeout(this.retry);

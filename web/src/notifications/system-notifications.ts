@@ -10,6 +10,8 @@ export type SystemNotification = {
   readonly hash: string;
   /** It is about a call that can be answered, and stays on the screen. */
   readonly rings?: boolean;
+  /** Only for an urgent message: when it was shown, by the device's clock. */
+  readonly urgentTime?: number;
 };
 
 /** Notifications that the page shows itself because there is no service worker. */
@@ -40,6 +42,16 @@ export function withdraw(tags?: readonly string[]): void {
   });
 }
 
+/** Closes the notifications of urgent messages that no longer waited at `listTime`. Some browsers get no push for that. */
+export function withdrawUrgent(waitingTags: readonly string[], listTime: number): void {
+  inTurn(async () => {
+    for (const note of (await (await registration())?.getNotifications()) ?? []) {
+      const { urgentTime = Infinity } = note.data as SystemNotification;
+      if (urgentTime < listTime && !waitingTags.includes(note.tag)) note.close();
+    }
+  });
+}
+
 /** Gives the notification of a call its last text, without a sound, if it is still shown. Without a text, closes it. */
 export function endRinging(tag: string, seq: number, body?: string): void {
   inTurn(async () => {
@@ -65,11 +77,16 @@ async function claim({ tag, seq, body }: SystemNotification): Promise<boolean> {
 }
 
 async function showNow(
-  { tag, title, body, seq, hash, rings = false }: SystemNotification,
+  { tag, title, body, seq, hash, rings = false, urgentTime }: SystemNotification,
   silent = false,
 ): Promise<void> {
   const look = { icon: '/icon.svg', renotify: !silent, requireInteraction: rings, ...(silent && { silent }) };
-  const options = { ...look, body, tag, data: { seq, hash } };
+  const options = {
+    ...look,
+    body,
+    tag,
+    data: { seq, hash, ...(urgentTime !== undefined && { urgentTime }) },
+  };
   const worker = await registration();
   const shown = (await worker?.getNotifications({ tag })) ?? [];
   // Another tab has already shown it.

@@ -40,10 +40,12 @@ const tunes = {
 const tunePause = 3_000;
 const chimeLasts = 1_000;
 const loudness = 0.08;
+/** It has to wake somebody. */
+const urgentLoudness = 0.5;
 
 function play(tune: keyof typeof tunes): () => void {
   return audio.lend((context) => {
-    const out = new GainNode(context, { gain: loudness });
+    const out = new GainNode(context, { gain: tune === 'urgent' ? urgentLoudness : loudness });
     out.connect(context.destination);
     const once = () => {
       for (const [frequency, delay, length] of tunes[tune]) {
@@ -92,7 +94,7 @@ export function useAlarm(isOn: boolean): boolean {
       const update = () => setRunning(context.state === 'running');
       context.addEventListener('statechange', update, { signal });
       for (const type of ['click', 'keydown'])
-        addEventListener(type, audio.unlock, { signal, capture: true });
+        addEventListener(type, () => audio.unlock(), { signal, capture: true });
       update();
       return () => stop.abort();
     });

@@ -2,7 +2,7 @@ import { memo, useState } from 'react';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import { useLayout } from '../../session/layout.js';
 import { Byline } from './byline.js';
-import { MessageQuote, PendingMenu } from './lazy.js';
+import { MessageQuote, PendingMenu, UrgentMark } from './lazy.js';
 import { PendingFiles } from '../../files/lazy.js';
 import { useChat, usePeople, usePersistence, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
@@ -36,7 +36,9 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
   const refused = entry.state === 'refused';
   const waits = isDelayed(entry, useChat().connection);
   const isOnlyHere = usePersistence().forgettable.has(entry.key);
-  const isBare = !refused && !entry.files && entry.replyTo === undefined && isFewEmoji(entry.text);
+  const isUrgent = entry.content?.type === 'urgent';
+  const isBare =
+    !refused && !isUrgent && !entry.files && entry.replyTo === undefined && isFewEmoji(entry.text);
   const [isNew] = useState(() => Date.now() - entry.addTime < 1_000);
   const isTeam = useLayout() === 'team';
   const { username } = useSession().saved;
@@ -65,6 +67,11 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
         className={classes(styles.bubble, isTeam && team.body, isBare && styles.bare, isNew && styles.new)}
       >
         <span className="hidden-but-read">{t('conversation.you')} </span>
+        {isUrgent && (
+          <LazyBoundary>
+            <UrgentMark />
+          </LazyBoundary>
+        )}
         {entry.title && (
           <p className={styles.title} dir="auto">
             {entry.title}

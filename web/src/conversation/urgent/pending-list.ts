@@ -1,73 +1,99 @@
+import { systemClock } from '../../../../src/client/async/clock.js';
 import { Observable } from '../../../../src/client/async/observable.js';
-import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
+import { UrgentNotifier } from '../../../../src/client/notifications/urgent-notifier.js';
+import { UrgentClient, urgentTag } from '../../../../src/client/rpc/urgent-client.js';
 import type { PendingUrgent } from '../../../../src/client/rpc/urgent-client.js';
-import { LiveList } from '../../../../src/client/state/live-list.js';
-import type { ChatEvent, Message } from '../../../../src/client/types.js';
+import type { Message } from '../../../../src/client/types.js';
+import { withNotifications } from '../../notifications/notifications.js';
 import type { OpenSession } from '../../session/app.js';
+
+/** `ring` changes with each repeat. Undefined: the message is silent. */
+export type PendingItem = { readonly message: Message; readonly ring: number | undefined };
 
 const lists = new WeakMap<OpenSession['model'], PendingList>();
 
-/** The urgent messages that wait for the user. Stays current as long as the session's model lives. */
+/** The urgent messages that wait for the user. */
 export class PendingList {
-  private readonly list = new LiveList<PendingUrgent>(async (signal) => this.client.listPending({ signal }));
-  /** These fall silent without waiting for the next list, and a list that was on its way cannot revive them. */
+  private items: readonly PendingUrgent[] = [];
+  /** These go without waiting for the next list, and a list that was on its way cannot revive them. */
   private readonly ended = new Set<string>();
-  private readonly view = new Observable(() =>
-    this.listed().filter(({ message }) => !this.ended.has(keyOf(message))),
+  private readonly rings = new Map<string, number>();
+  private otherTabs: BroadcastChannel | undefined;
+  private readonly view = new Observable<readonly PendingItem[]>(() =>
+    this.items
+      .filter(({ message }) => !this.ended.has(urgentTag(message)))
+      .map(({ message, mayRing }) => ({
+        message,
+        ring: mayRing ? this.rings.get(urgentTag(message)) : undefined,
+      })),
   );
   readonly subscribe = this.view.subscribe;
   readonly getSnapshot = this.view.getSnapshot;
 
-  private constructor(private readonly client: UrgentClient) {}
+  private constructor(
+    private readonly client: UrgentClient,
+    private readonly model: OpenSession['model'],
+  ) {}
 
   static of({ model, session }: OpenSession): PendingList {
-    const known = lists.get(model);
-    if (known) return known;
-    const list = new PendingList(UrgentClient.of(session.client));
+    const list = lists.get(model) ?? new PendingList(UrgentClient.of(session.client), model);
     lists.set(model, list);
-    list.start(model);
     return list;
   }
 
+  /** Keeps the list current until the returned function is called. */
+  watch(): () => void {
+    const notifier = new UrgentNotifier({
+      list: async (signal) => this.load(signal),
+      clock: systemClock,
+      ring: (message) => {
+        this.rings.set(urgentTag(message), systemClock.now());
+        this.view.changed();
+      },
+    });
+    notifier.start(this.model);
+    const stop = this.model.on((event) => {
+      if (event.type !== 'messageChanged') return;
+      const { content } = event.message;
+      if (content?.type === 'urgent' && content.state !== 'open') this.end(event.message);
+    });
+    const otherTabs = (this.otherTabs = new BroadcastChannel('holdfast/urgent'));
+    otherTabs.onmessage = ({ data }: MessageEvent<string>) => this.silence(data);
+    return () => {
+      notifier.close();
+      stop();
+      otherTabs.close();
+      this.otherTabs = undefined;
+    };
+  }
+
+  /** All tabs fall silent at once, also without a server. If the call fails, the next repeat rings again. */
   async acknowledge(message: Message): Promise<void> {
+    this.silence(urgentTag(message));
+    this.otherTabs?.postMessage(urgentTag(message));
     await this.client.acknowledge(message);
     this.end(message);
   }
 
-  private start(model: OpenSession['model']): void {
-    const refresh = () => {
-      if (this.listed().length > 0) this.list.refresh();
-    };
-    this.list.subscribe(() => this.view.changed());
-    this.list.start(model, 'resync');
-    model.on((event) => this.apply(event));
-    model.quiet.subscribe(refresh);
-    model.blocked.subscribe(refresh);
+  private async load(signal: AbortSignal): Promise<readonly PendingUrgent[]> {
+    const startTime = Date.now();
+    const endedBefore = [...this.ended];
+    this.items = await this.client.listPending({ signal });
+    // A restore can open a message again, or give its number to another.
+    for (const tag of endedBefore) this.ended.delete(tag);
+    this.view.changed();
+    const tags = this.items.map(({ message }) => urgentTag(message));
+    withNotifications(({ withdrawUrgent }) => withdrawUrgent(tags, startTime));
+    return this.items;
   }
 
-  private apply(event: ChatEvent): void {
-    if (event.type === 'message' || event.type === 'messageChanged') {
-      const { content } = event.message;
-      if (content?.type !== 'urgent') return;
-      if (content.state !== 'open') this.end(event.message);
-      this.list.refresh();
-    } else if (event.type === 'messageDeleted' || event.type === 'conversationLeft') {
-      if (this.listed().some(({ message }) => message.conversationId === event.conversationId))
-        this.list.refresh();
-    }
-  }
-
-  private end(message: Message): void {
-    this.ended.add(keyOf(message));
+  private silence(tag: string): void {
+    this.rings.delete(tag);
     this.view.changed();
   }
 
-  private listed(): readonly PendingUrgent[] {
-    return this.list.getSnapshot().items ?? [];
+  private end(message: Message): void {
+    this.ended.add(urgentTag(message));
+    this.silence(urgentTag(message));
   }
-}
-
-/** With the time, because numbers are given again after a restore. */
-function keyOf({ conversationId, seq, createTime }: Message): string {
-  return `${conversationId} ${seq} ${createTime}`;
 }

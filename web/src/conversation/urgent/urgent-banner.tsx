@@ -1,5 +1,4 @@
 import { useEffect, useEffectEvent, useId, useSyncExternalStore } from 'react';
-import type { PendingUrgent } from '../../../../src/client/rpc/urgent-client.js';
 import { urgentTag } from '../../../../src/client/rpc/urgent-client.js';
 import { useAlarm } from '../../calls/media/sounds.js';
 import { t } from '../../i18n/translate.js';
@@ -14,6 +13,7 @@ import { useAction } from '../../ui/feedback/use-action.js';
 import { AlertIcon } from '../../ui/icons/icons.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { PendingList } from './pending-list.js';
+import type { PendingItem } from './pending-list.js';
 import styles from './urgent-banner.module.css';
 
 /** Further messages move up as these end. */
@@ -23,7 +23,8 @@ const maxShown = 20;
 export function UrgentBanner() {
   const list = PendingList.of(useSession());
   const pending = useSyncExternalStore(list.subscribe, list.getSnapshot);
-  const isSoundBlocked = useAlarm(pending.some(({ mayRing }) => mayRing));
+  useEffect(() => list.watch(), [list]);
+  const isSoundBlocked = useAlarm(pending.some(({ ring }) => ring !== undefined));
   if (pending.length === 0) return null;
   return (
     <section className={styles.banner} aria-label={t('urgent.title')}>
@@ -37,7 +38,7 @@ export function UrgentBanner() {
   );
 }
 
-function BannerRow({ message, mayRing }: PendingUrgent) {
+function BannerRow({ message, ring }: PendingItem) {
   const open = useSession();
   const { nameOf } = usePeople();
   const { busy, problem, run } = useAction();
@@ -52,12 +53,16 @@ function BannerRow({ message, mayRing }: PendingUrgent) {
   // For browsers without push. A push has the same tag and a higher number, and replaces this notification.
   const notify = useEffectEvent(() => {
     announce(`${title}: ${body}`);
-    if (!isAnyTabWatched())
-      withNotifications(({ show }) => show({ tag, title, body, seq: 0, hash, rings: true }));
+    if (isAnyTabWatched()) return;
+    withNotifications(({ show, endRinging }) => {
+      // The ordinary notification of the same message.
+      endRinging(conversationId, seq);
+      show({ tag, title, body, seq: 0, hash, rings: true, urgentTime: Date.now() });
+    });
   });
   useEffect(() => {
-    if (mayRing) notify();
-  }, [mayRing]);
+    if (ring !== undefined) notify();
+  }, [ring]);
   useEffect(() => () => withNotifications(({ withdraw }) => withdraw([tag])), [tag]);
   return (
     <li className={styles.row}>

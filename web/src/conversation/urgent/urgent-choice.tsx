@@ -1,6 +1,6 @@
 import type { UrgentMode } from '../../../../src/client/rpc/urgent-client.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
-import { mentionedIn } from '../../../../src/client/rules/text-validation.js';
+import { bareName, mentionedIn, online } from '../../../../src/client/rules/text-validation.js';
 import type { Conversation, Group } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
@@ -71,8 +71,12 @@ function Addressed({
   if (policy.senders === 'nobody' || (policy.senders === 'admins' && !rightsIn(group).moderate))
     return <p role="alert">{t('urgent.forbidden')}</p>;
   const mentioned = mentionedIn(text);
-  const [first] = policy.steps;
-  const named = mentioned.length > 0 || !first ? mentioned : [...first.people, ...first.teams];
-  const names = named.map((name) => isolated(`@${name}`)).join(', ') || t('urgent.senders.members');
+  const first =
+    policy.steps.map(({ people, teams }) => [...people, ...teams]).find(({ length }) => length > 0) ?? [];
+  const named = mentioned.length > 0 ? [...new Set(mentioned.map(bareName))] : first;
+  const isAll = named.length === 0 || named.includes('');
+  const names = isAll
+    ? t('urgent.senders.members')
+    : named.map((name) => isolated(name === online ? name : `@${name}`)).join(', ');
   return <p>{t('urgent.addressed', { names })}</p>;
 }

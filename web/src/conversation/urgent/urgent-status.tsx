@@ -105,6 +105,18 @@ export function UrgentStatus({ message, urgent }: UrgentStatusProps) {
   );
 }
 
+/** The head of an urgent message that no server has yet. */
+export function UrgentMark() {
+  return (
+    <div className={styles.status}>
+      <strong className={styles.head}>
+        <AlertIcon size={16} />
+        {t('urgent.label')}
+      </strong>
+    </div>
+  );
+}
+
 function recipientText({ acknowledgeTime, reach, step }: UrgentRecipient, isOpen: boolean): string {
   if (acknowledgeTime !== undefined)
     return `${t('urgent.state.acknowledged')} · ${briefTime(acknowledgeTime, serverClock.time())}`;

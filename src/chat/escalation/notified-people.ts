@@ -1,6 +1,7 @@
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store, Write } from '../../storage/kv/store.js';
+import { records } from '../records/records.js';
 import { readRange } from '../store-access/read-all.js';
 import { notifiedKeys } from '../store-keys/notified-keys.js';
 
@@ -30,7 +31,7 @@ export class NotifiedPeople {
         .map((id) => ({
           type: 'put',
           key: notifiedKeys.person(target.conversationId, target.seq, id),
-          value: Uint8Array.of(1),
+          value: records.notifiedPerson.encode({}),
         })),
     );
   }
@@ -42,7 +43,11 @@ export class NotifiedPeople {
   }
 
   private async write(writes: readonly Write[]): Promise<void> {
+    const commits: Promise<unknown>[] = [];
     for (let i = 0; i < writes.length; i += rowsPerCommit)
-      await this.store.commit({ reserve: true, checks: [], writes: writes.slice(i, i + rowsPerCommit) });
+      commits.push(
+        this.store.commit({ reserve: true, checks: [], writes: writes.slice(i, i + rowsPerCommit) }),
+      );
+    await Promise.all(commits);
   }
 }

@@ -75,6 +75,8 @@ export const urgentRecords = {
     1,
     { names: listOf(text), times: listOf(number) },
   ),
+  /** Partition service: the person's devices may show the message. The key says all. */
+  notifiedPerson: defineRecord<object>('notified person', 1, {}),
   /** Partition service: the conversation may have escalations. `idleSince`: when it was seen without any, or 0. */
   escalationPointer: defineRecord<{ readonly idleSince: Time }>('pointer to escalations', 1, {
     idleSince: number,

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
 import { keys } from '../../chat/store-keys/keys.js';
+import { notifiedKeys } from '../../chat/store-keys/notified-keys.js';
 import { pushKeys } from '../../chat/store-keys/push-keys.js';
 import { serviceKeys } from '../../chat/store-keys/service-keys.js';
 import { signInKeys } from '../../chat/store-keys/sign-in-keys.js';
+import { urgentKeys } from '../../chat/store-keys/urgent-keys.js';
 import type { Key, KeyRange } from '../../storage/kv/store.js';
 import { backupParts, kindOf } from './backup-kind.js';
 
@@ -34,6 +36,8 @@ const makers: readonly (readonly [string, unknown])[] = [
   ...Object.entries(serviceKeys),
   ...Object.entries(pushKeys),
   ...Object.entries(signInKeys),
+  ...Object.entries(urgentKeys),
+  ...Object.entries(notifiedKeys),
 ];
 const stored = makers.flatMap(([name, one]): [string, Key][] => {
   const make = one as (...parts: string[]) => Key | KeyRange;

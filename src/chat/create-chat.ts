@@ -222,11 +222,11 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const { indexer, suggest, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots(core, options.hooks);
   const acknowledgeTokens = new AcknowledgeTokens(context, core.urgent);
-  const reachability = new Reachability(context, core.urgent, live, options.push !== undefined);
+  const reachability = new Reachability(context, core.urgent, live, notifications.devicePush);
   const channels = new UrgentChannels({
     ...core,
     ...bots,
-    notifications,
+    devicePush: notifications.devicePush,
     reachability,
     acknowledgeTokens,
     services: options.push,

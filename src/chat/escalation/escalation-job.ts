@@ -5,8 +5,9 @@ import type { JobResult } from '../../platform/jobs/job.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { importUnfinished } from '../store-access/import-state.js';
 import { escalationChange } from '../urgent/escalations.js';
-import type { Attempt, Escalations, OpenEscalation } from '../urgent/escalations.js';
+import type { Attempt, Audience, Escalations, OpenEscalation } from '../urgent/escalations.js';
 import { NotifiedPeople } from './notified-people.js';
 import type { UrgentChannels } from './urgent-channels.js';
 
@@ -31,7 +32,10 @@ export class EscalationJob {
   private readonly open = new Map<string, OpenEscalation>();
   /** Messages that some devices may have to stop showing. */
   private readonly toSilence = new Map<string, UrgentTarget>();
-  private readonly tasks = new Map<string, Promise<void>>();
+  /** The task that is silencing a person, by `personKey`. */
+  private readonly silencing = new Map<string, string>();
+  private silencings = 0;
+  private readonly tasks = new Map<string, Promise<boolean>>();
   /** Undefined until the escalations are loaded. */
   private changes: NonNullable<ReturnType<typeof escalationChange>>[] | undefined;
   private lastSweep: number;
@@ -71,7 +75,7 @@ export class EscalationJob {
 
   async close(): Promise<void> {
     await this.job.close();
-    await Promise.all(this.tasks.values());
+    while (this.tasks.size > 0) await Promise.all(this.tasks.values());
   }
 
   private async run(): Promise<JobResult> {
@@ -88,8 +92,7 @@ export class EscalationJob {
     }
     this.startDue();
     for (const [tag, target] of this.toSilence)
-      if (this.spawn(`silence ${tag}`, async (isLast) => this.silence(target, isLast)))
-        this.toSilence.delete(tag);
+      if (this.spawn(`silence ${tag}`, async () => this.findSilent(target))) this.toSilence.delete(tag);
     if (context.elapsed() - this.lastSweep >= sweepInterval) {
       this.lastSweep = context.elapsed();
       this.spawn('sweep', async () => escalations.dropIdlePointers().then(() => true));
@@ -100,6 +103,7 @@ export class EscalationJob {
   private async load(): Promise<void> {
     this.changes = [];
     this.open.clear();
+    this.silencing.clear();
     for (const one of await this.parts.escalations.list()) this.open.set(urgentTag(one), one);
     for (const target of await this.notified.targets()) this.toSilence.set(urgentTag(target), target);
   }
@@ -108,8 +112,7 @@ export class EscalationJob {
     const now = this.parts.context.now();
     const repeats: OpenEscalation[] = [];
     for (const one of this.open.values()) {
-      for (const attempt of one.begun)
-        this.spawn(attempt.id, async (isLast) => this.deliver(one, attempt, isLast));
+      for (const attempt of one.begun) this.spawn(attempt.id, async () => this.deliver(one, attempt));
       if ((one.stepTime ?? Infinity) <= now) this.begin(one);
       else if (one.dueTime <= now) repeats.push(one);
     }
@@ -128,35 +131,78 @@ export class EscalationJob {
     });
   }
 
-  private async deliver(target: UrgentTarget, attempt: Attempt, isLast: boolean): Promise<boolean> {
+  /** Each channel has its own retries, so that a hanging one delays no other. */
+  private async deliver(target: UrgentTarget, attempt: Attempt): Promise<boolean> {
     const { context, escalations, channels } = this.parts;
-    const audience = await escalations.audience(target);
-    if (!audience) {
-      if (!(await escalations.begin(target))) this.changes?.push({ ...target, open: undefined });
-      return true;
-    }
-    const ids = audience.recipients.map(({ accountId }) => accountId);
-    await this.notified.add(target, ids);
-    const isDone = await channels.notify(attempt, audience, this.job.signal);
-    if (this.job.closed) return false;
-    // A silencing push may have overtaken this attempt.
-    await this.notified.add(target, ids);
-    this.toSilence.set(urgentTag(target), target);
-    if (!isDone && !isLast) return false;
-    if (!isDone) context.logger.warn({ attempt: attempt.id }, 'an urgent notification was given up');
-    await escalations.finish(target, attempt.number);
+    const { signal } = this.job;
+    const seen = { isOver: false };
+    const channel = async (name: string, send: (audience: Audience) => Promise<boolean>): Promise<boolean> =>
+      this.retry(async (isLast) => {
+        if (this.isReplaced(target, attempt)) return true;
+        const audience = await escalations.audience(target);
+        seen.isOver ||= !audience;
+        if (!audience || (await send(audience))) return true;
+        if (isLast)
+          context.logger.warn({ attempt: attempt.id, channel: name }, 'an urgent notification was given up');
+        return isLast;
+      });
+    const sends = [channel('push', async (audience) => this.push(attempt, audience))];
+    if (attempt.email)
+      sends.push(channel('email', async (audience) => channels.email(attempt, audience, signal)));
+    if (attempt.hook !== undefined)
+      sends.push(channel('hook', async (audience) => channels.hook(attempt, audience, signal)));
+    // The attempt stays begun for the next leader.
+    if ((await Promise.all(sends)).includes(false)) return true;
+    if (!seen.isOver) await escalations.finish(target, attempt.number);
+    else if (!(await withReadBarrier(async () => escalations.begin(target))))
+      this.changes?.push({ ...target, open: undefined });
     return true;
   }
 
-  private async silence(target: UrgentTarget, isLast: boolean): Promise<boolean> {
-    const notified = await this.notified.of(target);
+  /** A repeat replaces an unfinished one, but no step. */
+  private isReplaced(target: UrgentTarget, { step, number }: Attempt): boolean {
+    const begun = this.open.get(urgentTag(target))?.begun ?? [];
+    return step === 0 && begun.some((one) => one.step === 0 && one.number > number);
+  }
+
+  private async push(attempt: Attempt, audience: Audience): Promise<boolean> {
+    const { channels } = this.parts;
+    const target = audience.message;
+    const pushes = await channels.pushesOf(attempt, audience);
+    if (pushes.length === 0) return true;
+    const ids = [...new Set(pushes.map(({ to }) => to.accountId))];
+    await this.notified.add(target, ids);
+    const isDone = await channels.push(pushes);
+    // A silencing push may have overtaken these.
+    for (const id of ids) this.silencing.delete(personKey(target, id));
+    if (!this.job.closed) await this.notified.add(target, ids);
+    this.toSilence.set(urgentTag(target), target);
+    return isDone;
+  }
+
+  /** Starts a task for the notified people for whom the message no longer waits. */
+  private async findSilent(target: UrgentTarget): Promise<boolean> {
+    const notified = (await this.notified.of(target)).filter(
+      (id) => !this.silencing.has(personKey(target, id)),
+    );
     if (notified.length === 0) return true;
     const audience = await this.parts.escalations.audience(target);
     const waiting = new Set(audience?.recipients.map(({ accountId }) => accountId));
     const ids = notified.filter((id) => !waiting.has(id));
-    if (!(await this.parts.channels.silence(target, ids)) && !isLast) return false;
-    await this.notified.remove(target, ids);
+    if (ids.length > 0) this.silence(target, ids);
     return true;
+  }
+
+  private silence(target: UrgentTarget, ids: readonly string[]): void {
+    const name = `silencing ${(this.silencings += 1)}`;
+    const own = () => ids.filter((id) => this.silencing.get(personKey(target, id)) === name);
+    for (const id of ids) this.silencing.set(personKey(target, id), name);
+    this.spawn(name, async (isLast) => {
+      if (!(await this.parts.channels.silence(name, target, own())) && !isLast) return false;
+      await this.notified.remove(target, own());
+      for (const id of own()) this.silencing.delete(personKey(target, id));
+      return true;
+    });
   }
 
   /** False if the task is running already. */
@@ -169,21 +215,33 @@ export class EscalationJob {
     return true;
   }
 
-  /** Only a channel's failures use up retries. The store's do not. */
-  private async retry(work: (isLast: boolean) => Promise<boolean>): Promise<void> {
+  /** False if this node stops leading first. Only a channel's failures use up retries; the store's do not. */
+  private async retry(work: (isLast: boolean) => Promise<boolean>): Promise<boolean> {
+    const { context, isMyTurn } = this.parts;
     let hasWarned = false;
-    for (let failures = 0; !this.job.closed && this.parts.isMyTurn();) {
+    for (let failures = 0; !this.job.closed && isMyTurn();) {
       const delay = retryDelays[failures];
       try {
-        if (await withReadBarrier(async () => work(delay === undefined))) return;
-        failures += 1;
-        await this.job.sleep(delay ?? 0);
+        // Sessions are restored last, so an earlier attempt would find no device.
+        const isDone = await withReadBarrier(async () =>
+          (await importUnfinished(context.store)) ? undefined : work(delay === undefined),
+        );
+        if (isDone === true) return true;
+        if (isDone === false) failures += 1;
+        await this.job.sleep(delay ?? interval);
       } catch (error) {
         if (!hasWarned && !this.job.signal.aborted)
-          this.parts.context.logger.warn({ err: error }, 'an escalation has to be tried again');
+          context.logger.warn({ err: error }, 'an escalation has to be tried again');
         hasWarned = true;
         await this.job.sleep(2 * interval);
       }
     }
+    // The node may lead again before the job's next run.
+    this.changes = undefined;
+    return false;
   }
+}
+
+function personKey(target: UrgentTarget, accountId: string): string {
+  return `${urgentTag(target)} ${accountId}`;
 }

@@ -6,22 +6,15 @@ import type {
   UrgentTarget,
 } from '../../model/content/urgent.js';
 import { quietEffect } from '../../model/quiet-hours.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Message } from '../context/types.js';
+import type { DevicePush } from '../notifications/push/device-push.js';
 import { quietRules } from '../notifications/quiet-hours/quiet-periods.js';
 import type { PresenceTracker } from '../presence/presence-tracker.js';
-import type { PushSubscriptionRecord } from '../records/push-records.js';
 import { records } from '../records/records.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { readRange } from '../store-access/read-all.js';
 import { keys } from '../store-keys/keys.js';
-import { pushKeys } from '../store-keys/push-keys.js';
 import type { UrgentMessages } from '../urgent/urgent-messages.js';
-
-const maxDevices = 10;
-
-export type PushDevice = PushSubscriptionRecord & Pick<Caller, 'accountId' | 'sessionId'>;
 
 /** Whether and where an urgent message can reach a person. */
 export class Reachability {
@@ -29,19 +22,19 @@ export class Reachability {
     private readonly context: ChatContext,
     private readonly urgent: UrgentMessages,
     private readonly live: PresenceTracker,
-    private readonly hasPush: boolean,
+    private readonly devicePush: DevicePush,
   ) {}
 
   /** Tells the sender each recipient's reach. */
   async details(caller: Caller, target: UrgentTarget): Promise<UrgentDetails> {
     const { message, ...details } = await this.urgent.get(caller, target);
     if (message.senderId !== caller.accountId || details.urgent.state !== 'open') return details;
-    const ids = details.recipients.map(({ accountId }) => accountId);
-    const online = new Set(await this.live.online(caller, ids, ids.length));
     const reachOf = async (id: string): Promise<UrgentReach> => {
       if (!(await this.mayRing(id, message))) return 'quietHours';
-      if ((await this.devices(id)).length > 0) return 'push';
-      return online.has(id) ? 'connected' : 'noDevice';
+      if ((await this.devicePush.devices(id)).length > 0) return 'push';
+      // Reveals no more than the person's presence does.
+      const [presence] = await this.live.presence(caller, [id]);
+      return presence === 'offline' ? 'noDevice' : 'connected';
     };
     const recipients: UrgentRecipient[] = [];
     for (const one of details.recipients) recipients.push({ ...one, reach: await reachOf(one.accountId) });
@@ -65,19 +58,5 @@ export class Reachability {
       (await readRecord(store, keys.profile(accountId), records.profile))?.record.username ?? '';
     const rules = quietRules(quiet, now, now, message.conversationId);
     return quietEffect(rules, { ...message, editTime: now }, { username, now }) !== 'silent';
-  }
-
-  /** The newest subscriptions whose logins are valid. */
-  async devices(accountId: string): Promise<readonly PushDevice[]> {
-    if (!this.hasPush) return [];
-    const { store, now } = this.context;
-    const devices: PushDevice[] = [];
-    for (const { key, value } of await readRange(store, pushKeys.subscriptionsOf(accountId))) {
-      const sessionId = String(decodeKey(key).at(-1));
-      const session = await readRecord(store, keys.session(accountId, sessionId), records.session);
-      if (session && session.record.expireTime > now())
-        devices.push({ ...records.pushSubscription.decode(value), accountId, sessionId });
-    }
-    return devices.sort((a, b) => b.createTime - a.createTime).slice(0, maxDevices);
   }
 }

@@ -37,7 +37,6 @@ type NotificationsDependencies = {
 
 export type NotificationsModule = {
   readonly push: PushStore;
-  readonly keyPair: () => Promise<PushKeyPair>;
   readonly devicePush: DevicePush;
   readonly mail: Mail;
   readonly quiet: Quiet;
@@ -61,7 +60,6 @@ export function createNotifications(
   const digests = new DigestMaker(context, accesses, conversations, views, profiles, threads);
   return {
     push,
-    keyPair: keys,
     devicePush: new DevicePush(context, push, services),
     mail: new MailStore(context, mail?.service),
     quiet: new QuietStore(context),

@@ -15,6 +15,7 @@ export async function handleAcknowledgeLink(
   const language = new URLSearchParams(query).get('language') === 'de' ? 'de' : 'en';
   const { t } = serverMessages[language];
   const title = t('urgent.acknowledge');
+  const button = `<form method="post"><button>${title}</button></form>`;
   const send = (status: number, text: string, form = ''): void =>
     sendPlainPage(
       response,
@@ -23,7 +24,7 @@ export async function handleAcknowledgeLink(
       { 'access-control-allow-origin': '*' },
     );
   if (request.method === 'GET' || request.method === 'HEAD') {
-    send(200, t('urgent.request'), `<form method="post"><button>${title}</button></form>`);
+    send(200, t('urgent.request'), button);
   } else if (request.method === 'POST') {
     try {
       if (await chat.acknowledgeTokens.redeem(path.slice(acknowledgePath.length)))
@@ -31,7 +32,7 @@ export async function handleAcknowledgeLink(
       else send(410, t('urgent.old'));
     } catch {
       // The store does not answer at the moment.
-      send(503, t('unsubscribe.failed'));
+      send(503, t('unsubscribe.failed'), button);
     }
   } else response.writeHead(405, { allow: 'GET, HEAD, POST' }).end();
 }

@@ -78,7 +78,7 @@ export type Caller = {
   /** The caller is a bot, whose token permits this. */
   readonly scope?: BotScope;
   /** Only for a break-glass session: when it ends at the latest. */
-  readonly breakGlassUntil?: Time;
+  readonly breakGlassUntil?: number;
 };
 
 /** Identifies a conversation by the other person's username, or by its id. */

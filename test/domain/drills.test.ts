@@ -141,7 +141,7 @@ it('tells a device of a drill, also after a resume, and of the answer on another
   const before = first.events.at(-1)?.resumeToken;
   await admin.start(operator, 'one', ['ann']);
   await told(first);
-  await told(await subscribe(before));
+  expect((await subscribe(before)).events.map(({ body }) => body.type)).toContain('drillChanged');
   const second = await subscribe();
   await answers.answer(ann);
   await told(second);

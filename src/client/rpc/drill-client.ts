@@ -7,6 +7,9 @@ import type { DrillList, DrillResult, DrillSchedule } from '../../model/drill.js
 import { decodeTime } from '../codec/decode-time.js';
 import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
 
+export { secondsToAnswer } from '../../model/drill.js';
+export type { Drill, DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
+
 /** Drills. Only `isPending` and `answer` are not for administrators alone. Methods throw as those of `ChatClient`. */
 export class DrillClient {
   /** Private at run time too, because it contains the token. */

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
-import { DrillClient } from '../../../src/client/rpc/drill-client.js';
-import { secondsToAnswer } from '../../../src/model/drill.js';
-import type { Drill, DrillList, DrillResult } from '../../../src/model/drill.js';
+import { DrillClient, secondsToAnswer } from '../../../src/client/rpc/drill-client.js';
+import type { Drill, DrillList, DrillResult } from '../../../src/client/rpc/drill-client.js';
 import { t } from '../i18n/translate.js';
 import { useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';

@@ -1,9 +1,8 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { DrillClient } from '../../../client/rpc/drill-client.js';
+import { DrillClient, secondsToAnswer } from '../../../client/rpc/drill-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
-import { secondsToAnswer } from '../../../model/drill.js';
-import type { DrillSchedule } from '../../../model/drill.js';
+import type { DrillSchedule } from '../../../client/rpc/drill-client.js';
 import { duration } from '../../arguments/duration.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { iso } from '../../json/iso-time.js';

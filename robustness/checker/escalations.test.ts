@@ -40,6 +40,13 @@ describe('assumptions', () => {
     expect(found(story)).toEqual(['urgent-unproven']);
   });
 
+  it('needs neither while the service is down, or all is acknowledged at once', () => {
+    expect(found(acknowledged(sent([], taken)))).toEqual([]);
+    const story = new Story();
+    for (let i = 0; i < 10; i += 1) story.call('ann', 70_000 + i, sending, {}, { outcome: 'refused' });
+    expect(found(story)).toEqual([]);
+  });
+
   it('is part of the whole check, and disturbs no other', () => {
     expect(acknowledged(sent([first], taken)).found).toEqual([]);
     expect(sent([first]).found).toEqual(['G14 step-missing']);
@@ -61,6 +68,12 @@ describe('steps', () => {
     expect(found(late(), 2_000)).toEqual([]);
     expect(found(late().fault('slow', [0], 2_000, 15_000))).toEqual([]);
     expect(found(late().fault('kill', [0], 2_000, 15_000))).toEqual(['step-late']);
+  });
+
+  it('takes no single quick send as proof that the machine keeps pace', () => {
+    const story = sent([first, step(20_000)]);
+    for (let i = 0; i < 60; i += 1) story.send('dan', [i * 1_000, i * 1_000 + 900], 100 + i);
+    expect(found(story)).toEqual([]);
   });
 
   it('judges no times while most clocks may be wrong', () => {

@@ -1,4 +1,3 @@
-import { clockKinds } from '../faults/fault.js';
 import type { Call, History } from '../history/history.js';
 import type { OperationName } from '../history/record.js';
 import { clockTolerance } from './clocks.js';
@@ -9,10 +8,12 @@ import type { Findings } from './violation.js';
 const promised = 10_000;
 /** Milliseconds by which right clocks may differ. */
 const skew = 1_000;
-/** Milliseconds after a wrong clock until the nodes agree on the time again. */
+/** Milliseconds after a minority of wrong clocks until the nodes agree on the time again. */
 const clockSettling = 30_000;
-/** A send that takes at most so many milliseconds shows that a majority is up and the machine keeps pace. */
-const quick = 500;
+/** Sends that take at most so many milliseconds show that a majority is up and the machine keeps pace. */
+const quick = 250;
+/** During these, sends can be quick while a step is slow or refused, or waits for the standby to notice. */
+const unclearFaults: ReadonlySet<string> = new Set(['slow', 'quota', 'defragment', 'halt']);
 const sends: ReadonlySet<OperationName> = new Set(['send', 'sendToGroup', 'post', 'pipelinedSend']);
 /** Number of calls of one kind of which one must succeed. */
 const enough = 10;
@@ -29,9 +30,9 @@ type Escalation = {
 /** Checks G14, after checking that the run can show anything about it. */
 export function checkEscalations(history: History, findings: Findings): void {
   const escalations = escalationsOf(history);
-  for (const what of missedAssumptions(history, escalations))
-    findings.add({ promise: 'run', kind: 'urgent-unproven', what });
   const working = workingSeconds(history);
+  for (const what of missedAssumptions(history, escalations, working))
+    findings.add({ promise: 'run', kind: 'urgent-unproven', what });
   for (const escalation of escalations) {
     const { id, start } = escalation.send;
     const all = [
@@ -58,34 +59,44 @@ function escalationsOf(history: History): Escalation[] {
     });
 }
 
-function* missedAssumptions(history: History, escalations: readonly Escalation[]): Generator<string> {
+function* missedAssumptions(
+  history: History,
+  escalations: readonly Escalation[],
+  working: readonly number[],
+): Generator<string> {
   for (const op of ['sendUrgent', 'acknowledge'] as const) {
     const calls = history.of(op);
-    if (calls.length >= enough && !calls.some(isOk)) yield `no ${op} ever succeeded`;
+    const chances = calls.filter(({ start }) => working.includes(secondOf(start)));
+    if (chances.length >= enough && !calls.some(isOk)) yield `no ${op} ever succeeded`;
   }
-  if (escalations.length > 0 && escalations.every(({ look }) => (look.result.pushes ?? []).length === 0))
+  const needsPush = escalations.some(({ acknowledgements }) => acknowledgements.length === 0);
+  if (needsPush && escalations.every(({ look }) => (look.result.pushes ?? []).length === 0))
     yield 'no urgent push has arrived: the nodes may not reach the push service';
 }
 
-/** The starts of the seconds in which the service is known to have worked. Only these count towards a delay. */
+/** The starts of the seconds in which most successful sends were quick. Only these count towards a delay. */
 function workingSeconds(history: History): number[] {
-  // A single send can be quick during these, while the many calls of a step are slow or refused.
-  const unclear = faultsOf(history).filter(({ kind }) => ['slow', 'quota', 'defragment'].includes(kind));
-  const seconds = history.calls
-    .filter((call) => sends.has(call.request.op) && isOk(call) && call.end - call.start <= quick)
-    .filter(({ start }) => !unclear.some(({ from, to }) => from <= start && start <= to))
-    .map(({ start }) => Math.floor(start / 1_000) * 1_000);
-  return [...new Set(seconds)];
+  const unclear = faultsOf(history).filter(({ kind }) => unclearFaults.has(kind));
+  const balances = new Map<number, number>();
+  for (const { request, start, end } of history.calls.filter(isOk)) {
+    if (!sends.has(request.op) || unclear.some(({ from, to }) => from <= start && start <= to)) continue;
+    const second = secondOf(start);
+    balances.set(second, (balances.get(second) ?? 0) + (end - start <= quick ? 1 : -1));
+  }
+  return [...balances].flatMap(([second, balance]) => (balance > 0 ? [second] : []));
+}
+
+function secondOf(moment: number): number {
+  return Math.floor(moment / 1_000) * 1_000;
 }
 
 /** Milliseconds by which wrong clocks may have moved the service's time in this period. */
 function clockError(history: History, start: number, end: number): number {
-  const isWrong = faultsOf(history).some(
-    ({ kind, from, to }) =>
-      clockKinds.some((one) => one === kind) && from <= end && start <= to + clockSettling,
-  );
-  if (!isWrong) return 0;
-  return history.notes.some(({ trueTime }) => trueTime !== undefined) ? clockTolerance : Infinity;
+  const wrong = faultsOf(history).filter(({ kind, from }) => kind.startsWith('clock') && from <= end);
+  if (wrong.length === 0) return 0;
+  // Nothing bounds the effects of a wrong majority.
+  if (history.notes.every(({ trueTime }) => trueTime === undefined)) return Infinity;
+  return wrong.some(({ to }) => start <= to + clockSettling) ? clockTolerance : 0;
 }
 
 function* wrongTimes(

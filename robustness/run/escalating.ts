@@ -26,7 +26,7 @@ export const escalatingPeople = senderCount + 1 + delays.length;
 /** Least average milliseconds between two sends. */
 const shortestPause = 1_500;
 /** Milliseconds after the faults within which every step must be attempted. */
-const patience = 30_000;
+const patience = 60_000;
 
 type Recipient = { readonly username: string; readonly login: Login; readonly device: PushDevice };
 type Sent = { readonly urgent: string; readonly seq: bigint; readonly sender: Login };
@@ -164,11 +164,12 @@ export class Escalating {
     return this.recipients.slice(step, step + 1).map(({ username }) => username);
   }
 
+  /** Without those that silence a device, which have no token. */
   private pushesOf(seq: bigint): UrgentPush[] {
     const origin = moment() - performance.now();
     return this.recipients.flatMap(({ device }, step) =>
       device.pushed.flatMap(({ payload, time }) =>
-        payload.urgent?.seq === Number(seq)
+        payload.urgent?.seq === Number(seq) && payload.urgent.token !== ''
           ? [{ step, attempt: `${payload.id} ${payload.seq}`, at: origin + time }]
           : [],
       ),

@@ -205,7 +205,7 @@ export class Round {
     planner.start();
     const busyRecorder = new Recorder('busy', this.history, busyConnections);
     const busy = new BusyGroup(busyRecorder, busyOwner, random.fork('busy'), busyPause);
-    const escalating = new Escalating(recorder, onCall, this.pushService, random.fork('urgent'));
+    const escalating = new Escalating(recorder, onCall, this.pushService, new Random(seed).fork('urgent'));
     this.workloads.push(keeper, searching, threading, planner, packing, busy, escalating);
     await Promise.all([busy.start(), escalating.start(duration)]);
     // Last, because their load would slow down the preparations of the others.

@@ -121,6 +121,8 @@ export type ChatOptions = {
   readonly directory?: DirectoryOptions | undefined;
   /** How the nodes find out that a provider is down. */
   readonly outages?: OutageOptions;
+  /** Whether this node escalates urgent messages in place of a leader that hangs. */
+  readonly standsIn?: () => boolean;
   /** Default: calls work between devices that can reach each other directly. */
   readonly calls?: CallOptions | undefined;
   /** Default: links have no previews. */
@@ -233,7 +235,11 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     mail: options.mail,
     pages: options.mail?.pages ?? options.pages,
   });
-  const escalationJob = new EscalationJob({ ...core, channels });
+  const escalationJob = new EscalationJob({
+    ...core,
+    channels,
+    isMyTurn: () => core.isMyTurn() || options.standsIn?.() === true,
+  });
   const moderation = createModeration(core);
   const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
   const sso = createSingleSignOn(

@@ -150,6 +150,7 @@ export class ChatWiring {
             : new HookPost(config.bots?.allowed ?? [], undefined, now),
       },
       directory: directory && { directory },
+      standsIn: () => this.parts.backend.standsIn === true,
       outages: { electorate: this.parts.backend.electorate },
       calls: config.calls,
       links:

@@ -17,6 +17,8 @@ export interface Backend {
   readonly ready: boolean;
   /** Whether this server does the work that only one node of a cluster may do. */
   readonly leads: boolean;
+  /** Whether this node does the urgent work of a leader's node that hangs while its etcd member leads. */
+  readonly standsIn?: boolean;
   /** No other server can write to the store, now or later. */
   readonly alone: boolean;
   /** Undefined for a single server. */

@@ -272,6 +272,10 @@ export class ClusterBackend implements Backend, Cluster {
     return this.serving && !this.leadership.isRaftPortBlocked;
   }
 
+  get standsIn(): boolean {
+    return this.writerLinks.standsIn(this.members.filter(({ learner }) => !learner).length);
+  }
+
   /** False while the member is defragmented or restarted, because it does not answer then, and other nodes can. */
   private get serving(): boolean {
     return this.reaching && !this.engine.maintenance.defragmenting && !this.trust.pki?.restarting;

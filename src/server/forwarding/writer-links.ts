@@ -41,17 +41,33 @@ export class WriterLinks {
     toStandby.follow(isSilent ? this.standby() : undefined);
   }
 
+  /**
+   * Whether this node is the standby of a leader's node that answers no probes. An idle stream would not show that. It
+   * must reach most of the `size` nodes, or all would stand in while only Raft connects them.
+   */
+  standsIn(size: number): boolean {
+    const peers = [...this.dependencies.peers()];
+    if (this.leaderId === undefined || peers.some(({ id }) => id === this.leaderId)) return false;
+    return peers.length + 1 > size / 2 && this.standbyId() === undefined;
+  }
+
   close(): void {
     this.dependencies.toLeader.close();
     this.dependencies.toStandby.close();
   }
 
   private standby(): LeaderAddress | undefined {
-    const { nodeId, peers, addressOf } = this.dependencies;
+    const id = this.standbyId();
+    return id === undefined ? undefined : this.dependencies.addressOf(id);
+  }
+
+  /** Undefined if it is this node. */
+  private standbyId(): string | undefined {
+    const { nodeId, peers } = this.dependencies;
     const [lowest] = [...peers()]
       .filter(({ id, health }) => health === NodeHealth.HEALTHY && id !== this.leaderId && id < nodeId)
       .map(({ id }) => id)
       .sort();
-    return lowest === undefined ? undefined : addressOf(lowest);
+    return lowest;
   }
 }

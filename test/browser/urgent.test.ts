@@ -209,11 +209,11 @@ it("acknowledges from the notification while no page is open and the page's node
   await deliver({ id: 'other/1', text: 'Overtaken' });
   await deliver({ id: 'other/2', text: 'Ended without a push' });
   await expect.poll(shown).toEqual(['Ended without a push']);
-  await fay.page.goto(origin);
-  await fay.loggedInAs('fay');
+  const tab = await fay.context.newPage();
+  await tab.goto(origin);
   await expect.poll(shown).toEqual([]);
 
-  await fay.closeTab();
+  await tab.close();
   await inWorker('{ const later = Date.now() + 600_000; Date.now = () => later; 0 }');
   await deliver({ id: 'other/1', seq: (pushed()?.seq ?? 0) + 1, text: 'Waits again' });
   await expect.poll(shown).toEqual(['Waits again']);

@@ -48,8 +48,8 @@ export function UrgentStatus({ message, urgent }: UrgentStatusProps) {
       <p className={styles.head}>
         {state === 'acknowledged' || state === 'resolved' ? <CheckIcon size={16} /> : <AlertIcon size={16} />}
         <span>
-          <strong>{t('urgent.label')}</strong> ·{' '}
-          {state === 'open' ? t(`urgent.mode.${mode}`) : t(`urgent.state.${state}`)}
+          <strong>{t('urgent.label')}</strong>
+          {state === 'open' ? group && ` · ${t(`urgent.mode.${mode}`)}` : ` · ${t(`urgent.state.${state}`)}`}
           {namesEnder && ` · ${isolated(nameOf(endedBy))}`}
         </span>
       </p>

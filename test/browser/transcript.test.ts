@@ -40,7 +40,8 @@ it('saves the last day with earlier texts', async () => {
 });
 
 it('no text becomes an element of the HTML file', async () => {
-  const { page } = await browser.person();
+  const person = await browser.person();
+  const { page } = person;
   const pieces = fc.constantFrom(
     '</title>',
     '</bdi>',
@@ -61,6 +62,7 @@ it('no text becomes an element of the HTML file', async () => {
     return page.locator('*').count();
   };
   const expected = await elements('x');
+  expect(await violations(person)).toEqual([]);
   for (const parts of fc.sample(fc.array(pieces, { minLength: 1 }), { seed: 1, numRuns: 25 })) {
     expect(await elements(parts.join(''))).toBe(expected);
   }

@@ -585,3 +585,10 @@ export type SearchResults = {
   /** Messages from before this time may be missing, because the server is still reading them; 0: none. */
   readonly missingBefore: Time;
 };
+
+/** A message that waits for the user's acknowledgement. */
+export type PendingUrgent = {
+  readonly message: Message;
+  /** False while the user's quiet hours silence it. */
+  readonly mayRing: boolean;
+};

@@ -1,10 +1,10 @@
 import type {
-  PendingUrgent,
   UrgentDetails,
   UrgentReach,
   UrgentRecipient,
   UrgentTarget,
 } from '../../model/content/urgent.js';
+import type { PendingUrgent } from '../../model/types.js';
 import { quietEffect } from '../../model/quiet-hours.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Message } from '../context/types.js';

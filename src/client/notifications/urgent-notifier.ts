@@ -1,5 +1,5 @@
 import { defaultPolicy } from '../../model/content/urgent.js';
-import type { PendingUrgent } from '../../model/content/urgent.js';
+import type { PendingUrgent } from '../../model/types.js';
 import type { Clock } from '../async/clock.js';
 import type { ChatModel } from '../chat-model.js';
 import { LiveList } from '../state/live-list.js';

@@ -4,11 +4,11 @@ import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
 import type * as api from '../../api/holdfast/v1/urgent_pb.js';
 import type {
   EscalationPolicy,
-  PendingUrgent,
   UrgentDetails,
   UrgentRecipient,
   UrgentTarget,
 } from '../../model/content/urgent.js';
+import type { PendingUrgent } from '../../model/types.js';
 import { decodeUrgent } from '../../wire/content.js';
 import { decodePolicy, encodePolicy, urgentReaches } from '../../wire/urgent.js';
 import { decodeTime } from '../codec/decode-time.js';
@@ -19,10 +19,10 @@ import type { Message } from '../types.js';
 
 export { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
 export { urgentTag } from '../../model/push-payload.js';
+export type { PendingUrgent } from '../../model/types.js';
 export type {
   EscalationPolicy,
   EscalationStep,
-  PendingUrgent,
   Urgent,
   UrgentDetails,
   UrgentInput,

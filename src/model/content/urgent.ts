@@ -1,4 +1,3 @@
-import type { Message, Time } from '../types.js';
 import type { Urgent } from './content.js';
 
 export type { Urgent, UrgentInput, UrgentMode, UrgentState } from './content.js';
@@ -31,22 +30,17 @@ export type UrgentRecipient = {
   readonly username: string;
   /** The step that first addressed the person. 0: the send. */
   readonly step: number;
-  readonly acknowledgeTime?: Time;
+  /** Milliseconds since 1970. */
+  readonly acknowledgeTime?: number;
   /** Only for the sender. */
   readonly reach?: UrgentReach;
 };
 
 export type UrgentDetails = {
   readonly urgent: Urgent;
-  readonly nextStepTime?: Time;
+  /** Milliseconds since 1970. */
+  readonly nextStepTime?: number;
   readonly recipients: readonly UrgentRecipient[];
-};
-
-/** A message that waits for the user's acknowledgement. */
-export type PendingUrgent = {
-  readonly message: Message;
-  /** False while the user's quiet hours silence it. */
-  readonly mayRing: boolean;
 };
 
 /** 'admins': owners and moderators. */

@@ -34,7 +34,7 @@ export function sendPlainPage(
   });
   response.end(
     `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width">` +
-      `<title>${title}</title><style>${style}</style><body><h1>Holdfast</h1>${content}${script?.html ?? ''}</body></html>\n`,
+      `<title>${title}</title><style>${style}</style><body><main><h1>Holdfast</h1>${content}</main>${script?.html ?? ''}</body></html>\n`,
   );
 }
 

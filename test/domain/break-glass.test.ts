@@ -218,7 +218,7 @@ it.each([
   { isExclusive: false, passwords: 'owners', suspends: true },
   { isExclusive: false, passwords: 'owners', suspends: false },
 ] as const)('refuses leavers of each kind, also after `enable`: %j', async (settings) => {
-  const { one, identity, enter, prove } = await start({ ...settings, admits: ['staff'] });
+  const { one, identity, enter } = await start({ ...settings, admits: ['staff'] });
   const usernames = ['ann', 'ben', 'eve'];
   const logins = [];
   for (const username of usernames) {
@@ -228,7 +228,7 @@ it.each([
   }
   await one.signIns.notice('work', await identity.notice({ sub: 'ann' }));
   identity.people.ben = { groups: [] };
-  await prove('ben');
+  expect(await reasonOf(enter('ben'))).toBe('NOT_ADMITTED');
   identity.fault = 'down';
   await one.outageMonitor.round();
   const expected = ['BREAK_GLASS_REFUSED', 'BREAK_GLASS_REFUSED', 'none'];

@@ -60,7 +60,10 @@ it('two of three nodes open break-glass access while the directory hangs, and en
     body: '{"text":"hello"}',
   });
   expect(hook.status).toBe(403);
-  const { file } = await other.client.files.createFile({ name: 'notes.txt', size: 5n }, emergency);
+  const { file } = await other.client.files.createFile(
+    { name: 'notes.txt', size: 5n, clientFileId: 'notes' },
+    emergency,
+  );
   const fileUrl = `${other.webAddress}${filesPath}${file?.id ?? ''}`;
   expect((await fetch(fileUrl, { ...emergency, method: 'PUT', body: 'notes' })).status).toBe(200);
   expect(await (await fetch(fileUrl, emergency)).text()).toBe('notes');

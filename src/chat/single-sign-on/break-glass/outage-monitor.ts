@@ -62,7 +62,7 @@ export class OutageMonitor {
   async round(): Promise<JobResult> {
     const { context, votes, breakGlass, isMyTurn } = this.parts;
     const { store, elapsed, logger } = context;
-    const { results } = await store.read([{ ...breakGlassKeys.grants(), limit: 1 }], { atLeast: 0 });
+    const { results } = await store.read([{ ...breakGlassKeys.grants(), limit: 1 }]);
     if (!results[0]?.[0] || (await importUnfinished(store))) {
       this.outageUntil = -Infinity;
       return 'skipped';

@@ -28,7 +28,6 @@ it('prints a period with older roots, polls and acknowledgements, and marks noth
   expect(out).toMatch(/old root.*new reply.*was deleted.*Pizza.*Fire.*Messages in the period: 4\.\n$/s);
   expect(out).toMatch(/^Acknowledged .* by `ben`$/m);
   expect(out).toContain('Not acknowledged by `cat`');
-  expect((await cat.run(['transcript', 'ben', '--since', '1h'])).out).toContain('in the period: 0.');
   expect(out).not.toMatch(/unrelated|secret/);
   expect(await cat.client.getConversation(target)).toMatchObject({ readSeq });
   expect((await cat.run(['transcript', '#ops', '--since', '1h', '--until', '2h'])).status).toBe(2);

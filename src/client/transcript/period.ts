@@ -38,8 +38,6 @@ export async function* messagesIn(
   headSeq: number,
   { since, until }: Period,
 ): AsyncGenerator<Message> {
-  // A direct conversation exists only from its first message on.
-  if (headSeq === 0) return;
   let [low, high] = [0, headSeq];
   while (high - low > pageSize) {
     const middle = Math.floor((low + high) / 2);

@@ -14,7 +14,8 @@ import type { PushDevice } from '../testkit/external/push-service.js';
 import { operate } from '../testkit/hosts/operator-view.js';
 import { describeOnBed } from '../testkit/hosts/test-bed.js';
 
-const browser = TestBrowser.use();
+const hosts = [1, 2, 3, 4, 5].map((number) => `node${number}`);
+const origins = hosts.map((host) => `http://${host}:8080`);
 const timeout = 60_000;
 const secondStepSeconds = 8;
 
@@ -24,12 +25,15 @@ const alertsOn = ({ pushed }: PushDevice) =>
 describeOnBed('an alert of Alertmanager', () => {
   it('reaches the second step after the leader and another host have died, and ends in a browser (G14)', async () => {
     const allowed = { allowed_addresses: ['127.0.0.1'] };
-    const cluster = await TestCluster.onHosts(5, { push: allowed, bots: allowed }, { delay: 50 });
+    const settings = { push: allowed, bots: allowed, web_addresses: origins };
+    const cluster = await TestCluster.onHosts(5, settings, { delay: 50 });
     const [service, gateway] = [await PushService.start(), await Receiver.start()];
     for (const { host } of cluster.nodes)
       for (const { server } of [service, gateway]) await host.reach(server);
     await cluster.start();
-    await cluster.pagesKnowAll();
+    const hasSchema = () => cluster.nodes.some(({ log }) => log.includes('newer schema now'));
+    await eventually('there can be groups', hasSchema, timeout);
+    const browser = await TestBrowser.onHost(cluster.network.bed.client);
     const servers = cluster.nodes.map(({ address }) => address);
     const { token } = await signUp(servers, 'ann');
     const asAnn = { headers: { authorization: `Bearer ${token}` } };
@@ -41,9 +45,9 @@ describeOnBed('an alert of Alertmanager', () => {
       const { endpoint, key, secret, withText } = phone.subscription;
       const subscription = { endpoint, p256dh: new Uint8Array(key), auth: new Uint8Array(secret), withText };
       await PushClient.of(client.as(saved.token)).subscribe(subscription);
-      const laptop = await browser.person();
+      const laptop = await browser.person({ hosts });
       laptop.nodesFail = true;
-      await laptop.logIn(cluster.node(node).webAddress, username);
+      await laptop.logIn(origins[node] ?? '', username);
       return { phone, banner: laptop.page.getByRole('region', { name: 'Urgent messages' }) };
     };
     // Both pages lose their node.

@@ -28,6 +28,7 @@ const working: Service = { failures: 0, until: 0, doubts: new Set(), trial: unde
  */
 export class ServicePauses {
   private readonly endpoints = lruCache<string, Failing>(most);
+  private readonly retryTimes = lruCache<string, number>(most);
   private readonly services = lruCache<string, Service>(most);
 
   /** `elapsed`: milliseconds of a monotonic clock. */
@@ -39,6 +40,11 @@ export class ServicePauses {
     const { until, trial } = this.service(endpoint);
     const own = this.endpoints.get(endpoint)?.until ?? 0;
     return Math.max(0, own - now, until - now, trial === undefined ? 0 : trialPause);
+  }
+
+  /** Milliseconds that remain of the pause for which the service itself has asked this endpoint. */
+  requested(endpoint: string): number {
+    return Math.max(0, (this.retryTimes.get(endpoint) ?? 0) - this.elapsed());
   }
 
   /** The same as `of`. If that is 0, the call must follow, and `answered` or `failed`. */
@@ -58,6 +64,7 @@ export class ServicePauses {
 
   /** `wanted`: milliseconds for which the service has asked. Returns the pause. */
   failed(endpoint: string, wanted = 0): number {
+    if (wanted > 0) this.retryTimes.set(endpoint, this.elapsed() + wanted);
     const before = this.service(endpoint);
     const own = this.after(this.endpoints.get(endpoint), wanted);
     this.endpoints.set(endpoint, own);

@@ -75,7 +75,7 @@ export class WebPush implements PushServices {
   async send(to: PushSubscription, message: PushMessage, keys: PushKeyPair): Promise<PushOutcome> {
     const { endpoint } = to;
     if (!this.isContactChecked && apple.test(new URL(endpoint).hostname)) this.checkContact();
-    const pause = this.pauses.begin(endpoint);
+    const pause = message.skipsBackoff ? this.pauses.requested(endpoint) : this.pauses.begin(endpoint);
     if (pause > 0) return pause;
     const { status, wait, forbidden } = await this.options.poster.post(to, message, keys);
     if (forbidden === undefined && isPassing(status)) return this.pauses.failed(endpoint, wait);

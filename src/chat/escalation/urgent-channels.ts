@@ -85,7 +85,8 @@ export class UrgentChannels {
         const { origin } = new URL(to.endpoint);
         const slots = services.get(origin) ?? new Semaphore(maxPushes);
         services.set(origin, slots);
-        const send = async () => this.parts.devicePush.send(to, payload, { urgent: true, lifetime });
+        const send = async () =>
+          this.parts.devicePush.send(to, payload, { urgent: true, lifetime, skipsBackoff: true });
         return this.once(name, async () => typeof (await slots.run(send)) !== 'number');
       }),
     );

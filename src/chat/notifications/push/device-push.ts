@@ -41,11 +41,11 @@ export class DevicePush {
   async send(
     to: PushDevice,
     payload: PushPayload,
-    options: Pick<PushMessage, 'urgent' | 'lifetime'>,
+    options: Pick<PushMessage, 'urgent' | 'lifetime' | 'skipsBackoff'>,
   ): Promise<PushOutcome> {
     const { services, subscriptions } = this;
     if (!services) return 'refused';
-    const pause = services.pause(to.endpoint);
+    const pause = options.skipsBackoff ? 0 : services.pause(to.endpoint);
     if (pause > 0) return pause;
     const message = { ...options, text: JSON.stringify(payload), subject: payload.id };
     const outcome = await services.send(to, message, await subscriptions.keys());

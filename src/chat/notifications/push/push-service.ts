@@ -8,6 +8,8 @@ export type PushMessage = {
   readonly subject: string;
   /** Whether the device should be woken for it. */
   readonly urgent: boolean;
+  /** Is attempted whatever has failed before, unless the service has asked this device to wait (G14). */
+  readonly skipsBackoff?: boolean;
   /** Seconds for which it is worth something. */
   readonly lifetime: number;
 };

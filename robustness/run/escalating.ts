@@ -109,20 +109,24 @@ export class Escalating {
     const { signal } = this.stop;
     const turns = Array.from({ length: urgentLimits.sendsPerHour }, () => this.senders).flat();
     const pause = Math.max(shortestPause, duration / turns.length);
-    const messages: Promise<void>[] = [];
+    const answers: Promise<void>[] = [];
     for (const [i, sender] of turns.entries()) {
       if (signal.aborted) break;
-      const message = this.send(sender, `urgent-${i}`, i % 2 === 0);
-      // It is awaited below.
-      message.catch(() => undefined);
-      messages.push(message);
+      // One at a time, so that a slow cluster gets less load.
+      const sent = await this.send(sender, `urgent-${i}`);
+      if (sent && this.sent.length % 2 === 0) {
+        const answer = this.answer(sent);
+        // It is awaited below.
+        answer.catch(() => undefined);
+        answers.push(answer);
+      }
       await sleep(2 * pause * this.random.next(), undefined, { signal }).catch(() => undefined);
     }
-    await Promise.all(messages);
+    await Promise.all(answers);
   }
 
-  private async send(sender: Login, urgent: string, isIgnored: boolean): Promise<void> {
-    const { random, conversationId } = this;
+  private async send(sender: Login, urgent: string): Promise<Sent | undefined> {
+    const { conversationId } = this;
     const { reply } = await this.recorder.call({
       ...recorded(this.nodes.patient(), sender, { op: 'sendUrgent', urgent, delays }),
       method: MessageService.method.sendMessage,
@@ -135,10 +139,14 @@ export class Escalating {
       result: () => ({}),
     });
     this.nodes.move();
-    if (!reply?.message) return;
+    if (!reply?.message) return undefined;
     const sent = { urgent, seq: reply.message.seq, sender };
     this.sent.push(sent);
-    if (isIgnored) return;
+    return sent;
+  }
+
+  private async answer(sent: Sent): Promise<void> {
+    const { random } = this;
     const { signal } = this.stop;
     await sleep(random.pick(delays) + random.int(-400, 200), undefined, { signal }).catch(() => undefined);
     await Promise.all(

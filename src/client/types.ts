@@ -194,6 +194,8 @@ export type ChatEvent =
   | { readonly type: 'remindersChanged' }
   | { readonly type: 'emojiChanged' }
   | { readonly type: 'drillChanged' }
+  | { readonly type: 'pressesChanged' }
+  | { readonly type: 'ephemeralChanged' }
   | { readonly type: 'preferencesChanged' }
   | { readonly type: 'foldersChanged' }
   /** The account is used on a new device, or one was confirmed or logged out. */

@@ -1,9 +1,9 @@
 // Converts typed content between the model's types and the API's, for the server and its clients.
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
-import { CallOutcome, UrgentMode, UrgentState } from '../api/holdfast/v1/content_pb.js';
+import { ButtonStyle, CallOutcome, UrgentMode, UrgentState } from '../api/holdfast/v1/content_pb.js';
 import type * as api from '../api/holdfast/v1/content_pb.js';
-import type { Call, Content, ContentInput, Urgent, UrgentInput } from '../model/content/content.js';
+import type { Button, Call, Content, ContentInput, Urgent, UrgentInput } from '../model/content/content.js';
 import type { FileKind } from '../model/content/file-kind.js';
 import { Names } from './names.js';
 
@@ -23,8 +23,15 @@ const urgentStates = new Names<Urgent['state'], UrgentState>({
   expired: UrgentState.EXPIRED,
 });
 
+const buttonStyles = new Names<NonNullable<Button['style']>, ButtonStyle>({
+  primary: ButtonStyle.PRIMARY,
+  danger: ButtonStyle.DANGER,
+});
+
 export function encodeContent(content: Content | ContentInput): MessageInitShape<typeof api.ContentSchema> {
   if (content.type === 'urgent') return { type: { case: 'urgent', value: encodeUrgent(content) } };
+  if (content.type === 'buttons')
+    return { type: { case: 'buttons', value: { buttons: content.buttons.map(encodeButton) } } };
   if (content.type === 'poll') {
     const { type, options, ...poll } = content;
     return { type: { case: type, value: { ...poll, options: [...options] } } };
@@ -37,6 +44,7 @@ export function encodeContent(content: Content | ContentInput): MessageInitShape
 /** Undefined for a type that this version does not know. */
 export function decodeContent({ type }: api.Content): Content | undefined {
   if (type.case === 'urgent') return decodeUrgent(type.value);
+  if (type.case === 'buttons') return { type: 'buttons', buttons: type.value.buttons.map(decodeButton) };
   if (type.case === 'poll') {
     const { question, single, closed } = type.value;
     const options = type.value.options.map(({ id, text, votes, own }) => ({ id, text, votes, own }));
@@ -83,6 +91,23 @@ export function decodeUrgent(urgent: api.Urgent): Urgent {
     version,
     ...(endedBy !== '' && { endedBy }),
     ...(endTime && { endTime: timestampMs(endTime) }),
+  };
+}
+
+export function encodeButton({ style, ...button }: Button): MessageInitShape<typeof api.ButtonSchema> {
+  return { ...button, style: style ? buttonStyles.valueOf(style) : ButtonStyle.UNSPECIFIED };
+}
+
+export function decodeButton(button: api.Button): Button {
+  const { id, label, value, url, rowId } = button;
+  const style = buttonStyles.nameOf(button.style);
+  return {
+    id,
+    label,
+    ...(value !== '' && { value }),
+    ...(style && { style }),
+    ...(url !== '' && { url }),
+    ...(rowId !== '' && { rowId }),
   };
 }
 

@@ -150,6 +150,8 @@ export type EventBody =
   | { readonly type: 'remindersChanged' }
   | { readonly type: 'emojiChanged' }
   | { readonly type: 'drillChanged' }
+  | { readonly type: 'pressesChanged' }
+  | { readonly type: 'ephemeralChanged' }
   | { readonly type: 'preferencesChanged' }
   | { readonly type: 'foldersChanged' }
   | { readonly type: 'devicesChanged' }

@@ -65,6 +65,8 @@ export type FeedChange =
   | { readonly type: 'reminders' }
   | { readonly type: 'emoji' }
   | { readonly type: 'drill' }
+  | { readonly type: 'presses' }
+  | { readonly type: 'ephemeral' }
   /** The subscriber's preferences have changed. */
   | { readonly type: 'preferences' }
   /** The subscriber's folders have changed. */

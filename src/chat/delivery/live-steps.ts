@@ -19,6 +19,8 @@ const personalLists = [
   'reminders',
   'emoji',
   'drill',
+  'presses',
+  'ephemeral',
   'preferences',
   'folders',
   'devices',

@@ -238,6 +238,10 @@ export function eventJson(event: ChatEvent) {
       return { event: 'stickers_changed' };
     case 'remindersChanged':
       return { event: 'reminders_changed' };
+    case 'ephemeralChanged':
+      return { event: 'ephemeral_changed' };
+    case 'pressesChanged':
+      return { event: 'presses_changed' };
     case 'drillChanged':
       return { event: 'drill_changed' };
     case 'emojiChanged':

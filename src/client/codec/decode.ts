@@ -294,6 +294,8 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       if (event.value.preferences) return { type: 'preferencesChanged' };
       if (event.value.stickers) return { type: 'stickersChanged' };
       if (event.value.reminders) return { type: 'remindersChanged' };
+      if (event.value.ephemeral) return { type: 'ephemeralChanged' };
+      if (event.value.presses) return { type: 'pressesChanged' };
       if (event.value.drill) return { type: 'drillChanged' };
       if (event.value.emoji) return { type: 'emojiChanged' };
       if (event.value.folders) return { type: 'foldersChanged' };

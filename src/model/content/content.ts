@@ -1,5 +1,5 @@
 /** What a message is besides its text. */
-export type Content = Poll | Call | Urgent;
+export type Content = Poll | Call | Urgent | Buttons;
 
 export type Poll = {
   readonly type: 'poll';
@@ -61,8 +61,24 @@ export type UrgentInput = Pick<Urgent, 'type' | 'mode'> & {
   readonly to?: readonly string[];
 };
 
+/** Below a bot's own text. An edit without content keeps them, and one with an empty list removes them. */
+export type Buttons = { readonly type: 'buttons'; readonly buttons: readonly Button[] };
+
+export type Button = {
+  /** Unique within its row. */
+  readonly id: string;
+  readonly label: string;
+  /** Given to the bot with a press. All readers can see it. */
+  readonly value?: string;
+  readonly style?: 'primary' | 'danger';
+  /** An HTTP or HTTPS address that a press also opens. */
+  readonly url?: string;
+  /** Neighbours with the same one are shown in one row. */
+  readonly rowId?: string;
+};
+
 /** Content as its author sends or edits it. */
-export type ContentInput = PollInput | Call | UrgentInput;
+export type ContentInput = PollInput | Call | UrgentInput | Buttons;
 
 export type PollInput = Pick<Poll, 'type' | 'question' | 'single'> & {
   /** A new option has no id, or 0. */

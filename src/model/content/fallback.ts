@@ -8,9 +8,16 @@ export const pollSigns = { multiple: '📊', single: '🔘' };
 export const voteEmoji: readonly string[] = ['1️⃣', '2️⃣', '3️⃣', '4️⃣', '5️⃣', '6️⃣', '7️⃣', '8️⃣', '9️⃣', '🔟'];
 export const bars = '▁▂▃▄▅▆▇█';
 
+/** Whether the content stands in place of the sender's own text and files, rather than beside them. */
+export function replacesText<T extends Pick<ContentInput, 'type'>>(
+  content: T | undefined,
+): content is Extract<T, { readonly type: 'poll' | 'call' }> {
+  return content?.type === 'poll' || content?.type === 'call';
+}
+
 /** The text of a message: the fallback of a poll or a call, otherwise the sender's own. */
 export function textWith(content: ContentInput | undefined, text: string): string {
-  return content && content.type !== 'urgent' ? fallbackText(content) : text;
+  return replacesText(content) ? fallbackText(content) : text;
 }
 
 export function fallbackText(content: PollInput | Call): string {

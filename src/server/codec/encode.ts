@@ -178,6 +178,10 @@ function encodeBody(body: EventBody) {
       return { case: 'personal', value: { stickers: true } };
     case 'remindersChanged':
       return { case: 'personal', value: { reminders: true } };
+    case 'ephemeralChanged':
+      return { case: 'personal', value: { ephemeral: true } };
+    case 'pressesChanged':
+      return { case: 'personal', value: { presses: true } };
     case 'drillChanged':
       return { case: 'personal', value: { drill: true } };
     case 'emojiChanged':

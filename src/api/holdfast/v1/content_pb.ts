@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/content.proto.
  */
 export const file_holdfast_v1_content: GenFile = /*@__PURE__*/
-  fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSJ+CgdDb250ZW50EiEKBHBvbGwYASABKAsyES5ob2xkZmFzdC52MS5Qb2xsSAASIQoEY2FsbBgCIAEoCzIRLmhvbGRmYXN0LnYxLkNhbGxIABIlCgZ1cmdlbnQYAyABKAsyEy5ob2xkZmFzdC52MS5VcmdlbnRIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIIloKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0i/wEKBlVyZ2VudBIlCgRtb2RlGAEgASgOMhcuaG9sZGZhc3QudjEuVXJnZW50TW9kZRIKCgJ0bxgCIAMoCRInCgVzdGF0ZRgDIAEoDjIYLmhvbGRmYXN0LnYxLlVyZ2VudFN0YXRlEhcKD2FkZHJlc3NlZF9jb3VudBgEIAEoDRIaChJhY2tub3dsZWRnZWRfY291bnQYBSABKA0SEAoIZW5kZWRfYnkYBiABKAkSLAoIZW5kX3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEhMKC3N0ZXBzX2JlZ3VuGAggASgNEg8KB3ZlcnNpb24YCSABKA0iYAoIRmlsZUtpbmQSIwoFdm9pY2UYASABKAsyEi5ob2xkZmFzdC52MS5Wb2ljZUgAEicKB3N0aWNrZXIYAiABKAsyFC5ob2xkZmFzdC52MS5TdGlja2VySABCBgoEdHlwZSIzCgVWb2ljZRIYChBkdXJhdGlvbl9zZWNvbmRzGAEgASgNEhAKCHdhdmVmb3JtGAIgAygNIiMKB1N0aWNrZXISCgoCaWQYASABKAkSDAoEbW9vZBgCIAEoCSp7CgtDYWxsT3V0Y29tZRIcChhDQUxMX09VVENPTUVfVU5TUEVDSUZJRUQQABIaChZDQUxMX09VVENPTUVfQ09NUExFVEVEEAESFwoTQ0FMTF9PVVRDT01FX01JU1NFRBACEhkKFUNBTExfT1VUQ09NRV9ERUNMSU5FRBADKlQKClVyZ2VudE1vZGUSGwoXVVJHRU5UX01PREVfVU5TUEVDSUZJRUQQABITCg9VUkdFTlRfTU9ERV9BTlkQARIUChBVUkdFTlRfTU9ERV9FQUNIEAIqsgEKC1VyZ2VudFN0YXRlEhwKGFVSR0VOVF9TVEFURV9VTlNQRUNJRklFRBAAEhUKEVVSR0VOVF9TVEFURV9PUEVOEAESHQoZVVJHRU5UX1NUQVRFX0FDS05PV0xFREdFRBACEhkKFVVSR0VOVF9TVEFURV9SRVNPTFZFRBADEhoKFlVSR0VOVF9TVEFURV9DQU5DRUxMRUQQBBIYChRVUkdFTlRfU1RBVEVfRVhQSVJFRBAFYgZwcm90bzM", [file_google_protobuf_timestamp]);
+  fileDesc("Chlob2xkZmFzdC92MS9jb250ZW50LnByb3RvEgtob2xkZmFzdC52MSKnAQoHQ29udGVudBIhCgRwb2xsGAEgASgLMhEuaG9sZGZhc3QudjEuUG9sbEgAEiEKBGNhbGwYAiABKAsyES5ob2xkZmFzdC52MS5DYWxsSAASJQoGdXJnZW50GAMgASgLMhMuaG9sZGZhc3QudjEuVXJnZW50SAASJwoHYnV0dG9ucxgEIAEoCzIULmhvbGRmYXN0LnYxLkJ1dHRvbnNIAEIGCgR0eXBlImIKBFBvbGwSEAoIcXVlc3Rpb24YASABKAkSKAoHb3B0aW9ucxgCIAMoCzIXLmhvbGRmYXN0LnYxLlBvbGxPcHRpb24SDgoGc2luZ2xlGAMgASgIEg4KBmNsb3NlZBgEIAEoCCJCCgpQb2xsT3B0aW9uEgoKAmlkGAEgASgNEgwKBHRleHQYAiABKAkSDQoFdm90ZXMYAyABKA0SCwoDb3duGAQgASgIIloKBENhbGwSDQoFdmlkZW8YASABKAgSKQoHb3V0Y29tZRgCIAEoDjIYLmhvbGRmYXN0LnYxLkNhbGxPdXRjb21lEhgKEGR1cmF0aW9uX3NlY29uZHMYAyABKA0i/wEKBlVyZ2VudBIlCgRtb2RlGAEgASgOMhcuaG9sZGZhc3QudjEuVXJnZW50TW9kZRIKCgJ0bxgCIAMoCRInCgVzdGF0ZRgDIAEoDjIYLmhvbGRmYXN0LnYxLlVyZ2VudFN0YXRlEhcKD2FkZHJlc3NlZF9jb3VudBgEIAEoDRIaChJhY2tub3dsZWRnZWRfY291bnQYBSABKA0SEAoIZW5kZWRfYnkYBiABKAkSLAoIZW5kX3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEhMKC3N0ZXBzX2JlZ3VuGAggASgNEg8KB3ZlcnNpb24YCSABKA0iLwoHQnV0dG9ucxIkCgdidXR0b25zGAEgAygLMhMuaG9sZGZhc3QudjEuQnV0dG9uIngKBkJ1dHRvbhIKCgJpZBgBIAEoCRINCgVsYWJlbBgCIAEoCRINCgV2YWx1ZRgDIAEoCRInCgVzdHlsZRgEIAEoDjIYLmhvbGRmYXN0LnYxLkJ1dHRvblN0eWxlEgsKA3VybBgFIAEoCRIOCgZyb3dfaWQYBiABKAkiYAoIRmlsZUtpbmQSIwoFdm9pY2UYASABKAsyEi5ob2xkZmFzdC52MS5Wb2ljZUgAEicKB3N0aWNrZXIYAiABKAsyFC5ob2xkZmFzdC52MS5TdGlja2VySABCBgoEdHlwZSIzCgVWb2ljZRIYChBkdXJhdGlvbl9zZWNvbmRzGAEgASgNEhAKCHdhdmVmb3JtGAIgAygNIiMKB1N0aWNrZXISCgoCaWQYASABKAkSDAoEbW9vZBgCIAEoCSp7CgtDYWxsT3V0Y29tZRIcChhDQUxMX09VVENPTUVfVU5TUEVDSUZJRUQQABIaChZDQUxMX09VVENPTUVfQ09NUExFVEVEEAESFwoTQ0FMTF9PVVRDT01FX01JU1NFRBACEhkKFUNBTExfT1VUQ09NRV9ERUNMSU5FRBADKlQKClVyZ2VudE1vZGUSGwoXVVJHRU5UX01PREVfVU5TUEVDSUZJRUQQABITCg9VUkdFTlRfTU9ERV9BTlkQARIUChBVUkdFTlRfTU9ERV9FQUNIEAIqsgEKC1VyZ2VudFN0YXRlEhwKGFVSR0VOVF9TVEFURV9VTlNQRUNJRklFRBAAEhUKEVVSR0VOVF9TVEFURV9PUEVOEAESHQoZVVJHRU5UX1NUQVRFX0FDS05PV0xFREdFRBACEhkKFVVSR0VOVF9TVEFURV9SRVNPTFZFRBADEhoKFlVSR0VOVF9TVEFURV9DQU5DRUxMRUQQBBIYChRVUkdFTlRfU1RBVEVfRVhQSVJFRBAFKl4KC0J1dHRvblN0eWxlEhwKGEJVVFRPTl9TVFlMRV9VTlNQRUNJRklFRBAAEhgKFEJVVFRPTl9TVFlMRV9QUklNQVJZEAESFwoTQlVUVE9OX1NUWUxFX0RBTkdFUhACYgZwcm90bzM", [file_google_protobuf_timestamp]);
 
 /**
  * What a message is besides its text. Message.text says the same for clients that do not know the type.
@@ -41,6 +41,12 @@ export type Content = Message<"holdfast.v1.Content"> & {
      */
     value: Urgent;
     case: "urgent";
+  } | {
+    /**
+     * @generated from field: holdfast.v1.Buttons buttons = 4;
+     */
+    value: Buttons;
+    case: "buttons";
   } | { case: undefined; value?: undefined };
 };
 
@@ -232,6 +238,80 @@ export const UrgentSchema: GenMessage<Urgent> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_content, 4);
 
 /**
+ * Buttons below a bot's own text and files: see InteractionService. An edit without content keeps them, and one with an
+ * empty list removes them.
+ *
+ * @generated from message holdfast.v1.Buttons
+ */
+export type Buttons = Message<"holdfast.v1.Buttons"> & {
+  /**
+   * At most 25.
+   *
+   * @generated from field: repeated holdfast.v1.Button buttons = 1;
+   */
+  buttons: Button[];
+};
+
+/**
+ * Describes the message holdfast.v1.Buttons.
+ * Use `create(ButtonsSchema)` to create a new message.
+ */
+export const ButtonsSchema: GenMessage<Buttons> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_content, 5);
+
+/**
+ * @generated from message holdfast.v1.Button
+ */
+export type Button = Message<"holdfast.v1.Button"> & {
+  /**
+   * Chosen by the bot. Unique within its row.
+   *
+   * @generated from field: string id = 1;
+   */
+  id: string;
+
+  /**
+   * One line of plain text.
+   *
+   * @generated from field: string label = 2;
+   */
+  label: string;
+
+  /**
+   * Given to the bot with a press. All readers can see it.
+   *
+   * @generated from field: string value = 3;
+   */
+  value: string;
+
+  /**
+   * @generated from field: holdfast.v1.ButtonStyle style = 4;
+   */
+  style: ButtonStyle;
+
+  /**
+   * An HTTP or HTTPS address that a press also opens.
+   *
+   * @generated from field: string url = 5;
+   */
+  url: string;
+
+  /**
+   * Neighbours with the same one are shown in one row.
+   *
+   * @generated from field: string row_id = 6;
+   */
+  rowId: string;
+};
+
+/**
+ * Describes the message holdfast.v1.Button.
+ * Use `create(ButtonSchema)` to create a new message.
+ */
+export const ButtonSchema: GenMessage<Button> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_content, 6);
+
+/**
  * What an attachment is. Without a type, or with an unknown one, it is an ordinary file.
  *
  * @generated from message holdfast.v1.FileKind
@@ -260,7 +340,7 @@ export type FileKind = Message<"holdfast.v1.FileKind"> & {
  * Use `create(FileKindSchema)` to create a new message.
  */
 export const FileKindSchema: GenMessage<FileKind> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 5);
+  messageDesc(file_holdfast_v1_content, 7);
 
 /**
  * A voice message.
@@ -286,7 +366,7 @@ export type Voice = Message<"holdfast.v1.Voice"> & {
  * Use `create(VoiceSchema)` to create a new message.
  */
 export const VoiceSchema: GenMessage<Voice> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 6);
+  messageDesc(file_holdfast_v1_content, 8);
 
 /**
  * A PNG or WebP picture of at most 512 x 512 pixels.
@@ -314,7 +394,7 @@ export type Sticker = Message<"holdfast.v1.Sticker"> & {
  * Use `create(StickerSchema)` to create a new message.
  */
 export const StickerSchema: GenMessage<Sticker> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_content, 7);
+  messageDesc(file_holdfast_v1_content, 9);
 
 /**
  * @generated from enum holdfast.v1.CallOutcome
@@ -425,4 +505,30 @@ export enum UrgentState {
  */
 export const UrgentStateSchema: GenEnum<UrgentState> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_content, 2);
+
+/**
+ * @generated from enum holdfast.v1.ButtonStyle
+ */
+export enum ButtonStyle {
+  /**
+   * @generated from enum value: BUTTON_STYLE_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: BUTTON_STYLE_PRIMARY = 1;
+   */
+  PRIMARY = 1,
+
+  /**
+   * @generated from enum value: BUTTON_STYLE_DANGER = 2;
+   */
+  DANGER = 2,
+}
+
+/**
+ * Describes the enum holdfast.v1.ButtonStyle.
+ */
+export const ButtonStyleSchema: GenEnum<ButtonStyle> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_content, 3);
 

@@ -4,10 +4,15 @@
 //   <!-- end generated -->
 //
 // and `render(ARGUMENT)` of tables/NAME.js returns its Markdown. With --check, a difference fails and nothing is written.
+// Without PAGE, it also writes the API reference and the OpenAPI description from the protos.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { format } from 'oxfmt';
+import { openApi } from './api/openapi.js';
+import { readPublicApi } from './api/public-api.js';
+import { referencePages } from './api/reference.js';
+import { syncFiles } from './generated-files.js';
 import { fillRegions } from './regions.js';
 import { root } from './source.js';
 
@@ -34,14 +39,29 @@ function allPages() {
     .map((name) => join(root, 'docs', name));
 }
 
+/** @param {string} path */
+function reportChange(path) {
+  if (values.check) {
+    process.stderr.write(`${relative(root, path)}: differs from what the code generates: run npm run docs\n`);
+    process.exitCode = 1;
+  } else process.stdout.write(`${relative(root, path)}: updated\n`);
+}
+
+if (positionals.length === 0) {
+  const api = await readPublicApi();
+  const folder = join(root, 'docs', 'api', 'reference');
+  const files = new Map(referencePages(api).map(([name, text]) => [join(folder, name), text]));
+  files.set(join(root, 'docs', 'api', 'openapi.json'), openApi(api));
+  for (const path of syncFiles(files, { folder, check: values.check })) reportChange(path);
+}
+
 for (const path of positionals.length > 0 ? positionals : allPages()) {
   try {
     const before = readFileSync(path, 'utf8');
     const after = await fillRegions(before, render);
     if (after === before) continue;
-    if (values.check) throw new Error('differs from what the code generates: run npm run docs');
-    writeFileSync(path, after);
-    process.stdout.write(`${relative(root, path)}: updated\n`);
+    if (!values.check) writeFileSync(path, after);
+    reportChange(path);
   } catch (error) {
     process.stderr.write(`${relative(root, path)}: ${error.message}\n`);
     process.exitCode = 1;

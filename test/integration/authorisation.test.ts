@@ -23,6 +23,7 @@ import { Refusal } from '../../src/server/rpc/refusal.js';
 import { RequestLog } from '../../src/server/rpc/request-log.js';
 import { requireValidUtf8 } from '../../src/server/rpc/strict-utf8.js';
 import { password, refusalOf } from '../testkit/client/api-client.js';
+import { openApi } from '../testkit/client/openapi.js';
 import { RawExchange, exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
 import type { ExchangeTarget } from '../testkit/client/raw-exchange.js';
 import { operator } from '../testkit/domain/admin.js';
@@ -870,6 +871,13 @@ const unserved = () =>
     ),
   );
 const served = () => services.filter((service) => !unserved().includes(service));
+
+it('needs no token exactly where the API reference says so', () => {
+  for (const [path, { post }] of Object.entries(openApi.paths)) {
+    const rule = rules[path.slice(1).replace('/', '.')];
+    expect(post.security?.length === 0, path).toBe(rule?.may.nobody !== noToken.nobody);
+  }
+});
 
 it("serves nobody the methods for operators and for joining on the clients' ports", async () => {
   const { transports, authorization } = await createWorld();

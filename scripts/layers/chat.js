@@ -48,7 +48,7 @@ export const layers = {
     ['.'],
   ],
   'src/chat/auth': [['passwords', 'secrets'], ['second-factor'], ['sessions'], ['.']],
-  'src/chat/bots': [['accounts'], ['incoming-webhooks'], ['outgoing-hooks'], ['.']],
+  'src/chat/bots': [['accounts'], ['incoming-webhooks', 'interactions'], ['outgoing-hooks'], ['.']],
   'src/chat/commits': [['messages'], ['direct', 'threads'], ['groups']],
   'src/chat/notifications': [['content', 'quiet-hours'], ['email', 'push'], ['.']],
   'src/chat/single-sign-on': [['identities'], ['break-glass', 'ldap', 'oidc'], ['.']],

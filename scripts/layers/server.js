@@ -38,6 +38,7 @@ export const layers = {
       'file',
       'folder',
       'import',
+      'interaction',
       'join',
       'join-token',
       'mail',

@@ -30,7 +30,7 @@ export type BotScope = (typeof botScopes)[number];
  * `messages`: new ones. `changes`: edits, reactions, pins, deletions. `group`: changes of members and settings.
  * `escalations`: adds nothing to the escalation steps that name the hook, which every hook gets.
  */
-export const hookEvents = ['messages', 'changes', 'group', 'escalations'] as const;
+export const hookEvents = ['messages', 'changes', 'group', 'escalations', 'buttons'] as const;
 export type HookEvent = (typeof hookEvents)[number];
 
 export type BotToken = {

@@ -16,4 +16,5 @@ export const eventNames = new Names<Event, HookEvent>({
   changes: HookEvent.CHANGES,
   group: HookEvent.GROUP,
   escalations: HookEvent.ESCALATIONS,
+  buttons: HookEvent.BUTTONS,
 });

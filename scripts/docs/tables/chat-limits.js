@@ -63,6 +63,13 @@ const limits = {
   ],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],
   'src/chat/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],
+  'src/model/content/interactions.ts': [
+    ['Buttons of a message', 'interactionLimits.maxButtons'],
+    ['Presses that wait for a bot', 'interactionLimits.maxPresses'],
+    ['Ephemeral replies kept for a person', 'interactionLimits.maxReplies'],
+    ['Hours for which presses and ephemeral replies are kept', 'interactionLimits.lifetime', hour],
+    ['Suggested commands of a bot', 'interactionLimits.maxCommands'],
+  ],
   'src/model/scheduled.ts': [
     ['Scheduled messages', 'maxScheduled'],
     ['Days that a message can be scheduled ahead', 'maxScheduleDelay', 24 * hour],

@@ -34,6 +34,7 @@ import { readAll, readRange } from '../store-access/read-all.js';
 import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { hiddenRange, keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
+import { interactionKeys } from '../store-keys/interaction-keys.js';
 import { reminderKeys } from '../store-keys/reminder-keys.js';
 import { serviceKeys } from '../store-keys/service-keys.js';
 import { signInKeys } from '../store-keys/sign-in-keys.js';
@@ -142,6 +143,16 @@ export class FileLines {
     for (const { value } of isOwn ? await readRange(store, reminderKeys.all(accountId)) : []) {
       const { conversationId, seq, remindTime } = records.messageReminder.decode(value);
       lines.push({ type: 'reminder', conversation_id: conversationId, seq, remind_time: iso(remindTime) });
+    }
+    for (const { value } of isOwn ? await readRange(store, interactionKeys.replies(accountId)) : []) {
+      const { conversationId, bot, text, createTime } = records.ephemeral.decode(value);
+      lines.push({
+        type: 'ephemeral',
+        conversation_id: conversationId,
+        bot,
+        text,
+        create_time: iso(createTime),
+      });
     }
     for (const { value } of await readRange(store, emojiKeys.all())) {
       const { name, creatorId } = records.emoji.decode(value);

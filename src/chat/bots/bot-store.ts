@@ -122,6 +122,7 @@ export class BotStore implements Bots {
     const { conversationId: groupId } = request;
     const { bot, access } = await this.own(caller, request);
     const wish = this.checked(request);
+    if (wish.events.includes('buttons')) await requireSchema(store, firstSchemaWith.interactions);
     if (wish.events.includes('escalations')) await requireSchema(store, firstSchemaWith.urgent);
     const [rows = []] = (await store.read([botKeys.hooksOf(groupId)])).results;
     if (rows.length >= maxHooks) throw new ChatError('HOOKS_TOO_MANY');

@@ -16,6 +16,10 @@ import { BotMembers } from './accounts/bot-members.js';
 import type { Bots } from './accounts/bots.js';
 import { BotStore } from './bot-store.js';
 import { Webhooks } from './incoming-webhooks/webhooks.js';
+import { ButtonPresses } from './interactions/button-presses.js';
+import { EphemeralReplies } from './interactions/ephemeral-replies.js';
+import { SlashCommands } from './interactions/slash-commands.js';
+import type { InteractionDependencies } from './interactions/interaction-access.js';
 import { BotSweep } from './outgoing-hooks/bot-sweep.js';
 import { EscalationHooks } from './outgoing-hooks/escalation-hooks.js';
 import { noHookClient } from './outgoing-hooks/hook-client.js';
@@ -26,7 +30,7 @@ import { HookSender } from './outgoing-hooks/hook-sender.js';
 /** `interval`: milliseconds between checks which hooks are due. Default: 250. */
 export type HookOptions = { readonly caller: HookClient; readonly interval?: number };
 
-type BotsDependencies = {
+type BotsDependencies = InteractionDependencies & {
   readonly context: ChatContext;
   readonly accesses: Accesses;
   readonly writers: ConversationWriters;
@@ -46,6 +50,9 @@ export type BotsModule = {
   readonly bots: Bots;
   readonly botGuard: BotGuard;
   readonly webhooks: Webhooks;
+  readonly presses: ButtonPresses;
+  readonly ephemeral: EphemeralReplies;
+  readonly commands: SlashCommands;
   readonly escalationHooks: EscalationHooks;
   readonly hookJob: HookJob | undefined;
 };
@@ -57,12 +64,17 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
   const members = new BotMembers(context, dependencies.writers, dependencies.usernames, dependencies.members);
   const log = new BotAuditLog(context, dependencies.service);
   const botGuard = new BotGuard(context, accesses, changes);
-  const sender = new HookSender({ context, caller, accesses, messages, changes });
+  const ephemeral = new EphemeralReplies(dependencies);
+  const presses = new ButtonPresses(dependencies, ephemeral);
+  const sender = new HookSender({ ephemeral, presses, context, caller, accesses, messages, changes });
   const sweep = new BotSweep(context, dependencies.tasks);
   return {
     bots: new BotStore(context, accesses, members, dependencies.sessions, caller, log),
     botGuard,
     webhooks: new Webhooks({ context, accesses, messages, changes, threads, urgent, guard: botGuard }),
+    presses,
+    ephemeral,
+    commands: new SlashCommands(dependencies),
     escalationHooks: new EscalationHooks({ context, caller, changes }),
     hookJob: hooks && new HookJob({ context, sender, sweep, isMyTurn, interval: hooks.interval }),
   };

@@ -9,6 +9,7 @@ import { scheduledKeys } from '../records/scheduled-records.js';
 import { drillKeys } from '../store-keys/drill-keys.js';
 import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { folderKeys } from '../store-keys/folder-keys.js';
+import { interactionKeys } from '../store-keys/interaction-keys.js';
 import { keys } from '../store-keys/keys.js';
 import { reminderKeys } from '../store-keys/reminder-keys.js';
 import type { Feed } from './feed.js';
@@ -36,6 +37,8 @@ export async function changedLists(
     lists.push({ body: { type: 'scheduledChanged' }, key: scheduledKeys.count(accountId) });
     lists.push({ body: { type: 'stickersChanged' }, key: keys.stickerHead(accountId) });
     lists.push({ body: { type: 'remindersChanged' }, key: reminderKeys.head(accountId) });
+    lists.push({ body: { type: 'ephemeralChanged' }, key: interactionKeys.replyHead(accountId) });
+    lists.push({ body: { type: 'pressesChanged' }, key: interactionKeys.pressHead(accountId) });
     lists.push({ body: { type: 'emojiChanged' }, key: emojiKeys.head() });
     lists.push({ body: { type: 'foldersChanged' }, key: folderKeys.head(accountId) });
     lists.push({ body: { type: 'devicesChanged' }, key: keys.devices(accountId) });

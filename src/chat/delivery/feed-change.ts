@@ -130,6 +130,8 @@ export function decodeChange(change: Change, partition: Partition): FeedChange |
     if (kind === 'kn') return { type: 'saved' };
     if (kind === 'jn') return { type: 'stickers' };
     if (kind === 'rmn') return { type: 'reminders' };
+    if (kind === 'ien') return { type: 'ephemeral' };
+    if (kind === 'ipn') return { type: 'presses' };
     if (kind === 'lh') return { type: 'folders' };
     if (kind === 'on') return { type: 'scheduled' };
     if (kind === 'pf') return { type: 'preferences' };

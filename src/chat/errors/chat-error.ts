@@ -6,6 +6,7 @@ import { exchangeReasons } from './exchange-reasons.js';
 import { fileReasons } from './file-reasons.js';
 import { groupReasons } from './group-reasons.js';
 import { importReasons } from './import-reasons.js';
+import { interactionReasons } from './interaction-reasons.js';
 import { mailReasons } from './mail-reasons.js';
 import { profileReasons } from './profile-reasons.js';
 import { pushReasons } from './push-reasons.js';
@@ -242,6 +243,7 @@ export const reasons = {
   ...threadReasons,
   ...teamReasons,
   ...urgentReasons,
+  ...interactionReasons,
   ...profileReasons,
   ...changeReasons,
   ...fileReasons,

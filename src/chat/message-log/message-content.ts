@@ -6,14 +6,19 @@ import { legacyContent } from '../../model/content/legacy.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { MessageRecord } from '../records/records.js';
 import type { StoredContent, StoredPoll, StoredUrgent } from '../records/stored-content.js';
+import { areValidButtons } from './buttons.js';
 
 /** The most that the fallback text can say. */
 const maxCallSeconds = 100_000 * 60 - 1;
 
-/** Throws POLL_INVALID or CONTENT_INVALID. The limit on the fallback text also limits a poll's size. */
+/** Throws POLL_INVALID, BUTTONS_INVALID or CONTENT_INVALID. The limit on the fallback text also limits a poll's size. */
 export function checkContent(content: ContentInput): void {
   if (content.type === 'urgent') {
     if ((content.to?.length ?? 0) > urgentLimits.maxNames) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
+    return;
+  }
+  if (content.type === 'buttons') {
+    if (!areValidButtons(content.buttons)) throw new ChatError('BUTTONS_INVALID');
     return;
   }
   if (content.type === 'call') {
@@ -76,7 +81,7 @@ export function toContent(content: StoredContent, people: MemberLookup): Content
     const endedBy = number === undefined ? '' : people(number).username;
     return { ...summary, ...(endedBy !== '' && { endedBy }) };
   }
-  if (content.type === 'call') return content;
+  if (content.type === 'call' || content.type === 'buttons') return content;
   const { type, question, single, closed } = content;
   const options = content.options.map((option) => ({ ...option, votes: 0, own: false }));
   return { type, question, options, single, closed };

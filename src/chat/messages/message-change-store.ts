@@ -1,4 +1,4 @@
-import { fallbackText } from '../../model/content/fallback.js';
+import { textWith } from '../../model/content/fallback.js';
 import { nameInShortcode } from '../../model/custom-emoji.js';
 import { parseReaction } from '../../model/emoji.js';
 import { clientIdPattern } from '../../model/limits.js';
@@ -36,6 +36,7 @@ import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { keys, reactorRange } from '../store-keys/keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';
+import { botButtons } from './bot-buttons.js';
 import type { MentionResolver } from './mention-resolver.js';
 import type { MessageChanges, ListedChanges, PinnedMessage } from './message-changes.js';
 
@@ -56,10 +57,14 @@ export class MessageChangeStore implements MessageChanges {
 
   async edit(caller: Caller, request: Parameters<MessageChanges['edit']>[1]): Promise<Message> {
     assertNotSilenced(caller);
-    const { conversationId: id, seq, content, clientEditId, base } = request;
+    const { conversationId: id, seq, clientEditId, base } = request;
+    const content =
+      request.content?.type === 'buttons'
+        ? await botButtons(this.context.store, await this.usernames.of(caller.accountId), request.content)
+        : request.content;
     if (content?.type === 'urgent') throw new ChatError('CONTENT_INVALID');
     if (content) checkContent(content);
-    const text = content ? fallbackText(content) : request.text;
+    const text = textWith(content, request.text);
     // The files of a message never change, so they can be looked at before the commit.
     if (text !== '' || !(await this.hasFiles(caller, id, seq))) checkText(text);
     const ids = [clientEditId, base?.clientEditId ?? clientEditId];
@@ -68,7 +73,7 @@ export class MessageChangeStore implements MessageChanges {
     const mentions = isGroupId(id)
       ? await this.mentioned.in({ ...caller, ...sender }, id, text, seq)
       : { mentioned: [] };
-    const mark = markOf(clientEditId, text);
+    const mark = markOf(clientEditId, content?.type === 'buttons' ? JSON.stringify([text, content]) : text);
     const typed = await this.storesContent();
     return this.rewrite(caller, id, {
       type: 'edit',

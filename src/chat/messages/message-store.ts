@@ -1,5 +1,5 @@
 import type { UrgentSends } from '../urgent/urgent-sends.js';
-import { textWith } from '../../model/content/fallback.js';
+import { replacesText, textWith } from '../../model/content/fallback.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Attachments } from '../attachments/attachments.js';
 import { isUnopened } from '../commits/direct/direct-log.js';
@@ -34,6 +34,7 @@ import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { SendOrder } from '../writer/send-order.js';
 import type { SendTurn } from '../writer/send-order.js';
 import { deleteForCaller } from './delete-for-caller.js';
+import { botButtons } from './bot-buttons.js';
 import type { MentionResolver } from './mention-resolver.js';
 import type {
   DeleteMessagesRequest,
@@ -55,7 +56,7 @@ const staleNameReasons: readonly Reason[] = [
 ];
 
 function validateSend({ text, content, clientMessageId, forward, fileIds = [] }: SendRequest): void {
-  if (content && (forward || (fileIds.length > 0 && content.type !== 'urgent')))
+  if (content && (forward || (fileIds.length > 0 && replacesText(content))))
     throw new ChatError('CONTENT_INVALID');
   if (content) checkContent(content);
   const isEmpty = text === '' && fileIds.length === 0;
@@ -117,6 +118,10 @@ export class MessageStore implements Messages {
     const isPlain = replyTo === 0 && !request.forward && fileIds.length === 0;
     if (!isPlain) await requireSchema(this.context.store, 3);
     const place = await this.placeOf(conversationId, request);
+    const buttons =
+      request.content?.type === 'buttons'
+        ? await botButtons(this.context.store, await this.usernames.of(accountId), request.content)
+        : undefined;
     const content = await this.contentOf(caller, conversationId, request);
     const isGroup = isGroupId(conversationId);
     const sender = { accountId, folded: isGroup ? await this.usernames.of(accountId) : '' };
@@ -149,6 +154,7 @@ export class MessageStore implements Messages {
       ...content,
       ...place,
       ...urgency,
+      ...(buttons && buttons.buttons.length > 0 && { content: buttons }),
     };
     return await this.writers.get(conversationId).append(message);
   }
@@ -189,11 +195,7 @@ export class MessageStore implements Messages {
     target: string,
     { text, content, forward, fileIds = [] }: SendRequest,
   ) {
-    if (
-      content &&
-      content.type !== 'urgent' &&
-      (await hasSchema(this.context.store, firstSchemaWith.content))
-    )
+    if (replacesText(content) && (await hasSchema(this.context.store, firstSchemaWith.content)))
       return { text, content: newContent(content) };
     if (!forward && fileIds.length === 0) return { text };
     if (!forward) {

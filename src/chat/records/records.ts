@@ -33,6 +33,7 @@ import { pushRecords } from './push-records.js';
 import { quietRecords } from './quiet-records.js';
 import type { Readable } from './readable-ranges.js';
 import { defineRecord, kinds } from './record.js';
+import { interactionRecords } from './interaction-records.js';
 import { reminderRecords } from './reminder-records.js';
 import { scheduledRecords } from './scheduled-records.js';
 import { serviceRecords } from './service-records.js';
@@ -278,6 +279,7 @@ export const records = {
   ...stickerRecords,
   ...emojiRecords,
   ...reminderRecords,
+  ...interactionRecords,
   ...preferenceRecords,
   ...teamRecords,
   ...urgentRecords,

@@ -1,4 +1,4 @@
-import type { Call, Poll, PollOption, Urgent } from '../../model/content/content.js';
+import type { Button, Buttons, Call, Poll, PollOption, Urgent } from '../../model/content/content.js';
 import { kinds } from './record.js';
 
 const { text, number, flag, oneOf } = kinds;
@@ -13,7 +13,7 @@ export type StoredPoll = Omit<Poll, 'options'> & {
 /** `endedBy`: the person's number in the conversation. */
 export type StoredUrgent = Omit<Urgent, 'endedBy'> & { readonly endedBy?: number };
 
-export type StoredContent = StoredPoll | Call | StoredUrgent;
+export type StoredContent = StoredPoll | Call | StoredUrgent | Buttons;
 
 /** Numbers of the people to whom the content refers. */
 export function peopleInContent(content: StoredContent | undefined): readonly number[] {
@@ -23,6 +23,7 @@ export function peopleInContent(content: StoredContent | undefined): readonly nu
 export function isStoredContent(value: unknown): value is StoredContent {
   const { type, video, outcome, seconds = 0, question, options, single, closed, lastId } = fieldsOf(value);
   if (type === 'urgent') return isUrgent(value);
+  if (type === 'buttons') return kinds.listOf(isButton)(fieldsOf(value).buttons);
   if (type === 'call')
     return (
       flag(video) &&
@@ -32,6 +33,13 @@ export function isStoredContent(value: unknown): value is StoredContent {
   const hasOptions =
     Array.isArray(options) && options.map(fieldsOf).every((one) => number(one.id) && text(one.text));
   return type === 'poll' && text(question) && hasOptions && flag(single) && flag(closed) && number(lastId);
+}
+
+export function isButton(button: unknown): button is Button {
+  const { id, label, value = '', style, url = '', rowId = '' } = fieldsOf(button);
+  return (
+    [id, label, value, url, rowId].every(text) && (style === undefined || oneOf('primary', 'danger')(style))
+  );
 }
 
 function isUrgent(value: unknown): boolean {

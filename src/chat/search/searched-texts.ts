@@ -1,3 +1,4 @@
+import { replacesText } from '../../model/content/fallback.js';
 import { soleKind } from '../../model/content/sole-kind.js';
 import { isTakenFrom } from '../../model/threads.js';
 import type { Member, Message } from '../context/types.js';
@@ -12,8 +13,7 @@ const anybody: Member = { accountId: '', username: '', deleted: false };
  */
 export function textsOf(message: Message): readonly string[] {
   const { text, withoutText, title = '', files = [] } = message;
-  // The text of an urgent message is no fallback.
-  const content = message.content?.type === 'urgent' ? undefined : message.content;
+  const content = replacesText(message.content) ? message.content : undefined;
   return [
     withoutText || content ? '' : text,
     ...(content?.type === 'poll'

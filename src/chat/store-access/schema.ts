@@ -37,6 +37,7 @@ export const firstSchemaWith = {
   customEmoji: 6,
   reminders: 6,
   urgent: 6,
+  interactions: 6,
   keywords: 6,
   serviceSetup: 6,
   folders: 6,

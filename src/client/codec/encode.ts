@@ -5,7 +5,7 @@ import {
   NotificationLevel,
 } from '../../api/holdfast/v1/conversation_pb.js';
 import type { ContentInput } from '../../model/content/content.js';
-import { fallbackText } from '../../model/content/fallback.js';
+import { fallbackText, replacesText } from '../../model/content/fallback.js';
 import { encodeContent } from '../../wire/content.js';
 import { histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
 import type {
@@ -49,7 +49,7 @@ export function encodeExtras(extras: MessageExtras) {
 /** Nodes of 0.3 read only the text. */
 export function encodeWithFallback(content: ContentInput) {
   return {
-    ...(content.type !== 'urgent' && { text: fallbackText(content) }),
+    ...(replacesText(content) && { text: fallbackText(content) }),
     content: encodeContent(content),
   };
 }

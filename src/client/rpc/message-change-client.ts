@@ -68,7 +68,7 @@ export class MessageChangeClient {
       seq: BigInt(seq),
       text,
       clientEditId,
-      ...((text === '' || text === typed?.text) && typed),
+      ...((text === '' || text === typed?.text || content?.type === 'buttons') && typed),
       ...(base && { base: encodeBase(base) }),
     };
     const { message } = await this.#calls.repeat(

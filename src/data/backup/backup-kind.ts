@@ -154,6 +154,14 @@ const kinds: readonly BackupKind[] = [
   { name: 'in', part: 'sign-in', record: records.notice },
   { name: 'bb', part: 'bots', record: records.bot },
   { name: 'bh', part: 'bots', record: records.hook },
+  // A restored press could be carried out twice, and a backup would keep a reply for longer than its day.
+  { name: 'uip', part: 'none', record: records.press },
+  { name: 'uipn', part: 'none', record: records.interactionHead },
+  { name: 'uie', part: 'none', record: records.ephemeral },
+  { name: 'uien', part: 'none', record: records.interactionHead },
+  { name: 'uit', part: 'none', record: records.interactionTombstone },
+  { name: 'six', part: 'none', record: records.interactionTimer },
+  { name: 'uic', part: 'users', record: records.botCommands },
   { name: 'uwa', part: 'users', record: records.webhookPost },
   { name: 'us', part: 'sessions', record: records.session, counted: 'sessions' },
 ];

@@ -21,14 +21,16 @@ const reading = [
   ...['GetFile', 'Download', 'CreateFileLink', 'ListFiles'],
   ...['ListAnswers', 'ListThreads', 'GetThreads', 'MarkThreadRead', 'FollowThread'],
   ...['GetUrgent', 'GetEscalationPolicy'],
+  ...['ListPresses', 'ListCommands'],
 ];
 /** Parts of a change that is counted elsewhere. */
-const accompanying = ['Upload', 'SignalTyping', 'SignalPresence'];
+const accompanying = ['Upload', 'SignalTyping', 'SignalPresence', 'ConfirmPresses'];
 const writing = [
   ...['SendMessage', 'EditMessage', 'DeleteMessages', 'React', 'PinMessage', 'ReportMessage'],
   ...['CreateFile', 'DeleteFile'],
   ...['Vote', 'ClosePoll', 'CancelUrgent'],
   ...['MoveMessage', 'SetThreadTitle'],
+  ...['PostEphemeral', 'ReplaceEphemeral', 'DismissEphemeral', 'SetCommands'],
 ];
 const managing = [
   ...['UpdateGroup', 'AddMembers', 'RemoveMember', 'ListReports', 'DismissReport'],

@@ -15,6 +15,7 @@ export const breakGlassMethods: ReadonlySet<string> = new Set([
   ...['CreateFile', 'Upload', 'GetFile', 'Download', 'CreateFileLink', 'DeleteFile', 'ListFiles'],
   ...['MarkUnread', 'MarkAllRead', 'SetSection', 'SaveDraft', 'ListDrafts', 'SaveMessage', 'ListSaved'],
   ...['ListActivity', 'ListKeywords', 'ListEmoji', 'ListStickers', 'ListFolders', 'GetLinkPreview'],
+  ...['PressButton', 'ListEphemeral', 'DismissEphemeral', 'ListCommands'],
   ...['SetReminder', 'ListReminders', 'RemoveReminder', 'ListScheduled', 'CancelScheduled', 'MoveMessage'],
   ...['GetPreferences', 'SetLayout', 'GetQuietHours', 'UpdateQuietHours', 'GetCallSettings', 'SignalCall'],
   ...['GetPush', 'SetPushSubscription', 'RemovePushSubscription', 'GetPendingDrill', 'AnswerDrill'],

@@ -25,6 +25,7 @@ import { preferenceRoutes } from './preference/routes.js';
 import { previewRoutes } from './preview/routes.js';
 import { pushRoutes } from './push/routes.js';
 import { quietRoutes } from './quiet/routes.js';
+import { interactionRoutes } from './interaction/routes.js';
 import { reminderRoutes } from './reminder/routes.js';
 import { scheduledRoutes } from './scheduled/routes.js';
 import { securityRoutes } from './security/routes.js';
@@ -61,6 +62,7 @@ export const routes: readonly Route[] = [
   ...scheduledRoutes,
   ...stickerRoutes,
   ...reminderRoutes,
+  ...interactionRoutes,
   ...emojiRoutes,
   ...preferenceRoutes,
   ...folderRoutes,

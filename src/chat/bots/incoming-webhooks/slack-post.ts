@@ -10,8 +10,6 @@ import type { Alert, IncomingPost } from './incoming-post.js';
 
 /** Number of characters that are converted. More would not fit into a message. */
 const maxSource = 200_000;
-const onlyForCaller =
-  'The answer is not shown: it is marked as "ephemeral", and the whole group would see it.';
 
 /**
  * Reads a request in the form of Slack's incoming webhooks. Ignores `channel`, `username` and icons: a bot has one group and
@@ -26,6 +24,16 @@ export async function slackPost(payload: PayloadPart): Promise<IncomingPost> {
   const thread = payload.text('thread_ts');
   if (!/^\d{0,15}$/.test(thread)) throw new PayloadError('thread_ts must be the number of a message');
   return { text, alert: titledAlert(payload) ?? monitorAlert(payload), thread: Number(thread) };
+}
+
+/** Whether the answer to a slash command is only for the person who asked. */
+export function isEphemeralResponse({ body }: { readonly body: string }): boolean {
+  try {
+    return payloadOf(JSON.parse(body)).text('response_type') === 'ephemeral';
+  } catch {
+    // Plain text, or JSON whose fault `responseText` reports.
+    return false;
+  }
 }
 
 /** What the receiver of a slash command has answered: JSON in Slack's form, or plain text. '': nothing. */
@@ -43,9 +51,7 @@ export async function responseText({
     const value: unknown = body.trim() === '' ? null : JSON.parse(body);
     // FastAPI sends these if a handler returns nothing, or a text.
     if (value === null || typeof value === 'string') return fitText(value ?? '');
-    const payload = payloadOf(value);
-    const text = await slackText(payload);
-    return text !== '' && payload.text('response_type') === 'ephemeral' ? onlyForCaller : text;
+    return await slackText(payloadOf(value));
   } catch (error) {
     return `The answer could not be read: ${error instanceof PayloadError ? error.message : 'it is not JSON'}.`;
   }

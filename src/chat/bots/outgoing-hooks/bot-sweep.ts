@@ -16,7 +16,7 @@ import { postLifetime } from '../incoming-webhooks/post-steps.js';
 /** Milliseconds after which a bot without an account is not being created any more. */
 const creationTime = 3_600_000;
 
-/** Deletes the bots of deleted groups, the hooks of deleted bots, and what webhooks remember of old messages. */
+/** Deletes the bots of deleted groups, the hooks of deleted bots, expired interactions, and what webhooks remember of old messages. */
 export class BotSweep {
   /** The groups that have or had bots, as far as this node has seen. */
   readonly groups = new Set<string>();
@@ -27,6 +27,7 @@ export class BotSweep {
   ) {}
 
   async run(signal: AbortSignal): Promise<void> {
+    await sweepInteractions(this.context, signal);
     for await (const { entries } of readPages(this.context.store, botKeys.bots(), 200)) {
       for (const entry of entries) {
         if (signal.aborted) return;

@@ -1,6 +1,7 @@
 import { createHash, createHmac } from 'node:crypto';
 import { isBot } from '../../../model/bots.js';
-import type { Content } from '../../../model/content/content.js';
+import type { ButtonPress } from '../../../model/content/interactions.js';
+import type { Button, Content } from '../../../model/content/content.js';
 import type { Message, Time } from '../../context/types.js';
 import type { HookRecord } from '../../records/bot-records.js';
 import { isImported } from '../../records/imported-id.js';
@@ -62,6 +63,22 @@ export function requestFor(
   return signedRequest(record, event, now);
 }
 
+export function pressRequest(record: HookRecord, press: ButtonPress, now: Time): HookHttpRequest {
+  const event = {
+    type: 'button.pressed',
+    id: `prs_${press.id}`,
+    conversation_id: press.conversationId,
+    seq: press.seq || undefined,
+    ephemeral_id: press.ephemeralId,
+    thread_seq: press.threadSeq,
+    button: buttonJson(press.button),
+    account_id: press.accountId,
+    username: press.username,
+    press_time: new Date(press.pressTime).toISOString(),
+  };
+  return signedRequest(record, event, now);
+}
+
 /** Signs an event as Standard Webhooks 1.0 describes. */
 export function signedRequest(
   record: HookRecord,
@@ -107,7 +124,12 @@ export function messageJson(message: Message): object {
   };
 }
 
+function buttonJson({ rowId, ...button }: Button): object {
+  return { ...button, row_id: rowId };
+}
+
 function contentJson(content: Content): object {
+  if (content.type === 'buttons') return { type: content.type, buttons: content.buttons.map(buttonJson) };
   if (content.type === 'urgent') {
     const { type, mode, state, addressedCount, acknowledgedCount, endedBy } = content;
     return {

@@ -5,6 +5,7 @@ import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Time } from '../../context/types.js';
+import { records } from '../../records/records.js';
 import { readPages } from '../../store-access/read-pages.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
 import type { BotSweep } from './bot-sweep.js';
@@ -18,7 +19,7 @@ const pause = 2_000;
 /** Maximum number of hooks that work at a time. */
 const width = 64;
 /** The second byte of a key is the first letter of its partition. */
-const partitions = { bots: 0x62, conversations: 0x63 };
+const partitions = { bots: 0x62, conversations: 0x63, users: 0x75 };
 
 export type HookJobDependencies = {
   readonly context: ChatContext;
@@ -79,11 +80,17 @@ export class HookJob {
   take(batch: ChangeBatch | undefined): void {
     if (!batch) this.isFollowing = false;
     if (!batch || !this.isFollowing) return;
-    for (const { key, type } of batch.changes) {
+    for (const change of batch.changes) {
+      const { key, type } = change;
       if (key[1] === partitions.bots) {
         const [, , kind, groupId, id] = decodeKey(key);
         if (kind === 'h') this.wake(this.follow(String(groupId), String(id)));
         else if (type === 'put') this.parts.sweep.groups.add(String(groupId));
+      } else if (key[1] === partitions.users && this.hooks.size > 0) {
+        if (change.type === 'put' && decodeKey(key)[2] === 'ip')
+          this.hooks
+            .get(records.press.decode(change.value).conversationId)
+            ?.forEach((hook) => this.wake(hook));
       } else if (key[1] === partitions.conversations && this.parts.sweep.groups.size > 0) {
         const [, groupId, kind] = decodeKey(key);
         if (kind === 'hg') this.hooks.get(String(groupId))?.forEach((hook) => this.wake(hook));

@@ -15,9 +15,11 @@ import { readRewind } from '../../store-access/rewind.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
 import { botCaller } from '../accounts/bot-caller.js';
 import type { StoredHook } from '../accounts/group-bots.js';
-import { responseText } from '../incoming-webhooks/slack-post.js';
+import { isEphemeralResponse, responseText } from '../incoming-webhooks/slack-post.js';
+import type { ButtonPresses } from '../interactions/button-presses.js';
+import type { EphemeralReplies } from '../interactions/ephemeral-replies.js';
 import type { HookResponse, HookClient } from './hook-client.js';
-import { argumentsIn, eventId, isReported, requestFor } from './hook-events.js';
+import { argumentsIn, eventId, isReported, pressRequest, requestFor } from './hook-events.js';
 
 const minute = 60_000;
 /** Milliseconds for which an event is tried. */
@@ -29,6 +31,7 @@ const longestPause = 10 * minute;
 const together = 100;
 /** Number of bots' messages in a row, each within a minute, after which no more are sent. */
 export const maxHookBotRun = 100;
+const notShown = 'The answer is not shown: it is marked as "ephemeral", and the whole group would see it.';
 
 export type HookSenderDependencies = {
   readonly context: ChatContext;
@@ -36,6 +39,8 @@ export type HookSenderDependencies = {
   readonly accesses: Accesses;
   readonly messages: Pick<Messages, 'send'>;
   readonly changes: Pick<MessageChanges, 'get' | 'list'>;
+  readonly presses: Pick<ButtonPresses, 'list' | 'confirm'>;
+  readonly ephemeral: Pick<EphemeralReplies, 'post'>;
 };
 
 /**
@@ -65,6 +70,8 @@ export class HookSender {
     const bot = await botCaller(store, accountId);
     if (!bot) return now() + longestPause;
     try {
+      if (queue.length === 0 && events.includes('buttons') && (await this.sendPress(hook, bot, signal)))
+        return 0;
       return queue.length === 0 ? await this.plan(hook, bot) : await this.send(hook, bot, signal);
     } catch (error) {
       // The bot was removed, or the group deleted.
@@ -166,10 +173,39 @@ export class HookSender {
     if (!isTaken && !isRefused) return this.fail(hook, bot, answer);
     if (isCommand) {
       const text = isTaken ? await responseText(answer) : `/${record.command} was refused: ${problem}.`;
-      if (text !== '') await this.tell(hook, bot, 'answer', text, message);
+      if (text !== '' && isTaken && isEphemeralResponse(answer))
+        await this.tellSender(hook, bot, text, message);
+      else if (text !== '') await this.tell(hook, bot, 'answer', text, message);
     }
     await this.save(hook, { ...done, problem });
     return 0;
+  }
+
+  /** Tries to deliver the group's oldest press. False if there is none. */
+  private async sendPress(hook: StoredHook, bot: Caller, signal: AbortSignal): Promise<boolean> {
+    const { context, caller, presses } = this.parts;
+    const press = (await presses.list(bot)).find(({ conversationId }) => conversationId === hook.groupId);
+    if (!press) return false;
+    const answer = await caller.call(pressRequest(hook.record, press, context.now()), signal);
+    if (answer.status >= 200 && answer.status < 300) {
+      await presses.confirm(bot, [press.id]);
+      if (hook.record.failTime > 0) await this.save(hook, { failTime: 0, retryTime: 0, problem: '' });
+    } else if (!signal.aborted) await this.fail(hook, bot, answer);
+    return true;
+  }
+
+  /** Answers a command so that only its sender sees it. */
+  private async tellSender(hook: StoredHook, bot: Caller, text: string, to: Message): Promise<void> {
+    const place = { conversationId: hook.groupId, accountId: to.senderId, threadSeq: to.threadSeq };
+    try {
+      await this.parts.ephemeral.post(bot, { ...place, text, clientReplyId: eventId(hook.record, to) });
+    } catch (error) {
+      if (!(error instanceof ChatError)) throw error;
+      if (error.reason === 'UPGRADE_UNFINISHED') await this.tell(hook, bot, 'answer', notShown, to);
+      // A retry would repeat the command.
+      else if (!['EPHEMERAL_RECIPIENT_INVALID', 'SILENCED', 'GROUP_ARCHIVED'].includes(error.reason))
+        throw error;
+    }
   }
 
   /** Waits half as long as the event has failed so far. */

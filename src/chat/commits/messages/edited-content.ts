@@ -12,6 +12,21 @@ import type { Edit } from './message-operations.js';
 export function editedContent(
   edit: Edit,
   record: MessageRecord,
+  annotation: AnnotationRecord,
+): StoredContent | undefined {
+  const { content } = edit;
+  const hadButtons = record.content?.type === 'buttons';
+  if (content?.type !== 'buttons')
+    return hadButtons && !content ? record.content : withoutButtons(edit, record, annotation);
+  if (content.buttons.length === 0)
+    return withoutButtons({ ...edit, content: undefined }, record, annotation);
+  if (!hadButtons && contentIn(record)) throw new ChatError('CONTENT_INVALID');
+  return content;
+}
+
+function withoutButtons(
+  edit: Edit,
+  record: MessageRecord,
   { emojis: used, optionIds }: AnnotationRecord,
 ): StoredContent | undefined {
   if (record.content?.type === 'urgent') {
@@ -20,7 +35,7 @@ export function editedContent(
   }
   const typed = edit.typed || optionIds !== undefined;
   const input = edit.content ?? contentIn({ ...record, text: edit.text, content: undefined });
-  if (input?.type === 'urgent') throw new ChatError('CONTENT_INVALID');
+  if (input?.type === 'urgent' || input?.type === 'buttons') throw new ChatError('CONTENT_INVALID');
   const before = pollIn(record);
   if (before?.closed) throw new ChatError('POLL_CLOSED');
   // A poll has files only if it was sent as their caption.

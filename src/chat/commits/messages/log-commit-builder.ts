@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { UrgentChanges } from './urgent-changes.js';
 import { isBot } from '../../../model/bots.js';
 import { editableFor } from '../../../model/limits.js';
@@ -5,6 +6,7 @@ import type { Write } from '../../../storage/kv/store.js';
 import type { Message, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import type { LogHead } from '../../message-log/log-ends.js';
+import { buttonsIn } from '../../message-log/buttons.js';
 import { pollIn } from '../../message-log/message-content.js';
 import { putMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
@@ -273,11 +275,14 @@ export abstract class LogCommitBuilder<
       )
         throw new ChatError(isLate ? 'EDIT_TOO_LATE' : 'EDITS_TOO_MANY');
       const isStale = operation.base && !isCurrentVersion(operation.base, record, edits);
-      if (isStale && text !== record.text) throw new ChatError('EDIT_CONFLICT');
+      const hasOtherButtons =
+        operation.content?.type === 'buttons' &&
+        !isDeepStrictEqual(operation.content.buttons, buttonsIn(record.content));
+      if (isStale && (text !== record.text || hasOtherButtons)) throw new ChatError('EDIT_CONFLICT');
       const content = isStale ? undefined : editedContent(operation, record, messages.annotation(seq));
       // An option can be replaced by one with the same words.
       const hasOtherOptions = content && optionIdsOf(content).join() !== optionIdsOf(pollIn(record)).join();
-      if (text !== record.text || hasOtherOptions) {
+      if (text !== record.text || hasOtherOptions || hasOtherButtons) {
         const mentions = this.editMentions(operation, message);
         // Always later than the previous edit, whatever the clock says, because clients find the latest text
         // by this time.

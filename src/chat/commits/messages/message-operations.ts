@@ -8,6 +8,7 @@ import type { Writer } from '../../people/usernames.js';
 import type { AttachedFile } from '../../records/attached-file.js';
 import type { AnnotationRecord } from '../../records/change-records.js';
 import type { InfoRecord } from '../../records/records.js';
+import { buttonBytes, buttonsIn } from '../../message-log/buttons.js';
 import type { StoredContent } from '../../records/stored-content.js';
 import type { HeldCopies } from './held-messages.js';
 
@@ -169,9 +170,11 @@ export type LogOperation = Append | Delete | Escalate | MessageOperation;
 
 /** Approximate size of a new message in a commit. */
 export function appendWeight({ text, files, content, escalation }: Append) {
+  const buttons = buttonsIn(content);
   return {
     operations: 1 + 2 * files.length + (escalation ? changeWeight : 0),
-    bytes: text.length * (content ? 6 : 3) + 300 + 700 * files.length,
+    bytes:
+      text.length * (content ? 6 : 3) + 300 + 700 * files.length + buttonBytes(buttons) + 60 * buttons.length,
   };
 }
 

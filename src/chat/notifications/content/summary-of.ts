@@ -1,3 +1,4 @@
+import { replacesText } from '../../../model/content/fallback.js';
 import type { ContentSummary } from '../../../model/content/content-summary.js';
 import { soleKind } from '../../../model/content/sole-kind.js';
 import { isTakenFrom } from '../../../model/threads.js';
@@ -6,7 +7,7 @@ import { withTitle } from './with-title.js';
 
 /** Undefined for an ordinary message, and for a file with a title. `wordsOf`: shortens a text, without its markup. */
 export function summaryOf(message: Message, wordsOf: (text: string) => string): ContentSummary | undefined {
-  const content = message.content?.type === 'urgent' ? undefined : message.content;
+  const content = replacesText(message.content) ? message.content : undefined;
   const kind = soleKind(message);
   if (!content && !kind) return undefined;
   // In a group with topics, the server makes up a missing title.

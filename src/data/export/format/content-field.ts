@@ -1,11 +1,26 @@
 import { z } from 'zod';
+import { areValidButtons } from '../../../chat/message-log/buttons.js';
 import type { StoredContent } from '../../../chat/records/stored-content.js';
 import { pollLimits } from '../../../model/content/content.js';
+import type { Button } from '../../../model/content/content.js';
 import { count, text, time } from './line-fields.js';
 
 export const optionId = count.min(1).max(2 ** 31);
 
-/** The poll, the call or the urgency of a message. Since version 6. */
+const buttonField = z.strictObject({
+  id: z.string(),
+  label: z.string(),
+  value: z.string().exactOptional(),
+  style: z.enum(['primary', 'danger']).exactOptional(),
+  url: z.string().exactOptional(),
+  row_id: z.string().exactOptional(),
+});
+
+function storedButton({ row_id: rowId, ...button }: z.infer<typeof buttonField>): Button {
+  return { ...button, ...(rowId !== undefined && { rowId }) };
+}
+
+/** The poll, the call, the buttons or the urgency of a message. Since version 6. */
 export const contentField = z.union([
   z
     .strictObject({
@@ -39,12 +54,27 @@ export const contentField = z.union([
     steps_begun: count.max(2 ** 31),
     version: count.max(2 ** 31),
   }),
+  z.strictObject({
+    type: z.literal('buttons'),
+    buttons: z
+      .array(buttonField)
+      .min(1)
+      .refine((buttons) => areValidButtons(buttons.map(storedButton))),
+  }),
 ]);
 
 export type ContentField = z.infer<typeof contentField>;
 
 export function describeContent(content: StoredContent): ContentField {
   if (content.type === 'call') return content;
+  if (content.type === 'buttons')
+    return {
+      type: 'buttons',
+      buttons: content.buttons.map(({ rowId, ...button }) => ({
+        ...button,
+        ...(rowId !== undefined && { row_id: rowId }),
+      })),
+    };
   if (content.type === 'urgent') {
     const { type, mode, state, endedBy, endTime, version } = content;
     return {
@@ -68,6 +98,7 @@ export function storedContent(field: ContentField): StoredContent {
     const { last_id: lastId, ...poll } = field;
     return { ...poll, lastId };
   }
+  if (field.type === 'buttons') return { type: 'buttons', buttons: field.buttons.map(storedButton) };
   if (field.type === 'urgent') {
     return {
       type: 'urgent',

@@ -1,0 +1,110 @@
+import { isBot } from '../../../model/bots.js';
+import { interactionLimits } from '../../../model/content/interactions.js';
+import type {
+  EphemeralChange,
+  EphemeralPost,
+  EphemeralReply,
+  EphemeralTarget,
+} from '../../../model/content/interactions.js';
+import { isGroupId } from '../../context/ids.js';
+import type { Caller } from '../../context/types.js';
+import { ChatError } from '../../errors/chat-error.js';
+import { checkedButtons, requireBotName } from '../../message-log/buttons.js';
+import { checkText } from '../../message-log/message-text.js';
+import { callerProfile } from '../../people/account-lookup.js';
+import { assertNotSilenced } from '../../people/restrictions.js';
+import type { EphemeralRecord } from '../../records/interaction-records.js';
+import { records } from '../../records/records.js';
+import { firstSchemaWith, requireSchema } from '../../store-access/schema.js';
+import { interactionKeys } from '../../store-keys/interaction-keys.js';
+import { ExpiringRows, rowId } from './expiring-rows.js';
+import { memberName, visibleRows } from './interaction-access.js';
+import type { InteractionDependencies } from './interaction-access.js';
+
+/** Texts of bots that only one person sees. They never enter a conversation's log. */
+export class EphemeralReplies {
+  private readonly rows: ExpiringRows<EphemeralRecord>;
+
+  constructor(private readonly parts: InteractionDependencies) {
+    const { reply: key, replies: range, replyHead: head } = interactionKeys;
+    this.rows = new ExpiringRows(parts.context, {
+      record: records.ephemeral,
+      key,
+      range,
+      head,
+      announcesRemovals: true,
+    });
+  }
+
+  async post(caller: Caller, post: EphemeralPost): Promise<EphemeralReply> {
+    const { context, accesses, blockCache } = this.parts;
+    const { conversationId, accountId } = post;
+    const botId = caller.accountId;
+    const bot = (await callerProfile(context.store, botId)).record.username;
+    requireBotName(bot);
+    const body = checkedBody(caller, post);
+    const id = rowId(post.clientReplyId, [botId, conversationId, accountId]);
+    await accesses.requireWritable(caller, conversationId);
+    await requireSchema(context.store, firstSchemaWith.interactions);
+    const recipient = await memberName(this.parts, accountId, conversationId);
+    if (recipient === undefined || isBot(recipient)) throw new ChatError('EPHEMERAL_RECIPIENT_INVALID');
+    const all = await this.rows.list(accountId);
+    const earlier = all.find((one) => one.id === id);
+    if (earlier) return toReply(earlier);
+    const threadSeq = await this.threadOf(post);
+    const createTime = context.now();
+    const expireTime = createTime + interactionLimits.lifetime;
+    const record = { id, conversationId, threadSeq, botId, bot, ...body, createTime, expireTime };
+    // As with a message, the sender is not told of a block.
+    if ((await blockCache.by(accountId)).has(botId)) return toReply(record);
+    const evicted = all.slice(0, Math.max(0, all.length + 1 - interactionLimits.maxReplies));
+    if (!(await this.rows.add(accountId, record, evicted)))
+      throw new ChatError('EPHEMERAL_RECIPIENT_INVALID');
+    return toReply(record);
+  }
+
+  async replace(caller: Caller, change: EphemeralChange): Promise<EphemeralReply> {
+    requireBotName(await this.parts.usernames.of(caller.accountId));
+    const body = checkedBody(caller, change);
+    const before = await this.rows.get(change.accountId, change.id);
+    if (before?.botId !== caller.accountId) throw new ChatError('EPHEMERAL_NOT_FOUND');
+    await this.parts.accesses.requireWritable(caller, before.conversationId);
+    const record = { ...before, ...body };
+    if (!(await this.rows.replace(change.accountId, record))) throw new ChatError('EPHEMERAL_NOT_FOUND');
+    return toReply(record);
+  }
+
+  /** Oldest first. */
+  async list(caller: Caller): Promise<readonly EphemeralReply[]> {
+    const rows = await visibleRows(this.parts.accesses, caller, await this.rows.list(caller.accountId));
+    const blocked = await this.parts.blockCache.by(caller.accountId);
+    return rows.filter(({ botId }) => !blocked.has(botId)).map(toReply);
+  }
+
+  /** Does nothing unless the caller is the reply's recipient or its bot. */
+  async dismiss(caller: Caller, { id, accountId = caller.accountId }: EphemeralTarget): Promise<void> {
+    const row = await this.rows.get(accountId, id);
+    if (!row || ![accountId, row.botId].includes(caller.accountId)) return;
+    await this.rows.remove(accountId, await visibleRows(this.parts.accesses, caller, [row]));
+  }
+
+  /** 0 if the recipient cannot open the thread, so that the reply is seen anyway. */
+  private async threadOf({ accountId, conversationId, threadSeq = 0 }: EphemeralPost): Promise<number> {
+    if (threadSeq === 0 || !isGroupId(conversationId)) return 0;
+    const [message] = (await this.parts.views.read(accountId, conversationId, [threadSeq])) ?? [];
+    return message ? (message.threadSeq ?? threadSeq) : 0;
+  }
+}
+
+function checkedBody(
+  caller: Caller,
+  { text, buttons = [] }: Pick<EphemeralPost, 'text' | 'buttons'>,
+): Pick<EphemeralReply, 'text' | 'buttons'> {
+  assertNotSilenced(caller);
+  checkText(text);
+  return { text, buttons: checkedButtons(buttons) };
+}
+
+function toReply({ threadSeq, ...reply }: EphemeralRecord): EphemeralReply {
+  return { ...reply, ...(threadSeq > 0 && { threadSeq }) };
+}

@@ -1,0 +1,59 @@
+import { isBot } from '../../model/bots.js';
+import type { Button } from '../../model/content/content.js';
+import { interactionLimits as limits } from '../../model/content/interactions.js';
+import { ChatError } from '../errors/chat-error.js';
+import type { StoredContent } from '../records/stored-content.js';
+
+export function requireBotName(username: string): void {
+  if (!isBot(username)) throw new ChatError('BOTS_ONLY');
+}
+
+export function buttonsIn(content: StoredContent | undefined): readonly Button[] {
+  return content?.type === 'buttons' ? content.buttons : [];
+}
+
+/** The buttons as they are stored, without empty fields. Throws BUTTONS_INVALID. */
+export function checkedButtons(buttons: readonly Button[]): readonly Button[] {
+  if (!areValidButtons(buttons)) throw new ChatError('BUTTONS_INVALID');
+  return buttons.map(({ id, label, value, style, url, rowId }) => ({
+    id,
+    label: label.trim(),
+    ...(value ? { value } : {}),
+    ...(style && { style }),
+    ...(url ? { url } : {}),
+    ...(rowId ? { rowId } : {}),
+  }));
+}
+
+export function areValidButtons(buttons: readonly Button[]): boolean {
+  return (
+    buttons.length <= limits.maxButtons &&
+    buttonBytes(buttons) <= limits.maxButtonBytes &&
+    buttons.every(isValid) &&
+    new Set(buttons.map(({ id, rowId = '' }) => JSON.stringify([rowId, id]))).size === buttons.length
+  );
+}
+
+export function buttonBytes(buttons: readonly Button[]): number {
+  return Buffer.byteLength(
+    buttons
+      .flatMap(({ id, label, value = '', url = '', rowId = '' }) => [id, label, value, url, rowId])
+      .join(''),
+  );
+}
+
+/** Whether a text has no line breaks or control characters, and at most `length` characters. */
+export function isShortLine(text: string, length: number): boolean {
+  return Array.from(text).length <= length && !/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text);
+}
+
+function isValid({ id, label, value = '', url = '', rowId = '' }: Button): boolean {
+  return (
+    id !== '' &&
+    label.trim() !== '' &&
+    [id, rowId].every((one) => isShortLine(one, limits.maxIdLength)) &&
+    isShortLine(label, limits.maxLabelLength) &&
+    value.length <= limits.maxValueLength &&
+    (url === '' || (isShortLine(url, limits.maxUrlLength) && /^https?:\/\//i.test(url) && URL.canParse(url)))
+  );
+}

@@ -14,6 +14,7 @@ import { CountingStore } from './counting-store.js';
 import type { Round } from './counting-store.js';
 import { byId, byName, createSeed, kinds, message, startFixture } from './fixture.js';
 import type { Fixture } from './fixture.js';
+import { interactionRows } from './interaction-rows.js';
 import { publicRoutes, routeClient } from './route-client.js';
 import type { MethodName } from './route-client.js';
 import type { Row } from './row.js';
@@ -30,7 +31,7 @@ beforeAll(
 afterAll(() => void vi.useRealTimers());
 
 const seed = shared(createSeed);
-const rows = [...conversationRows, ...accountRows, ...adminRows];
+const rows = [...conversationRows, ...accountRows, ...adminRows, ...interactionRows];
 /** These wait 100 ms for other sessions to read. */
 const batchedMethods: readonly MethodName[] = ['signalPresence', 'getPresence'];
 

@@ -4,7 +4,7 @@ import { mentionedIn } from '../../../model/markup/mentions.js';
 import { circleOf } from '../../../model/slack/colours.js';
 import { checkText } from '../../message-log/message-text.js';
 import { PayloadError } from './incoming-post.js';
-import { responseText } from './slack-post.js';
+import { isEphemeralResponse, responseText } from './slack-post.js';
 import { postIn } from './webhooks.js';
 
 const textOf = async (payload: unknown) => (await postIn(payload)).text;
@@ -216,11 +216,11 @@ it('reads an answer by its content, because frameworks call everything HTML', as
   expect(await responseText({ type: 'application/json', body: 'null' })).toBe('');
 });
 
-it('does not show the group an answer that is meant for the caller alone', async () => {
+it('recognises an answer that is meant for the caller alone', () => {
   const answer = (type: string) =>
-    responseText({ type: 'application/json', body: JSON.stringify({ response_type: type, text: 'secret' }) });
-  expect(await answer('ephemeral')).toMatch(/^The answer is not shown/);
-  expect(await answer('in_channel')).toBe('secret');
+    isEphemeralResponse({ body: JSON.stringify({ response_type: type, text: 'secret' }) });
+  expect(answer('ephemeral')).toBe(true);
+  expect(answer('in_channel')).toBe(false);
 });
 
 it('shows the fields of a card that has no attachments around it', async () => {

@@ -12,6 +12,7 @@ import { keys } from '../../store-keys/keys.js';
 import type { UnfinishedTasks } from '../../tasks/unfinished-tasks.js';
 import { storedHook } from '../accounts/group-bots.js';
 import { postLifetime } from '../incoming-webhooks/post-steps.js';
+import { sweepInteractions } from '../interactions/expiring-rows.js';
 
 /** Milliseconds after which a bot without an account is not being created any more. */
 const creationTime = 3_600_000;

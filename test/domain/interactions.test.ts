@@ -1,0 +1,168 @@
+import { expect, it } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import { HookPost } from '../../src/adapters/outgoing-hooks/hook-post.js';
+import { interactionKeys } from '../../src/chat/store-keys/interaction-keys.js';
+import type { Button } from '../../src/model/content/content.js';
+import { interactionLimits } from '../../src/model/content/interactions.js';
+import { exportText, importText, openStore } from '../testkit/data/transfer.js';
+import { Receiver, hour, startBotWorld } from '../testkit/domain/bots.js';
+import { write } from '../testkit/domain/group-requests.js';
+import { Subscriber, login, startChat } from '../testkit/domain/test-chat.js';
+
+const yes: Button = { id: 'yes', label: 'Yes', value: 'v1', style: 'primary', rowId: 'row' };
+const hooks = { caller: new HookPost(['127.0.0.1'], hour), interval: 5 };
+
+async function start() {
+  const world = await startBotWorld({ hooks });
+  const { chat, ben, id: conversationId } = world;
+  const { caller: bot, named } = await world.addBot('deploy', 'write');
+  let count = 0;
+  const send = async (buttons: readonly Button[], sender = bot) =>
+    chat.messages.send(sender, {
+      target: { conversationId },
+      text: 'Deploy?',
+      content: { type: 'buttons', buttons },
+      clientMessageId: `m${(count += 1)}`,
+      knownSeq: undefined,
+    });
+  const { seq } = await send([yes]);
+  const edit = async (text: string, buttons?: readonly Button[]) =>
+    chat.changes.edit(bot, {
+      conversationId,
+      seq,
+      text,
+      content: buttons && { type: 'buttons', buttons },
+      clientEditId: `e${(count += 1)}`,
+    });
+  const press = { conversationId, seq, buttonId: 'yes', rowId: 'row', clientPressId: 'p' };
+  const post = {
+    conversationId,
+    accountId: ben.accountId,
+    text: 'secret',
+    buttons: [yes],
+    clientReplyId: 'r',
+  };
+  return { ...world, bot, named, send, edit, press, post };
+}
+
+it('takes only valid buttons, and only from bots', async () => {
+  const { send, ann } = await start();
+  await expect(send([yes], ann)).rejects.toMatchObject({ reason: 'BOTS_ONLY' });
+  for (const buttons of [[yes, yes], [{ ...yes, label: 'a\nb' }], [{ ...yes, url: 'javascript:void 0' }]])
+    await expect(send(buttons)).rejects.toMatchObject({ reason: 'BUTTONS_INVALID' });
+});
+
+it('keeps, replaces and removes buttons with edits', async () => {
+  const { edit } = await start();
+  const no = { id: 'no', label: 'No' };
+  expect(await edit('Sure?')).toMatchObject({ text: 'Sure?', content: { buttons: [yes] } });
+  expect((await edit('Sure?', [no])).content).toEqual({ type: 'buttons', buttons: [no] });
+  expect((await edit('Sure?', [])).content).toBeUndefined();
+});
+
+it('gives the bot a repeated press once, also after it has removed the button', async () => {
+  const { chat, ben, bot, press, edit } = await start();
+  const stream = new Subscriber(chat, bot, { personal: true });
+  await stream.until(() => true);
+  await Promise.all([chat.presses.press(ben, press), chat.presses.press(ben, press)]);
+  await stream.until(({ body }) => body.type === 'pressesChanged');
+  const presses = await chat.presses.list(bot);
+  expect(presses).toMatchObject([{ username: 'ben', seq: press.seq, button: yes }]);
+  await chat.presses.confirm(
+    bot,
+    presses.map(({ id }) => id),
+  );
+  await edit('Done', []);
+  await chat.presses.press(ben, press);
+  expect(await chat.presses.list(bot)).toEqual([]);
+  await expect(chat.presses.press(ben, { ...press, clientPressId: 'q' })).rejects.toMatchObject({
+    reason: 'BUTTON_NOT_FOUND',
+  });
+});
+
+it('keeps people outside the group out', async () => {
+  const { chat, join, bot, press, post } = await start();
+  const cat = await join('cat');
+  await expect(chat.presses.press(cat, press)).rejects.toMatchObject({ reason: 'CONVERSATION_NOT_FOUND' });
+  await expect(chat.ephemeral.post(bot, { ...post, accountId: cat.accountId })).rejects.toMatchObject({
+    reason: 'EPHEMERAL_RECIPIENT_INVALID',
+  });
+});
+
+it('leaves an ephemeral reply to its recipient and its bot', async () => {
+  const { chat, ann, ben, bot, addBot, press, post } = await start();
+  const { id } = await chat.ephemeral.post(bot, post);
+  const change = { ...post, id, text: 'changed' };
+  const { caller: other } = await addBot('other', 'write');
+  await expect(chat.ephemeral.replace(other, change)).rejects.toMatchObject({
+    reason: 'EPHEMERAL_NOT_FOUND',
+  });
+  await expect(chat.presses.press(ann, { ...press, ephemeralId: id })).rejects.toMatchObject({
+    reason: 'BUTTON_NOT_FOUND',
+  });
+  await chat.ephemeral.dismiss(ann, change);
+  await chat.ephemeral.replace(bot, change);
+  expect([await chat.ephemeral.list(ann), await chat.ephemeral.list(ben)]).toMatchObject([
+    [],
+    [{ text: 'changed' }],
+  ]);
+  await chat.presses.press(ben, { ...press, ephemeralId: id });
+  expect(await chat.presses.list(bot)).toMatchObject([{ seq: 0, ephemeralId: id }]);
+  await chat.ephemeral.dismiss(ben, { id });
+  await chat.ephemeral.post(bot, post);
+  expect(await chat.ephemeral.list(ben)).toEqual([]);
+});
+
+it('bounds presses and replies, and deletes them after a day', async () => {
+  const { chat, store, clock, ann, ben, bot, press, post } = await start();
+  for (let i = 0; i < interactionLimits.maxPressesOfPerson; i += 1)
+    await chat.presses.press(ben, { ...press, clientPressId: `p${i}` });
+  await expect(chat.presses.press(ben, press)).rejects.toMatchObject({ reason: 'PRESSES_TOO_MANY' });
+  await chat.presses.press(ann, press);
+  for (let i = 0; i <= interactionLimits.maxReplies; i += 1)
+    await chat.ephemeral.post(bot, { ...post, text: `reply ${i}`, clientReplyId: `r${i}` });
+  expect((await chat.ephemeral.list(ben))[0]?.text).toBe('reply 1');
+  clock.now += interactionLimits.lifetime + hour;
+  await eventually('the timers are gone', async () => (await store.count(interactionKeys.timers())) === 0);
+  for (const range of [
+    interactionKeys.presses(bot.accountId),
+    interactionKeys.replies(ben.accountId),
+    interactionKeys.tombstones(ben.accountId),
+  ])
+    expect(await store.count(range)).toBe(0);
+});
+
+it('sends presses to a hook, and its ephemeral answer only to the person who asked', async () => {
+  const { chat, ann, ben, bot, id, named, press, texts } = await start();
+  const receiver = await Receiver.start();
+  receiver.reply = () => ({ body: JSON.stringify({ response_type: 'ephemeral', text: 'secret' }) });
+  const hook = { ...named, url: receiver.url, withBots: false };
+  await chat.bots.createHook(ann, { ...hook, events: ['buttons'], command: '' });
+  await chat.bots.createHook(ann, { ...hook, events: [], command: 'status' });
+  await write(chat, ben, id, '/status');
+  await eventually('ben has the answer', async () => (await chat.ephemeral.list(ben))[0]?.text === 'secret');
+  await chat.presses.press(ben, press);
+  await eventually('the press is confirmed', async () => (await chat.presses.list(bot)).length === 0);
+  expect(receiver.received.at(-1)?.body).toMatchObject({
+    type: 'button.pressed',
+    username: 'ben',
+    button: { value: 'v1', row_id: 'row' },
+  });
+  expect(await texts()).toEqual(['Deploy?', '/status']);
+});
+
+it('has buttons and commands after an export and import', async () => {
+  const { chat, store, clock, bot, id, press } = await start();
+  const command = { name: 'deploy', description: 'Ships a build' };
+  await expect(chat.commands.set(bot, [command, command])).rejects.toMatchObject({
+    reason: 'COMMANDS_INVALID',
+  });
+  await chat.commands.set(bot, [command]);
+  const copy = await openStore();
+  await importText(copy, await exportText(store));
+  const { chat: moved } = await startChat({ store: copy, clock });
+  const ben = await login(moved, 'ben');
+  expect(await moved.commands.list(ben, id)).toMatchObject([{ ...command, bot: 'deploy[bot]' }]);
+  await moved.presses.press(ben, press);
+  expect(await moved.presses.list(bot)).toMatchObject([{ button: yes }]);
+});

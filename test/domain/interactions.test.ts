@@ -63,7 +63,7 @@ it('keeps, replaces and removes buttons with edits', async () => {
 it('gives the bot a repeated press once, also after it has removed the button', async () => {
   const { chat, ben, bot, press, edit } = await start();
   const stream = new Subscriber(chat, bot, { personal: true });
-  await stream.until(() => true);
+  await stream.caughtUp();
   await Promise.all([chat.presses.press(ben, press), chat.presses.press(ben, press)]);
   await stream.until(({ body }) => body.type === 'pressesChanged');
   const presses = await chat.presses.list(bot);

@@ -14,13 +14,16 @@ export const interactionReasons = {
     'INVALID_ARGUMENT',
     'The id of a press or a reply has 1 to 64 visible ASCII characters: choose another one.',
   ],
-  EPHEMERAL_NOT_FOUND: ['NOT_FOUND', 'This reply was dismissed or has expired: post a new one.'],
+  EPHEMERAL_NOT_FOUND: [
+    'NOT_FOUND',
+    'This reply was dismissed or has expired: call PostEphemeral for a new one.',
+  ],
   EPHEMERAL_RECIPIENT_INVALID: [
     'INVALID_ARGUMENT',
     "The recipient is not a person in this conversation: give a member's account id.",
   ],
   COMMANDS_INVALID: [
     'INVALID_ARGUMENT',
-    'A bot can have 50 commands: give each a unique name, and a description of one line and up to 100 characters.',
+    'SetCommands takes up to 50 commands: give each a unique name, and a description of one line and up to 100 characters.',
   ],
 } as const;

@@ -1,10 +1,12 @@
 import { z } from 'zod';
 import { encodeToken, tokensIn } from '../../../chat/bots/accounts/bot-tokens.js';
 import { storedHook } from '../../../chat/bots/accounts/group-bots.js';
+import { areValidCommands } from '../../../chat/bots/interactions/slash-commands.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { records } from '../../../chat/records/records.js';
 import { botKeys } from '../../../chat/store-keys/bot-keys.js';
+import { interactionKeys } from '../../../chat/store-keys/interaction-keys.js';
 import { keys } from '../../../chat/store-keys/keys.js';
 import { botScopes, commandPattern, hookEvents } from '../../../model/bots.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
@@ -19,6 +21,10 @@ const hash = z.string().regex(/^[A-Za-z0-9_-]{43}$/);
 export const botField = z.strictObject({
   group_id: z.string().refine(isGroupId),
   resolves: z.boolean(),
+  commands: z
+    .array(z.strictObject({ name: z.string().regex(commandPattern), description: z.string() }))
+    .refine(areValidCommands)
+    .optional(),
   /** `id`: the hash of the secret. */
   tokens: z.array(
     z.strictObject({
@@ -54,6 +60,8 @@ export type BotField = z.infer<typeof botField>;
 export function escalates(bot: BotField | undefined): boolean {
   if (!bot) return false;
   return (
+    bot.commands !== undefined ||
+    bot.hooks.some(({ events }) => events.includes('buttons')) ||
     bot.tokens.some((token) => token.urgent_alerts) ||
     bot.hooks.some(({ events }) => events.includes('escalations'))
   );
@@ -72,6 +80,8 @@ export async function readBots(reader: MomentReader) {
     const [sessions, rows = []] = (
       await reader.read([keys.sessions(accountId), botKeys.hooksOf(bot.group_id)])
     ).results;
+    const [[stored] = []] = (await reader.read([{ key: interactionKeys.commands(accountId) }])).results;
+    const commands = stored && { commands: [...records.botCommands.decode(stored.value).commands] };
     const tokens = tokensIn(sessions).map(({ createTime, urgentAlerts, ...token }) => ({
       ...token,
       create_time: isoTime(createTime),
@@ -93,7 +103,7 @@ export async function readBots(reader: MomentReader) {
       };
       return record.accountId === accountId ? [hook] : [];
     });
-    return { ...bot, tokens, hooks };
+    return { ...bot, ...commands, tokens, hooks };
   };
 }
 
@@ -104,7 +114,7 @@ export function botRows(
     readonly createTime: number;
     readonly silenced: boolean;
   },
-  { group_id: groupId, resolves, tokens, hooks }: BotField,
+  { group_id: groupId, resolves, tokens, hooks, commands }: BotField,
 ): readonly NewEntry[] {
   const { id: accountId, username, createTime, silenced } = account;
   return [
@@ -116,6 +126,9 @@ export function botRows(
       key: botKeys.bot(groupId, foldUsername(username)),
       value: records.bot.encode({ accountId, username, createTime, resolves }),
     },
+    ...(commands
+      ? [{ key: interactionKeys.commands(accountId), value: records.botCommands.encode({ commands }) }]
+      : []),
     ...hooks.map(({ id, with_bots: withBots, secret, create_time, last_number: lastNumber, ...hook }) => ({
       key: botKeys.hook(groupId, id),
       value: records.hook.encode({

@@ -303,6 +303,7 @@ export type MessageArguments = {
   'messages.deletedForYou': { count: number };
   'messages.folded': { count: number; name: string };
   'messages.foldedOfSeveral': { count: number };
+  'messages.bot.pressed': { label: string };
   'messages.link.leadsTo': { host: string };
   'messages.mentions': { count: number };
   'messages.reported': { count: number };

@@ -28,7 +28,7 @@ export const layers = {
     ['editing', 'link-previews', 'mentions', 'reactions', 'stickers', 'threads', 'urgent'],
     ['emoji', 'polls'],
     ['formatting'],
-    ['pinned', 'scheduled'],
+    ['interactions', 'pinned', 'scheduled'],
     ['reminders'],
     ['message-actions'],
     // The areas of the screen.

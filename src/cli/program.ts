@@ -3,6 +3,7 @@ import { addEmojiCommands } from './commands/messages/emoji.js';
 import { addTranscriptCommand } from './commands/messages/transcript.js';
 import { addEscalationCommand } from './commands/groups/escalation.js';
 import { addUrgentCommands } from './commands/messages/urgent.js';
+import { addInteractionCommands } from './commands/bots/interactions.js';
 import { addPollCommands } from './commands/messages/poll.js';
 import { Command } from 'commander';
 import type { ParseOptionsResult } from 'commander';
@@ -100,6 +101,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addMessageCommands(program);
   addChangeCommands(program);
   addPollCommands(program);
+  addInteractionCommands(program);
   addUrgentCommands(program);
   addReadCommand(program);
   addSearchCommand(program);

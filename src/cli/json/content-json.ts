@@ -1,16 +1,21 @@
-import type { Content } from '../../model/content/content.js';
+import type { Button, Content } from '../../model/content/content.js';
 import type { FileKind } from '../../model/content/file-kind.js';
 import type { Urgent, UrgentDetails } from '../../model/content/urgent.js';
 import { iso } from './iso-time.js';
 
 export function contentJson(content: Content) {
   if (content.type === 'urgent') return { urgent: urgentJson(content) };
+  if (content.type === 'buttons') return { buttons: content.buttons.map(buttonJson) };
   if (content.type === 'call') {
     const { video, outcome = null, seconds = 0 } = content;
     return { call: { video, outcome, duration_seconds: seconds } };
   }
   const { question, options, single, closed } = content;
   return { poll: { question, options, single, closed } };
+}
+
+export function buttonJson({ id, label, value = '', style, url = '', rowId = '' }: Button) {
+  return { id, label, value, style: style ?? null, url, row_id: rowId };
 }
 
 export function fileKindJson(kind: FileKind) {

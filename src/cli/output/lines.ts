@@ -1,3 +1,4 @@
+import { buttonText } from '../../client/display-text/button-text.js';
 import { urgentSummary } from '../../client-node/urgent-text.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
 import { textWith } from '../../model/content/fallback.js';
@@ -37,6 +38,7 @@ export function messageLine(message: Message, group?: string): string {
 
 function textOf({ text, content }: Message): string {
   if (content?.type === 'poll') return pollLines(content).join('\n');
+  if (content?.type === 'buttons') return [text, ...content.buttons.map(buttonText)].join('\n');
   return textWith(content, text);
 }
 

@@ -11,6 +11,11 @@ const unfinished = new RegExp(
  */
 export type TypedName = { readonly from: number; readonly sign: '@' | '#'; readonly query: string };
 
+/** The beginning of a slash command's name, if the text before the cursor is nothing else. */
+export function typedCommand(before: string): string | undefined {
+  return /^\/([\w-]*)$/.exec(before)?.[1];
+}
+
 /** The name that is being typed at the cursor. */
 export function typedName(text: string, cursor: number | undefined): TypedName | undefined {
   if (cursor === undefined) return undefined;

@@ -1,3 +1,4 @@
+import { buttonChoices } from '../panels/messages/bot-panels.js';
 import { PollActions } from './poll-actions.js';
 import { TasksPanel, tasksOf } from '../panels/messages/tasks-panel.js';
 import type { ChatSession } from '../../client/chat-session.js';
@@ -65,6 +66,7 @@ export class MessageActions {
     const hints = messageHints('sent', except);
     if (message?.content?.type === 'poll' && !message.content.closed) return [['Enter', 'vote'], ...hints];
     if (message?.content?.type === 'urgent') return [['Enter', 'acknowledgements'], ...hints];
+    if (message?.content?.type === 'buttons') return [['Enter', 'buttons'], ...hints];
     return message && this.mayTick(message) ? [['Enter', 'tick'], ...hints] : hints;
   }
 
@@ -89,6 +91,20 @@ export class MessageActions {
       else if (action === 'use' && open.isFolded(message)) open.unfold(message);
       else if (action === 'use' && content?.type === 'poll') this.polls.vote(open, message, content);
       else if (action === 'use' && content?.type === 'urgent') this.showUrgent(message, open.group);
+      else if (action === 'use' && content?.type === 'buttons')
+        this.host.show(
+          new ChoicePanel(
+            this.host,
+            'Press a button',
+            '',
+            buttonChoices(
+              this.host,
+              this.parts,
+              { conversationId: message.conversationId, seq: message.seq },
+              content.buttons,
+            ),
+          ),
+        );
       else if (action === 'use' && this.mayTick(message))
         this.host.show(new TasksPanel(this.host, this.parts.session.outbox, open, message));
       else if (action === 'use') return true;

@@ -1,3 +1,4 @@
+import type { InteractionClient } from '../../client/rpc/interaction-client.js';
 import type { ChatClient } from '../../client/chat-client.js';
 import {
   groupRequest,
@@ -7,8 +8,8 @@ import {
   suggestedMembers,
   suggestedTeams,
 } from '../../client/input/name-suggestions.js';
-import { typedName } from '../../client/input/typed-name.js';
-import type { TypedName } from '../../client/input/typed-name.js';
+import { typedCommand, typedName } from '../../client/input/typed-name.js';
+import type { TypedName as Mention } from '../../client/input/typed-name.js';
 import type { People } from '../../client/people.js';
 import type { TeamClient } from '../../client/rpc/team-client.js';
 import type { GroupSummary } from '../../client/types.js';
@@ -48,6 +49,7 @@ export class MentionCompletion {
     private readonly parts: {
       readonly client: Pick<ChatClient, 'groups'>;
       readonly teams: Pick<TeamClient, 'list'>;
+      readonly commands?: Pick<InteractionClient, 'listCommands'>;
       readonly accountId: string;
       readonly people: Pick<People, 'of' | 'with'>;
       /** The groups that the person is in. */
@@ -122,7 +124,7 @@ export class MentionCompletion {
 
   /** Only groups have members to name. */
   private wordIn({ editor, mayBeGroup }: OpenConversation): TypedName | undefined {
-    const word = typedName(editor.text, editor.cursor);
+    const word = typedWord(editor.text, editor.cursor);
     return word?.sign === '@' && !mayBeGroup ? undefined : word;
   }
 
@@ -131,7 +133,11 @@ export class MentionCompletion {
     this.asked = new AbortController();
     const { signal } = this.asked;
     try {
-      const names = await (sign === '#' ? this.groups(query, signal) : this.members(open, query, signal));
+      const names = await (sign === '#'
+        ? this.groups(query, signal)
+        : sign === '/'
+          ? this.commands(open, query, signal)
+          : this.members(open, query, signal));
       if (signal.aborted) return;
       this.names = names.map((name) => `${sign}${name}`);
     } catch (error) {
@@ -146,6 +152,16 @@ export class MentionCompletion {
     this.awaiting = undefined;
     if (hurried && this.finish(open, hurried, this.names)) awaiting?.();
     redraw();
+  }
+
+  private async commands(
+    { names: { conversationId } }: OpenConversation,
+    query: string,
+    signal: AbortSignal,
+  ): Promise<readonly string[]> {
+    if (conversationId === undefined) return [];
+    const all = (await this.parts.commands?.listCommands(conversationId, { signal })) ?? [];
+    return all.map(({ name }) => name).filter((name) => name.startsWith(query.toLowerCase()));
   }
 
   private async members(
@@ -178,9 +194,14 @@ export class MentionCompletion {
     const { editor } = open;
     const { from, sign, query } = word;
     // More may have been typed meanwhile, or everything deleted.
-    if (written(typedName(editor.text, from + query.length + 1)) !== written(word)) return false;
+    if (written(typedWord(editor.text, from + query.length + 1)) !== written(word)) return false;
     if (names.length === 0) {
-      const whose = sign === '#' ? 'No group that you can see has a name that' : "No other member's name";
+      const whose =
+        sign === '#'
+          ? 'No group that you can see has a name that'
+          : sign === '/'
+            ? 'No command'
+            : "No other member's name";
       this.parts.say(`${whose} begins with "${query}".`);
       return false;
     }
@@ -205,6 +226,13 @@ export class MentionCompletion {
     this.done = { from, text, names, at };
     open.draft.edited();
   }
+}
+
+type TypedName = Omit<Mention, 'sign'> & { readonly sign: Mention['sign'] | '/' };
+
+function typedWord(text: string, cursor: number): TypedName | undefined {
+  const query = typedCommand(text.slice(0, cursor));
+  return query === undefined ? typedName(text, cursor) : { from: 0, sign: '/', query };
 }
 
 function written(word: TypedName | undefined): string | undefined {

@@ -1,3 +1,4 @@
+import { showEphemeral } from './messages/bot-panels.js';
 import type { ChatModel } from '../../client/chat-model.js';
 import type { ChatSession } from '../../client/chat-session.js';
 import type { Target } from '../../client/types.js';
@@ -82,6 +83,11 @@ export class Panels {
         { key: 'm', label: 'saved messages', run: () => this.showSaved() },
         { key: 'l', label: 'scheduled messages', run: () => this.scheduled.showList() },
         { key: 'e', label: 'reminders', run: () => this.personal.showReminders() },
+        {
+          key: 'b',
+          label: 'replies from bots',
+          run: () => showEphemeral(this.navigation.panelOpener, this.parts),
+        },
         { key: 's', label: 'settings', run: () => this.showAccount() },
         { key: 'h', label: 'quiet hours', run: () => this.showQuiet() },
         { key: 'd', label: 'devices', run: () => this.showSessions() },

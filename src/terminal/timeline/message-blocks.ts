@@ -1,3 +1,4 @@
+import { buttonText } from '../../client/display-text/button-text.js';
 import { codeColors } from '../render/code-colors.js';
 import { pollRows } from './poll-rows.js';
 import { urgentRows } from './urgent-rows.js';
@@ -238,12 +239,20 @@ export class MessageBlocks {
     const after = rowsAfter(message, width, { isRead: message.seq === this.options.read, waiting });
     const before = [...titleRows(message, width), ...rowsBefore(message, this.quoteOptions, width)];
     const poll = message.content?.type === 'poll' && !message.deleted ? pollRows(message.content, width) : [];
+    const buttons =
+      message.content?.type === 'buttons' && !message.deleted
+        ? wrap(message.content.buttons.map(buttonText).join(' '), width).map((line) => row(line))
+        : [];
     const whole = text === '' ? joined(body, files, width) : [...body, ...poll, ...files];
     // The name of the sender stands before the text.
     const content = highlightMatches(whole, this.options.found ?? [], name.length + 1);
     return [
       ...rows,
-      ...marked(time, [...before, ...content, ...urgentRows(message, width), ...after, ...answers], mark),
+      ...marked(
+        time,
+        [...before, ...content, ...buttons, ...urgentRows(message, width), ...after, ...answers],
+        mark,
+      ),
     ];
   }
 

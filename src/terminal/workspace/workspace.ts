@@ -1,3 +1,6 @@
+import { InteractionClient } from '../../client/rpc/interaction-client.js';
+import type { EphemeralReply } from '../../client/rpc/interaction-client.js';
+import { LiveList } from '../../client/state/live-list.js';
 import { DraftFolder } from '../../client-node/draft-folder.js';
 import { teamNotes } from '../../client-node/team-notes.js';
 import type { ChatSession } from '../../client/chat-session.js';
@@ -69,6 +72,7 @@ export class Workspace {
   private readonly sending: MessageSending;
   private readonly newDevices: NewDeviceNotice;
   private readonly unsentScheduled: UnsentScheduledNotice;
+  private readonly ephemeral: LiveList<EphemeralReply>;
   private readonly dueReminders: DueRemindersNotice;
   private readonly urgent: UrgentNotice;
   private readonly stop = new AbortController();
@@ -97,6 +101,12 @@ export class Workspace {
     });
     this.newDevices = new NewDeviceNotice({ client: session.client, model, say });
     this.unsentScheduled = new UnsentScheduledNotice({ client: session.client, model, say });
+    this.ephemeral = new LiveList((signal) => InteractionClient.of(session.client).listEphemeral({ signal }));
+    this.ephemeral.subscribe(() => {
+      const reply = this.ephemeral.getSnapshot().items?.at(-1);
+      if (reply)
+        say(printable(`Only you see this (Ctrl-O, then b): ${reply.bot}: ${reply.text.slice(0, 200)}`));
+    });
     this.dueReminders = new DueRemindersNotice(session.client, model, say);
     const { panelOpener } = this.navigation;
     const { client, outbox, saved } = session;
@@ -116,6 +126,7 @@ export class Workspace {
     this.completion = new MentionCompletion({
       client,
       teams: TeamClient.of(client),
+      commands: InteractionClient.of(client),
       accountId,
       people,
       ownGroups,
@@ -159,6 +170,7 @@ export class Workspace {
     void this.drafts.start();
     this.unsentScheduled.start();
     this.dueReminders.start();
+    this.ephemeral.start(this.data.model, 'ephemeralChanged');
     this.panels.drill.start();
     this.urgent.start();
     this.data.start();
@@ -189,6 +201,7 @@ export class Workspace {
   async close(): Promise<void> {
     this.unsentScheduled.close();
     this.dueReminders.close();
+    this.ephemeral.close();
     this.panels.drill.close();
     this.urgent.close();
     this.alarm.close();

@@ -5,6 +5,7 @@ export { DraftPreview } from './draft-preview.js';
 export { EmojiMenu } from '../emoji/emoji-menu.js';
 export { GroupNameMenu } from '../mentions/group-name-menu.js';
 export { MentionMenu } from '../mentions/mention-menu.js';
+export { EphemeralReplies } from '../interactions/ephemeral-replies.js';
 export { ScheduledLine } from '../scheduled/scheduled-line.js';
 export { SendLater } from '../scheduled/send-later.js';
 export { TopicTitleField } from './topic-title-field.js';

@@ -3,6 +3,8 @@ import type { RefObject } from 'react';
 import type { Span } from '../../../../src/client/markup/toggle-format.js';
 import { EmojiSuggestions, useTypedCodes } from '../emoji/emoji-suggestions.js';
 import { typedCode } from '../emoji/emoji-typing.js';
+import { typedCommand } from '../../../../src/client/input/typed-name.js';
+import { CommandSuggestions } from '../interactions/command-suggestions.js';
 import { FormatBar } from './format-bar.js';
 import { useListContinuation } from './use-list-continuation.js';
 import type { NewMessage } from '../../model/messages/new-message.js';
@@ -13,15 +15,20 @@ type FieldProps = { readonly field: RefObject<HTMLTextAreaElement | null>; reado
 type ComposerToolsProps = FieldProps & {
   /** Undefined while a message is edited. */
   readonly message: NewMessage | undefined;
+  readonly conversationId: string | undefined;
 };
 
 /** What appears at the message field: formats for a selection, emoji for a colon, and a poll in place of a text. */
-export function ComposerTools({ field, text, message }: ComposerToolsProps) {
+export function ComposerTools({ field, text, message, conversationId }: ComposerToolsProps) {
+  const query = typedCommand(text);
   const [area, setArea] = useState<HTMLTextAreaElement | null>(null);
   useEffect(() => setArea(field.current), [field]);
   return (
     <>
       {area && <Tools {...{ field, area, text }} />}
+      {message && query !== undefined && conversationId !== undefined && (
+        <CommandSuggestions {...{ field, query, conversationId }} />
+      )}
       {message && <PollButton message={message} isEmpty={text === ''} />}
     </>
   );

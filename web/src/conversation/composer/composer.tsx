@@ -15,6 +15,7 @@ import {
   DraftPreview,
   GroupNameMenu,
   MentionMenu,
+  EphemeralReplies,
   ScheduledLine,
   SendLater,
   ComposerTools,
@@ -241,6 +242,7 @@ export function Composer(props: ComposerProps) {
   return (
     <div className={styles.composer}>
       <LazyBoundary>
+        <EphemeralReplies timeline={timeline} />
         <ScheduledLine timeline={timeline} />
       </LazyBoundary>
       {hasMenu && (
@@ -302,7 +304,12 @@ export function Composer(props: ComposerProps) {
           onKeyDown={onKeyDown}
         />
         <LazyBoundary>
-          <ComposerTools field={field} text={text} message={isNew ? message : undefined} />
+          <ComposerTools
+            conversationId={conversation?.id}
+            field={field}
+            text={text}
+            message={isNew ? message : undefined}
+          />
         </LazyBoundary>
         {isNew && partner.kind !== 'self' && (text !== '' || urgentMode) && (
           <LazyBoundary>

@@ -8,6 +8,7 @@ export const DraftPreview = lazy(async () => (await chunk()).DraftPreview);
 export const EmojiMenu = lazy(async () => (await chunk()).EmojiMenu);
 export const GroupNameMenu = lazy(async () => (await chunk()).GroupNameMenu);
 export const MentionMenu = lazy(async () => (await chunk()).MentionMenu);
+export const EphemeralReplies = lazy(async () => (await chunk()).EphemeralReplies);
 export const ScheduledLine = lazy(async () => (await chunk()).ScheduledLine);
 export const SendLater = lazy(async () => (await chunk()).SendLater);
 export const TopicTitleField = lazy(async () => (await chunk()).TopicTitleField);

@@ -7,7 +7,15 @@ import type { Message } from '../../../../src/client/types.js';
 import { CallRow } from '../../calls/lazy.js';
 import { useLayout } from '../../session/layout.js';
 import { Byline } from './byline.js';
-import { HoverBar, MessageMenu, MessageQuote, Reactions, ReadReceipt, UrgentStatus } from './lazy.js';
+import {
+  BotButtons,
+  HoverBar,
+  MessageMenu,
+  MessageQuote,
+  Reactions,
+  ReadReceipt,
+  UrgentStatus,
+} from './lazy.js';
 import { MessageFiles } from '../../files/lazy.js';
 import { ThreadFooter } from '../threads/thread-footer.js';
 import { Avatar } from '../../people/avatar.js';
@@ -183,6 +191,15 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
           >
             {foot}
           </MessageText>
+        )}
+        {message.content?.type === 'buttons' && !deleted && (
+          <LazyBoundary>
+            <BotButtons
+              conversationId={message.conversationId}
+              seq={message.seq}
+              buttons={message.content.buttons}
+            />
+          </LazyBoundary>
         )}
         {reactions && !deleted && (
           <LazyBoundary>

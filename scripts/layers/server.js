@@ -11,7 +11,7 @@ export const layers = {
     ['metrics', 'rpc'],
     ['auth', 'operator'],
     ['exchange'],
-    ['grpc'],
+    ['grpc', 'slack'],
     ['backup', 'http'],
     ['public-url', 'scheduled-backups'],
     ['backends', 'doctor', 'routes', 'setup'],

@@ -1,0 +1,18 @@
+import type { Caller } from '../../chat/context/types.js';
+import type { PayloadPart } from '../../model/slack/payload-part.js';
+import type { RequestContext } from '../rpc/route.js';
+
+/** Its message is Slack's name for the error. */
+export class SlackError extends Error {}
+
+export type SlackCall = {
+  readonly call: RequestContext;
+  readonly caller: Caller;
+  readonly args: PayloadPart;
+};
+
+export type SlackMethod = {
+  /** The RPC whose scope and limits apply. */
+  readonly rpc: string;
+  readonly handle: (request: SlackCall) => Promise<object>;
+};

@@ -442,6 +442,8 @@ it('every command prints one object a line with --json, and nothing else', async
   walked.add('init').add('join');
   // test/robustness/recovery.test.ts has its object.
   walked.add('recover');
+  // buttons.test.ts has their objects.
+  walked.add('press').add('ephemeral');
   const all = allNodes(commandTree(createProgram({ json: false })));
   const commands = all.filter(
     ({ path, children, name }) => path !== '' && children.length === 0 && name !== 'help',

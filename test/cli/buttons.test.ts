@@ -6,7 +6,7 @@ it('shows and presses buttons, and dismisses ephemeral replies', async () => {
   const { ana } = (await startPeople('ana')).people;
   const json = async (...words: string[]) => objects((await ana.run(['--json', ...words])).out);
   await json('group', 'create', 'Ops', '--handle', 'ops');
-  const [made] = await json('bot', 'create', '#ops', 'deploy', '--scope', 'read');
+  const [made] = await json('bot', 'create', '#ops', 'deploy', '--scope', 'write');
   const bot = ana.client.as(String(made?.token));
   const interactions = InteractionClient.of(bot);
   const conversationId = (await ana.client.getConversation({ group: 'ops' })).id;

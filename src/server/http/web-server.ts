@@ -39,6 +39,7 @@ import { UpgradeRequest } from './upgrade-request.js';
 import type { WebFiles } from './web-files.js';
 import { WebPage, securityHeaders, redirectForGuess } from './web-page.js';
 import { explainable } from './web-request.js';
+import { handleSlackApi, slackApiPath } from './slack-requests.js';
 import { WebhookRelay } from './webhook-relay.js';
 import { handleWebhook, webhookPath } from './webhook-requests.js';
 import { acceptWebSocket } from './websocket-exchange.js';
@@ -167,6 +168,13 @@ export class WebServer {
         const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
         const relay = this.ready ? undefined : this.relay;
         await withReadBarrier(() => handleWebhook({ call, log: this.log, hold, relay }, request, response));
+        return;
+      }
+      if (path.startsWith(slackApiPath)) {
+        const call = new RequestContext(this.base, request.headers.authorization, undefined, () =>
+          this.addressOf(request),
+        );
+        await withReadBarrier(() => handleSlackApi({ call, log: this.log, hold }, request, response));
         return;
       }
       if (path.startsWith(acknowledgePath)) {

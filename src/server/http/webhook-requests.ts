@@ -111,7 +111,7 @@ function optionsIn(query: string) {
   return { key: fields.get('key') ?? '', thread: Number(thread) };
 }
 
-async function bodyOf(request: IncomingMessage, hold: MemoryHold): Promise<Buffer> {
+export async function bodyOf(request: IncomingMessage, hold: MemoryHold): Promise<Buffer> {
   const parts: Buffer[] = [];
   let length = 0;
   try {

@@ -4,6 +4,7 @@ import { loadEmojiNames } from '../../../model/slack/emoji-names.js';
 import { normalized } from '../../../model/slack/mrkdwn.js';
 import type { PayloadPart } from '../../../model/slack/payload-part.js';
 import { fromSlackMarkup } from '../../../model/slack/slack-markup.js';
+import type { SlackNames } from '../../../model/slack/slack-markup.js';
 import { fitText } from './fit-text.js';
 import { PayloadError, payloadOf } from './incoming-post.js';
 import type { Alert, IncomingPost } from './incoming-post.js';
@@ -57,9 +58,9 @@ export async function responseText({
   }
 }
 
-async function slackText(payload: PayloadPart): Promise<string> {
+export async function slackText(payload: PayloadPart, names: SlackNames = {}): Promise<string> {
   const source = bareCardText(payload) || messageText(payload) || normalized(payload.text('fallback'));
-  return fitText(fromSlackMarkup(source.slice(0, maxSource), { emoji: await loadEmojiNames() }));
+  return fitText(fromSlackMarkup(source.slice(0, maxSource), { ...names, emoji: await loadEmojiNames() }));
 }
 
 function messageText(payload: PayloadPart): string {

@@ -61,4 +61,15 @@ function licencesOf(files) {
   return texts.map((parts) => parts.join('\n\n')).join(`\n\n${'-'.repeat(80)}\n\n`);
 }
 
-if (process.argv[1] === import.meta.filename) await bundleProgram(process.argv[2]);
+/** Replaces `dist/library` with one module for Node.js and browsers, and its declarations. */
+async function bundleLibrary(folder) {
+  const dir = join(folder, 'library');
+  const bundle = await rolldown({ input: join(dir, 'client.js'), platform: 'browser' });
+  const { output } = await bundle.write({ dir, format: 'esm', cleanDir: true });
+  await bundle.close();
+  writeFileSync(join(dir, 'client.d.ts'), readFileSync(new URL('../src/library/types.ts', import.meta.url)));
+  writeFileSync(join(dir, 'LICENSES.txt'), licencesOf(output.flatMap(({ moduleIds = [] }) => moduleIds)));
+}
+
+if (process.argv[1] === import.meta.filename)
+  await Promise.all([bundleProgram(process.argv[2]), bundleLibrary(process.argv[2])]);

@@ -47,6 +47,7 @@ function productionPackages() {
 function assemble(folder) {
   for (const name of [
     'bin',
+    join('dist', 'library'),
     join('dist', 'program'),
     'dist-web',
     'docs',

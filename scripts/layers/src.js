@@ -15,6 +15,7 @@ export const arrows = {
   server: ['adapters', 'api', 'chat', 'cluster', 'data', 'model', 'platform', 'storage', 'wire'],
   client: ['api', 'model', 'platform/text', 'wire'],
   'client-node': ['client', 'platform/folder', 'wire'],
+  library: ['client'],
   terminal: ['client', 'client-node', 'model/content'],
   cli: [
     // The services of the operator's socket, which the client library does not offer.

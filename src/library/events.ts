@@ -1,0 +1,72 @@
+import type { ChatClient } from '../client/chat-client.js';
+import type { StreamPosition } from '../client/event-stream.js';
+import { InteractionClient } from '../client/rpc/interaction-client.js';
+import type { Event, EventOptions } from './types.js';
+
+/** Merges a subscription with the bot's presses, which are listed again after each connection. */
+export async function* events(
+  client: ChatClient,
+  options: EventOptions,
+  closed: AbortSignal,
+): AsyncGenerator<Event> {
+  const stop = new AbortController();
+  const signal = AbortSignal.any([closed, stop.signal]);
+  const rules = { signal, patience: Infinity };
+  const interactions = InteractionClient.of(client);
+  const due = { presses: false, event: false };
+  let wake: (() => void) | undefined;
+  const stream = client.subscribe({
+    from: options.cursor ? (JSON.parse(options.cursor) as StreamPosition) : undefined,
+    kinds: ['direct', 'group'],
+    changes: true,
+    personal: options.presses,
+    onState: ({ state }) => {
+      if (state !== 'connected') return;
+      due.presses = options.presses ?? false;
+      if (!due.event) cursor = JSON.stringify(stream.position);
+      wake?.();
+      options.onConnected?.();
+    },
+  });
+  let cursor = options.cursor ?? '';
+  const source = stream.events(signal);
+  const settled = () => {
+    due.event = true;
+    wake?.();
+  };
+  const pull = () => {
+    due.event = false;
+    const result = source.next();
+    void result.then(settled, settled);
+    return result;
+  };
+  try {
+    for (let next = pull(); !signal.aborted;) {
+      if (due.presses) {
+        due.presses = false;
+        for (const press of await interactions.listPresses(rules)) {
+          yield { type: 'press', press, cursor };
+          await interactions.confirmPresses([press.id], rules);
+        }
+      } else if (due.event) {
+        const result = await next;
+        if (result.done) return;
+        const event = result.value;
+        cursor = JSON.stringify(stream.position);
+        if (event.type === 'pressesChanged') due.presses = true;
+        if (event.type === 'resync') yield { type: 'resync', cursor };
+        if (event.type === 'message' || event.type === 'messageChanged')
+          yield { type: event.type, message: event.message, cursor };
+        next = pull();
+      } else
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
+    }
+  } catch (error) {
+    if (!closed.aborted) throw error;
+  } finally {
+    stop.abort();
+    await source.return(undefined);
+  }
+}

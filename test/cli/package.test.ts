@@ -38,6 +38,19 @@ it('what npm run package makes runs where there is nothing else', async () => {
   await joinAs(connect(address ?? ''), 'ann');
   const answer = await fetch(page ?? '');
   expect([answer.status, await answer.text()]).toEqual([200, expect.stringContaining('<script')]);
+  const example = join(unpacked, 'ping.ts');
+  run('cp', 'examples/bots/ping.ts', example);
+  run(
+    process.execPath,
+    'node_modules/typescript/bin/tsc',
+    ...'--ignoreConfig --strict --module nodenext --types node --typeRoots node_modules/@types'.split(' '),
+    example,
+  );
+  const bot = spawnSync(process.execPath, ['--no-addons', join(unpacked, 'ping.js'), page ?? ''], {
+    encoding: 'utf8',
+    env: { HOLDFAST_TOKEN: 'wrong' },
+  });
+  expect(bot.stderr).toMatch(/reason: '(TOKEN|SESSION)_/);
   server.signal('SIGTERM');
   expect((await server.ended()).status).toBe(0);
 }, 180_000);

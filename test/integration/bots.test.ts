@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, writeFile, cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { transformWithOxc } from 'vite';
 import { expect, it, onTestFinished } from 'vitest';
@@ -216,6 +216,8 @@ it('the example in Python answers a slash command, and nobody who has not signed
 it('the example in TypeScript answers through the API, until its token is revoked', async () => {
   const { token, tokenId, bots, texts, say } = await world('typescript', 'write');
   const file = join(await temporaryFolder(), 'ping.mjs');
+  for (const path of ['package.json', 'dist/library'])
+    await cp(path, join(file, '../node_modules/holdfast', path), { recursive: true });
   await writeFile(
     file,
     (await transformWithOxc(await readFile('examples/bots/ping.ts', 'utf8'), 'ping.ts')).code,

@@ -33,9 +33,22 @@ export type BotScope = (typeof botScopes)[number];
 export const hookEvents = ['messages', 'changes', 'group', 'escalations', 'buttons'] as const;
 export type HookEvent = (typeof hookEvents)[number];
 
+/** Where a token works. `home`: in the bot's home group. `all`: in all its groups and direct conversations. */
+export const botReaches = ['home', 'all'] as const;
+export type BotReach = (typeof botReaches)[number];
+
+/** What is left out stays as it is. An empty name or picture removes it. */
+export type BotChange = {
+  readonly available?: boolean | undefined;
+  readonly displayName?: string | undefined;
+  readonly picture?: Uint8Array | undefined;
+};
+
 export type BotToken = {
   readonly id: string;
   readonly scope: BotScope;
+  /** Default: `home`. */
+  readonly reach?: BotReach | undefined;
   /** Says where the token is used. May be empty. */
   readonly label: string;
   /** Alerts that begin to fire at its webhook address are urgent messages. */
@@ -73,6 +86,11 @@ export type Bot = {
   /** With the mark. */
   readonly username: string;
   readonly createTime: Time;
+  readonly displayName?: string;
+  /** Owners of other groups can add it, and people can write to it. */
+  readonly available?: boolean;
+  /** Its home is another group, so its tokens are not listed. */
+  readonly external?: boolean;
   /** Without slashes. */
   readonly commands: readonly string[];
   /** Whether a token or a hook lets it read the group. */

@@ -1,5 +1,5 @@
-import { BotScope, HookEvent } from '../api/holdfast/v1/bot_pb.js';
-import type { BotScope as Scope, HookEvent as Event } from '../model/bots.js';
+import { BotReach, BotScope, HookEvent } from '../api/holdfast/v1/bot_pb.js';
+import type { BotReach as Reach, BotScope as Scope, HookEvent as Event } from '../model/bots.js';
 import { Names } from './names.js';
 
 // Like names.ts, for bots.
@@ -18,3 +18,5 @@ export const eventNames = new Names<Event, HookEvent>({
   escalations: HookEvent.ESCALATIONS,
   buttons: HookEvent.BUTTONS,
 });
+
+export const reachNames = new Names<Reach, BotReach>({ home: BotReach.HOME, all: BotReach.ALL });

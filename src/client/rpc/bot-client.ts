@@ -2,14 +2,31 @@ import { Code, createClient } from '@connectrpc/connect';
 import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import { BotService } from '../../api/holdfast/v1/bot_pb.js';
 import type { Bot as ApiBot, BotToken as ApiToken, Hook as ApiHook } from '../../api/holdfast/v1/bot_pb.js';
-import type { Bot, BotScope, BotToken, Hook, HookSettings, NewBotToken } from '../../model/bots.js';
-import { eventNames, scopeNames } from '../../wire/bot-names.js';
+import type {
+  Bot,
+  BotChange,
+  BotScope,
+  BotToken,
+  Hook,
+  HookSettings,
+  NewBotToken,
+} from '../../model/bots.js';
+import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
 import { ClientError } from '../client-error.js';
 import { decodeTime } from '../codec/decode-time.js';
 import type { ExtensibleClient, Failover, ServerRequest } from '../transport/failover.js';
 
-export { botScopes, hookEvents, maxBotName, shortTokenId, unmarked } from '../../model/bots.js';
-export type { Bot, BotScope, BotToken, Hook, HookEvent, HookSettings } from '../../model/bots.js';
+export { botReaches, botScopes, hookEvents, maxBotName, shortTokenId, unmarked } from '../../model/bots.js';
+export type {
+  Bot,
+  BotChange,
+  BotReach,
+  BotScope,
+  BotToken,
+  Hook,
+  HookEvent,
+  HookSettings,
+} from '../../model/bots.js';
 
 /** `webhookUrls`: one for each server; only a path if the servers do not know their addresses. */
 export type CreatedToken = NewBotToken & { readonly webhookUrls: readonly string[] };
@@ -45,6 +62,33 @@ export class BotClient {
     return decodeBot(bot);
   }
 
+  async update(name: string, { available, displayName, picture }: BotChange): Promise<Bot> {
+    const request = {
+      conversationId: this.conversationId,
+      name,
+      ...(available !== undefined && { available }),
+      ...(displayName !== undefined && { displayName }),
+      ...(picture && { picture }),
+    };
+    const { bot } = await this.repeat((service, call) => service.updateBot(request, call));
+    return decodeBot(bot);
+  }
+
+  /** The bots of other groups that this one can add. */
+  async listAvailable(): Promise<readonly Bot[]> {
+    const { conversationId } = this;
+    const { bots } = await this.repeat((service, call) =>
+      service.listAvailableBots({ conversationId }, call),
+    );
+    return bots.map(decodeBot);
+  }
+
+  async add(name: string): Promise<Bot> {
+    const { conversationId } = this;
+    const { bot } = await this.repeat((service, call) => service.addBot({ conversationId, name }, call));
+    return decodeBot(bot);
+  }
+
   async remove(name: string): Promise<void> {
     const { conversationId } = this;
     await this.once((service, call) => service.removeBot({ conversationId, name }, call));
@@ -54,13 +98,14 @@ export class BotClient {
     name: string,
     scope: BotScope,
     label = '',
-    options: Pick<BotToken, 'urgentAlerts'> = {},
+    options: Pick<BotToken, 'urgentAlerts' | 'reach'> = {},
   ): Promise<CreatedToken> {
     const urgentAlerts = options.urgentAlerts === true && scope !== 'read';
     const request = {
       conversationId: this.conversationId,
       name,
       scope: scopeNames.valueOf(scope),
+      reach: reachNames.valueOf(options.reach ?? 'home'),
       label,
       urgentAlerts,
     };
@@ -74,6 +119,14 @@ export class BotClient {
         Code.FailedPrecondition,
         'UPGRADE_UNFINISHED',
         'This server has no urgent alerts: upgrade all servers first.',
+      );
+    }
+    if (options.reach === 'all' && info && reachNames.nameOf(info.reach) === undefined) {
+      await this.revokeToken(name, info.id);
+      throw new ClientError(
+        Code.FailedPrecondition,
+        'UPGRADE_UNFINISHED',
+        'This server keeps each bot in one group: upgrade all servers first.',
       );
     }
     return { ...decodeToken(info), token, webhookUrls };
@@ -127,7 +180,16 @@ function decodeBot(bot: ApiBot | undefined): Bot {
     hooks = [],
   } = bot ?? {};
   const lists = { commands, tokens: tokens.map(decodeToken), hooks: hooks.map(decodeHook) };
-  return { accountId, username, createTime: decodeTime(createTime), reads, ...lists };
+  return {
+    accountId,
+    username,
+    createTime: decodeTime(createTime),
+    reads,
+    ...lists,
+    ...(bot?.available && { available: true }),
+    ...(bot?.external && { external: true }),
+    ...(bot?.displayName ? { displayName: bot.displayName } : {}),
+  };
 }
 
 function decodeToken(token: ApiToken | undefined): BotToken {
@@ -139,6 +201,7 @@ function decodeToken(token: ApiToken | undefined): BotToken {
     scope,
     label,
     createTime: decodeTime(createTime),
+    ...(token && reachNames.nameOf(token.reach) === 'all' && { reach: 'all' as const }),
     ...(token?.urgentAlerts && { urgentAlerts: true }),
   };
 }

@@ -2,7 +2,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import type { BotSchema, BotTokenSchema, HookSchema } from '../../api/holdfast/v1/bot_pb.js';
 import type { Bot, BotToken, Hook } from '../../model/bots.js';
-import { eventNames, scopeNames } from '../../wire/bot-names.js';
+import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
 
 export function encodeBot({
   createTime,
@@ -21,10 +21,12 @@ export function encodeToken({
   label,
   createTime,
   urgentAlerts = false,
+  reach = 'home',
 }: BotToken): MessageInitShape<typeof BotTokenSchema> {
   return {
     id,
     scope: scopeNames.valueOf(scope),
+    reach: reachNames.valueOf(reach),
     label,
     urgentAlerts,
     createTime: timestampFromMs(createTime),

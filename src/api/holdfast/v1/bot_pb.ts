@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/bot.proto.
  */
 export const file_holdfast_v1_bot: GenFile = /*@__PURE__*/
-  fileDesc("ChVob2xkZmFzdC92MS9ib3QucHJvdG8SC2hvbGRmYXN0LnYxIsYBCgNCb3QSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIvCgtjcmVhdGVfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASEAoIY29tbWFuZHMYBCADKAkSDQoFcmVhZHMYBSABKAgSJQoGdG9rZW5zGAYgAygLMhUuaG9sZGZhc3QudjEuQm90VG9rZW4SIAoFaG9va3MYByADKAsyES5ob2xkZmFzdC52MS5Ib29rIpMBCghCb3RUb2tlbhIKCgJpZBgBIAEoCRIkCgVzY29wZRgCIAEoDjIVLmhvbGRmYXN0LnYxLkJvdFNjb3BlEg0KBWxhYmVsGAMgASgJEi8KC2NyZWF0ZV90aW1lGAQgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIVCg11cmdlbnRfYWxlcnRzGAUgASgIItMBCgRIb29rEgoKAmlkGAEgASgJEgsKA3VybBgCIAEoCRImCgZldmVudHMYAyADKA4yFi5ob2xkZmFzdC52MS5Ib29rRXZlbnQSDwoHY29tbWFuZBgEIAEoCRIRCgl3aXRoX2JvdHMYBSABKAgSLwoLY3JlYXRlX3RpbWUYBiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEhMKC2xhc3RfbnVtYmVyGAcgASgEEg8KB3Byb2JsZW0YCCABKAkSDwoHc3RvcHBlZBgJIAEoCCI5ChBDcmVhdGVCb3RSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgRuYW1lGAIgASgJIjIKEUNyZWF0ZUJvdFJlc3BvbnNlEh0KA2JvdBgBIAEoCzIQLmhvbGRmYXN0LnYxLkJvdCIqCg9MaXN0Qm90c1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJIjIKEExpc3RCb3RzUmVzcG9uc2USHgoEYm90cxgBIAMoCzIQLmhvbGRmYXN0LnYxLkJvdCI5ChBSZW1vdmVCb3RSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgRuYW1lGAIgASgJIhMKEVJlbW92ZUJvdFJlc3BvbnNlIooBChVDcmVhdGVCb3RUb2tlblJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBG5hbWUYAiABKAkSJAoFc2NvcGUYAyABKA4yFS5ob2xkZmFzdC52MS5Cb3RTY29wZRINCgVsYWJlbBgEIAEoCRIVCg11cmdlbnRfYWxlcnRzGAUgASgIImIKFkNyZWF0ZUJvdFRva2VuUmVzcG9uc2USIwoEaW5mbxgBIAEoCzIVLmhvbGRmYXN0LnYxLkJvdFRva2VuEg0KBXRva2VuGAIgASgJEhQKDHdlYmhvb2tfdXJscxgDIAMoCSJQChVSZXZva2VCb3RUb2tlblJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBG5hbWUYAiABKAkSEAoIdG9rZW5faWQYAyABKAkiGAoWUmV2b2tlQm90VG9rZW5SZXNwb25zZSKTAQoRQ3JlYXRlSG9va1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBG5hbWUYAiABKAkSCwoDdXJsGAMgASgJEiYKBmV2ZW50cxgEIAMoDjIWLmhvbGRmYXN0LnYxLkhvb2tFdmVudBIPCgdjb21tYW5kGAUgASgJEhEKCXdpdGhfYm90cxgGIAEoCCJFChJDcmVhdGVIb29rUmVzcG9uc2USHwoEaG9vaxgBIAEoCzIRLmhvbGRmYXN0LnYxLkhvb2sSDgoGc2VjcmV0GAIgASgJIj0KEURlbGV0ZUhvb2tSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIPCgdob29rX2lkGAIgASgJIhQKEkRlbGV0ZUhvb2tSZXNwb25zZSI9ChFSZXN1bWVIb29rUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDwoHaG9va19pZBgCIAEoCSIUChJSZXN1bWVIb29rUmVzcG9uc2UqeAoIQm90U2NvcGUSGQoVQk9UX1NDT1BFX1VOU1BFQ0lGSUVEEAASEgoOQk9UX1NDT1BFX1BPU1QQARISCg5CT1RfU0NPUEVfUkVBRBACEhMKD0JPVF9TQ09QRV9XUklURRADEhQKEEJPVF9TQ09QRV9NQU5BR0UQBCqiAQoJSG9va0V2ZW50EhoKFkhPT0tfRVZFTlRfVU5TUEVDSUZJRUQQABIXChNIT09LX0VWRU5UX01FU1NBR0VTEAESFgoSSE9PS19FVkVOVF9DSEFOR0VTEAISFAoQSE9PS19FVkVOVF9HUk9VUBADEhoKFkhPT0tfRVZFTlRfRVNDQUxBVElPTlMQBBIWChJIT09LX0VWRU5UX0JVVFRPTlMQBTKQBQoKQm90U2VydmljZRJKCglDcmVhdGVCb3QSHS5ob2xkZmFzdC52MS5DcmVhdGVCb3RSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuQ3JlYXRlQm90UmVzcG9uc2USRwoITGlzdEJvdHMSHC5ob2xkZmFzdC52MS5MaXN0Qm90c1JlcXVlc3QaHS5ob2xkZmFzdC52MS5MaXN0Qm90c1Jlc3BvbnNlEkoKCVJlbW92ZUJvdBIdLmhvbGRmYXN0LnYxLlJlbW92ZUJvdFJlcXVlc3QaHi5ob2xkZmFzdC52MS5SZW1vdmVCb3RSZXNwb25zZRJZCg5DcmVhdGVCb3RUb2tlbhIiLmhvbGRmYXN0LnYxLkNyZWF0ZUJvdFRva2VuUmVxdWVzdBojLmhvbGRmYXN0LnYxLkNyZWF0ZUJvdFRva2VuUmVzcG9uc2USWQoOUmV2b2tlQm90VG9rZW4SIi5ob2xkZmFzdC52MS5SZXZva2VCb3RUb2tlblJlcXVlc3QaIy5ob2xkZmFzdC52MS5SZXZva2VCb3RUb2tlblJlc3BvbnNlEk0KCkNyZWF0ZUhvb2sSHi5ob2xkZmFzdC52MS5DcmVhdGVIb29rUmVxdWVzdBofLmhvbGRmYXN0LnYxLkNyZWF0ZUhvb2tSZXNwb25zZRJNCgpEZWxldGVIb29rEh4uaG9sZGZhc3QudjEuRGVsZXRlSG9va1JlcXVlc3QaHy5ob2xkZmFzdC52MS5EZWxldGVIb29rUmVzcG9uc2USTQoKUmVzdW1lSG9vaxIeLmhvbGRmYXN0LnYxLlJlc3VtZUhvb2tSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuUmVzdW1lSG9va1Jlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp]);
+  fileDesc("ChVob2xkZmFzdC92MS9ib3QucHJvdG8SC2hvbGRmYXN0LnYxIoECCgNCb3QSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIvCgtjcmVhdGVfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASEAoIY29tbWFuZHMYBCADKAkSDQoFcmVhZHMYBSABKAgSJQoGdG9rZW5zGAYgAygLMhUuaG9sZGZhc3QudjEuQm90VG9rZW4SIAoFaG9va3MYByADKAsyES5ob2xkZmFzdC52MS5Ib29rEhEKCWF2YWlsYWJsZRgIIAEoCBIQCghleHRlcm5hbBgJIAEoCBIUCgxkaXNwbGF5X25hbWUYCiABKAkiuQEKCEJvdFRva2VuEgoKAmlkGAEgASgJEiQKBXNjb3BlGAIgASgOMhUuaG9sZGZhc3QudjEuQm90U2NvcGUSDQoFbGFiZWwYAyABKAkSLwoLY3JlYXRlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEhUKDXVyZ2VudF9hbGVydHMYBSABKAgSJAoFcmVhY2gYBiABKA4yFS5ob2xkZmFzdC52MS5Cb3RSZWFjaCLTAQoESG9vaxIKCgJpZBgBIAEoCRILCgN1cmwYAiABKAkSJgoGZXZlbnRzGAMgAygOMhYuaG9sZGZhc3QudjEuSG9va0V2ZW50Eg8KB2NvbW1hbmQYBCABKAkSEQoJd2l0aF9ib3RzGAUgASgIEi8KC2NyZWF0ZV90aW1lGAYgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBITCgtsYXN0X251bWJlchgHIAEoBBIPCgdwcm9ibGVtGAggASgJEg8KB3N0b3BwZWQYCSABKAgiOQoQQ3JlYXRlQm90UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDAoEbmFtZRgCIAEoCSIyChFDcmVhdGVCb3RSZXNwb25zZRIdCgNib3QYASABKAsyEC5ob2xkZmFzdC52MS5Cb3QiKgoPTGlzdEJvdHNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCSIyChBMaXN0Qm90c1Jlc3BvbnNlEh4KBGJvdHMYASADKAsyEC5ob2xkZmFzdC52MS5Cb3QiOQoQUmVtb3ZlQm90UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDAoEbmFtZRgCIAEoCSITChFSZW1vdmVCb3RSZXNwb25zZSKwAQoVQ3JlYXRlQm90VG9rZW5SZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIMCgRuYW1lGAIgASgJEiQKBXNjb3BlGAMgASgOMhUuaG9sZGZhc3QudjEuQm90U2NvcGUSDQoFbGFiZWwYBCABKAkSFQoNdXJnZW50X2FsZXJ0cxgFIAEoCBIkCgVyZWFjaBgGIAEoDjIVLmhvbGRmYXN0LnYxLkJvdFJlYWNoImIKFkNyZWF0ZUJvdFRva2VuUmVzcG9uc2USIwoEaW5mbxgBIAEoCzIVLmhvbGRmYXN0LnYxLkJvdFRva2VuEg0KBXRva2VuGAIgASgJEhQKDHdlYmhvb2tfdXJscxgDIAMoCSJQChVSZXZva2VCb3RUb2tlblJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBG5hbWUYAiABKAkSEAoIdG9rZW5faWQYAyABKAkiGAoWUmV2b2tlQm90VG9rZW5SZXNwb25zZSKTAQoRQ3JlYXRlSG9va1JlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBG5hbWUYAiABKAkSCwoDdXJsGAMgASgJEiYKBmV2ZW50cxgEIAMoDjIWLmhvbGRmYXN0LnYxLkhvb2tFdmVudBIPCgdjb21tYW5kGAUgASgJEhEKCXdpdGhfYm90cxgGIAEoCCJFChJDcmVhdGVIb29rUmVzcG9uc2USHwoEaG9vaxgBIAEoCzIRLmhvbGRmYXN0LnYxLkhvb2sSDgoGc2VjcmV0GAIgASgJIj0KEURlbGV0ZUhvb2tSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRIPCgdob29rX2lkGAIgASgJIhQKEkRlbGV0ZUhvb2tSZXNwb25zZSI9ChFSZXN1bWVIb29rUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDwoHaG9va19pZBgCIAEoCSIUChJSZXN1bWVIb29rUmVzcG9uc2UirQEKEFVwZGF0ZUJvdFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBG5hbWUYAiABKAkSFgoJYXZhaWxhYmxlGAMgASgISACIAQESGQoMZGlzcGxheV9uYW1lGAQgASgJSAGIAQESFAoHcGljdHVyZRgFIAEoDEgCiAEBQgwKCl9hdmFpbGFibGVCDwoNX2Rpc3BsYXlfbmFtZUIKCghfcGljdHVyZSIyChFVcGRhdGVCb3RSZXNwb25zZRIdCgNib3QYASABKAsyEC5ob2xkZmFzdC52MS5Cb3QiMwoYTGlzdEF2YWlsYWJsZUJvdHNSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCSI7ChlMaXN0QXZhaWxhYmxlQm90c1Jlc3BvbnNlEh4KBGJvdHMYASADKAsyEC5ob2xkZmFzdC52MS5Cb3QiNgoNQWRkQm90UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDAoEbmFtZRgCIAEoCSIvCg5BZGRCb3RSZXNwb25zZRIdCgNib3QYASABKAsyEC5ob2xkZmFzdC52MS5Cb3QqeAoIQm90U2NvcGUSGQoVQk9UX1NDT1BFX1VOU1BFQ0lGSUVEEAASEgoOQk9UX1NDT1BFX1BPU1QQARISCg5CT1RfU0NPUEVfUkVBRBACEhMKD0JPVF9TQ09QRV9XUklURRADEhQKEEJPVF9TQ09QRV9NQU5BR0UQBCpMCghCb3RSZWFjaBIZChVCT1RfUkVBQ0hfVU5TUEVDSUZJRUQQABISCg5CT1RfUkVBQ0hfSE9NRRABEhEKDUJPVF9SRUFDSF9BTEwQAiqiAQoJSG9va0V2ZW50EhoKFkhPT0tfRVZFTlRfVU5TUEVDSUZJRUQQABIXChNIT09LX0VWRU5UX01FU1NBR0VTEAESFgoSSE9PS19FVkVOVF9DSEFOR0VTEAISFAoQSE9PS19FVkVOVF9HUk9VUBADEhoKFkhPT0tfRVZFTlRfRVNDQUxBVElPTlMQBBIWChJIT09LX0VWRU5UX0JVVFRPTlMQBTKDBwoKQm90U2VydmljZRJKCglDcmVhdGVCb3QSHS5ob2xkZmFzdC52MS5DcmVhdGVCb3RSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuQ3JlYXRlQm90UmVzcG9uc2USRwoITGlzdEJvdHMSHC5ob2xkZmFzdC52MS5MaXN0Qm90c1JlcXVlc3QaHS5ob2xkZmFzdC52MS5MaXN0Qm90c1Jlc3BvbnNlEkoKCVJlbW92ZUJvdBIdLmhvbGRmYXN0LnYxLlJlbW92ZUJvdFJlcXVlc3QaHi5ob2xkZmFzdC52MS5SZW1vdmVCb3RSZXNwb25zZRJZCg5DcmVhdGVCb3RUb2tlbhIiLmhvbGRmYXN0LnYxLkNyZWF0ZUJvdFRva2VuUmVxdWVzdBojLmhvbGRmYXN0LnYxLkNyZWF0ZUJvdFRva2VuUmVzcG9uc2USWQoOUmV2b2tlQm90VG9rZW4SIi5ob2xkZmFzdC52MS5SZXZva2VCb3RUb2tlblJlcXVlc3QaIy5ob2xkZmFzdC52MS5SZXZva2VCb3RUb2tlblJlc3BvbnNlEk0KCkNyZWF0ZUhvb2sSHi5ob2xkZmFzdC52MS5DcmVhdGVIb29rUmVxdWVzdBofLmhvbGRmYXN0LnYxLkNyZWF0ZUhvb2tSZXNwb25zZRJNCgpEZWxldGVIb29rEh4uaG9sZGZhc3QudjEuRGVsZXRlSG9va1JlcXVlc3QaHy5ob2xkZmFzdC52MS5EZWxldGVIb29rUmVzcG9uc2USTQoKUmVzdW1lSG9vaxIeLmhvbGRmYXN0LnYxLlJlc3VtZUhvb2tSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuUmVzdW1lSG9va1Jlc3BvbnNlEkoKCVVwZGF0ZUJvdBIdLmhvbGRmYXN0LnYxLlVwZGF0ZUJvdFJlcXVlc3QaHi5ob2xkZmFzdC52MS5VcGRhdGVCb3RSZXNwb25zZRJiChFMaXN0QXZhaWxhYmxlQm90cxIlLmhvbGRmYXN0LnYxLkxpc3RBdmFpbGFibGVCb3RzUmVxdWVzdBomLmhvbGRmYXN0LnYxLkxpc3RBdmFpbGFibGVCb3RzUmVzcG9uc2USQQoGQWRkQm90EhouaG9sZGZhc3QudjEuQWRkQm90UmVxdWVzdBobLmhvbGRmYXN0LnYxLkFkZEJvdFJlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp]);
 
 /**
  * @generated from message holdfast.v1.Bot
@@ -58,6 +58,27 @@ export type Bot = Message<"holdfast.v1.Bot"> & {
    * @generated from field: repeated holdfast.v1.Hook hooks = 7;
    */
   hooks: Hook[];
+
+  /**
+   * Owners of other groups can add it, and people can write to it.
+   *
+   * @generated from field: bool available = 8;
+   */
+  available: boolean;
+
+  /**
+   * Its home is another group, so its tokens are not listed.
+   *
+   * @generated from field: bool external = 9;
+   */
+  external: boolean;
+
+  /**
+   * Show it only together with the username or a mark for bots.
+   *
+   * @generated from field: string display_name = 10;
+   */
+  displayName: string;
 };
 
 /**
@@ -95,6 +116,11 @@ export type BotToken = Message<"holdfast.v1.BotToken"> & {
    * @generated from field: bool urgent_alerts = 5;
    */
   urgentAlerts: boolean;
+
+  /**
+   * @generated from field: holdfast.v1.BotReach reach = 6;
+   */
+  reach: BotReach;
 };
 
 /**
@@ -312,6 +338,13 @@ export type CreateBotTokenRequest = Message<"holdfast.v1.CreateBotTokenRequest">
    * @generated from field: bool urgent_alerts = 5;
    */
   urgentAlerts: boolean;
+
+  /**
+   * Ignored for the scope POST, and by older servers.
+   *
+   * @generated from field: holdfast.v1.BotReach reach = 6;
+   */
+  reach: BotReach;
 };
 
 /**
@@ -537,6 +570,141 @@ export const ResumeHookResponseSchema: GenMessage<ResumeHookResponse> = /*@__PUR
   messageDesc(file_holdfast_v1_bot, 18);
 
 /**
+ * @generated from message holdfast.v1.UpdateBotRequest
+ */
+export type UpdateBotRequest = Message<"holdfast.v1.UpdateBotRequest"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+
+  /**
+   * @generated from field: string name = 2;
+   */
+  name: string;
+
+  /**
+   * Turning it off keeps the bot in the groups that have added it.
+   *
+   * @generated from field: optional bool available = 3;
+   */
+  available?: boolean | undefined;
+
+  /**
+   * As for people. Empty removes it.
+   *
+   * @generated from field: optional string display_name = 4;
+   */
+  displayName?: string | undefined;
+
+  /**
+   * As for people. Empty removes it.
+   *
+   * @generated from field: optional bytes picture = 5;
+   */
+  picture?: Uint8Array | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.UpdateBotRequest.
+ * Use `create(UpdateBotRequestSchema)` to create a new message.
+ */
+export const UpdateBotRequestSchema: GenMessage<UpdateBotRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_bot, 19);
+
+/**
+ * @generated from message holdfast.v1.UpdateBotResponse
+ */
+export type UpdateBotResponse = Message<"holdfast.v1.UpdateBotResponse"> & {
+  /**
+   * @generated from field: holdfast.v1.Bot bot = 1;
+   */
+  bot?: Bot | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.UpdateBotResponse.
+ * Use `create(UpdateBotResponseSchema)` to create a new message.
+ */
+export const UpdateBotResponseSchema: GenMessage<UpdateBotResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_bot, 20);
+
+/**
+ * @generated from message holdfast.v1.ListAvailableBotsRequest
+ */
+export type ListAvailableBotsRequest = Message<"holdfast.v1.ListAvailableBotsRequest"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+};
+
+/**
+ * Describes the message holdfast.v1.ListAvailableBotsRequest.
+ * Use `create(ListAvailableBotsRequestSchema)` to create a new message.
+ */
+export const ListAvailableBotsRequestSchema: GenMessage<ListAvailableBotsRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_bot, 21);
+
+/**
+ * @generated from message holdfast.v1.ListAvailableBotsResponse
+ */
+export type ListAvailableBotsResponse = Message<"holdfast.v1.ListAvailableBotsResponse"> & {
+  /**
+   * By name, without tokens and hooks.
+   *
+   * @generated from field: repeated holdfast.v1.Bot bots = 1;
+   */
+  bots: Bot[];
+};
+
+/**
+ * Describes the message holdfast.v1.ListAvailableBotsResponse.
+ * Use `create(ListAvailableBotsResponseSchema)` to create a new message.
+ */
+export const ListAvailableBotsResponseSchema: GenMessage<ListAvailableBotsResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_bot, 22);
+
+/**
+ * @generated from message holdfast.v1.AddBotRequest
+ */
+export type AddBotRequest = Message<"holdfast.v1.AddBotRequest"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+
+  /**
+   * @generated from field: string name = 2;
+   */
+  name: string;
+};
+
+/**
+ * Describes the message holdfast.v1.AddBotRequest.
+ * Use `create(AddBotRequestSchema)` to create a new message.
+ */
+export const AddBotRequestSchema: GenMessage<AddBotRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_bot, 23);
+
+/**
+ * @generated from message holdfast.v1.AddBotResponse
+ */
+export type AddBotResponse = Message<"holdfast.v1.AddBotResponse"> & {
+  /**
+   * @generated from field: holdfast.v1.Bot bot = 1;
+   */
+  bot?: Bot | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.AddBotResponse.
+ * Use `create(AddBotResponseSchema)` to create a new message.
+ */
+export const AddBotResponseSchema: GenMessage<AddBotResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_bot, 24);
+
+/**
  * @generated from enum holdfast.v1.BotScope
  */
 export enum BotScope {
@@ -579,6 +747,40 @@ export enum BotScope {
  */
 export const BotScopeSchema: GenEnum<BotScope> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_bot, 0);
+
+/**
+ * Where a token works.
+ *
+ * @generated from enum holdfast.v1.BotReach
+ */
+export enum BotReach {
+  /**
+   * Means HOME.
+   *
+   * @generated from enum value: BOT_REACH_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * Only in the bot's home group.
+   *
+   * @generated from enum value: BOT_REACH_HOME = 1;
+   */
+  HOME = 1,
+
+  /**
+   * In every group that the bot is in, and in its direct conversations.
+   *
+   * @generated from enum value: BOT_REACH_ALL = 2;
+   */
+  ALL = 2,
+}
+
+/**
+ * Describes the enum holdfast.v1.BotReach.
+ */
+export const BotReachSchema: GenEnum<BotReach> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_bot, 1);
 
 /**
  * @generated from enum holdfast.v1.HookEvent
@@ -629,10 +831,10 @@ export enum HookEvent {
  * Describes the enum holdfast.v1.HookEvent.
  */
 export const HookEventSchema: GenEnum<HookEvent> = /*@__PURE__*/
-  enumDesc(file_holdfast_v1_bot, 1);
+  enumDesc(file_holdfast_v1_bot, 2);
 
 /**
- * Bots: accounts of programs, without a password. Each is a member of one group, whose owners manage it. Its username ends
+ * Bots: accounts of programs, without a password. Each has a home group, whose owners manage it. Its username ends
  * with `[bot]`. Requests can name a bot with or without that mark. Only ListBots is for members who are no owners.
  *
  * @generated from service holdfast.v1.BotService
@@ -659,7 +861,8 @@ export const BotService: GenService<{
     output: typeof ListBotsResponseSchema;
   },
   /**
-   * Ends the tokens and hooks of a bot, and removes it from the group. Its messages keep its name.
+   * Ends the tokens and hooks of a bot, and removes it from the group. Its messages keep its name. Removed from its home
+   * group, it leaves all groups. Removed from another group, it keeps its tokens.
    *
    * @generated from rpc holdfast.v1.BotService.RemoveBot
    */
@@ -717,6 +920,36 @@ export const BotService: GenService<{
     methodKind: "unary";
     input: typeof ResumeHookRequestSchema;
     output: typeof ResumeHookResponseSchema;
+  },
+  /**
+   * Changes the fields that are set. For owners of the bot's home group.
+   *
+   * @generated from rpc holdfast.v1.BotService.UpdateBot
+   */
+  updateBot: {
+    methodKind: "unary";
+    input: typeof UpdateBotRequestSchema;
+    output: typeof UpdateBotResponseSchema;
+  },
+  /**
+   * Lists the available bots that an owner can add to this group.
+   *
+   * @generated from rpc holdfast.v1.BotService.ListAvailableBots
+   */
+  listAvailableBots: {
+    methodKind: "unary";
+    input: typeof ListAvailableBotsRequestSchema;
+    output: typeof ListAvailableBotsResponseSchema;
+  },
+  /**
+   * Adds an available bot of another group. Repeating this changes nothing.
+   *
+   * @generated from rpc holdfast.v1.BotService.AddBot
+   */
+  addBot: {
+    methodKind: "unary";
+    input: typeof AddBotRequestSchema;
+    output: typeof AddBotResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_holdfast_v1_bot, 0);

@@ -95,6 +95,7 @@ export type MessageArguments = {
   'bots.removeBot': { name: string };
   'bots.removeQuestion': { name: string };
   'bots.since': { day: string };
+  'log.sentences.bot.revoke-all': { subject: string };
   'bots.endThis': { what: string };
   'bots.endQuestion': { what: string };
   'bots.sent': { count: number };

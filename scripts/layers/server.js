@@ -33,6 +33,7 @@ export const layers = {
       'certificate',
       'cluster',
       'conversation',
+      'bot-admin',
       'drill',
       'emoji',
       'file',

@@ -1,3 +1,4 @@
+import type { BotAdministration } from './bots/bot-administration.js';
 import type { Drills } from './drills/create-drills.js';
 import type { UrgentMessages } from './urgent/urgent-messages.js';
 import type { AcknowledgeTokens } from './escalation/acknowledge-tokens.js';
@@ -150,6 +151,7 @@ export interface Chat {
   readonly mail: Mail;
   readonly quiet: Quiet;
   readonly bots: Bots;
+  readonly botAdmin: BotAdministration;
   readonly presses: ButtonPresses;
   readonly ephemeral: EphemeralReplies;
   readonly commands: SlashCommands;

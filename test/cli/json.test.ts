@@ -183,6 +183,8 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('bot hook', ['#ops', 'alerts', 'https://localhost/in'], hook);
   await walkHere('bot command', ['#ops', 'alerts', 'roll', 'https://localhost/roll'], hook);
   await walkHere('bot list', ['#ops'], ['account_id', 'username', 'reads', 'commands', 'tokens', 'hooks']);
+  await walkHere('bot commands', ['#ops'], ['name', 'description', 'bot']);
+  await walkHere('bot set', ['#ops', 'alerts', '--available'], ['username', 'available']);
   await walkHere('bot resume', ['#ops', '/roll'], ['resumed']);
   await walkHere('bot unhook', ['#ops', '/roll'], ['deleted']);
   await walkHere('bot revoke', ['#ops', 'alerts', '--', String(tokenId)], ['revoked']);
@@ -303,6 +305,8 @@ it('every command prints one object a line with --json, and nothing else', async
   await run('reset-second-factor', ['eve']);
   await run('confirm-date', [new Date().toISOString().slice(0, 10)], ['time', 'confirmed']);
   await run('break-glass', ['--add', 'eve'], ['people']);
+  await walkHere('admin bots', here, ['username', 'maker', 'groups', 'use_time', 'credentials']);
+  await walkHere('admin revoke-tokens', ['ann', '--yes', ...here], ['revoked', 'unknown']);
   await walkHere('admin drill send', here, ['id']);
   await walkHere('admin drill schedule', ['--every', '4w', ...here], ['schedule']);
   await walkHere('admin drill list', here, ['drills']);

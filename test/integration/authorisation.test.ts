@@ -184,6 +184,10 @@ const rules: Record<string, Rule> = {
     may: staff,
     request: () => ({ subject: { case: 'username', value: 'sub' } }),
   },
+  'holdfast.v1.BotAdminService.ListManagedBots': { may: staff },
+  'holdfast.v1.BotAdminService.RevokeBotCredentials': {
+    may: { ...staff, member: 'NotFound ACCOUNT_NOT_FOUND' },
+  },
   'holdfast.v1.DrillService.StartDrill': { may: staff, request: () => ({ id: 'one' }) },
   'holdfast.v1.DrillService.SetDrillSchedule': { may: staff },
   'holdfast.v1.DrillService.ListDrills': { may: staff },

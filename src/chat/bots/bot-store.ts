@@ -20,6 +20,7 @@ import { keys } from '../store-keys/keys.js';
 import { botUsername, provideBot } from './accounts/bot-accounts.js';
 import { hookName, tokenName } from './accounts/bot-audit-log.js';
 import type { BotAuditLog } from './accounts/bot-audit-log.js';
+import { noteMaker } from './accounts/bot-makers.js';
 import type { BotMembers } from './accounts/bot-members.js';
 import { encodeToken } from './accounts/bot-tokens.js';
 import type { BotOwner, BotRequest, Bots, HookRequest } from './accounts/bots.js';
@@ -53,6 +54,11 @@ export class BotStore implements Bots {
     await this.accesses.requireWritable(caller, groupId);
     const { accountId, ...bot } = await provideBot(this.context, groupId, username);
     await this.log.write(caller, 'create', groupId, { accountId, username: bot.username });
+    await noteMaker(this.context.store, accountId, {
+      id: accountId,
+      createTime: bot.createTime,
+      makerId: caller.accountId,
+    });
     // A token or a hook may have been created while the bot was being removed.
     await this.disconnect(groupId, accountId);
     await this.members.add(caller, groupId, accountId);
@@ -97,6 +103,7 @@ export class BotStore implements Bots {
     const { token, sessionId: id } = newSessionToken(bot.accountId, random);
     const shown = { id, scope, label, createTime: now(), ...(urgentAlerts && { urgentAlerts }) };
     await this.log.write(caller, 'token', request.conversationId, bot, tokenName(shown));
+    await noteMaker(store, bot.accountId, { id, createTime: shown.createTime, makerId: caller.accountId });
     await optimistically(async () => {
       const profile = await findProfile(store, bot.accountId);
       const account = await findAccount(store, foldUsername(bot.username));
@@ -134,6 +141,7 @@ export class BotStore implements Bots {
       ...{ ...wish, ...freshHook, accountId: bot.accountId, secret: random(32), createTime: now() },
       ...{ seq: access.head.seq, change: access.head.deletions },
     };
+    await noteMaker(store, bot.accountId, { id, createTime: record.createTime, makerId: caller.accountId });
     const key = botKeys.hook(groupId, id);
     const value = records.hook.encode(record);
     const result = await store.commit({

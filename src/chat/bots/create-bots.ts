@@ -14,6 +14,7 @@ import { BotAuditLog } from './accounts/bot-audit-log.js';
 import { BotGuard } from './accounts/bot-guard.js';
 import { BotMembers } from './accounts/bot-members.js';
 import type { Bots } from './accounts/bots.js';
+import { BotAdministration } from './bot-administration.js';
 import { BotStore } from './bot-store.js';
 import { Webhooks } from './incoming-webhooks/webhooks.js';
 import { ButtonPresses } from './interactions/button-presses.js';
@@ -48,6 +49,7 @@ type BotsDependencies = InteractionDependencies & {
 
 export type BotsModule = {
   readonly bots: Bots;
+  readonly botAdmin: BotAdministration;
   readonly botGuard: BotGuard;
   readonly webhooks: Webhooks;
   readonly presses: ButtonPresses;
@@ -71,6 +73,7 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
   return {
     bots: new BotStore(context, accesses, members, dependencies.sessions, caller, log),
     botGuard,
+    botAdmin: new BotAdministration(context.store, dependencies.service, dependencies.sessions),
     webhooks: new Webhooks({ context, accesses, messages, changes, threads, urgent, guard: botGuard }),
     presses,
     ephemeral,

@@ -79,7 +79,16 @@ export type PostRecord = Partial<AlertUrgency> & {
   readonly wakeTime: Time;
 };
 
+/** Partition user, of a bot: who has made the bot, the token or the hook with this id and time. */
+export type BotMakerRecord = { readonly id: string; readonly createTime: Time; readonly makerId: string };
+
 export const botRecords = {
+  botMaker: defineRecord<BotMakerRecord>('maker of a bot', 1, {
+    id: text,
+    createTime: number,
+    makerId: text,
+  }),
+  botUse: defineRecord<{ readonly time: Time }>('last use of a bot', 1, { time: number }),
   bot: defineRecord<BotRecord>('bot', 1, {
     accountId: text,
     username: text,

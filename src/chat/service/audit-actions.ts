@@ -52,6 +52,7 @@ export const auditActions = {
   'bot.remove': 'a bot is removed',
   'bot.token': "a bot's token is created",
   'bot.token-revoke': "a bot's token is revoked",
+  'bot.revoke-all': 'all tokens and hooks that a person has made are revoked',
   'bot.hook': 'an outgoing hook is created',
   'bot.hook-resume': 'a stopped hook is resumed',
   'bot.hook-delete': 'a hook is deleted',

@@ -25,6 +25,7 @@ export const firstSchemaWith = {
   suspensions: 6,
   breakGlass: 6,
   drills: 6,
+  botAdministration: 6,
   preferences: 6,
   content: 6,
   extendedScheduledIds: 6,

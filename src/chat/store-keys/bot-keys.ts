@@ -10,6 +10,9 @@ export const botKeys = {
   hook: (groupId: string, id: string): Key => encodeKey(['b', 'bots', 'h', groupId, id]),
   hooksOf: (groupId: string): KeyRange => rangeOf(['b', 'bots', 'h', groupId]),
   hooks: (): KeyRange => rangeOf(['b', 'bots', 'h']),
+  maker: (botId: string, id: string, createTime: number): Key =>
+    encodeKey(['u', botId, 'bmk', id, String(createTime)]),
+  use: (botId: string): Key => encodeKey(['u', botId, 'bus']),
   /** `subject`, `id`: hashes (src/chat/bots/incoming-webhooks/tracked-posts.ts). */
   post: (accountId: string, subject: string, id: string): Key =>
     encodeKey(['u', accountId, 'wa', subject, id]),

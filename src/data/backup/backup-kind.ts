@@ -162,6 +162,8 @@ const kinds: readonly BackupKind[] = [
   { name: 'uit', part: 'none', record: records.interactionTombstone },
   { name: 'six', part: 'none', record: records.interactionTimer },
   { name: 'uic', part: 'users', record: records.botCommands },
+  { name: 'ubmk', part: 'users', record: records.botMaker },
+  { name: 'ubus', part: 'users', record: records.botUse },
   { name: 'uwa', part: 'users', record: records.webhookPost },
   { name: 'us', part: 'sessions', record: records.session, counted: 'sessions' },
 ];

@@ -48,6 +48,7 @@ it('offers only administration, teams, imports, the authority, backups, certific
   const offered = services.filter(({ name }) =>
     [
       'AdminService',
+      'BotAdminService',
       'AuthorityService',
       'BackupService',
       'CertificateService',

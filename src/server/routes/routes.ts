@@ -4,6 +4,7 @@ import { activityRoutes } from './activity/routes.js';
 import { adminRoutes } from './admin/routes.js';
 import { authorityRoutes } from './authority/routes.js';
 import { backupRoutes } from './backup/routes.js';
+import { botAdminRoutes } from './bot-admin/routes.js';
 import { botRoutes } from './bot/routes.js';
 import { listBreakGlass } from './break-glass/list-break-glass.js';
 import { breakGlassRoutes } from './break-glass/routes.js';
@@ -52,6 +53,7 @@ export const routes: readonly Route[] = [
   ...clusterRoutes,
   ...conversationRoutes,
   ...drillRoutes,
+  ...botAdminRoutes,
   ...fileRoutes,
   ...importRoutes,
   ...mailRoutes,
@@ -89,6 +91,7 @@ export const operatorRoutes: readonly Route[] = [
   setBreakGlass,
   ...certificateRoutes,
   ...drillAdminRoutes,
+  ...botAdminRoutes,
   ...teamRoutes,
   getStatus,
 ];

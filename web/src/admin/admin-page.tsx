@@ -1,3 +1,4 @@
+import { BotsTab } from '../bots/bots-tab.js';
 import { runsService, useStanding } from '../session/service-role.js';
 import { scrollTabIntoView } from '../ui/layout/scroll-tab-into-view.js';
 import { Notice } from '../ui/feedback/notice.js';
@@ -22,6 +23,7 @@ const parts: readonly (AdminPart | undefined)[] = [
   undefined,
   'groups',
   'teams',
+  'bots',
   'reports',
   'access',
   'keep',
@@ -68,6 +70,7 @@ export function AdminPage({ part }: { readonly part: AdminPart | undefined }) {
           {runsService(role) && part === undefined && <AccountsTab isOwner={role === 'owner'} />}
           {runsService(role) && part === 'teams' && <TeamsTab />}
           {runsService(role) && part === 'drills' && <DrillsTab />}
+          {runsService(role) && part === 'bots' && <BotsTab />}
           {runsService(role) && part === 'groups' && <GroupsTab />}
           {runsService(role) && part === 'reports' && <ReportsTab reports={reports} />}
           {runsService(role) && part === 'access' && <AccessTab />}

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { hookEvents } from '../../../src/client/rpc/bot-client.js';
-import type { BotClient, BotScope, HookEvent } from '../../../src/client/rpc/bot-client.js';
+import type { BotClient, BotReach, BotScope, HookEvent } from '../../../src/client/rpc/bot-client.js';
 import { Button } from '../ui/controls/button.js';
 import check from '../ui/styles/check.module.css';
 import choice from '../ui/styles/choice.module.css';
@@ -11,6 +11,7 @@ import { forNames } from '../ui/input/typing.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
 import styles from './bots.module.css';
+import { ReachChoice } from './reach-choice.js';
 import { ScopeChoice } from './scope-choice.js';
 import { secretOf } from './secret-dialog.js';
 import type { Secret } from './secret-dialog.js';
@@ -28,6 +29,7 @@ type AddIntegrationDialogProps = Addition & {
 /** Gives a bot another token, a hook or a slash command. */
 export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }: AddIntegrationDialogProps) {
   const [scope, setScope] = useState<BotScope>('post');
+  const [reach, setReach] = useState<BotReach>('home');
   const [urgentAlerts, setUrgentAlerts] = useState(false);
   const [label, setLabel] = useState('');
   const [url, setUrl] = useState('');
@@ -37,7 +39,12 @@ export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }
   const { busy, problem, run } = useAction();
   const add = async () => {
     if (kind === 'token')
-      return secretOf(await calls.createToken(username, scope, label.trim(), { urgentAlerts }));
+      return secretOf(
+        await calls.createToken(username, scope, label.trim(), {
+          urgentAlerts,
+          reach: scope === 'post' ? 'home' : reach,
+        }),
+      );
     const wish = { url: url.trim(), events, command: command.trim().toLowerCase(), withBots };
     return { title: t('bots.secret'), text: (await calls.createHook(username, wish)).secret };
   };
@@ -56,6 +63,7 @@ export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }
           <TextField label={t('bots.label')} value={label} onValue={setLabel} maxLength={64} />
         )}
         {kind === 'token' && <ScopeChoice value={scope} onValue={setScope} />}
+        {kind === 'token' && <ReachChoice scope={scope} value={reach} onValue={setReach} />}
         {kind === 'token' && (
           <UrgentAlertsChoice scope={scope} value={urgentAlerts} onValue={setUrgentAlerts} />
         )}

@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Bot, BotClient, Hook } from '../../../src/client/rpc/bot-client.js';
+import type { SlashCommand } from '../../../src/client/rpc/interaction-client.js';
+import { formatRoute } from '../navigation/route.js';
 import details from '../ui/styles/details.module.css';
 import { Avatar } from '../people/avatar.js';
 import { IconButton } from '../ui/controls/icon-button.js';
@@ -16,19 +18,22 @@ type BotCardProps = {
   readonly bot: Bot;
   readonly calls: BotClient;
   readonly isOwner: boolean;
+  /** The commands that the bot has registered itself. */
+  readonly described: readonly SlashCommand[];
+  readonly onEdit: () => void;
   readonly onAdd: (addition: Addition) => void;
   readonly onEnd: (ending: Ending) => void;
   readonly onResume: (hook: Hook) => void;
 };
 
 /** One bot. Owners also see and change its tokens and hooks. */
-export function BotCard({ bot, calls, isOwner, onAdd, onEnd, onResume }: BotCardProps) {
+export function BotCard({ bot, calls, isOwner, described, onEdit, onAdd, onEnd, onResume }: BotCardProps) {
   const { username, reads, commands, tokens, hooks } = bot;
   const remove = () =>
     onEnd({
       ...{
         question: t('bots.removeQuestion', { name: username }),
-        text: t('bots.removeText'),
+        text: bot.external ? t('bots.external') : t('bots.removeText'),
         label: t('bots.remove'),
       },
       end: () => calls.remove(username),
@@ -62,11 +67,21 @@ export function BotCard({ bot, calls, isOwner, onAdd, onEnd, onResume }: BotCard
         <Avatar name={username} size="small" />
         <div className={styles.text}>
           <h3 className={styles.name}>{username}</h3>
+          {bot.displayName && <p className={details.note}>{bot.displayName}</p>}
+          {bot.external && <p className={details.note}>{t('bots.external')}</p>}
           <p className={details.note}>{reads ? t('bots.reads') : t('bots.readsNothing')}</p>
+          {described.map(({ name, description }) => (
+            <p key={name} className={details.note}>{`/${name} ${description}`}</p>
+          ))}
           {commands.length > 0 && !isOwner && (
             <p className={details.note}>
               {t('bots.answers', { commands: commands.map((one) => `/${one}`).join(', ') })}
             </p>
+          )}
+          {(bot.available || bot.external || tokens.some(({ reach }) => reach === 'all')) && (
+            <a className={styles.link} href={formatRoute({ page: 'with', username })}>
+              {t('details.writeTo', { name: username })}
+            </a>
           )}
         </div>
         {isOwner && (
@@ -77,9 +92,10 @@ export function BotCard({ bot, calls, isOwner, onAdd, onEnd, onResume }: BotCard
       </div>
       {tokens.length + hooks.length > 0 && (
         <ul>
-          {tokens.map(({ id, scope, label, createTime, urgentAlerts }) => {
+          {tokens.map(({ id, scope, label, createTime, urgentAlerts, reach }) => {
             const note = [
               label,
+              reach === 'all' ? t('bots.reachAll') : '',
               urgentAlerts ? t('bots.urgentAlerts') : '',
               t('bots.since', { day: shortDate(createTime) }),
             ]
@@ -97,8 +113,11 @@ export function BotCard({ bot, calls, isOwner, onAdd, onEnd, onResume }: BotCard
           })}
         </ul>
       )}
-      {isOwner && (
+      {isOwner && !bot.external && (
         <div className={styles.additions}>
+          <button type="button" className={styles.link} onClick={onEdit}>
+            {t('bots.profile')}
+          </button>
           {additions.map((kind) => (
             <button
               key={kind}

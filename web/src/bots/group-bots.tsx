@@ -1,6 +1,8 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { BotClient, maxBotName, unmarked } from '../../../src/client/rpc/bot-client.js';
-import type { Bot, BotScope } from '../../../src/client/rpc/bot-client.js';
+import type { Bot, BotReach, BotScope } from '../../../src/client/rpc/bot-client.js';
+import type { SlashCommand } from '../../../src/client/rpc/interaction-client.js';
+import { InteractionClient } from '../../../src/client/rpc/interaction-client.js';
 import type { Group } from '../../../src/client/types.js';
 import details from '../ui/styles/details.module.css';
 import { useSession } from '../session/session-context.js';
@@ -12,8 +14,11 @@ import { useAction } from '../ui/feedback/use-action.js';
 import { t } from '../i18n/translate.js';
 import { AddIntegrationDialog } from './add-integration-dialog.js';
 import type { Addition } from './add-integration-dialog.js';
+import { AvailableBots } from './available-bots.js';
 import { BotCard } from './bot-card.js';
+import { BotProfileDialog } from './bot-profile-dialog.js';
 import styles from './bots.module.css';
+import { ReachChoice } from './reach-choice.js';
 import { RevokeDialog } from './revoke-dialog.js';
 import type { Ending } from './revoke-dialog.js';
 import { ScopeChoice } from './scope-choice.js';
@@ -31,8 +36,11 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
   const [bots, setBots] = useState<readonly Bot[]>();
   const [name, setName] = useState('');
   const [scope, setScope] = useState<BotScope>('post');
+  const [reach, setReach] = useState<BotReach>('home');
   const [urgentAlerts, setUrgentAlerts] = useState(false);
   const [addition, setAddition] = useState<Addition>();
+  const [edited, setEdited] = useState<Bot>();
+  const [commands, setCommands] = useState<readonly SlashCommand[]>([]);
   const [ending, setEnding] = useState<Ending>();
   const [secret, setSecret] = useState<Secret>();
   const [listing, creating] = [useAction(), useAction()];
@@ -44,6 +52,14 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
   const read = useCallback(async () => setBots(await calls.list()), [calls]);
   const reload = () => void listing.run(read);
   useEffect(reload, [read, group.memberCount, isOwner]);
+  const count = bots?.length ?? 0;
+  useEffect(() => {
+    // Older servers know no descriptions.
+    if (count > 0)
+      void InteractionClient.of(client)
+        .listCommands(id)
+        .then(setCommands, () => undefined);
+  }, [client, id, count]);
   const hasHooks = bots?.some(({ hooks }) => hooks.length > 0) ?? false;
   useEffect(() => {
     if (!hasHooks) return undefined;
@@ -54,7 +70,14 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
   const create = async () => {
     await calls.create(wanted);
     setName('');
-    setSecret(secretOf(await calls.createToken(wanted, scope, '', { urgentAlerts })));
+    setSecret(
+      secretOf(
+        await calls.createToken(wanted, scope, '', {
+          urgentAlerts,
+          reach: scope === 'post' ? 'home' : reach,
+        }),
+      ),
+    );
   };
 
   return (
@@ -68,6 +91,11 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
             <BotCard
               key={bot.accountId}
               {...{ bot, calls, isOwner }}
+              described={commands.filter(
+                ({ botId, name: word, description }) =>
+                  botId === bot.accountId && (description !== '' || !bot.commands.includes(word)),
+              )}
+              onEdit={() => setEdited(bot)}
               onAdd={setAddition}
               onEnd={setEnding}
               onResume={(hook) => void listing.run(() => calls.resumeHook(hook.id).then(read))}
@@ -93,12 +121,24 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
             onValue={setName}
           />
           <ScopeChoice value={scope} onValue={setScope} />
+          <ReachChoice scope={scope} value={reach} onValue={setReach} />
           <UrgentAlertsChoice scope={scope} value={urgentAlerts} onValue={setUrgentAlerts} />
           {creating.problem !== '' && <Notice look="bad">{creating.problem}</Notice>}
           <Button type="submit" look="main" busy={creating.busy}>
             {t('bots.create')}
           </Button>
         </form>
+      )}
+      {isOwner && !group.readOnly && <AvailableBots calls={calls} onAdded={reload} />}
+      {edited && (
+        <BotProfileDialog
+          bot={edited}
+          calls={calls}
+          onClose={() => {
+            setEdited(undefined);
+            reload();
+          }}
+        />
       )}
       {addition && (
         <AddIntegrationDialog

@@ -8,7 +8,17 @@ export type SettingsPart = (typeof settingsParts)[number];
 /** The open part of the administration. Default: people. */
 export type AdminPart = (typeof adminParts)[number];
 
-const adminParts = ['groups', 'reports', 'teams', 'drills', 'access', 'keep', 'servers', 'log'] as const;
+const adminParts = [
+  'groups',
+  'reports',
+  'teams',
+  'drills',
+  'bots',
+  'access',
+  'keep',
+  'servers',
+  'log',
+] as const;
 export const settingsParts = [
   'profile',
   'appearance',

@@ -12,6 +12,7 @@ import type { Stored } from '../../store-access/optimistic.js';
 import { keys } from '../../store-keys/keys.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SecondFactorStore } from '../second-factor/second-factor-store.js';
+import { BotUse } from './bot-use.js';
 import { KnownDevices } from './known-devices.js';
 import type { DirectoryAuthenticator, LocalLoginRule } from './login-sources.js';
 import { PasswordLogin } from './password-login.js';
@@ -47,6 +48,7 @@ export class SessionStore implements Sessions {
   private replicaTrustedUntil = -Infinity;
   private readonly reads: SessionReads;
   private readonly renewal: SessionRenewal;
+  private readonly botUse: BotUse;
   /** Opens sessions, however somebody has proven who they are. */
   readonly opening: SessionOpening;
   readonly secondFactor: SecondFactorStore;
@@ -73,6 +75,7 @@ export class SessionStore implements Sessions {
     this.steps = new PasswordlessLogin(context, guard, this.opening, step, passkeys, passwordRule);
     this.reads = new SessionReads(context.store);
     this.renewal = new SessionRenewal(context);
+    this.botUse = new BotUse(context);
   }
 
   async login(request: LoginRequest) {
@@ -198,6 +201,7 @@ export class SessionStore implements Sessions {
   private requireLive(caller: Caller, session: Stored<SessionRecord> | undefined, address: string): Time {
     this.assertLive(session);
     this.renewal.use(caller, session, address);
+    if (session.record.scope) this.botUse.note(caller.accountId);
     return session.record.expireTime;
   }
 

@@ -15,6 +15,7 @@ import { serviceRoles } from '../import/service-roles.js';
 import { addAccessCommands } from './admin-access.js';
 import { addAuditCommand } from './admin-audit.js';
 import { addLastBackupCommand } from './admin-backup.js';
+import { addBotAdminCommands } from './admin-bots.js';
 import { addBreakGlassCommand } from './admin-break-glass.js';
 import { addClockCommand } from './admin-clock.js';
 import { addComplianceCommands } from './admin-compliance.js';
@@ -180,6 +181,7 @@ export function addAdminCommand(program: Command): void {
   addMailCommand(admin);
   addBreakGlassCommand(admin);
   addDrillCommands(admin);
+  addBotAdminCommands(admin);
 }
 
 function articleOf(role: ServiceRole): string {

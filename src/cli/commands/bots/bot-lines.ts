@@ -10,13 +10,27 @@ export function shortId({ id }: BotToken): string {
   return shortTokenId(id);
 }
 
-export function botLines({ username, reads, commands, tokens, hooks }: Bot): string {
+export function botLines({
+  username,
+  displayName,
+  available,
+  external,
+  reads,
+  commands,
+  tokens,
+  hooks,
+}: Bot): string {
   const about = [reads ? 'reads the group' : 'does not read the group', ...commands.map((one) => `/${one}`)];
+  if (available) about.push('available');
+  if (external) about.push('managed by another group');
+  if (displayName) about.unshift(displayName);
   const rows = [
     ...tokens.map((one) => [
       '  token',
       shortId(one),
-      one.urgentAlerts ? `${one.scope}, urgent alerts` : one.scope,
+      [one.scope, one.urgentAlerts && 'urgent alerts', one.reach === 'all' && 'reach all']
+        .filter(Boolean)
+        .join(', '),
       `since ${localTime(one.createTime)}`,
       one.label,
     ]),
@@ -36,7 +50,18 @@ function stateText({ stopped, problem, lastNumber, events }: Hook): string {
   return stopped ? `stopped: ${problem}` : problem === '' ? `${lastNumber} sent` : `failing: ${problem}`;
 }
 
-export function botJson({ accountId, username, createTime, reads, commands, tokens, hooks }: Bot): object {
+export function botJson({
+  accountId,
+  displayName,
+  available,
+  external,
+  username,
+  createTime,
+  reads,
+  commands,
+  tokens,
+  hooks,
+}: Bot): object {
   const lists = { commands, tokens: tokens.map(tokenJson), hooks: hooks.map(hookJson) };
   return {
     account_id: accountId,
@@ -44,15 +69,19 @@ export function botJson({ accountId, username, createTime, reads, commands, toke
     create_time: new Date(createTime).toISOString(),
     reads,
     ...lists,
+    ...(displayName ? { display_name: displayName } : {}),
+    ...(available && { available }),
+    ...(external && { external }),
   };
 }
 
-export function tokenJson({ id, scope, label, createTime, urgentAlerts }: BotToken): object {
+export function tokenJson({ id, scope, label, createTime, urgentAlerts, reach }: BotToken): object {
   return {
     id,
     scope,
     label,
     create_time: new Date(createTime).toISOString(),
+    ...(reach === 'all' && { reach }),
     ...(urgentAlerts && { urgent_alerts: true }),
   };
 }

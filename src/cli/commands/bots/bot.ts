@@ -1,8 +1,16 @@
+import { readFile } from 'node:fs/promises';
 import { InvalidArgumentError, Option } from 'commander';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
-import { BotClient, botScopes, hookEvents, unmarked } from '../../../client/rpc/bot-client.js';
-import type { BotScope, HookEvent, HookSettings, CreatedToken } from '../../../client/rpc/bot-client.js';
+import { BotClient, botReaches, botScopes, hookEvents, unmarked } from '../../../client/rpc/bot-client.js';
+import type {
+  BotReach,
+  BotScope,
+  HookEvent,
+  HookSettings,
+  CreatedToken,
+} from '../../../client/rpc/bot-client.js';
+import { InteractionClient } from '../../../client/rpc/interaction-client.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { act, examples } from '../../session/command.js';
@@ -10,7 +18,17 @@ import { confirm } from '../../session/confirmation.js';
 import type { CliSession } from '../../session/session.js';
 import { botJson, botLines, hookJson, shortId, tokenJson } from './bot-lines.js';
 
-type TokenOptions = { readonly scope: BotScope; readonly label?: string; readonly urgentAlerts?: boolean };
+type ProfileOptions = {
+  readonly available?: boolean;
+  readonly displayName?: string;
+  readonly picture?: string | false;
+};
+type TokenOptions = {
+  readonly reach: BotReach;
+  readonly scope: BotScope;
+  readonly label?: string;
+  readonly urgentAlerts?: boolean;
+};
 
 const nameHelp = 'the name of the bot, such as ops-alerts';
 const urlHelp = 'the address to call, with https://';
@@ -39,10 +57,10 @@ export function addBotCommands(program: Command): void {
       'helper --scope write',
     ),
   ).action(
-    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, urgentAlerts }) => {
+    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, urgentAlerts, reach }) => {
       const bots = await botsOf(session, group);
       const { username } = await bots.create(name);
-      printToken(session, username, await bots.createToken(name, scope, label, { urgentAlerts }));
+      printToken(session, username, await bots.createToken(name, scope, label, { urgentAlerts, reach }));
     }),
   );
 
@@ -54,17 +72,76 @@ export function addBotCommands(program: Command): void {
     }),
   );
 
+  add('set', "change a bot's display name, picture or availability", 'helper --available')
+    .argument('<bot>', nameHelp)
+    .option('--available', 'other groups can add it, and people can write to it')
+    .option('--no-available', 'no further group can add it')
+    .option('--display-name <text>', 'shown beside its username; empty removes it')
+    .option('--picture <file>', 'its picture')
+    .option('--no-picture', 'remove its picture')
+    .action(
+      act<ProfileOptions>(async (session, [group = '', name = ''], { available, displayName, picture }) => {
+        const change = { available, displayName, picture: await pictureFrom(picture) };
+        const changed = await (await botsOf(session, group)).update(name, change);
+        session.output.print(botLines(changed), botJson(changed));
+      }),
+    );
+
+  add('available', 'list the bots of other groups that this one can add', '').action(
+    act(async (session, [group = '']) => {
+      const all = await (await botsOf(session, group)).listAvailable();
+      for (const one of all)
+        session.output.print(printable(`${one.username}  ${one.displayName ?? ''}`.trim()), botJson(one));
+      if (all.length === 0) session.output.note('No bots are available.');
+    }),
+  );
+
+  add('add', 'add an available bot of another group', 'helper')
+    .argument('<bot>', nameHelp)
+    .option('--yes', 'do not ask')
+    .action(
+      act<{ yes?: boolean }>(async (session, [group = '', name = ''], { yes }) => {
+        const bots = await botsOf(session, group);
+        const who = `the owners of the home group of ${printable(name)}, and whoever has its tokens,`;
+        await confirm(session, {
+          question: `Let ${who} read this group?`,
+          effect: `this lets ${who} read this group`,
+          yes,
+        });
+        const added = await bots.add(name);
+        session.output.print(botLines(added), botJson(added));
+      }),
+    );
+
+  add('commands', "list a group's slash commands with their descriptions", '').action(
+    act(async (session, [group = '']) => {
+      const { client } = await session.loggedIn();
+      const all = await InteractionClient.of(client).listCommands((await groupFrom(client, group)).id);
+      for (const { name, description, bot: username } of all)
+        session.output.print(printable(`/${name}  ${username}  ${description}`.trim()), {
+          name,
+          description,
+          bot: username,
+        });
+      if (all.length === 0) session.output.note('There are no commands.');
+    }),
+  );
+
   add('remove', 'remove a bot, and end its tokens and hooks; its messages stay', 'ops-alerts')
     .argument('<bot>', nameHelp)
     .option('--yes', 'do not ask')
     .action(
       act<{ yes?: boolean }>(async (session, [group = '', name = ''], { yes }) => {
         const bots = await botsOf(session, group);
-        const { username } = await find(bots, name);
+        const { username, external } = await find(bots, name);
         const shown = printable(username);
-        const effect = `this ends all tokens and hooks of ${shown}`;
+        const effect = external
+          ? `this removes ${shown} from the group`
+          : `this ends all tokens and hooks of ${shown}`;
         await confirm(session, {
-          question: `Remove ${shown}, and end all its tokens and hooks?`,
+          question: external
+            ? `Remove ${shown} from the group?`
+            : `Remove ${shown}, and end all its tokens and hooks?`,
           effect,
           yes,
         });
@@ -76,10 +153,10 @@ export function addBotCommands(program: Command): void {
   withTokenOptions(
     add('token', 'print another webhook address or token of a bot', 'ops-alerts --label Grafana'),
   ).action(
-    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, urgentAlerts }) => {
+    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, urgentAlerts, reach }) => {
       const bots = await botsOf(session, group);
       const { username } = await find(bots, name);
-      printToken(session, username, await bots.createToken(name, scope, label, { urgentAlerts }));
+      printToken(session, username, await bots.createToken(name, scope, label, { urgentAlerts, reach }));
     }),
   );
 
@@ -155,11 +232,26 @@ function withTokenOptions(command: Command): Command {
   return command
     .argument('<bot>', nameHelp)
     .addOption(new Option('--scope <scope>', help).choices(botScopes).default('post'))
+    .addOption(
+      new Option('--reach <reach>', "home: this group; all: all the bot's groups and direct conversations")
+        .choices(botReaches)
+        .default('home'),
+    )
     .option('--label <text>', 'where the token is used, for the list')
     .option(
       '--urgent-alerts',
       'firing alerts, as Alertmanager sends them, are urgent messages; other posts are not',
     );
+}
+
+async function pictureFrom(path: ProfileOptions['picture']): Promise<Uint8Array | undefined> {
+  if (path === undefined) return undefined;
+  if (path === false) return new Uint8Array();
+  const bytes = await readFile(path).catch((cause: unknown) => {
+    throw new CliError(exitStatus.usage, `cannot read ${printable(path)}`, { cause });
+  });
+  if (bytes.length === 0) throw new CliError(exitStatus.usage, `${printable(path)} is empty`);
+  return bytes;
 }
 
 function eventsIn(text: string): readonly HookEvent[] {

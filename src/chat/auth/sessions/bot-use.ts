@@ -1,0 +1,34 @@
+import { lruCache } from '../../concurrency/lru-cache.js';
+import type { ChatContext } from '../../context/chat-context.js';
+import { findProfile, profileCheck } from '../../people/account-lookup.js';
+import { records } from '../../records/records.js';
+import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
+import { botKeys } from '../../store-keys/bot-keys.js';
+
+/** Milliseconds between a node's writes for one bot. */
+const interval = 3_600_000;
+
+/** Notes in the background when bots last used a token. */
+export class BotUse {
+  private readonly noted = lruCache<string, number>(10_000);
+
+  constructor(private readonly context: ChatContext) {}
+
+  note(botId: string): void {
+    const { elapsed, logger } = this.context;
+    if (elapsed() - (this.noted.get(botId) ?? -Infinity) < interval) return;
+    this.noted.set(botId, elapsed());
+    void this.write(botId).catch((err: unknown) => logger.debug({ err }, 'the use of a bot was not noted'));
+  }
+
+  private async write(botId: string): Promise<void> {
+    const { store, now } = this.context;
+    if (!(await hasSchema(store, firstSchemaWith.botAdministration))) return;
+    const profile = await findProfile(store, botId);
+    if (!profile) return;
+    await store.commit({
+      checks: [profileCheck(botId, profile)],
+      writes: [{ type: 'put', key: botKeys.use(botId), value: records.botUse.encode({ time: now() }) }],
+    });
+  }
+}

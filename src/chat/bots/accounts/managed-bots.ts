@@ -1,0 +1,106 @@
+import type { BotCredential, BotMaker, ManagedBot } from '../../../model/managed-bots.js';
+import { decodeKey } from '../../../storage/kv/key-codec.js';
+import type { Store } from '../../../storage/kv/store.js';
+import { readGroupName } from '../../admin/group-name.js';
+import { foldUsername } from '../../people/username.js';
+import type { BotRecord } from '../../records/bot-records.js';
+import { records } from '../../records/records.js';
+import { readRecord, storedRecord } from '../../store-access/optimistic.js';
+import { readRange, readAll } from '../../store-access/read-all.js';
+import { botKeys } from '../../store-keys/bot-keys.js';
+import { keys } from '../../store-keys/keys.js';
+import { tokenName, hookName } from './bot-audit-log.js';
+import { tokensIn } from './bot-tokens.js';
+import { storedHook } from './group-bots.js';
+import type { StoredHook } from './group-bots.js';
+
+/** `id`: of the token or the hook. */
+export type StoredCredential = {
+  readonly view: BotCredential;
+  readonly id: string;
+  readonly hook?: StoredHook;
+};
+export type StoredManagedBot = Omit<ManagedBot, 'credentials'> & {
+  readonly accountId: string;
+  readonly credentials: readonly StoredCredential[];
+};
+
+/** All bots of the service, by name. */
+export async function readManagedBots(store: Store): Promise<readonly StoredManagedBot[]> {
+  const [rows, hookRows] = await Promise.all([
+    readRange(store, botKeys.bots()),
+    readRange(store, botKeys.hooks()),
+  ]);
+  const hooks = hookRows.map(storedHook);
+  const bots = new Map(rows.map(({ value }) => records.bot.decode(value)).map((bot) => [bot.accountId, bot]));
+  const found = await Promise.all([...bots.values()].map(async (bot) => readBot(store, bot, hooks)));
+  return found.filter((bot) => bot !== undefined).sort((a, b) => a.username.localeCompare(b.username, 'en'));
+}
+
+export async function readMaker(store: Store, accountId: string): Promise<BotMaker> {
+  const profile = await readRecord(store, keys.profile(accountId), records.profile);
+  return { accountId, username: profile?.record.username ?? '' };
+}
+
+async function readBot(
+  store: Store,
+  bot: BotRecord,
+  hooks: readonly StoredHook[],
+): Promise<StoredManagedBot | undefined> {
+  const { accountId, username } = bot;
+  const [[profiles, sessions, uses], groups] = await Promise.all([
+    readAll(store, [
+      { key: keys.profile(accountId) },
+      keys.sessions(accountId),
+      { key: botKeys.use(accountId) },
+    ]),
+    groupNames(store, bot),
+  ]);
+  if (!profiles?.[0]) return undefined;
+  const makerOf = async (id: string, createTime: number): Promise<{ maker?: BotMaker }> => {
+    const row = await readRecord(store, botKeys.maker(accountId, id, createTime), records.botMaker);
+    return row ? { maker: await readMaker(store, row.record.makerId) } : {};
+  };
+  const [made, credentials] = await Promise.all([
+    makerOf(accountId, bot.createTime),
+    Promise.all([
+      ...tokensIn(sessions).map(async (token): Promise<StoredCredential> => ({
+        id: token.id,
+        view: {
+          bot: username,
+          isHook: false,
+          name: tokenName(token),
+          ...(await makerOf(token.id, token.createTime)),
+        },
+      })),
+      ...hooks
+        .filter(({ record }) => record.accountId === accountId)
+        .map(async (hook): Promise<StoredCredential> => ({
+          id: hook.id,
+          hook,
+          view: {
+            bot: username,
+            isHook: true,
+            name: hookName(hook.record),
+            ...(await makerOf(hook.id, hook.record.createTime)),
+          },
+        })),
+    ]),
+  ]);
+  const useTime = storedRecord(uses?.[0], records.botUse)?.record.time ?? null;
+  return { accountId, username, ...made, groups, useTime, credentials };
+}
+
+async function groupNames(store: Store, { accountId, username }: BotRecord): Promise<readonly string[]> {
+  const entries = await readRange(store, keys.groupEntries(accountId));
+  const names = await Promise.all(
+    entries.map(async ({ key }) => {
+      const id = String(decodeKey(key)[3]);
+      const member = await readRecord(store, keys.member(id, foldUsername(username)), records.member);
+      return member?.record.accountId === accountId && member.record.state === 'in'
+        ? readGroupName(store, id)
+        : '';
+    }),
+  );
+  return names.filter((name) => name !== '').sort();
+}

@@ -211,6 +211,11 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('activity', [], ['kind', 'unread', 'keyword', 'message']);
   await walkHere('group leave', ['#ops'], ['left']);
   await walkHere('group create', ['Again'], group);
+  await walkHere('group create', ['#lab'], group);
+  await walkHere('bot create', ['#lab', 'helper'], token);
+  await walkHere('bot set', ['#lab', 'helper', '--available'], ['available']);
+  await walkHere('bot available', ['#"Again"'], ['username']);
+  await walkHere('bot add', ['#"Again"', 'helper', '--yes'], ['username', 'external']);
   await walkHere('group with', ['ben'], group);
   await walkHere('group delete', ['#"Again"', '--yes'], ['deleted']);
   await walk('account list', ['a*'], account);

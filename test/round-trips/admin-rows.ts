@@ -43,6 +43,8 @@ export const adminRows: readonly Row[] = [
     schedule: { nextTime: timestampFromMs(f.clock.now + 60_000) },
   })),
   reads('listDrills'),
+  reads('listManagedBots'),
+  writes('revokeBotCredentials', [6, 6], () => ({ maker: { case: 'username' as const, value: 'ann' } })),
   reads('listDrillResults', async (f) => {
     await f.ann.startDrill({ id: 'one' });
     return { id: 'one' };

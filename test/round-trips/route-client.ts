@@ -4,6 +4,7 @@ import type { DescMethod, Message, MessageInitShape, MessageShape } from '@bufbu
 import type { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
 import type { ActivityService } from '../../src/api/holdfast/v1/activity_pb.js';
 import type { AdminService } from '../../src/api/holdfast/v1/admin_pb.js';
+import type { BotAdminService } from '../../src/api/holdfast/v1/bot_admin_pb.js';
 import type { BotService } from '../../src/api/holdfast/v1/bot_pb.js';
 import type { BreakGlassService } from '../../src/api/holdfast/v1/break_glass_pb.js';
 import type { CallService } from '../../src/api/holdfast/v1/call_pb.js';
@@ -49,6 +50,7 @@ type Methods = typeof AccountService.method &
   typeof BotService.method &
   typeof BreakGlassService.method &
   typeof DrillService.method &
+  typeof BotAdminService.method &
   typeof CallService.method &
   typeof ClusterService.method &
   typeof ConversationService.method &

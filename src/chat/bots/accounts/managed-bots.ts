@@ -32,8 +32,10 @@ export async function readManagedBots(store: Store): Promise<readonly StoredMana
     readRange(store, botKeys.hooks()),
   ]);
   const hooks = hookRows.map(storedHook);
-  const bots = new Map(rows.map(({ value }) => records.bot.decode(value)).map((bot) => [bot.accountId, bot]));
-  const found = await Promise.all([...bots.values()].map(async (bot) => readBot(store, bot, hooks)));
+  const bots = rows
+    .map(({ value }) => records.bot.decode(value))
+    .filter((bot) => !('external' in bot && bot.external));
+  const found = await Promise.all(bots.map(async (bot) => readBot(store, bot, hooks)));
   return found.filter((bot) => bot !== undefined).sort((a, b) => a.username.localeCompare(b.username, 'en'));
 }
 

@@ -234,6 +234,10 @@ export type MessageArguments = {
   'log.sentences.emoji.remove': { before: string };
   'log.sentences.import.person': { subject: string; before: string };
   'log.sentences.bot.create': { subject: string; after: string };
+  'log.sentences.bot.share': { subject: string; after: string };
+  'log.sentences.bot.unshare': { subject: string; after: string };
+  'log.sentences.bot.add': { subject: string; after: string };
+  'log.sentences.bot.dismiss': { subject: string; after: string };
   'log.sentences.bot.remove': { subject: string; after: string };
   'log.sentences.bot.token': { before: string; subject: string; after: string };
   'log.sentences.bot.token-revoke': { before: string; subject: string; after: string };

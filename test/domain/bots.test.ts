@@ -68,7 +68,6 @@ it('no person can have the name of a bot, and a bot is not treated as a person',
   const calls = [
     chat.accounts.create({ username: 'eve[BOT]', password }),
     chat.sessions.login({ username, password, deviceName: '' }),
-    chat.messages.send(ann, { target: { username }, text: 'a', clientMessageId: 'a', knownSeq: undefined }),
     chat.groups.addMembers(ben, { conversationId: other.id, usernames: [username], allHistory: true }),
     chat.groups.setRole(ann, { conversationId: id, username, role: 'owner' }),
   ];

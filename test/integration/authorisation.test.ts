@@ -412,6 +412,16 @@ const rules: Record<string, Rule> = {
     group: true,
     request: (_, conversationId) => ({ conversationId }),
   },
+  'holdfast.v1.BotService.UpdateBot': aboutNoBot,
+  'holdfast.v1.BotService.AddBot': {
+    ...aboutNoBot,
+    may: { ...members, member: 'NotFound BOT_NOT_AVAILABLE' },
+  },
+  'holdfast.v1.BotService.ListAvailableBots': {
+    may: members,
+    group: true,
+    request: (_, conversationId) => ({ conversationId }),
+  },
   'holdfast.v1.BotService.RemoveBot': aboutNoBot,
   'holdfast.v1.BotService.CreateBotToken': aboutNoBot,
   'holdfast.v1.BotService.RevokeBotToken': aboutNoBot,

@@ -241,6 +241,9 @@ export const conversationRows: readonly Row[] = [
 
   writes('createBot', [8, 8], (f) => ({ ...f.group, name: 'builder' })),
   reads('listBots', (f) => f.group),
+  writes('updateBot', [3, 3], (f) => ({ ...f.bot, available: true })),
+  reads('listAvailableBots', (f) => f.group),
+  reads('addBot', (f) => f.bot),
   writes('removeBot', [6, 6], (f) => f.bot),
   writes('createBotToken', [4, 4], (f) => ({ ...f.bot, scope: BotScope.POST })),
   writes('revokeBotToken', [3, 3], (f) => ({ ...f.bot, tokenId: f.botToken.info?.id ?? '' })),

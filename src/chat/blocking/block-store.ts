@@ -9,7 +9,7 @@ import type { DirectConversations } from '../membership/direct-conversations.js'
 import { namePosition } from '../paging/name-scan.js';
 import { Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
-import { foldUsername, validateUsername } from '../people/username.js';
+import { foldUsername, validateAnyName } from '../people/username.js';
 import { records } from '../records/records.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { readAll } from '../store-access/read-all.js';
@@ -80,7 +80,7 @@ export class BlockStore implements Blocks {
   private async find(caller: Caller, username: string): Promise<string> {
     const { store } = this.context;
     await requireSchema(store, 3);
-    validateUsername(username);
+    validateAnyName(username);
     await callerProfile(store, caller.accountId);
     const account = await readRecord(store, keys.account(foldUsername(username)), records.account);
     // Disabled accounts can be blocked too.

@@ -1,11 +1,12 @@
 import { commandPattern, hookEvents } from '../../model/bots.js';
-import type { Bot, HookSettings, NewBotToken } from '../../model/bots.js';
+import type { Bot, BotChange, HookSettings, NewBotToken } from '../../model/bots.js';
 import type { SessionStore } from '../auth/sessions/session-store.js';
 import { newSessionToken } from '../auth/sessions/session-token.js';
 import { requireDeviceName } from '../auth/sessions/sessions.js';
 import type { ChatContext } from '../context/chat-context.js';
-import type { Caller } from '../context/types.js';
+import type { Caller, Conversation } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import type { CreateGroupRequest } from '../groups/groups.js';
 import type { Accesses, GroupAccess } from '../membership/access.js';
 import { authorize } from '../membership/group-permissions.js';
 import { findAccount, findProfile, profileCheck } from '../people/account-lookup.js';
@@ -22,6 +23,8 @@ import { hookName, tokenName } from './accounts/bot-audit-log.js';
 import type { BotAuditLog } from './accounts/bot-audit-log.js';
 import { noteMaker } from './accounts/bot-makers.js';
 import type { BotMembers } from './accounts/bot-members.js';
+import type { BotProfiles } from './accounts/bot-profile.js';
+import type { BotSharing } from './accounts/bot-sharing.js';
 import { encodeToken } from './accounts/bot-tokens.js';
 import type { BotOwner, BotRequest, Bots, HookRequest } from './accounts/bots.js';
 import { groupBots, hookView, storedHook } from './accounts/group-bots.js';
@@ -44,6 +47,8 @@ export class BotStore implements Bots {
     private readonly sessions: Pick<SessionStore, 'endAll' | 'revoke'>,
     private readonly caller: Pick<HookClient, 'accepts'>,
     private readonly log: BotAuditLog,
+    private readonly sharing: BotSharing,
+    private readonly profiles: BotProfiles,
   ) {}
 
   async create(caller: BotOwner, { conversationId: groupId, name }: BotRequest): Promise<Bot> {
@@ -81,10 +86,53 @@ export class BotStore implements Bots {
     return member.role === 'owner' ? bots : bots.map((bot) => ({ ...bot, tokens: [], hooks: [] }));
   }
 
-  async remove(caller: BotOwner, request: BotRequest): Promise<void> {
+  async update(caller: BotOwner, request: BotRequest & BotChange): Promise<Bot> {
+    const { conversationId: groupId, available, displayName, picture } = request;
     const { bot } = await this.own(caller, request);
-    await this.log.write(caller, 'remove', request.conversationId, bot);
-    await this.disconnect(request.conversationId, bot.accountId);
+    if (available || displayName || picture) assertNotSilenced(caller);
+    if (available) requireMember(caller);
+    await requireSchema(this.context.store, firstSchemaWith.sharedBots);
+    await this.profiles.set(bot.accountId, request);
+    if (available !== undefined && available !== (bot.available ?? false)) {
+      await this.log.write(caller, available ? 'share' : 'unshare', groupId, bot);
+      await this.sharing.setAvailable(groupId, bot, available);
+    }
+    return (await this.own(caller, request)).bot;
+  }
+
+  async listAvailable(caller: Caller, groupId: string): Promise<readonly Bot[]> {
+    await this.requireOwner(caller, groupId);
+    if (caller.guest) return [];
+    const present = new Set((await groupBots(this.context.store, groupId)).map(({ accountId }) => accountId));
+    return (await this.sharing.available()).filter(({ accountId }) => !present.has(accountId));
+  }
+
+  async add(caller: BotOwner, { conversationId: groupId, name }: BotRequest): Promise<Bot> {
+    assertNotSilenced(caller);
+    const offered = await this.listAvailable(caller, groupId);
+    const folded = foldUsername(botUsername(name));
+    const present = await this.find(groupId, folded);
+    if (present) return present;
+    const bot = offered.find(({ username }) => foldUsername(username) === folded);
+    if (!bot) throw new ChatError('BOT_NOT_AVAILABLE');
+    await this.accesses.requireWritable(caller, groupId);
+    await this.sharing.register(groupId, bot);
+    await this.log.write(caller, 'add', groupId, bot);
+    await this.members.add(caller, groupId, bot.accountId);
+    return bot;
+  }
+
+  async createGroup(bot: Caller, request: CreateGroupRequest): Promise<Conversation> {
+    return this.sharing.createGroup(bot, request);
+  }
+
+  async remove(caller: BotOwner, request: BotRequest): Promise<void> {
+    const { bot } = await this.present(caller, request);
+    await this.log.write(caller, bot.external ? 'dismiss' : 'remove', request.conversationId, bot);
+    if (!bot.external) {
+      await this.disconnect(request.conversationId, bot.accountId);
+      await this.sharing.recall(request.conversationId, bot);
+    }
     await this.members.remove(caller, request.conversationId, bot);
   }
 
@@ -99,9 +147,21 @@ export class BotStore implements Bots {
     requireDeviceName(label);
     const urgentAlerts = request.urgentAlerts === true && scope !== 'read';
     if (urgentAlerts) await requireSchema(store, firstSchemaWith.urgent);
+    const reachesAll = request.reach === 'all' && scope !== 'post';
+    if (reachesAll) {
+      requireMember(caller);
+      await requireSchema(store, firstSchemaWith.sharedBots);
+    }
     if (bot.tokens.length >= maxTokens) throw new ChatError('BOT_TOKENS_TOO_MANY');
     const { token, sessionId: id } = newSessionToken(bot.accountId, random);
-    const shown = { id, scope, label, createTime: now(), ...(urgentAlerts && { urgentAlerts }) };
+    const shown = {
+      id,
+      scope,
+      ...(reachesAll && { reach: 'all' as const }),
+      label,
+      createTime: now(),
+      ...(urgentAlerts && { urgentAlerts }),
+    };
     await this.log.write(caller, 'token', request.conversationId, bot, tokenName(shown));
     await noteMaker(store, bot.accountId, { id, createTime: shown.createTime, makerId: caller.accountId });
     await optimistically(async () => {
@@ -218,8 +278,15 @@ export class BotStore implements Bots {
     await this.sessions.endAll(accountId, '');
   }
 
+  /** Like `present`, in the bot's home group. Also throws BOT_EXTERNAL. */
+  private async own(caller: Caller, request: BotRequest) {
+    const found = await this.present(caller, request);
+    if (found.bot.external) throw new ChatError('BOT_EXTERNAL');
+    return found;
+  }
+
   /** A bot of a group that the caller owns. Throws BOT_NOT_FOUND. */
-  private async own(caller: Caller, { conversationId, name }: BotRequest) {
+  private async present(caller: Caller, { conversationId, name }: BotRequest) {
     const access = await this.requireOwner(caller, conversationId);
     const bot = await this.find(conversationId, botUsername(name));
     if (!bot) throw new ChatError('BOT_NOT_FOUND');

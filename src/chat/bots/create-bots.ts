@@ -13,6 +13,10 @@ import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { BotAuditLog } from './accounts/bot-audit-log.js';
 import { BotGuard } from './accounts/bot-guard.js';
 import { BotMembers } from './accounts/bot-members.js';
+import { BotProfiles } from './accounts/bot-profile.js';
+import type { BotProfileDependencies } from './accounts/bot-profile.js';
+import { BotSharing } from './accounts/bot-sharing.js';
+import type { SharingDependencies } from './accounts/bot-sharing.js';
 import type { Bots } from './accounts/bots.js';
 import { BotAdministration } from './bot-administration.js';
 import { BotStore } from './bot-store.js';
@@ -31,21 +35,23 @@ import { HookSender } from './outgoing-hooks/hook-sender.js';
 /** `interval`: milliseconds between checks which hooks are due. Default: 250. */
 export type HookOptions = { readonly caller: HookClient; readonly interval?: number };
 
-type BotsDependencies = InteractionDependencies & {
-  readonly context: ChatContext;
-  readonly accesses: Accesses;
-  readonly writers: ConversationWriters;
-  readonly usernames: Usernames;
-  readonly members: GroupMembers;
-  readonly sessions: SessionStore;
-  readonly service: ServiceStore;
-  readonly messages: Messages;
-  readonly changes: MessageChanges;
-  readonly threads: Threads;
-  readonly urgent: UrgentMessages;
-  readonly tasks: UnfinishedTasks;
-  readonly isMyTurn: () => boolean;
-};
+type BotsDependencies = InteractionDependencies &
+  SharingDependencies &
+  BotProfileDependencies & {
+    readonly context: ChatContext;
+    readonly accesses: Accesses;
+    readonly writers: ConversationWriters;
+    readonly usernames: Usernames;
+    readonly members: GroupMembers;
+    readonly sessions: SessionStore;
+    readonly service: ServiceStore;
+    readonly messages: Messages;
+    readonly changes: MessageChanges;
+    readonly threads: Threads;
+    readonly urgent: UrgentMessages;
+    readonly tasks: UnfinishedTasks;
+    readonly isMyTurn: () => boolean;
+  };
 
 export type BotsModule = {
   readonly bots: Bots;
@@ -71,7 +77,16 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
   const sender = new HookSender({ ephemeral, presses, context, caller, accesses, messages, changes });
   const sweep = new BotSweep(context, dependencies.tasks);
   return {
-    bots: new BotStore(context, accesses, members, dependencies.sessions, caller, log),
+    bots: new BotStore(
+      context,
+      accesses,
+      members,
+      dependencies.sessions,
+      caller,
+      log,
+      new BotSharing(dependencies),
+      new BotProfiles(dependencies),
+    ),
     botGuard,
     botAdmin: new BotAdministration(context.store, dependencies.service, dependencies.sessions),
     webhooks: new Webhooks({ context, accesses, messages, changes, threads, urgent, guard: botGuard }),

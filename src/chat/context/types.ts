@@ -1,4 +1,4 @@
-import type { BotScope } from '../../model/bots.js';
+import type { BotReach, BotScope } from '../../model/bots.js';
 import type { CallSignal } from '../../model/calls.js';
 import type { PollTally } from '../../model/content/content.js';
 import type { Thread, ThreadNews } from '../../model/threads.js';
@@ -77,6 +77,9 @@ export type Caller = {
   readonly guest?: true;
   /** The caller is a bot, whose token permits this. */
   readonly scope?: BotScope;
+  /** With a bot's token: its home group; '' if that is gone. See reach.ts. */
+  readonly homeId?: string;
+  readonly reach?: BotReach;
   /** Only for a break-glass session: when it ends at the latest. */
   readonly breakGlassUntil?: number;
 };

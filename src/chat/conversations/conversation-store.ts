@@ -1,3 +1,4 @@
+import { onlyGroupOf, reaches } from '../context/reach.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, isGroupId } from '../context/ids.js';
 import type {
@@ -63,7 +64,11 @@ export class ConversationStore implements Conversations {
     const after = time === undefined || id === undefined ? undefined : { time, id };
     const [, { conversations, next, moreArchived }] = await Promise.all([
       callerProfile(this.context.store, caller.accountId),
-      this.orders.page({ accountId: caller.accountId, kinds, pinnedFirst }, after, paging.size),
+      this.orders.page(
+        { accountId: caller.accountId, kinds, pinnedFirst, onlyGroup: onlyGroupOf(caller) },
+        after,
+        paging.size,
+      ),
     ]);
     return {
       items: await this.show(caller.accountId, conversations),
@@ -92,7 +97,9 @@ export class ConversationStore implements Conversations {
   }
 
   /** Undefined when the caller is not in the conversation. */
-  async find({ accountId }: Caller, id: string): Promise<Conversation | undefined> {
+  async find(caller: Caller, id: string): Promise<Conversation | undefined> {
+    if (!reaches(caller, id)) return undefined;
+    const { accountId } = caller;
     const { store } = this.context;
     if (isGroupId(id)) {
       const { results } = await store.read(await this.accesses.requests(accountId, id));

@@ -53,7 +53,13 @@ export class ListOrders {
 
   async page(query: ListQuery, after: ListPosition | undefined, size: number): Promise<ListPage> {
     const { accountId, kinds, pinnedFirst } = query;
-    const name = [accountId, kinds.includes('direct'), kinds.includes('group'), pinnedFirst].join();
+    const name = [
+      accountId,
+      kinds.includes('direct'),
+      kinds.includes('group'),
+      pinnedFirst,
+      query.onlyGroup !== undefined,
+    ].join();
     const reader = new ListReader(this.store, this.accesses, query);
     const cached = this.orders.get(name);
     let order = (cached && (await this.refresh(cached, reader))) ?? (await this.build(reader));

@@ -16,7 +16,12 @@ import { keys } from '../store-keys/keys.js';
 
 export type OwnConversation = OwnDirect | OwnGroup;
 
-export type ListQuery = { readonly accountId: string; readonly kinds: Kinds; readonly pinnedFirst: boolean };
+export type ListQuery = {
+  readonly accountId: string;
+  readonly kinds: Kinds;
+  readonly pinnedFirst: boolean;
+  readonly onlyGroup?: string | undefined;
+};
 
 /** The place of a conversation in a person's list. The highest time comes first. */
 export type Rank = { readonly id: string; readonly time: number; readonly archived: boolean };
@@ -122,7 +127,7 @@ export class ListReader {
   private decode(id: string, about: Entry | undefined, head: Entry | undefined): OwnConversation | undefined {
     const { accountId } = this.query;
     const stored = this.entries.get(id);
-    if (!stored) return undefined;
+    if (!stored || (this.query.onlyGroup ?? id) !== id) return undefined;
     const { value, revision } = stored;
     if (!isGroupId(id)) {
       const state = decodeDirect(about, head);

@@ -1,3 +1,4 @@
+import { reaches } from '../context/reach.js';
 import type { Key } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { EventBody } from '../context/types.js';
@@ -104,5 +105,5 @@ export async function readOwn({ context, feed, accesses }: Dependencies, subscri
       found.push({ id, newest: left });
     }
   }
-  return { conversations: found, revision: since ?? 0 };
+  return { conversations: found.filter(({ id }) => reaches(subscriber.caller, id)), revision: since ?? 0 };
 }

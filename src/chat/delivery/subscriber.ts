@@ -1,3 +1,4 @@
+import { reaches } from '../context/reach.js';
 import { isGroupId } from '../context/ids.js';
 import type { Caller } from '../context/types.js';
 import type { FeedListener } from './feed-listeners.js';
@@ -15,6 +16,8 @@ export interface Subscriber extends FeedListener {
 }
 
 /** Whether the subscriber wants this kind of conversation. */
-export function wants({ starts }: Subscriber, conversationId: string): boolean {
-  return starts[isGroupId(conversationId) ? 'group' : 'direct'] !== undefined;
+export function wants({ starts, caller }: Subscriber, conversationId: string): boolean {
+  return (
+    starts[isGroupId(conversationId) ? 'group' : 'direct'] !== undefined && reaches(caller, conversationId)
+  );
 }

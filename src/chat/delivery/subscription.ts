@@ -1,3 +1,4 @@
+import { reaches } from '../context/reach.js';
 import type { CallSignal } from '../../model/calls.js';
 import { continueRequest, withLocalReads, withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { ScopeRunner } from '../../storage/kv/read-barrier.js';
@@ -170,6 +171,8 @@ export class Subscription implements Subscriber, TakenStream<Event> {
 
   /** Delivers a short-lived event only to an idle subscriber, except for signals of calls, which wait for the others. */
   whisper(body: EventBody): void {
+    const about = body.type === 'call' ? body.signal : body.type === 'typing' ? body.typing : undefined;
+    if (about && !reaches(this.caller, about.conversationId)) return;
     if (body.type === 'call') {
       this.signals = [...(this.signals ?? []), body.signal].slice(-mostSignals);
       this.wake();

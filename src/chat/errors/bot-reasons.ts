@@ -15,7 +15,20 @@ export const botReasons = {
   ],
   BOT_NOT_A_PERSON: [
     'INVALID_ARGUMENT',
-    'This is the name of a bot, which is only in its own group: write to it there, or ask an owner of that group to remove it.',
+    'This is the name of a bot, not of a person: owners add and remove it in the list of bots.',
+  ],
+  BOT_EXTERNAL: ['PERMISSION_DENIED', 'This bot belongs to another group: ask an owner of that group.'],
+  BOT_NOT_AVAILABLE: [
+    'NOT_FOUND',
+    'No bot of this name is available: ask an owner of its group to make it available.',
+  ],
+  BOT_REACH_DENIED: [
+    'PERMISSION_DENIED',
+    "This token works only in the bot's home group: ask an owner for one that reaches all.",
+  ],
+  BOT_CONTACT_DENIED: [
+    'PERMISSION_DENIED',
+    'A bot talks directly only with people who share a group with it, or who write first while it is available: use a group.',
   ],
   BOT_SCOPE_MISSING: ['INVALID_ARGUMENT', 'Say what the token permits: post, read, write or manage.'],
   BOT_SCOPE_DENIED: [

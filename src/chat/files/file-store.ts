@@ -1,3 +1,4 @@
+import { reaches } from '../context/reach.js';
 import { fileSize } from '../../model/file-size.js';
 import { clientIdPattern } from '../../model/limits.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -255,6 +256,9 @@ export class FileStore implements Files {
     const { accountId } = caller;
     const { fileId, message } = place;
     requireFileId(fileId);
+    const conversationId = message?.conversationId ?? place.groupId;
+    if (conversationId !== undefined && !reaches(caller, conversationId))
+      throw new ChatError('FILE_NOT_FOUND');
     const info = message && (await this.inMessage(caller, fileId, message));
     const isShown = info !== undefined || (await this.isPicture(caller, place));
     const file = await readFile(this.context.store, fileId);

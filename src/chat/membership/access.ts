@@ -1,6 +1,7 @@
 import type { Entry, ReadRequest, Store } from '../../storage/kv/store.js';
 import { checkConversationId } from '../context/ids.js';
 import { isGroupId } from '../context/ids.js';
+import { requireReach } from '../context/reach.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { LogHead } from '../message-log/log-ends.js';
@@ -105,8 +106,10 @@ export class Accesses {
   }
 
   /** Like `require`, and reads further `requests` from the same snapshot. */
-  async read({ accountId }: Caller, id: string, requests: readonly ReadRequest[], options?: AccessOptions) {
+  async read(caller: Caller, id: string, requests: readonly ReadRequest[], options?: AccessOptions) {
+    const { accountId } = caller;
     checkConversationId(id);
+    requireReach(caller, id);
     const about = await this.requests(accountId, id, options);
     const { results } = await this.store.read([...about, ...requests]);
     const access = this.decode(accountId, id, results, options);

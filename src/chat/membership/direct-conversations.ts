@@ -1,17 +1,21 @@
+import { isBot } from '../../model/bots.js';
 import type { ReadOptions } from '../../storage/kv/store.js';
 import { lruCache } from '../concurrency/lru-cache.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, directConversationId, directMembers } from '../context/ids.js';
+import { requireReach } from '../context/reach.js';
 import type { Caller, Target } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { activeProfile, callerProfile, profileCheck } from '../people/account-lookup.js';
 import { requireMember } from '../people/restrictions.js';
-import { foldUsername, validateUsername } from '../people/username.js';
+import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
 import { records } from '../records/records.js';
 import type { InfoRecord, ProfileRecord } from '../records/records.js';
 import { optimistically, readRecord, storedRecord } from '../store-access/optimistic.js';
 import type { Stored } from '../store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { keys } from '../store-keys/keys.js';
+import { requireBotContact } from './bot-contact.js';
 import { encodeEntry } from './conversation-entries.js';
 
 /** Reads this node's replica as it is, without a quorum. */
@@ -37,7 +41,8 @@ export class DirectConversations {
    * come from the cache or an outdated replica, and then belong to an earlier account of that name.
    */
   async resolveForSending(caller: Caller, target: Target | undefined) {
-    if (!target || !('username' in target)) return this.resolve(caller, target);
+    if (!target || !('username' in target) || caller.scope || isBot(target.username))
+      return this.resolve(caller, target);
     // Validate first: folding could turn an invalid name into a known one.
     validateUsername(target.username);
     const name = nameOf(caller, target.username);
@@ -47,7 +52,7 @@ export class DirectConversations {
     const { results } = await this.context.store.read([{ key }], local);
     const account = storedRecord(results[0]?.[0], records.account)?.record;
     // A refusal needs the current state.
-    if (caller.scope || account?.state !== 'active') return this.resolve(caller, target);
+    if (account?.state !== 'active') return this.resolve(caller, target);
     const found = { conversationId: directConversationId(caller.accountId, account.id), peerId: account.id };
     this.known.set(name, found);
     return found;
@@ -61,11 +66,12 @@ export class DirectConversations {
     if (!target) throw new ChatError('TARGET_MISSING');
     if ('conversationId' in target) {
       checkConversationId(target.conversationId);
+      requireReach(caller, target.conversationId);
       return { conversationId: target.conversationId, peerId: undefined };
     }
-    // A bot is only in its group.
-    if (caller.scope) throw new ChatError('BOT_SCOPE_DENIED');
-    validateUsername(target.username);
+    if (caller.scope && caller.reach !== 'all') throw new ChatError('BOT_SCOPE_DENIED');
+    validateAnyName(target.username);
+    if (isBot(target.username)) await requireSchema(this.context.store, firstSchemaWith.sharedBots);
     const folded = foldUsername(target.username);
     const { store } = this.context;
     const account = await readRecord(store, keys.account(folded), records.account);
@@ -94,7 +100,7 @@ export class DirectConversations {
     const { accountId } = caller;
     const conversationId = directConversationId(accountId, peerId);
     const memberIds = directMembers(accountId, peerId);
-    const members = await this.enterAll(memberIds, conversationId);
+    const members = await this.enterAll(memberIds, conversationId, accountId);
     if (!members.some(({ id }) => id === peerId)) throw new ChatError('ACCOUNT_NOT_FOUND');
     if (members.length < memberIds.length) throw new ChatError('SESSION_ENDED');
     return infoOf(members);
@@ -110,6 +116,7 @@ export class DirectConversations {
     const members = await this.readMembers(memberIds, conversationId, local);
     this.seen.set(conversationId, 1);
     if (members.length < memberIds.length || members.some(({ hasEntry }) => hasEntry)) return undefined;
+    if (members.some(({ profile }) => isBot(profile.record.username))) return undefined;
     return (await this.addEntries(members, conversationId)) ? infoOf(members) : undefined;
   }
 
@@ -128,10 +135,16 @@ export class DirectConversations {
   }
 
   /** Returns the active accounts. Writes nothing unless all are active. */
-  private async enterAll(accountIds: readonly string[], conversationId: string): Promise<readonly Member[]> {
+  private async enterAll(
+    accountIds: readonly string[],
+    conversationId: string,
+    openerId?: string,
+  ): Promise<readonly Member[]> {
     return optimistically(async () => {
       const members = await this.readMembers(accountIds, conversationId);
       if (members.length < accountIds.length) return members;
+      const parties = members.map(({ id, profile }) => ({ id, username: profile.record.username }));
+      if (openerId !== undefined) await requireBotContact(this.context.store, openerId, parties);
       return (await this.addEntries(members, conversationId)) ? members : undefined;
     });
   }

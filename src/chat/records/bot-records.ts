@@ -15,6 +15,10 @@ export type BotRecord = {
   readonly createTime: Time;
   /** The bot's webhook has reported the end of an alert, so it is trusted to report all. */
   readonly resolves: boolean;
+  /** Other groups can add the bot. */
+  readonly available?: boolean;
+  /** The group is not the bot's home. */
+  readonly external?: boolean;
 };
 
 /** Partition bots: an address for events, and how far they were sent. */
@@ -89,12 +93,19 @@ export const botRecords = {
     makerId: text,
   }),
   botUse: defineRecord<{ readonly time: Time }>('last use of a bot', 1, { time: number }),
-  bot: defineRecord<BotRecord>('bot', 1, {
-    accountId: text,
-    username: text,
-    createTime: number,
-    resolves: flag,
-  }),
+  bot: defineRecord<BotRecord>(
+    'bot',
+    2,
+    {
+      accountId: text,
+      username: text,
+      createTime: number,
+      resolves: flag,
+      available: flag,
+      external: flag,
+    },
+    { available: { since: 2, before: undefined }, external: { since: 2, before: undefined } },
+  ),
   hook: defineRecord<HookRecord>('hook', 1, {
     ...{ accountId: text, url: text, events: listOf(oneOf(...hookEvents)), command: text, withBots: flag },
     ...{ secret: bytes, createTime: number, seq: number, change: number, lastNumber: number },
@@ -136,3 +147,8 @@ export const botRecords = {
     },
   ),
 };
+
+/** Uses the oldest version that holds the record. */
+export function encodeBotRecord({ available = false, external = false, ...bot }: BotRecord): Uint8Array {
+  return botRecords.bot.encode(available || external ? { ...bot, available, external } : bot);
+}

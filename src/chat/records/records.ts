@@ -1,8 +1,8 @@
 import { drillRecords } from './drill-records.js';
 import { urgentRecords } from './urgent-records.js';
 import type { Rewind } from '../../model/rewind.js';
-import { botScopes } from '../../model/bots.js';
-import type { BotScope } from '../../model/bots.js';
+import { botReaches, botScopes } from '../../model/bots.js';
+import type { BotReach, BotScope } from '../../model/bots.js';
 import type {
   ClientKind,
   GroupEvent,
@@ -129,6 +129,7 @@ export type SessionRecord = {
   readonly isNew: boolean;
   /** The session is a bot's token, which permits this. Missing or '': it is a person's. */
   readonly scope?: BotScope | '';
+  readonly reach?: BotReach;
   /** Since schema 6: opened while the person's provider was down. Never renewed. */
   readonly breakGlass?: boolean | undefined;
   /** Since schema 6: see BotToken. */
@@ -348,7 +349,7 @@ export const records = {
   ),
   session: defineRecord<SessionRecord>(
     'session',
-    6,
+    7,
     {
       ...{ deviceName: text, createTime: number, expireTime: number, silenced: flag, guest: flag },
       client: oneOf('', 'browser', 'command-line', 'terminal', 'program'),
@@ -356,6 +357,7 @@ export const records = {
       scope: oneOf('', ...botScopes),
       breakGlass: flag,
       urgentAlerts: flag,
+      reach: oneOf(...botReaches),
     },
     {
       silenced: { since: 2, before: false },
@@ -369,6 +371,7 @@ export const records = {
       scope: { since: 4, before: '' },
       breakGlass: { since: 5, before: undefined },
       urgentAlerts: { since: 6, before: undefined },
+      reach: { since: 7, before: undefined },
     },
   ),
   devices: defineRecord<DevicesRecord>('devices', 1, {

@@ -1,3 +1,4 @@
+import { reaches } from '../context/reach.js';
 import { namePattern } from '../../model/limits.js';
 import { clausesOf, excludedSpans, searchTimes } from '../../model/search-query.js';
 import type { SearchNode, TimeSpan } from '../../model/search-query.js';
@@ -99,7 +100,7 @@ export class SearchScope {
         toSearched({ id, head: head.record, headRevision: head.revision, readable }, info.record.memberIds),
       ),
       ...groups.groups.map(({ access }) => toSearched(access)),
-    ];
+    ].filter(({ id }) => reaches(caller, id));
   }
 
   private async only(caller: Caller, ids: readonly string[]): Promise<readonly Searched[]> {
@@ -139,13 +140,13 @@ export class SearchScope {
 
   /** The caller's own groups that have the name in one of these fields, or as their id. */
   private async groupsCalled(
-    { accountId }: Caller,
+    caller: Caller,
     name: string,
     fields: readonly ('handle' | 'title')[],
   ): Promise<readonly string[]> {
     const { store } = this.context;
     const fold = (text: string) => text.trim().normalize('NFC').toLowerCase();
-    const { groups } = await readOwnGroups(store, this.accesses, accountId);
+    const { groups } = await readOwnGroups(store, this.accesses, caller.accountId);
     const rows = await readAll(
       store,
       groups.map(({ id }) => ({ key: keys.group(id) })),
@@ -158,7 +159,7 @@ export class SearchScope {
           return fields.some((field) => fold(group[field]) === fold(name));
         }),
     );
-    return found.map(({ id }) => id);
+    return found.map(({ id }) => id).filter((id) => reaches(caller, id));
   }
 
   /** Undefined: everybody. */

@@ -39,6 +39,7 @@ export const firstSchemaWith = {
   reminders: 6,
   urgent: 6,
   interactions: 6,
+  sharedBots: 6,
   keywords: 6,
   serviceSetup: 6,
   folders: 6,

@@ -1,3 +1,4 @@
+import { reaches } from '../context/reach.js';
 import type { Store } from '../../storage/kv/store.js';
 import { decodeBlocked, readBlocked } from '../blocking/ignored-senders.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
@@ -58,12 +59,15 @@ export class ThreadReaders {
   }
 
   /** Readers for those of the caller's groups that have threads. */
-  async ofAll({ accountId }: Caller): Promise<ThreadReader[]> {
+  async ofAll(caller: Caller): Promise<ThreadReader[]> {
+    const { accountId } = caller;
     const [{ groups }, blocked] = await Promise.all([
       readOwnGroups(this.store, this.accesses, accountId),
       readBlocked(this.store, accountId),
     ]);
-    return groups.filter(({ access }) => access.head.threadTurn > 0).map((own) => this.of(own, blocked));
+    return groups
+      .filter(({ id, access }) => access.head.threadTurn > 0 && reaches(caller, id))
+      .map((own) => this.of(own, blocked));
   }
 
   /** Whether the member may see all that the reader has read. */

@@ -1,3 +1,4 @@
+import { reaches } from '../context/reach.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { readBlocked } from '../blocking/ignored-senders.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
@@ -59,15 +60,16 @@ export class UnreadList {
   ) {}
 
   async page(
-    { accountId }: Caller,
+    caller: Caller,
     kinds: Kinds,
     paging: Paging<typeof unreadPosition>,
     threads: boolean,
   ): Promise<Page<Message>> {
+    const { accountId } = caller;
     const direct = kinds.includes('direct') ? await this.directSources(accountId) : [];
     const blocked = kinds.includes('group') ? await readBlocked(this.context.store, accountId) : nobody;
     const groups = kinds.includes('group') ? await this.groupSources(accountId, blocked, threads) : [];
-    const sources: Source[] = [...direct, ...groups];
+    const sources: Source[] = [...direct, ...groups].filter(({ id }) => reaches(caller, id));
     const after = paging.position && position(paging.position);
     if (after) await this.skip(sources, after);
     const items: Message[] = [];

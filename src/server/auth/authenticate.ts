@@ -2,6 +2,7 @@ import { parseSessionToken } from '../../chat/auth/sessions/session-token.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { RequestContext } from '../rpc/route.js';
+import { requireRequestInReach } from './bot-reach.js';
 import { requireScope } from './bot-scopes.js';
 import { breakGlassMethods } from './break-glass-methods.js';
 
@@ -24,6 +25,8 @@ export async function authenticate(
   call.needsCurrentLogin = false;
   limits.call(caller.sessionId);
   requireScope(chat, caller, call.method);
+  requireRequestInReach(caller, call.uncheckedRequest);
+  call.uncheckedRequest = undefined;
   if (caller.breakGlassUntil !== undefined && !breakGlassMethods.has(call.method))
     throw new ChatError('BREAK_GLASS_RESTRICTED');
   return caller;

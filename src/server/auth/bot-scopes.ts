@@ -33,7 +33,7 @@ const writing = [
   ...['PostEphemeral', 'ReplaceEphemeral', 'DismissEphemeral', 'SetCommands'],
 ];
 const managing = [
-  ...['UpdateGroup', 'AddMembers', 'RemoveMember', 'ListReports', 'DismissReport'],
+  ...['CreateGroup', 'UpdateGroup', 'AddMembers', 'RemoveMember', 'ListReports', 'DismissReport'],
   ...['CreateInvitation', 'ListInvitations', 'RevokeInvitation'],
 ];
 

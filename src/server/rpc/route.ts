@@ -63,6 +63,8 @@ export class RequestContext implements ServerContext {
   readonly time: RequestDeadline;
   /** Name of the API's method that is called. It decides what the token of a bot may do. */
   method = '';
+  /** The request, until `authenticate` has checked it against the token's reach. */
+  uncheckedRequest: Message | undefined;
   /** The call has yet to read its login, and that read is its barrier. */
   needsCurrentLogin = false;
   /** Another node has sent the call, and has named a recipient that is not this node. */
@@ -205,6 +207,7 @@ export function unary<I extends DescMessage, O extends DescMessage>(
     handle: async (call, request) => {
       call.method = method.name;
       call.needsCurrentLogin = true;
+      call.uncheckedRequest = request;
       const work = () => withReadBarrier(() => handle(call, request as MessageShape<I>));
       const began = call.admission?.admit(requestClass, call, request);
       let response;
@@ -251,6 +254,7 @@ export function stream<I extends DescMessage, O extends DescMessage, T>(
     open: async (call, request) => {
       call.admission?.admit(requestClass, call, request);
       call.method = method.name;
+      call.uncheckedRequest = request;
       return withReadBarrier(() => open(call, request as MessageShape<I>));
     },
     encode: toMessage,

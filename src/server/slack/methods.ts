@@ -1,3 +1,4 @@
+import { reaches } from '../../chat/context/reach.js';
 import { randomUUID } from 'node:crypto';
 import { isBot } from '../../model/bots.js';
 import { loadEmojiNames } from '../../model/slack/emoji-names.js';
@@ -67,9 +68,9 @@ async function findMessage(
   return found;
 }
 
-function channelOf({ args }: SlackCall): string {
+function channelOf({ args, caller }: SlackCall): string {
   const id = conversationIdOf(args.text('channel'));
-  if (id === undefined) throw new SlackError('channel_not_found');
+  if (id === undefined || !reaches(caller, id)) throw new SlackError('channel_not_found');
   return id;
 }
 

@@ -19,6 +19,11 @@ export const noDevice = {
 
 /** Uses the version that older programs can read, unless a newer field is in use. */
 export function encodeSession(record: SessionRecord): Uint8Array {
+  if (record.reach === 'all')
+    return records.session.encode(
+      { ...record, breakGlass: false, urgentAlerts: record.urgentAlerts ?? false },
+      7,
+    );
   if (record.urgentAlerts) return records.session.encode({ ...record, breakGlass: false }, 6);
   if (record.breakGlass) return records.session.encode({ ...record, scope: '' }, 5);
   if (record.scope) return records.session.encode(record, 4);

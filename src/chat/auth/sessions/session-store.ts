@@ -1,3 +1,4 @@
+import { findBotHome } from '../../people/bot-homes.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Session, Time } from '../../context/types.js';
@@ -40,6 +41,8 @@ type Trusted = { readonly caller: Caller; readonly expireTime: Time; readonly un
 /** Creates, checks and ends sessions. Each login creates one. */
 export class SessionStore implements Sessions {
   private readonly trusted = lruCache<string, Trusted>(50_000);
+  /** The home groups of bots, which never change. */
+  private readonly homes = lruCache<string, string>(10_000);
   private readonly checks = new Map<string, Check>();
   private readonly watchers = new Set<SessionWatcher>();
   /** Counts the sessions ended by this node, so that the result of an earlier read is not trusted. */
@@ -125,7 +128,8 @@ export class SessionStore implements Sessions {
     const session = await this.reads.local(keys.session(ids.accountId, ids.sessionId));
     if (!session || session.record.silenced || this.context.now() >= session.record.expireTime)
       return undefined;
-    const caller = callerOf(ids, session.record);
+    const plain = callerOf(ids, session.record);
+    const caller = plain.scope ? await this.withHome(plain) : plain;
     const expireTime = this.requireLive(caller, session, address());
     if (endings === this.endings && until > (this.trusted.get(token)?.until ?? -Infinity))
       this.trusted.set(token, { caller, expireTime, until });
@@ -158,7 +162,8 @@ export class SessionStore implements Sessions {
     try {
       const session = await this.reads.later(keys.session(accountId, sessionId));
       const expireTime = this.requireLive({ accountId, sessionId }, session, address());
-      const caller = callerOf({ accountId, sessionId }, session?.record ?? {});
+      const plain = callerOf({ accountId, sessionId }, session?.record ?? {});
+      const caller = plain.scope ? await this.withHome(plain) : plain;
       if (endings === this.endings) {
         this.trusted.set(token, { caller, expireTime, until: now + trustedFor });
         this.replicaTrustedUntil = Math.max(this.replicaTrustedUntil, now + trustedFor);
@@ -168,6 +173,13 @@ export class SessionStore implements Sessions {
       if (error instanceof ChatError) this.trusted.delete(token);
       throw error;
     }
+  }
+
+  private async withHome(bot: Caller): Promise<Caller> {
+    const { accountId } = bot;
+    const homeId = this.homes.get(accountId) ?? (await findBotHome(this.context.store, accountId))?.groupId;
+    if (homeId !== undefined) this.homes.set(accountId, homeId);
+    return { ...bot, homeId: homeId ?? '' };
   }
 
   /** Reads the caller's session and returns when it expires. Throws SESSION_ENDED, SESSION_EXPIRED or IMPORT_UNFINISHED. */
@@ -344,12 +356,20 @@ function viewOf(session: SessionRecord & { readonly id: string }, { sessionId }:
 
 function callerOf(
   { accountId, sessionId }: Caller,
-  { silenced = false, guest = false, scope = '', breakGlass = false, expireTime = 0 }: Partial<SessionRecord>,
+  {
+    silenced = false,
+    guest = false,
+    scope = '',
+    reach,
+    breakGlass = false,
+    expireTime = 0,
+  }: Partial<SessionRecord>,
 ): Caller {
   return {
     ...{ accountId, sessionId },
     ...(silenced && { silenced }),
     ...(breakGlass && { breakGlassUntil: expireTime }),
     ...(scope === '' ? guest && { guest } : { scope }),
+    ...(reach && { reach }),
   };
 }

@@ -5,6 +5,7 @@ import { newAccountId } from '../../context/ids.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { encodeAccount } from '../../people/account-lookup.js';
 import { foldUsername } from '../../people/username.js';
+import { encodeBotRecord } from '../../records/bot-records.js';
 import type { BotRecord } from '../../records/bot-records.js';
 import { records } from '../../records/records.js';
 import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
@@ -39,13 +40,14 @@ export async function provideBot(
     const bot = row && records.bot.decode(row.value);
     if (stored) {
       const account = records.account.decode(stored.value);
-      if (account.id !== bot?.accountId || account.state !== 'active') throw new ChatError('BOT_NAME_TAKEN');
+      if (account.id !== bot?.accountId || bot.external || account.state !== 'active')
+        throw new ChatError('BOT_NAME_TAKEN');
       return bot;
     }
     if (!row && all.length >= maxBots) throw new ChatError('BOTS_TOO_MANY');
     const profile = bot && (await readRecord(store, keys.profile(bot.accountId), records.profile));
     // Without a profile, the id may be that of an account which an administrator has deleted.
-    const isBegun = bot !== undefined && profile?.record.state === 'active';
+    const isBegun = bot !== undefined && !bot.external && profile?.record.state === 'active';
     const made = isBegun
       ? bot
       : { accountId: newAccountId(random), username, createTime: now(), resolves: false };
@@ -54,7 +56,7 @@ export async function provideBot(
       const checks = [{ key, revision: row?.revision ?? null }];
       const noted = await store.commit({
         checks,
-        writes: [{ type: 'put', key, value: records.bot.encode(made) }],
+        writes: [{ type: 'put', key, value: encodeBotRecord(made) }],
       });
       if (!noted.ok) return undefined;
       const value = records.profile.encode({ username, createTime, state: 'active' });

@@ -7,9 +7,15 @@ import type { ServiceStore } from '../../service/service-store.js';
 import type { BotOwner } from './bots.js';
 
 /** Actions that give access. A full store refuses them, and takes the others. */
-const giving = ['create', 'token', 'hook', 'hook-resume'] as const;
+const giving = ['create', 'token', 'hook', 'hook-resume', 'add', 'share'] as const;
 
-export type BotAction = (typeof giving)[number] | 'remove' | 'token-revoke' | 'hook-delete';
+export type BotAction =
+  | (typeof giving)[number]
+  | 'unshare'
+  | 'dismiss'
+  | 'remove'
+  | 'token-revoke'
+  | 'hook-delete';
 
 /**
  * Writes what owners do with bots into the audit log. That is in another partition, so the entry comes after the checks and
@@ -48,9 +54,10 @@ export class BotAuditLog {
 export function tokenName({
   id,
   scope,
+  reach,
   urgentAlerts,
-}: Pick<BotToken, 'id' | 'scope' | 'urgentAlerts'>): string {
-  return `${shortTokenId(id)} (${scope}${urgentAlerts ? ', urgent alerts' : ''})`;
+}: Pick<BotToken, 'id' | 'scope' | 'reach' | 'urgentAlerts'>): string {
+  return `${shortTokenId(id)} (${scope}${reach === 'all' ? ', all conversations' : ''}${urgentAlerts ? ', urgent alerts' : ''})`;
 }
 
 /** Only the server of its address, because the rest may be a secret. */

@@ -39,6 +39,7 @@ export class BotGuard {
    * Throws BOT_LOOP.
    */
   async requireNoLoop(caller: Caller, groupId: string, clientMessageId: string): Promise<void> {
+    // A bot's direct conversations are all with people.
     if (!isGroupId(groupId)) return;
     const { head } = await this.accesses.require(caller, groupId);
     if (head.seq <= maxBotRun) return;
@@ -49,7 +50,9 @@ export class BotGuard {
     if (last.some((one) => one.senderId === caller.accountId && one.clientMessageId === clientMessageId))
       return;
     const bots = await groupBots(this.context.store, groupId);
-    const readers = new Set(bots.filter(hasReadingToken).map(({ accountId }) => accountId));
+    const readers = new Set(
+      bots.filter((bot) => bot.external ?? hasReadingToken(bot)).map(({ accountId }) => accountId),
+    );
     const all = [caller.accountId, ...last.map(({ senderId }) => senderId)];
     if (all.every((id) => readers.has(id))) throw new ChatError('BOT_LOOP');
   }

@@ -9,12 +9,13 @@ const never = 253_402_300_799_000;
 
 /** A token is a session with a scope, so that all which checks, ends and backs up sessions covers it. */
 export function encodeToken(
-  { scope, label, createTime, urgentAlerts }: Omit<BotToken, 'id'>,
+  { scope, reach, label, createTime, urgentAlerts }: Omit<BotToken, 'id'>,
   silenced: boolean,
 ): Uint8Array {
   return encodeSession({
     ...{ ...noDevice, deviceName: label, createTime, expireTime: never },
     ...{ silenced, guest: false, scope },
+    ...(reach === 'all' && { reach }),
     ...(urgentAlerts && { urgentAlerts }),
   });
 }
@@ -22,10 +23,19 @@ export function encodeToken(
 /** The tokens among the sessions of a bot, oldest first. */
 export function tokensIn(sessions: readonly Entry[] = []): readonly BotToken[] {
   const tokens = sessions.flatMap(({ key, value }) => {
-    const { scope = '', deviceName: label, createTime, urgentAlerts } = records.session.decode(value);
+    const { scope = '', reach, deviceName: label, createTime, urgentAlerts } = records.session.decode(value);
     return scope === ''
       ? []
-      : [{ id: String(decodeKey(key)[3]), scope, label, createTime, ...(urgentAlerts && { urgentAlerts }) }];
+      : [
+          {
+            id: String(decodeKey(key)[3]),
+            scope,
+            ...(reach && { reach }),
+            label,
+            createTime,
+            ...(urgentAlerts && { urgentAlerts }),
+          },
+        ];
   });
   return tokens.sort((one, other) => one.createTime - other.createTime);
 }

@@ -1,5 +1,14 @@
-import type { Bot, BotScope, Hook, HookSettings, NewBotToken } from '../../../model/bots.js';
-import type { Caller } from '../../context/types.js';
+import type {
+  Bot,
+  BotChange,
+  BotReach,
+  BotScope,
+  Hook,
+  HookSettings,
+  NewBotToken,
+} from '../../../model/bots.js';
+import type { Caller, Conversation } from '../../context/types.js';
+import type { CreateGroupRequest } from '../../groups/groups.js';
 
 /** `address`: where the call comes from, for the audit log. */
 export type BotOwner = Caller & { readonly address?: string };
@@ -12,11 +21,17 @@ export type HookRequest = { readonly conversationId: string; readonly hookId: st
 export interface Bots {
   create(caller: BotOwner, request: BotRequest): Promise<Bot>;
   list(caller: Caller, conversationId: string): Promise<readonly Bot[]>;
+  update(caller: BotOwner, request: BotRequest & BotChange): Promise<Bot>;
+  listAvailable(caller: Caller, conversationId: string): Promise<readonly Bot[]>;
+  add(caller: BotOwner, request: BotRequest): Promise<Bot>;
+  /** The bot owns the new group, together with the first person whom it names. Throws BOT_REACH_DENIED. */
+  createGroup(bot: Caller, request: CreateGroupRequest): Promise<Conversation>;
   remove(caller: BotOwner, request: BotRequest): Promise<void>;
   createToken(
     caller: BotOwner,
     request: BotRequest & {
       readonly scope: BotScope | undefined;
+      readonly reach?: BotReach | undefined;
       readonly label: string;
       readonly urgentAlerts?: boolean;
     },

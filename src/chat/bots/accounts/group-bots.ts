@@ -1,3 +1,4 @@
+import { unmarked } from '../../../model/bots.js';
 import type { Bot, Hook } from '../../../model/bots.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry, Store } from '../../../storage/kv/store.js';
@@ -39,17 +40,23 @@ export async function groupBots(store: Pick<Store, 'read'>, groupId: string): Pr
     bots.flatMap(({ accountId, username }) => [
       { key: keys.member(groupId, foldUsername(username)) },
       keys.sessions(accountId),
+      { key: keys.account(foldUsername(username)) },
     ]),
   );
-  return bots.flatMap(({ accountId, username, createTime }, i) => {
-    const row = more[2 * i]?.[0];
+  return bots.flatMap(({ accountId, username, createTime, available, external }, i): Bot[] => {
+    const row = more[3 * i]?.[0];
     const member = row && records.member.decode(row.value);
     if (member?.accountId !== accountId || member.state !== 'in') return [];
-    const tokens = tokensIn(more[2 * i + 1]);
+    const account = more[3 * i + 2]?.[0];
+    const displayName = account ? unmarked(records.account.decode(account.value).displayName).trim() : '';
+    const bot = { accountId, username, createTime, ...(displayName !== '' && { displayName }) };
+    // Its home group can give it a token that reads at any time.
+    if (external) return [{ ...bot, external, commands: [], reads: true, tokens: [], hooks: [] }];
+    const tokens = tokensIn(more[3 * i + 1]);
     const hooks = allHooks.filter(({ record }) => record.accountId === accountId).map(hookView);
     const commands = hooks.map(({ command }) => command).filter((command) => command !== '');
     const reads = hasReadingToken({ tokens }) || hooks.some(({ events }) => events.length > 0);
-    return [{ accountId, username, createTime, commands, reads, tokens, hooks }];
+    return [{ ...bot, ...(available && { available }), commands, reads, tokens, hooks }];
   });
 }
 

@@ -1,9 +1,9 @@
-import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { callerProfile } from '../../people/account-lookup.js';
 import { assertNotSilenced } from '../../people/restrictions.js';
 import { foldUsername } from '../../people/username.js';
+import { encodeBotRecord } from '../../records/bot-records.js';
 import { records } from '../../records/records.js';
 import { readRecord } from '../../store-access/optimistic.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
@@ -50,7 +50,7 @@ export class Webhooks {
     const post = thread > 0 ? { ...read, thread } : read;
     const { resolves } = bot.record;
     if (post.alert?.resolved && !resolves) {
-      const value = records.bot.encode({ ...bot.record, resolves: true });
+      const value = encodeBotRecord({ ...bot.record, resolves: true });
       await context.store.commit({
         checks: [{ key, revision: bot.revision }],
         writes: [{ type: 'put', key, value }],
@@ -98,13 +98,8 @@ export class Webhooks {
     assertNotSilenced(caller);
     this.parts.guard.count(caller);
     const profile = await callerProfile(store, caller.accountId);
-    const [[entry] = [], session] = (
-      await store.read([
-        { ...keys.groupEntries(caller.accountId), limit: 1 },
-        { key: keys.session(caller.accountId, caller.sessionId) },
-      ])
-    ).results;
-    const groupId = entry ? String(decodeKey(entry.key)[3]) : '';
+    const [session] = (await store.read([{ key: keys.session(caller.accountId, caller.sessionId) }])).results;
+    const groupId = caller.homeId ?? '';
     const key = botKeys.bot(groupId, foldUsername(profile.record.username));
     const bot = await readRecord(store, key, records.bot);
     if (!bot) throw new ChatError('CONVERSATION_NOT_FOUND');

@@ -41,7 +41,7 @@ export class BotSweep {
     const { store } = this.context;
     const groupId = String(decodeKey(row.key)[3]);
     this.groups.add(groupId);
-    const { accountId, username, createTime } = records.bot.decode(row.value);
+    const { accountId, username, createTime, external } = records.bot.decode(row.value);
     const folded = foldUsername(username);
     const { results } = await store.read([{ key: keys.groupHead(groupId) }, { key: keys.account(folded) }]);
     const [[head] = [], [stored] = []] = results;
@@ -50,10 +50,17 @@ export class BotSweep {
     // The head of a deleted group stays.
     const isGroupGone = head !== undefined && records.groupHead.decode(head.value).closed;
     if (!isGroupGone && (exists || confirmedTime(this.context) - createTime < creationTime)) {
-      await this.forgetPosts(accountId);
+      if (!external) await this.forgetPosts(accountId);
       return;
     }
     if (await importUnfinished(store)) return;
+    if (external) {
+      await this.delete([row]);
+      return;
+    }
+    // Nobody is left to revoke its tokens, which may reach other groups.
+    const [tokens = []] = (await store.read([keys.sessions(accountId)])).results;
+    if (tokens.length > 0) await this.delete([], tokens);
     // A legal hold keeps the names of those who have written in the group.
     if (isGroupGone && (await (await LegalHoldList.read(store)).inConversation(store, groupId)) !== undefined)
       return;

@@ -4,11 +4,12 @@ import { storedHook } from '../../../chat/bots/accounts/group-bots.js';
 import { areValidCommands } from '../../../chat/bots/interactions/slash-commands.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import { foldUsername } from '../../../chat/people/username.js';
+import { encodeBotRecord } from '../../../chat/records/bot-records.js';
 import { records } from '../../../chat/records/records.js';
 import { botKeys } from '../../../chat/store-keys/bot-keys.js';
 import { interactionKeys } from '../../../chat/store-keys/interaction-keys.js';
 import { keys } from '../../../chat/store-keys/keys.js';
-import { botScopes, commandPattern, hookEvents } from '../../../model/bots.js';
+import { botReaches, botScopes, commandPattern, hookEvents } from '../../../model/bots.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -21,6 +22,9 @@ const hash = z.string().regex(/^[A-Za-z0-9_-]{43}$/);
 export const botField = z.strictObject({
   group_id: z.string().refine(isGroupId),
   resolves: z.boolean(),
+  available: z.boolean().optional(),
+  /** The groups besides its home that have or had the bot. */
+  other_group_ids: z.array(z.string().refine(isGroupId)).optional(),
   commands: z
     .array(z.strictObject({ name: z.string().regex(commandPattern), description: z.string() }))
     .refine(areValidCommands)
@@ -30,6 +34,7 @@ export const botField = z.strictObject({
     z.strictObject({
       id: hash,
       scope: z.enum(botScopes),
+      reach: z.enum(botReaches).optional(),
       label: z.string().max(128),
       create_time: time,
       urgent_alerts: z.boolean().optional(),
@@ -56,10 +61,13 @@ export const botField = z.strictObject({
 
 export type BotField = z.infer<typeof botField>;
 
-/** Whether the bot has a token or a hook for urgent messages, which exist since version 6. */
-export function escalates(bot: BotField | undefined): boolean {
+/** Whether the bot has anything that exists only since version 6. */
+export function botNeedsVersion6(bot: BotField | undefined): boolean {
   if (!bot) return false;
   return (
+    bot.available !== undefined ||
+    bot.other_group_ids !== undefined ||
+    bot.tokens.some(({ reach }) => reach !== undefined) ||
     bot.commands !== undefined ||
     bot.hooks.some(({ events }) => events.includes('buttons')) ||
     bot.tokens.some((token) => token.urgent_alerts) ||
@@ -69,10 +77,13 @@ export function escalates(bot: BotField | undefined): boolean {
 
 /** Returns a function that finds the field of an account, or undefined if it is no bot of a group. */
 export async function readBots(reader: MomentReader) {
-  const bots = new Map<string, Pick<BotField, 'group_id' | 'resolves'>>();
+  const bots = new Map<string, Pick<BotField, 'group_id' | 'resolves' | 'available'>>();
+  const otherGroups = new Map<string, string[]>();
   for await (const { key, value } of reader.entries(botKeys.bots())) {
-    const { accountId, resolves } = records.bot.decode(value);
-    bots.set(accountId, { group_id: String(decodeKey(key)[3]), resolves });
+    const { accountId, resolves, available, external } = records.bot.decode(value);
+    const groupId = String(decodeKey(key)[3]);
+    if (external) otherGroups.set(accountId, [...(otherGroups.get(accountId) ?? []), groupId]);
+    else bots.set(accountId, { group_id: groupId, resolves, ...(available && { available }) });
   }
   return async (accountId: string): Promise<BotField | undefined> => {
     const bot = bots.get(accountId);
@@ -103,7 +114,8 @@ export async function readBots(reader: MomentReader) {
       };
       return record.accountId === accountId ? [hook] : [];
     });
-    return { ...bot, ...commands, tokens, hooks };
+    const others = otherGroups.get(accountId);
+    return { ...bot, ...(others && { other_group_ids: others }), ...commands, tokens, hooks };
   };
 }
 
@@ -114,18 +126,35 @@ export function botRows(
     readonly createTime: number;
     readonly silenced: boolean;
   },
-  { group_id: groupId, resolves, tokens, hooks, commands }: BotField,
+  {
+    group_id: groupId,
+    resolves,
+    tokens,
+    hooks,
+    commands,
+    available = false,
+    other_group_ids: others = [],
+  }: BotField,
 ): readonly NewEntry[] {
   const { id: accountId, username, createTime, silenced } = account;
   return [
-    ...tokens.map(({ id, scope, label, create_time, urgent_alerts: urgentAlerts }) => ({
+    ...tokens.map(({ id, scope, reach, label, create_time, urgent_alerts: urgentAlerts }) => ({
       key: keys.session(accountId, id),
-      value: encodeToken({ scope, label, urgentAlerts, createTime: Date.parse(create_time) }, silenced),
+      value: encodeToken(
+        { scope, reach, label, urgentAlerts, createTime: Date.parse(create_time) },
+        silenced,
+      ),
     })),
     {
       key: botKeys.bot(groupId, foldUsername(username)),
-      value: records.bot.encode({ accountId, username, createTime, resolves }),
+      value: encodeBotRecord({ accountId, username, createTime, resolves, available }),
     },
+    ...others
+      .filter((id) => id !== groupId)
+      .map((id) => ({
+        key: botKeys.bot(id, foldUsername(username)),
+        value: encodeBotRecord({ accountId, username, createTime, resolves: false, external: true }),
+      })),
     ...(commands
       ? [{ key: interactionKeys.commands(accountId), value: records.botCommands.encode({ commands }) }]
       : []),

@@ -6,7 +6,7 @@ import { isImported } from '../../../chat/records/imported-id.js';
 import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
 import { isBot } from '../../../model/bots.js';
 import { blockLines, blocks } from './block-line.js';
-import { botField, escalates } from './bot-field.js';
+import { botField, botNeedsVersion6 } from './bot-field.js';
 import { breakGlassField } from './break-glass-field.js';
 import { changeLines, messageExtras } from './change-line.js';
 import { drillLines, isDrillLine } from './drill-line.js';
@@ -259,7 +259,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'emoji' || line.type === 'reminder' || isDrillLine(line)) return 6;
-  if (line.type === 'account' && (line.quiet?.urgent ?? escalates(line.bot))) return 6;
+  if (line.type === 'account' && (line.quiet?.urgent ?? botNeedsVersion6(line.bot))) return 6;
   if (line.type === 'account' && line.layout) return 6;
   if (line.type === 'account' && line.keywords) return 6;
   if (line.type === 'account' && isTeamReservation(line)) return 6;

@@ -16,7 +16,7 @@ import { nameInShortcode } from '../../../model/custom-emoji.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import { escalates, readBots } from '../format/bot-field.js';
+import { botNeedsVersion6, readBots } from '../format/bot-field.js';
 import { exportDrills } from '../format/drill-line.js';
 import type { FormatVersion } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
@@ -32,7 +32,7 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if ((await reader.page(breakGlassKeys.refusals(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.teams(), 1)).entries.length > 0) return 6;
-  if (!(await exportDrills(reader).next()).done || (await hasEscalatingBot(reader))) return 6;
+  if (!(await exportDrills(reader).next()).done || (await hasVersion6Bot(reader))) return 6;
   if (await hasFileKindsOrEmoji(reader)) return 6;
   if ((await reader.read([{ key: serviceKeys.setup() }])).results[0]?.[0]) return 6;
   const hasMail = (await reader.page(mailKeys.boxes(), 1)).entries.length > 0;
@@ -116,10 +116,10 @@ async function versionOfChanges(
   return changed.length > 0 ? 3 : 1;
 }
 
-async function hasEscalatingBot(reader: MomentReader): Promise<boolean> {
+async function hasVersion6Bot(reader: MomentReader): Promise<boolean> {
   const botOf = await readBots(reader);
   for await (const { value } of reader.entries(botKeys.bots()))
-    if (escalates(await botOf(records.bot.decode(value).accountId))) return true;
+    if (botNeedsVersion6(await botOf(records.bot.decode(value).accountId))) return true;
   return false;
 }
 

@@ -1,5 +1,5 @@
 import { BotService } from '../../../api/holdfast/v1/bot_pb.js';
-import { scopeNames } from '../../../wire/bot-names.js';
+import { reachNames, scopeNames } from '../../../wire/bot-names.js';
 import { encodeToken } from '../../codec/encode-bots.js';
 import { linkOrigins } from '../../http/page-link.js';
 import { webhookPath } from '../../http/webhook-requests.js';
@@ -11,7 +11,15 @@ export const createBotToken = unary(BotService.method.createBotToken, 'change', 
   call.limits.botAccess(caller);
   const { conversationId, name, label, urgentAlerts } = request;
   const scope = scopeNames.nameOf(request.scope);
-  const made = await call.chat.bots.createToken(caller, { conversationId, name, label, scope, urgentAlerts });
+  const reach = reachNames.nameOf(request.reach);
+  const made = await call.chat.bots.createToken(caller, {
+    conversationId,
+    name,
+    label,
+    scope,
+    reach,
+    urgentAlerts,
+  });
   const webServers = linkOrigins(call.addresses);
   const pages = scope === 'read' ? [] : webServers.length > 0 ? webServers : [''];
   const webhookUrls = pages.map((page) => `${page.replace(/\/$/, '')}${webhookPath}${made.token}`);

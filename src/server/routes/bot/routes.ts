@@ -1,3 +1,6 @@
+import { listAvailableBots } from './list-available-bots.js';
+import { addBot } from './add-bot.js';
+import { updateBot } from './update-bot.js';
 import type { Route } from '../../rpc/route.js';
 import { createBotToken } from './create-bot-token.js';
 import { createBot } from './create-bot.js';
@@ -18,4 +21,7 @@ export const botRoutes: readonly Route[] = [
   createHook,
   deleteHook,
   resumeHook,
+  updateBot,
+  addBot,
+  listAvailableBots,
 ];

@@ -8,5 +8,7 @@ export const createGroup = unary(ConversationService.method.createGroup, 'long',
   const caller = await authenticate(call);
   call.limits.addition(caller, request.usernames.length + 1);
   const settings = { ...request, ...decodeSettings(request) };
+  if (caller.scope)
+    return { conversation: encodeConversation(await call.chat.bots.createGroup(caller, settings)) };
   return { conversation: encodeConversation(await call.chat.groups.create(caller, settings)) };
 });

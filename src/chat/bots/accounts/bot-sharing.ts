@@ -1,0 +1,92 @@
+import type { Bot } from '../../../model/bots.js';
+import type { ChatContext } from '../../context/chat-context.js';
+import type { Caller, Conversation } from '../../context/types.js';
+import { ChatError } from '../../errors/chat-error.js';
+import type { CreateGroupRequest, Groups } from '../../groups/groups.js';
+import type { Accesses } from '../../membership/access.js';
+import { readOwnGroups } from '../../membership/own-groups.js';
+import { callerProfile } from '../../people/account-lookup.js';
+import { botHomes } from '../../people/bot-homes.js';
+import { foldUsername } from '../../people/username.js';
+import { encodeBotRecord } from '../../records/bot-records.js';
+import { records } from '../../records/records.js';
+import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
+import { botKeys } from '../../store-keys/bot-keys.js';
+import { maxBots } from './bot-accounts.js';
+import { groupBots } from './group-bots.js';
+
+export type SharingDependencies = {
+  readonly context: ChatContext;
+  readonly accesses: Accesses;
+  readonly groups: Pick<Groups, 'create' | 'leave' | 'setRole'>;
+};
+
+/** Bots outside their home groups. `BotStore` checks who may ask for this. */
+export class BotSharing {
+  constructor(private readonly parts: SharingDependencies) {}
+
+  /** By name, as other groups see them. */
+  async available(): Promise<readonly Bot[]> {
+    const { store } = this.parts.context;
+    const homes = new Set<string>();
+    for await (const { available, groupId } of botHomes(store)) if (available) homes.add(groupId);
+    const bots: Bot[] = [];
+    for (const groupId of homes) bots.push(...(await groupBots(store, groupId)));
+    return bots
+      .filter(({ available }) => available)
+      .map((bot) => ({ ...bot, external: true, reads: true, commands: [], tokens: [], hooks: [] }))
+      .sort((one, other) => (foldUsername(one.username) < foldUsername(other.username) ? -1 : 1));
+  }
+
+  async setAvailable(homeId: string, { username }: Bot, available: boolean): Promise<void> {
+    const { store } = this.parts.context;
+    const key = botKeys.bot(homeId, foldUsername(username));
+    await optimistically(async () => {
+      const row = await readRecord(store, key, records.bot);
+      if (!row) throw new ChatError('BOT_NOT_FOUND');
+      const value = encodeBotRecord({ ...row.record, available });
+      const checks = [{ key, revision: row.revision }];
+      return applied(
+        await store.commit({ reserve: !available, checks, writes: [{ type: 'put', key, value }] }),
+      );
+    });
+  }
+
+  /** Lists a bot among those of a group that is not its home. Throws BOTS_TOO_MANY. */
+  async register(
+    groupId: string,
+    { accountId, username, createTime }: Pick<Bot, 'accountId' | 'username' | 'createTime'>,
+  ): Promise<void> {
+    const { store } = this.parts.context;
+    const key = botKeys.bot(groupId, foldUsername(username));
+    await optimistically(async () => {
+      const [[row] = [], all = []] = (await store.read([{ key }, botKeys.botsOf(groupId)])).results;
+      if (row && records.bot.decode(row.value).accountId === accountId) return true;
+      if (!row && all.length >= maxBots) throw new ChatError('BOTS_TOO_MANY');
+      const value = encodeBotRecord({ accountId, username, createTime, resolves: false, external: true });
+      const checks = [{ key, revision: row?.revision ?? null }];
+      return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] }));
+    });
+  }
+
+  /** Takes a bot out of all other groups, so that their consent does not pass to a later bot of its name. */
+  async recall(homeId: string, bot: Bot): Promise<void> {
+    const { context, accesses, groups } = this.parts;
+    const { accountId } = bot;
+    if (bot.available) await this.setAvailable(homeId, bot, false);
+    for (const { id } of (await readOwnGroups(context.store, accesses, accountId)).groups)
+      if (id !== homeId) await groups.leave({ accountId, sessionId: '' }, id);
+  }
+
+  async createGroup(bot: Caller, request: CreateGroupRequest): Promise<Conversation> {
+    const { context, groups } = this.parts;
+    if (bot.scope !== 'manage' || bot.reach !== 'all') throw new ChatError('BOT_REACH_DENIED');
+    const { record } = await callerProfile(context.store, bot.accountId);
+    const group = await groups.create(bot, { ...request, unnamed: false });
+    await this.register(group.id, { ...record, accountId: bot.accountId });
+    const [username] = request.usernames;
+    return username === undefined
+      ? group
+      : groups.setRole(bot, { conversationId: group.id, username, role: 'owner' });
+  }
+}

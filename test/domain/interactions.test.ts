@@ -2,12 +2,17 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { HookPost } from '../../src/adapters/outgoing-hooks/hook-post.js';
 import { interactionKeys } from '../../src/chat/store-keys/interaction-keys.js';
+import { keys } from '../../src/chat/store-keys/keys.js';
+import { kindOf } from '../../src/data/backup/backup-kind.js';
 import type { Button } from '../../src/model/content/content.js';
 import { interactionLimits } from '../../src/model/content/interactions.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { Receiver, hour, startBotWorld } from '../testkit/domain/bots.js';
-import { write } from '../testkit/domain/group-requests.js';
+import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, login, startChat } from '../testkit/domain/test-chat.js';
+import { checkStore } from '../testkit/store/check-store.js';
+import { setSchema } from '../testkit/store/set-schema.js';
+import { storeOver } from '../testkit/store/store-over.js';
 
 const yes: Button = { id: 'yes', label: 'Yes', value: 'v1', style: 'primary', rowId: 'row' };
 const hooks = { caller: new HookPost(['127.0.0.1'], hour), interval: 5 };
@@ -122,6 +127,9 @@ it('bounds presses and replies, and deletes them after a day', async () => {
   for (let i = 0; i <= interactionLimits.maxReplies; i += 1)
     await chat.ephemeral.post(bot, { ...post, text: `reply ${i}`, clientReplyId: `r${i}` });
   expect((await chat.ephemeral.list(ben))[0]?.text).toBe('reply 1');
+  const { results } = await store.read([keys.users(), interactionKeys.timers()]);
+  for (const { key, value } of results.flat())
+    expect(kindOf(key)?.record.decode(value), 'backups know the row').toBeDefined();
   clock.now += interactionLimits.lifetime + hour;
   await eventually('the timers are gone', async () => (await store.count(interactionKeys.timers())) === 0);
   for (const range of [
@@ -165,4 +173,88 @@ it('has buttons and commands after an export and import', async () => {
   expect(await moved.commands.list(ben, id)).toMatchObject([{ ...command, bot: 'deploy[bot]' }]);
   await moved.presses.press(ben, press);
   expect(await moved.presses.list(bot)).toMatchObject([{ button: yes }]);
+});
+
+it('confines a token of reach home to the interactions of its group', async () => {
+  const { chat, store, clock, ann, ben, bot, id: homeId, named, press, post } = await start();
+  const { id: conversationId } = await chat.groups.create(ben, groupOf());
+  await chat.bots.update(ann, { ...named, available: true });
+  await chat.bots.add(ben, { ...named, conversationId });
+  const { token } = await chat.bots.createToken(ann, { ...named, scope: 'write', reach: 'all', label: '' });
+  const wide = await chat.sessions.authenticate(token);
+  const away = { ...post, conversationId };
+  const notFound = { reason: 'CONVERSATION_NOT_FOUND' };
+  await expect(chat.ephemeral.post(bot, away)).rejects.toMatchObject(notFound);
+  const { id } = await chat.ephemeral.post(wide, away);
+  await expect(chat.ephemeral.replace(bot, { ...away, id })).rejects.toMatchObject(notFound);
+  await chat.ephemeral.dismiss(bot, { ...away, id });
+  await chat.presses.press(ben, { ...press, conversationId, ephemeralId: id });
+  expect(await chat.presses.list(bot)).toEqual([]);
+  const ids = (await chat.presses.list(wide)).map((one) => one.id);
+  await chat.presses.confirm(bot, ids);
+  expect(await chat.presses.list(wide)).toHaveLength(1);
+
+  await chat.commands.set(wide, [{ name: 'shared', description: '' }]);
+  await chat.commands.set(bot, [{ name: 'private', description: '' }]);
+  const copy = await openStore();
+  await importText(copy, await exportText(store));
+  for (const { commands } of [chat, (await startChat({ store: copy, clock })).chat]) {
+    expect(await commands.list(ben, homeId)).toMatchObject([{ name: 'private' }]);
+    expect(await commands.list(ben, conversationId)).toMatchObject([{ name: 'shared' }]);
+  }
+  await chat.bots.remove(ben, { ...named, conversationId });
+  expect(await chat.presses.list(wide)).toEqual([]);
+  expect(await checkStore(store)).toEqual([]);
+});
+
+it('shows no replies of a blocked bot', async () => {
+  const { chat, ben, bot, post } = await start();
+  await chat.ephemeral.post(bot, post);
+  await chat.blocks.block(ben, 'deploy[bot]');
+  await chat.ephemeral.post(bot, { ...post, text: 'meanwhile', clientReplyId: 's' });
+  expect(await chat.ephemeral.list(ben)).toEqual([]);
+  await chat.blocks.unblock(ben, 'deploy[bot]');
+  expect(await chat.ephemeral.list(ben)).toMatchObject([{ text: 'secret' }]);
+});
+
+it('sends no presses to other hooks, and forgets the failure of a press that is gone', async () => {
+  const { chat, clock, ann, ben, bot, id, named, press } = await start();
+  const [plain, failing] = [await Receiver.start(), await Receiver.start()];
+  failing.reply = () => ({ status: 500 });
+  const hook = { ...named, withBots: false, command: '' };
+  await chat.bots.createHook(ann, { ...hook, url: plain.url, events: ['messages', 'changes', 'group'] });
+  await chat.bots.createHook(ann, { ...hook, url: failing.url, events: ['buttons'] });
+  const fails = async () =>
+    (await chat.bots.list(ann, id)).some((one) => one.hooks.some(({ problem }) => problem !== ''));
+  await chat.presses.press(ben, press);
+  await write(chat, ben, id, 'later');
+  await eventually('both are called', async () => plain.received.length > 0 && (await fails()));
+  expect(plain.received).toMatchObject([{ body: { number: 1, message: { text: 'later' } } }]);
+  const ids = (await chat.presses.list(bot)).map((one) => one.id);
+  await chat.presses.confirm(bot, ids);
+  clock.now += hour;
+  await eventually('the failure is forgotten', async () => !(await fails()));
+});
+
+it('stores no interactions beside a node of 0.3, and withholds an ephemeral answer', async () => {
+  const { ann, ben, id, addBot, texts, clock, store } = await startBotWorld();
+  const { caller: bot, named } = await addBot('deploy', 'write');
+  await setSchema(store, 5);
+  const { chat } = await startChat({ store: storeOver(store, {}), clock, hooks });
+  const receiver = await Receiver.start();
+  receiver.reply = () => ({ body: JSON.stringify({ response_type: 'ephemeral', text: 'secret' }) });
+  const hook = { ...named, url: receiver.url, withBots: false };
+  const unfinished = { reason: 'UPGRADE_UNFINISHED' };
+  const message = { target: { conversationId: id }, text: 'Go?', clientMessageId: 'm', knownSeq: undefined };
+  await expect(
+    chat.messages.send(bot, { ...message, content: { type: 'buttons', buttons: [yes] } }),
+  ).rejects.toMatchObject(unfinished);
+  await expect(chat.commands.set(bot, [])).rejects.toMatchObject(unfinished);
+  await expect(
+    chat.bots.createHook(ann, { ...hook, events: ['buttons'], command: '' }),
+  ).rejects.toMatchObject(unfinished);
+  await chat.bots.createHook(ann, { ...hook, events: [], command: 'status' });
+  await write(chat, ben, id, '/status');
+  await eventually('the bot has answered', async () => (await texts()).length === 2);
+  expect((await texts())[1]).toContain('The answer is not shown');
 });

@@ -1,5 +1,5 @@
 import { isBot } from '../../model/bots.js';
-import type { Button } from '../../model/content/content.js';
+import type { Button, ContentInput } from '../../model/content/content.js';
 import { interactionLimits as limits } from '../../model/content/interactions.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { StoredContent } from '../records/stored-content.js';
@@ -8,7 +8,7 @@ export function requireBotName(username: string): void {
   if (!isBot(username)) throw new ChatError('BOTS_ONLY');
 }
 
-export function buttonsIn(content: StoredContent | undefined): readonly Button[] {
+export function buttonsIn(content: StoredContent | ContentInput | undefined): readonly Button[] {
   return content?.type === 'buttons' ? content.buttons : [];
 }
 
@@ -53,6 +53,7 @@ function isValid({ id, label, value = '', url = '', rowId = '' }: Button): boole
     label.trim() !== '' &&
     [id, rowId].every((one) => isShortLine(one, limits.maxIdLength)) &&
     isShortLine(label, limits.maxLabelLength) &&
+    value.isWellFormed() &&
     value.length <= limits.maxValueLength &&
     (url === '' || (isShortLine(url, limits.maxUrlLength) && /^https?:\/\//i.test(url) && URL.canParse(url)))
   );

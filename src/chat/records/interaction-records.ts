@@ -12,6 +12,9 @@ export type PressRecord = Required<Omit<ButtonPress, 'username'>> & Expiring;
 /** Partition user, of the recipient. `threadSeq` is 0 outside threads. */
 export type EphemeralRecord = Required<EphemeralReply>;
 
+/** Partition user, of a bot. `commands` are for its home group, `sharedCommands` for all other conversations. */
+export type CommandsRecord = Readonly<Record<'commands' | 'sharedCommands', readonly CommandInput[]>>;
+
 function isCommand(value: unknown): value is CommandInput {
   const { name, description } = fieldsOf(value);
   return text(name) && text(description);
@@ -46,8 +49,8 @@ export const interactionRecords = {
   interactionHead: defineRecord<object>('head of interactions', 1, {}),
   /** Partition service: its key says when rows of which account have expired. */
   interactionTimer: defineRecord<object>('timer of interactions', 1, {}),
-  /** Partition user, of a bot. */
-  botCommands: defineRecord<{ readonly commands: readonly CommandInput[] }>('commands of a bot', 1, {
+  botCommands: defineRecord<CommandsRecord>('commands of a bot', 1, {
     commands: listOf(isCommand),
+    sharedCommands: listOf(isCommand),
   }),
 };

@@ -8,7 +8,7 @@ import type { Access } from '../../membership/access.js';
 import { isShortLine, requireBotName } from '../../message-log/buttons.js';
 import { callerProfile, findProfile, profileCheck } from '../../people/account-lookup.js';
 import { assertNotSilenced } from '../../people/restrictions.js';
-import { applied, optimistically, storedRecord } from '../../store-access/optimistic.js';
+import { applied, optimistically, readRecord, storedRecord } from '../../store-access/optimistic.js';
 import { readAll } from '../../store-access/read-all.js';
 import { records } from '../../records/records.js';
 import { firstSchemaWith, requireSchema } from '../../store-access/schema.js';
@@ -20,6 +20,7 @@ import type { InteractionDependencies } from './interaction-access.js';
 export class SlashCommands {
   constructor(private readonly parts: InteractionDependencies) {}
 
+  /** A token of reach `home` changes nothing outside the home group. */
   async set(bot: Caller, given: readonly CommandInput[]): Promise<void> {
     const { store } = this.parts.context;
     const { accountId } = bot;
@@ -30,9 +31,14 @@ export class SlashCommands {
     if (!areValidCommands(commands)) throw new ChatError('COMMANDS_INVALID');
     await requireSchema(store, firstSchemaWith.interactions);
     const key = interactionKeys.commands(accountId);
-    const value = records.botCommands.encode({ commands });
     await optimistically(async () => {
-      const checks = [profileCheck(accountId, await callerProfile(store, accountId))];
+      const [profile, before] = await Promise.all([
+        callerProfile(store, accountId),
+        readRecord(store, key, records.botCommands),
+      ]);
+      const sharedCommands = bot.reach === 'all' ? commands : (before?.record.sharedCommands ?? []);
+      const value = records.botCommands.encode({ commands, sharedCommands });
+      const checks = [profileCheck(accountId, profile), { key, revision: before?.revision ?? null }];
       return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] }));
     });
   }
@@ -44,17 +50,19 @@ export class SlashCommands {
       this.parts.context.store,
       bots.map(({ accountId }) => ({ key: interactionKeys.commands(accountId) })),
     );
-    const all = bots.flatMap(({ accountId: botId, username: bot, commands: ofHooks }, i) => {
+    const all = bots.flatMap(({ accountId: botId, username: bot, commands: ofHooks, external }, i) => {
       const descriptions = new Map(ofHooks.map((name): [string, string] => [name, '']));
-      for (const { name, description } of storedRecord(rows[i]?.[0], records.botCommands)?.record.commands ??
-        [])
+      const lists = storedRecord(rows[i]?.[0], records.botCommands)?.record;
+      for (const { name, description } of (external ? lists?.sharedCommands : lists?.commands) ?? [])
         descriptions.set(name, description);
       return [...descriptions].map(([name, description]) => ({ name, description, botId, bot }));
     });
     return all.sort((a, b) => a.name.localeCompare(b.name, 'en'));
   }
 
-  private async botsIn(access: Access): Promise<readonly Pick<Bot, 'accountId' | 'username' | 'commands'>[]> {
+  private async botsIn(
+    access: Access,
+  ): Promise<readonly Pick<Bot, 'accountId' | 'username' | 'commands' | 'external'>[]> {
     const { store } = this.parts.context;
     if (access.kind === 'group') return groupBots(store, access.id);
     const members = await Promise.all(
@@ -62,6 +70,7 @@ export class SlashCommands {
         accountId,
         username: (await findProfile(store, accountId))?.record.username ?? '',
         commands: [],
+        external: true as const,
       })),
     );
     return members.filter(({ username }) => isBot(username));

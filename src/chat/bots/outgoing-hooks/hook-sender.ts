@@ -181,15 +181,20 @@ export class HookSender {
     return 0;
   }
 
-  /** Tries to deliver the group's oldest press. False if there is none. */
+  /** Tries to deliver the group's oldest press. False if there was nothing to do. */
   private async sendPress(hook: StoredHook, bot: Caller, signal: AbortSignal): Promise<boolean> {
     const { context, caller, presses } = this.parts;
     const press = (await presses.list(bot)).find(({ conversationId }) => conversationId === hook.groupId);
-    if (!press) return false;
+    const recovered = { failTime: 0, retryTime: 0, problem: '' };
+    if (!press) {
+      // The press that failed has expired, or another program has confirmed it. The next event gets its full time.
+      if (hook.record.failTime > 0) await this.save(hook, recovered);
+      return hook.record.failTime > 0;
+    }
     const answer = await caller.call(pressRequest(hook.record, press, context.now()), signal);
     if (answer.status >= 200 && answer.status < 300) {
       await presses.confirm(bot, [press.id]);
-      if (hook.record.failTime > 0) await this.save(hook, { failTime: 0, retryTime: 0, problem: '' });
+      if (hook.record.failTime > 0) await this.save(hook, recovered);
     } else if (!signal.aborted) await this.fail(hook, bot, answer);
     return true;
   }

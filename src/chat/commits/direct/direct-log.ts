@@ -21,7 +21,7 @@ import { keys } from '../../store-keys/keys.js';
 import { LogCommitBuilder } from '../messages/log-commit-builder.js';
 import type { CommitBase, LogState } from '../messages/log-commit-builder.js';
 import type { LogKind } from '../messages/log-kind.js';
-import { appendWeight, changeWeight, changesUrgent } from '../messages/message-operations.js';
+import { appendWeight, changeWeight, changesUrgent, editBytes } from '../messages/message-operations.js';
 import type { Append, Delete, LogOperation, Edit, MessageOperation } from '../messages/message-operations.js';
 
 export type DirectState = LogState & { readonly info: InfoRecord; readonly head: HeadRecord };
@@ -99,7 +99,7 @@ export class DirectLog implements LogKind<DirectState, DirectOperation> {
       const operations = operation.seqs.length * 3 + 4;
       return { operations, bytes: operation.seqs.length * 600 };
     }
-    const bytes = operation.type === 'edit' ? operation.text.length * 3 + 18_000 : 1_000;
+    const bytes = operation.type === 'edit' ? editBytes(operation) : 1_000;
     return { operations: changeWeight, bytes };
   }
 

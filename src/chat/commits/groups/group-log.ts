@@ -12,7 +12,7 @@ import { readRecord } from '../../store-access/optimistic.js';
 import { keys } from '../../store-keys/keys.js';
 import type { CommitBase } from '../messages/log-commit-builder.js';
 import type { LogKind } from '../messages/log-kind.js';
-import { appendWeight, changeWeight, changesUrgent } from '../messages/message-operations.js';
+import { appendWeight, changeWeight, changesUrgent, editBytes } from '../messages/message-operations.js';
 import type { ReferencedMessages } from '../messages/referenced-messages.js';
 import { readBlockedMentions } from '../threads/blocked-mentions.js';
 import { readThreadBase } from '../threads/thread-base.js';
@@ -116,7 +116,7 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
     }
     if (operation.type === 'edit') {
       const operations = changeWeight + 2 * operation.mentioned.length;
-      return { operations, bytes: operation.text.length * 3 + 18_000 + operations * 300 };
+      return { operations, bytes: editBytes(operation) + operations * 300 };
     }
     if (operation.type !== 'delete') return { operations: changeWeight, bytes: 1_000 };
     // Each message may be in a different row of senders, and an edited message or one with reactions has

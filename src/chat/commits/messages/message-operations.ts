@@ -170,12 +170,20 @@ export type LogOperation = Append | Delete | Escalate | MessageOperation;
 
 /** Approximate size of a new message in a commit. */
 export function appendWeight({ text, files, content, escalation }: Append) {
-  const buttons = buttonsIn(content);
   return {
     operations: 1 + 2 * files.length + (escalation ? changeWeight : 0),
-    bytes:
-      text.length * (content ? 6 : 3) + 300 + 700 * files.length + buttonBytes(buttons) + 60 * buttons.length,
+    bytes: text.length * (content ? 6 : 3) + 300 + 700 * files.length + buttonWeight(content),
   };
+}
+
+/** Approximate bytes of an edit in a commit, with the text that it replaces. */
+export function editBytes({ text, content }: Pick<Edit, 'text' | 'content'>): number {
+  return text.length * 3 + 18_000 + buttonWeight(content);
+}
+
+function buttonWeight(content: StoredContent | ContentInput | undefined): number {
+  const buttons = buttonsIn(content);
+  return buttonBytes(buttons) + 60 * buttons.length;
 }
 
 /** Approximate number of writes that a change adds to a commit. */

@@ -17,6 +17,9 @@ import type { MomentReader } from '../../store-io/moment-reader.js';
 import { count, time } from './line-fields.js';
 
 const hash = z.string().regex(/^[A-Za-z0-9_-]{43}$/);
+const commandList = z
+  .array(z.strictObject({ name: z.string().regex(commandPattern), description: z.string() }))
+  .refine(areValidCommands);
 
 /** What makes an account a bot. Unlike sessions, its tokens are exported: they stand in the settings of other programs. */
 export const botField = z.strictObject({
@@ -25,10 +28,8 @@ export const botField = z.strictObject({
   available: z.boolean().optional(),
   /** The groups besides its home that have or had the bot. */
   other_group_ids: z.array(z.string().refine(isGroupId)).optional(),
-  commands: z
-    .array(z.strictObject({ name: z.string().regex(commandPattern), description: z.string() }))
-    .refine(areValidCommands)
-    .optional(),
+  commands: commandList.optional(),
+  shared_commands: commandList.optional(),
   /** `id`: the hash of the secret. */
   tokens: z.array(
     z.strictObject({
@@ -68,7 +69,7 @@ export function botNeedsVersion6(bot: BotField | undefined): boolean {
     bot.available !== undefined ||
     bot.other_group_ids !== undefined ||
     bot.tokens.some(({ reach }) => reach !== undefined) ||
-    bot.commands !== undefined ||
+    (bot.commands ?? bot.shared_commands) !== undefined ||
     bot.hooks.some(({ events }) => events.includes('buttons')) ||
     bot.tokens.some((token) => token.urgent_alerts) ||
     bot.hooks.some(({ events }) => events.includes('escalations'))
@@ -92,7 +93,8 @@ export async function readBots(reader: MomentReader) {
       await reader.read([keys.sessions(accountId), botKeys.hooksOf(bot.group_id)])
     ).results;
     const [[stored] = []] = (await reader.read([{ key: interactionKeys.commands(accountId) }])).results;
-    const commands = stored && { commands: [...records.botCommands.decode(stored.value).commands] };
+    const lists = stored && records.botCommands.decode(stored.value);
+    const commands = lists && { commands: [...lists.commands], shared_commands: [...lists.sharedCommands] };
     const tokens = tokensIn(sessions).map(({ createTime, urgentAlerts, ...token }) => ({
       ...token,
       create_time: isoTime(createTime),
@@ -132,6 +134,7 @@ export function botRows(
     tokens,
     hooks,
     commands,
+    shared_commands: sharedCommands = [],
     available = false,
     other_group_ids: others = [],
   }: BotField,
@@ -155,8 +158,13 @@ export function botRows(
         key: botKeys.bot(id, foldUsername(username)),
         value: encodeBotRecord({ accountId, username, createTime, resolves: false, external: true }),
       })),
-    ...(commands
-      ? [{ key: interactionKeys.commands(accountId), value: records.botCommands.encode({ commands }) }]
+    ...(commands || sharedCommands.length > 0
+      ? [
+          {
+            key: interactionKeys.commands(accountId),
+            value: records.botCommands.encode({ commands: commands ?? [], sharedCommands }),
+          },
+        ]
       : []),
     ...hooks.map(({ id, with_bots: withBots, secret, create_time, last_number: lastNumber, ...hook }) => ({
       key: botKeys.hook(groupId, id),

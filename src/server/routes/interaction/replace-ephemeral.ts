@@ -1,4 +1,5 @@
 import { InteractionService } from '../../../api/holdfast/v1/interaction_pb.js';
+import { buttonBytes } from '../../../chat/message-log/buttons.js';
 import { decodeButton } from '../../../wire/content.js';
 import { encodeEphemeral } from '../../../wire/interactions.js';
 import { authenticate } from '../../auth/authenticate.js';
@@ -10,8 +11,9 @@ export const replaceEphemeral = unary(
   async (call, request) => {
     const caller = await authenticate(call);
     const { id, accountId, text } = request;
-    call.limits.send(caller, Buffer.byteLength(text));
-    const change = { id, accountId, text, buttons: request.buttons.map(decodeButton) };
+    const buttons = request.buttons.map(decodeButton);
+    call.limits.send(caller, Buffer.byteLength(text) + buttonBytes(buttons));
+    const change = { id, accountId, text, buttons };
     return { reply: encodeEphemeral(await call.chat.ephemeral.replace(caller, change)) };
   },
 );

@@ -1,5 +1,6 @@
 import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
 import type { EditBase as ApiEditBase } from '../../../api/holdfast/v1/message_pb.js';
+import { buttonBytes, buttonsIn } from '../../../chat/message-log/buttons.js';
 import { textWith } from '../../../model/content/fallback.js';
 import type { EditBase } from '../../../model/edit-base.js';
 import { decodeContentInput } from '../../../wire/content.js';
@@ -12,7 +13,7 @@ export const editMessage = unary(MessageService.method.editMessage, 'change', as
   const caller = await authenticate(call, { current: false });
   const { conversationId, text, clientEditId } = request;
   const content = request.content && decodeContentInput(request.content);
-  call.limits.send(caller, Buffer.byteLength(textWith(content, text)));
+  call.limits.send(caller, Buffer.byteLength(textWith(content, text)) + buttonBytes(buttonsIn(content)));
   const base = request.base && decodeBase(request.base);
   const edit = { conversationId, seq: decodeSeq(request.seq), text, content, clientEditId, base };
   return { message: encodeMessage(await call.chat.changes.edit(caller, edit)) };

@@ -1,4 +1,5 @@
 import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
+import { buttonBytes, buttonsIn } from '../../../chat/message-log/buttons.js';
 import { textWith } from '../../../model/content/fallback.js';
 import { decodeContentInput } from '../../../wire/content.js';
 import { authenticate } from '../../auth/authenticate.js';
@@ -13,7 +14,7 @@ export const sendMessage = unary(MessageService.method.sendMessage, 'change', as
     const caller = await authenticate(call, { current: request.forwardConversationId !== '' });
     const { text, clientMessageId, replyQuietly: quietly, fileIds } = request;
     const content = request.content && decodeContentInput(request.content);
-    call.limits.send(caller, Buffer.byteLength(textWith(content, text)));
+    call.limits.send(caller, Buffer.byteLength(textWith(content, text)) + buttonBytes(buttonsIn(content)));
     const target = decodeTarget(request.target);
     if (caller.scope && target && 'conversationId' in target)
       await chat.botGuard.requireNoLoop(caller, target.conversationId, clientMessageId);

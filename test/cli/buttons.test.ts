@@ -5,11 +5,11 @@ import { objects, startPeople } from '../testkit/cli/cli-people.js';
 it('shows and presses buttons, and dismisses ephemeral replies', async () => {
   const { ana } = (await startPeople('ana')).people;
   const json = async (...words: string[]) => objects((await ana.run(['--json', ...words])).out);
-  await json('group', 'create', 'Ops', '--handle', 'ops');
+  const [group] = await json('group', 'create', 'Ops', '--handle', 'ops');
   const [made] = await json('bot', 'create', '#ops', 'deploy', '--scope', 'write');
   const bot = ana.client.as(String(made?.token));
   const interactions = InteractionClient.of(bot);
-  const conversationId = (await ana.client.getConversation({ group: 'ops' })).id;
+  const conversationId = String(group?.id);
   const buttons = [{ id: 'yes', label: 'Approve' }];
   const { seq } = await bot.sendMessage({
     target: { conversationId },

@@ -1,3 +1,4 @@
+import { buttonText } from '../display-text/button-text.js';
 import { groupEventText } from '../display-text/group-event-text.js';
 import { pollState } from '../display-text/poll-state.js';
 import type { Message, MessageVersion, Time } from '../types.js';
@@ -37,6 +38,8 @@ export function* messageFields(
     yield { label: `Question (${pollState(content)}):`, value: content.question };
     for (const { text, votes } of content.options) yield { label: `${votes} voted for`, value: text };
   } else if (!message.withoutText) yield { label: '', text: message.text };
+  if (content?.type === 'buttons')
+    for (const button of content.buttons) yield { label: 'Button:', value: buttonText(button) };
   for (const { name, size } of message.files ?? []) yield { label: `File (${size} bytes):`, value: name };
   if (editTime !== undefined) {
     yield { label: `Edited ${at(editTime)}` };

@@ -161,7 +161,7 @@ export class MentionCompletion {
   ): Promise<readonly string[]> {
     if (conversationId === undefined) return [];
     const all = (await this.parts.commands?.listCommands(conversationId, { signal })) ?? [];
-    return all.map(({ name }) => name).filter((name) => name.startsWith(query.toLowerCase()));
+    return [...new Set(all.map(({ name }) => name))].filter((name) => name.startsWith(query.toLowerCase()));
   }
 
   private async members(

@@ -18,6 +18,8 @@ export type Choice = {
 /** A question with a few answers. Each has a key; Enter takes the marked one, Escape none. */
 export class ChoicePanel implements Panel {
   readonly hints: readonly Hint[];
+  /** The rows of the text that are shown. */
+  private page = { top: 0, height: 0, isCut: false };
   private at = 0;
   private busy = false;
   private problem: string | undefined;
@@ -45,6 +47,10 @@ export class ChoicePanel implements Panel {
       this.host.back();
       return true;
     }
+    if (this.page.isCut && (name === 'pagedown' || name === 'pageup')) {
+      this.page.top += name === 'pagedown' ? this.page.height : -this.page.height;
+      return true;
+    }
     if (this.busy) return false;
     const count = this.choices.length;
     if (count === 0) return false;
@@ -58,7 +64,7 @@ export class ChoicePanel implements Panel {
     return true;
   }
 
-  /** If there are too few rows, the end of the text is missing, and the choices around the marked one are shown. */
+  /** If there are too few rows, a page of the text and the choices around the marked one are shown. */
   view(columns: number, height: number): View {
     const said = this.busy
       ? ['One moment …']
@@ -68,9 +74,12 @@ export class ChoicePanel implements Panel {
     const { choices } = this;
     const below = said.length === 0 ? 0 : said.length + 1;
     const room = Math.max(0, height - below - Math.min(4, choices.length) - 1);
-    const text = this.text === '' ? [] : wrap(this.text, columns - 2).slice(0, room);
+    const lines = this.text === '' ? [] : wrap(this.text, columns - 2);
+    const top = Math.max(0, Math.min(this.page.top, lines.length - room));
+    this.page = { top, height: room, isCut: lines.length > room };
+    const text = lines.slice(top, top + room);
     const rows: Row[] = text.map((line) => row(` ${line}`));
-    if (text.length > 0) rows.push(row(''));
+    if (text.length > 0) rows.push(row(this.page.isCut ? ' PgUp PgDn: more text' : '', { dim: true }));
     const { part, from } = around(choices, this.at, Math.max(1, height - below - rows.length));
     part.forEach(({ key, label }, i) => {
       const isHere = from + i === this.at;

@@ -1,6 +1,6 @@
 import { InteractionClient } from '../../client/rpc/interaction-client.js';
 import type { EphemeralReply } from '../../client/rpc/interaction-client.js';
-import { LiveList } from '../../client/state/live-list.js';
+import type { LiveList } from '../../client/state/live-list.js';
 import { DraftFolder } from '../../client-node/draft-folder.js';
 import { teamNotes } from '../../client-node/team-notes.js';
 import type { ChatSession } from '../../client/chat-session.js';
@@ -25,6 +25,7 @@ import type { Layout } from '../navigation/layout.js';
 import { Navigation } from '../navigation/navigation.js';
 import { NewDeviceNotice } from '../panels/account/new-device-notice.js';
 import { HelpPanel } from '../panels/help-panel.js';
+import { ephemeralNotices } from '../panels/messages/bot-panels.js';
 import { DueRemindersNotice } from '../panels/messages/due-reminders-notice.js';
 import { FilePanels } from '../panels/messages/file-panels.js';
 import { UnsentScheduledNotice } from '../panels/messages/unsent-scheduled-notice.js';
@@ -101,12 +102,7 @@ export class Workspace {
     });
     this.newDevices = new NewDeviceNotice({ client: session.client, model, say });
     this.unsentScheduled = new UnsentScheduledNotice({ client: session.client, model, say });
-    this.ephemeral = new LiveList((signal) => InteractionClient.of(session.client).listEphemeral({ signal }));
-    this.ephemeral.subscribe(() => {
-      const reply = this.ephemeral.getSnapshot().items?.at(-1);
-      if (reply)
-        say(printable(`Only you see this (Ctrl-O, then b): ${reply.bot}: ${reply.text.slice(0, 200)}`));
-    });
+    this.ephemeral = ephemeralNotices({ session, say });
     this.dueReminders = new DueRemindersNotice(session.client, model, say);
     const { panelOpener } = this.navigation;
     const { client, outbox, saved } = session;

@@ -14,6 +14,7 @@ import {
   ActionErrorBar,
   ComposerNotes,
 } from './lazy.js';
+import { EphemeralReplies } from './composer/lazy.js';
 import { CallPanel } from '../calls/lazy.js';
 import { FindBar } from '../search/lazy.js';
 import { UnreadThreadsBar, ThreadPane } from './thread-view/lazy.js';
@@ -232,6 +233,11 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
         {conversation && (
           <LazyBoundary>
             <ComposerNotes conversation={conversation} messages={messages} />
+          </LazyBoundary>
+        )}
+        {conversation && (
+          <LazyBoundary>
+            <EphemeralReplies conversationId={conversation.id} />
           </LazyBoundary>
         )}
         {trouble && (

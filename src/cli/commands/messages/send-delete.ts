@@ -26,7 +26,6 @@ type SendOptions = FileOptions &
     readonly thread?: number;
     readonly alsoToGroup?: boolean;
     readonly title?: string;
-    readonly button?: readonly string[];
   };
 
 export function addMessageCommands(program: Command): void {
@@ -43,11 +42,6 @@ export function addMessageCommands(program: Command): void {
     .option('--thread <number>', 'in a group: reply in the thread of this message', countFrom1)
     .option('--also-to-group', 'with --thread: show the reply in the conversation, too')
     .addOption(new Option('--title <text>', 'in a group: begin a thread with this title').conflicts('thread'))
-    .addOption(
-      new Option('--button <label>', 'for bots: add a button, whose id is its label; can be repeated')
-        .argParser(append)
-        .conflicts('urgent'),
-    )
     .option('--urgent', 'notify people again until one of them acknowledges the message')
     .option('--each', 'with --urgent: until each of them does')
     .option('--to <names>', 'with --urgent: the people and teams to notify, with commas', append)
@@ -80,7 +74,6 @@ The same --id with another text is refused. --known limits the search for the id
           throw new CliError(exitStatus.usage, '--also-to-group needs --thread');
         checkId(id, known);
         const content = urgentContent(options);
-        const buttons = options.button?.map((label) => ({ id: label, label }));
         await checkFiles(options, words);
         const { client, saved } = await session.loggedIn();
         const hasFiles = options.file !== undefined;
@@ -97,15 +90,7 @@ The same --id with another text is refused. --known limits the search for the id
         const target = parseTarget(who);
         await confirmMentionOfAll(session, client, { target, text, yes });
         const files = await copyFiles(session, saved, options);
-        const extras = {
-          replyTo,
-          files,
-          threadSeq,
-          alsoToGroup,
-          title,
-          ...(content && { content }),
-          ...(buttons && { content: { type: 'buttons' as const, buttons } }),
-        };
+        const extras = { replyTo, files, threadSeq, alsoToGroup, title, ...(content && { content }) };
         const message = await sendOwn(session, client, outbox, { target, text, ...extras, ...own });
         if (content) await printSentUrgent(session, client, message);
         else session.output.print(`Sent, number ${message.seq}.`, messageJson(message));

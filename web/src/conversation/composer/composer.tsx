@@ -15,7 +15,6 @@ import {
   DraftPreview,
   GroupNameMenu,
   MentionMenu,
-  EphemeralReplies,
   ScheduledLine,
   SendLater,
   ComposerTools,
@@ -242,7 +241,6 @@ export function Composer(props: ComposerProps) {
   return (
     <div className={styles.composer}>
       <LazyBoundary>
-        <EphemeralReplies timeline={timeline} />
         <ScheduledLine timeline={timeline} />
       </LazyBoundary>
       {hasMenu && (

@@ -22,8 +22,10 @@ export function linkAttributes(href: string) {
   return { href, ...(href.startsWith('http') && { target: '_blank', rel: 'noopener noreferrer nofollow' }) };
 }
 
+type LinkProps = { readonly link: Link; readonly onOpen?: (() => void) | undefined };
+
 /** Pointing at the link or focusing it shows its address. A finger cannot point, so a tap shows the address first. */
-export function LabelledLink({ link, children }: { readonly link: Link; readonly children: ReactNode }) {
+export function LabelledLink({ link, onOpen, children }: LinkProps & { readonly children: ReactNode }) {
   const { href, isImage, misleading, parts } = link;
   const [anchor, setAnchor] = useState<Element>();
   const [isAsking, setAsking] = useState(false);
@@ -76,7 +78,10 @@ export function LabelledLink({ link, children }: { readonly link: Link; readonly
             isTouched.current = pointerType === 'touch';
           }}
           onClick={(event) => {
-            if (!isTouched.current) return;
+            if (!isTouched.current) {
+              onOpen?.();
+              return;
+            }
             event.preventDefault();
             setAsking(true);
           }}
@@ -87,7 +92,7 @@ export function LabelledLink({ link, children }: { readonly link: Link; readonly
       {anchor && <AddressTip {...{ id, link, anchor }} />}
       {isAsking && (
         <LazyBoundary>
-          <OpenDialog link={link} onClose={() => setAsking(false)} />
+          <OpenDialog link={link} onOpen={onOpen} onClose={() => setAsking(false)} />
         </LazyBoundary>
       )}
     </>
@@ -148,9 +153,10 @@ function AddressTip({
   );
 }
 
-function OpenDialog({ link, onClose }: { readonly link: Link; readonly onClose: () => void }) {
+function OpenDialog({ link, onOpen, onClose }: LinkProps & { readonly onClose: () => void }) {
   const open = () => {
     window.open(link.href, '_blank', 'noopener,noreferrer');
+    onOpen?.();
     onClose();
   };
   return (

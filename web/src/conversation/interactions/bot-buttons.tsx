@@ -34,14 +34,18 @@ export function BotButtons({ buttons, ...place }: BotButtonsProps) {
       <Button
         key={key}
         look={style === 'primary' ? 'main' : (style ?? 'quiet')}
-        disabled={busy}
-        onClick={() => void run(press)}
+        // A disabled button would lose the focus.
+        aria-disabled={busy}
+        onClick={({ detail: clicks }) => {
+          if (!busy && clicks < 2) void run(press);
+        }}
       >
         {label}
       </Button>
     ) : (
       <LabelledLink
         key={key}
+        onOpen={() => void run(press)}
         link={{
           kind: 'labelled',
           href: url,
@@ -57,7 +61,11 @@ export function BotButtons({ buttons, ...place }: BotButtonsProps) {
   });
   return (
     <div data-tool>
-      <div className={styles.row}>{views}</div>
+      {[...new Set(buttons.map(({ rowId }) => rowId))].map((rowId) => (
+        <div key={rowId ?? ''} className={styles.row}>
+          {views.filter((_, at) => buttons[at]?.rowId === rowId)}
+        </div>
+      ))}
       <p className={styles.note} aria-live="polite">
         {pressed !== '' && t('messages.bot.pressed', { label: pressed })}
       </p>

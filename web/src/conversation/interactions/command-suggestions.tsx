@@ -44,7 +44,11 @@ export function CommandSuggestions({
       <SuggestionMenu
         {...{ field, query, options }}
         label={t('messages.bot.commands')}
-        onPick={(name) => field.current && typeInto(field.current, `/${name} `, 0)}
+        onPick={(name) => {
+          if (!field.current) return;
+          field.current.select();
+          typeInto(field.current, `/${name} `);
+        }}
         onDismiss={() => setCommands([])}
       />
     </div>

@@ -1,10 +1,11 @@
 import { InteractionClient } from '../../../../src/client/rpc/interaction-client.js';
+import type { EphemeralReply } from '../../../../src/client/rpc/interaction-client.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
-import { Button } from '../../ui/controls/button.js';
+import { IconButton } from '../../ui/controls/icon-button.js';
+import { CloseIcon } from '../../ui/icons/icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import type { Timeline } from '../../../../src/client/timeline.js';
 import { sessionList } from '../../session/session-list.js';
 import { MessageText } from '../formatting/message-text.js';
 import { BotButtons } from './bot-buttons.js';
@@ -15,34 +16,34 @@ const useReplies = sessionList('ephemeralChanged', async (client) =>
 );
 
 /** Newest first. */
-export function EphemeralReplies({ timeline }: { readonly timeline: Timeline }) {
+export function EphemeralReplies({
+  conversationId,
+  threadSeq,
+}: Pick<EphemeralReply, 'conversationId' | 'threadSeq'>) {
   const { session } = useSession();
   const { items = [] } = useReplies();
   const { problem, run } = useAction();
   const here = items
-    .filter(
-      (one) =>
-        one.conversationId === timeline.target().conversationId &&
-        (one.threadSeq || 0) === (timeline.threadSeq || 0),
-    )
+    .filter((one) => one.conversationId === conversationId && one.threadSeq === threadSeq)
     .reverse();
-  if (here.length === 0) return null;
+  // Screen readers only announce changes of a region that was there before.
   return (
     <div className={styles.replies} aria-live="polite">
-      {problem !== '' && <Notice look="bad">{problem}</Notice>}
-      {here.map(({ id, conversationId, bot, text, buttons }) => (
-        <div key={id}>
-          <div className={styles.row}>
-            <strong>{bot}</strong>
+      {here.length > 0 && problem !== '' && <Notice look="bad">{problem}</Notice>}
+      {here.map(({ id, bot, text, buttons }) => (
+        <div key={id} className={styles.reply} role="group" aria-label={t('messages.bot.onlyYou')}>
+          <div className={styles.head}>
+            <strong dir="auto">{bot}</strong>
             <span className={styles.note}>{t('messages.bot.onlyYou')}</span>
-            <Button
+            <IconButton
+              label={t('calls.close')}
               onClick={() => void run(() => InteractionClient.of(session.client).dismissEphemeral({ id }))}
             >
-              {t('calls.close')}
-            </Button>
+              <CloseIcon size={16} />
+            </IconButton>
           </div>
           <MessageText text={text} />
-          <BotButtons {...{ conversationId, buttons }} ephemeralId={id} />
+          {buttons.length > 0 && <BotButtons {...{ conversationId, buttons }} ephemeralId={id} />}
         </div>
       ))}
     </div>

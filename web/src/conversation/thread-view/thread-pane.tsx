@@ -3,6 +3,7 @@ import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { ThreadName } from '../../../../src/client/rpc/thread-client.js';
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
+import { EphemeralReplies } from '../interactions/ephemeral-replies.js';
 import { Composer } from '../composer/composer.js';
 import { MessageDialogs } from '../message-actions/message-dialogs.js';
 import { MessageList } from '../timeline/message-list.js';
@@ -129,6 +130,7 @@ function OpenThread(props: OpenTimeline & ThreadPaneProps) {
       />
       <NextThread {...name} />
       {conversation && <NonMemberNote conversation={conversation} message={messages.at(-1)} />}
+      <EphemeralReplies {...{ conversationId, threadSeq }} />
       <UnsavedEdit {...name} messages={messages} />
       {trouble && <ActionErrorBar trouble={trouble} onClose={tools.forgive} />}
       {rights?.post === false ? (

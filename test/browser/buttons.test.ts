@@ -1,0 +1,94 @@
+import { Code } from '@connectrpc/connect';
+import { expect, it } from 'vitest';
+import { backgroundParts } from '../testkit/browser/background-parts.js';
+import { TestBrowser } from '../testkit/browser/browser.js';
+import { violations } from '../testkit/browser/violations.js';
+import { buttonBot } from '../testkit/client/button-bot.js';
+import { clientOf, password } from '../testkit/client/chat-user.js';
+import { shared } from '../testkit/lifetime.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const browser = TestBrowser.use({ intercepts: true });
+const server = shared(async () => startServer());
+
+async function start(name: string) {
+  const { address, webAddress } = server();
+  const person = await browser.person();
+  const { page } = person;
+  await person.signUp(webAddress, name);
+  const anonymous = clientOf([address]);
+  const { saved } = await anonymous.signUp({ username: `${name}s_boss`, password, deviceName: 'test' });
+  const owner = anonymous.as(saved.token);
+  const made = await buttonBot(
+    owner,
+    [
+      { id: 'yes', label: 'Approve', style: 'primary' },
+      { id: 'no', label: 'Reject', style: 'danger' },
+      { id: 'later', label: '<b>Later</b>', rowId: 'more' },
+      { id: 'log', label: 'Build log', url: new URL('/', page.url()).href, rowId: 'more' },
+    ],
+    [name],
+  );
+  await page.evaluate(`location.hash = '#/conversation/${made.conversationId}'`);
+  await backgroundParts(page);
+  const button = (label: string) => page.getByRole('button', { name: label, exact: true });
+  return { ...made, owner, person, page, button, field: page.locator('#compose') };
+}
+
+it('tells the bot of each press once, and follows its edits', async () => {
+  const { person, page, button, bot, conversationId, seq, presses } = await start('ann');
+  person.nodesFail = true;
+  const outcome = { code: Code.FailedPrecondition, reason: 'NOT_NOW', message: 'Not now.' };
+  await person.intercept('PressButton', { once: true, atResponse: true, outcome });
+  await button('Approve').press('Enter');
+  await page.getByText('Not now.').first().waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByText('Pressed: Approve').waitFor();
+  await button('<b>Later</b>').dblclick();
+  await page.getByText('Pressed: <b>Later</b>').waitFor();
+  await page.getByRole('link', { name: 'Build log' }).click();
+  await page.getByText('Pressed: Build log').waitFor();
+  expect(await presses()).toEqual(['ann yes', 'ann later', 'ann log']);
+
+  await bot.changes.edit({ conversationId, seq, text: 'Shipped', content: { type: 'buttons', buttons: [] } });
+  await button('Approve').waitFor({ state: 'detached' });
+});
+
+it('suggests commands, and shows ephemeral replies, also to those who may not write', async () => {
+  const { person, page, button, field, owner, interactions, conversationId, presses } = await start('ben');
+  await button('Approve').click();
+  await page.getByText('Pressed: Approve').waitFor();
+  const accountId = (await interactions.listPresses())[0]?.accountId ?? '';
+  const buttons = [{ id: 'sure', label: 'Go ahead' }];
+  await interactions.postEphemeral({ conversationId, accountId, text: 'Sure?', buttons, clientReplyId: 'r' });
+  const reply = page.getByRole('group', { name: 'Only you see this' });
+  await reply.getByText('Sure?').waitFor();
+  await field.fill('/de');
+  await page.getByRole('option', { name: '/deploy Ships a version' }).waitFor();
+  expect(await violations(person)).toEqual([]);
+  await field.press('ArrowLeft');
+  await field.press('Tab');
+  expect(await field.inputValue()).toBe('/deploy ');
+
+  await owner.groups.update({ conversationId, posting: 'moderators' });
+  await field.waitFor({ state: 'detached' });
+  await button('Go ahead').click();
+  await expect.poll(presses).toEqual(['ben yes', 'ben sure']);
+  await reply.getByRole('button', { name: 'Dismiss' }).click();
+  await reply.waitFor({ state: 'detached' });
+});
+
+it('stays quiet with a node that has neither replies nor commands', async () => {
+  const { person, page, field, owner, conversationId } = await start('cleo');
+  person.nodesFail = true;
+  for (const method of ['ListEphemeral', 'ListCommands'])
+    await person.intercept(method, { outcome: { code: Code.Unimplemented, reason: 'METHOD_UNKNOWN' } });
+  await page.reload();
+  await backgroundParts(page);
+  await field.fill('/de');
+  await field.press('Enter');
+  await expect
+    .poll(async () => (await owner.listMessages({ target: { conversationId } })).items[0]?.text)
+    .toBe('/de');
+  expect((await page.getByRole('alert').allInnerTexts()).join('')).toBe('');
+});

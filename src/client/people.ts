@@ -1,4 +1,3 @@
-import { isBot, botMark } from '../model/bots.js';
 import { Observable } from './async/observable.js';
 import { withTimeout } from './async/timeout.js';
 import type { ChatClient } from './chat-client.js';
@@ -71,7 +70,6 @@ export class People {
     const username = isName ? person : person.username;
     const { displayName = '' } = (isName ? this.called(person) : this.of(person.accountId)) ?? {};
     if (displayName === '') return username;
-    if (isBot(username)) return `${displayName} ${botMark}`;
     this.shared ??= this.findShared();
     return this.shared.has(displayName.toLowerCase()) ? `${displayName} (@${username})` : displayName;
   };

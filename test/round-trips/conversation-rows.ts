@@ -239,15 +239,15 @@ export const conversationRows: readonly Row[] = [
   reads('getCallSettings'),
   reads('signalCall', (f) => ({ signal: { conversationId: f.ownDirect.conversationId, content: '{}' } })),
 
-  writes('createBot', [8, 8], (f) => ({ ...f.group, name: 'builder' })),
+  writes('createBot', [7, 7], (f) => ({ ...f.group, name: 'builder' })),
   reads('listBots', (f) => f.group),
   writes('updateBot', [3, 3], (f) => ({ ...f.bot, available: true })),
   reads('listAvailableBots', (f) => f.group),
   reads('addBot', (f) => f.bot),
   writes('removeBot', [6, 6], (f) => f.bot),
-  writes('createBotToken', [4, 4], (f) => ({ ...f.bot, scope: BotScope.POST })),
+  writes('createBotToken', [3, 3], (f) => ({ ...f.bot, scope: BotScope.POST })),
   writes('revokeBotToken', [3, 3], (f) => ({ ...f.bot, tokenId: f.botToken.info?.id ?? '' })),
-  writes('createHook', [4, 4], (f) => ({
+  writes('createHook', [3, 3], (f) => ({
     ...f.bot,
     url: 'https://hook.example/2',
     events: [HookEvent.CHANGES],

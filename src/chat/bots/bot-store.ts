@@ -58,16 +58,14 @@ export class BotStore implements Bots {
     if (await this.find(groupId, username)) throw new ChatError('BOT_NAME_TAKEN');
     await this.accesses.requireWritable(caller, groupId);
     const { accountId, ...bot } = await provideBot(this.context, groupId, username);
-    await this.log.write(caller, 'create', groupId, { accountId, username: bot.username });
-    await noteMaker(this.context.store, accountId, {
-      id: accountId,
-      createTime: bot.createTime,
-      makerId: caller.accountId,
-    });
+    const { createTime } = bot;
+    await Promise.all([
+      this.log.write(caller, 'create', groupId, { accountId, username: bot.username }),
+      noteMaker(this.context.store, accountId, { id: accountId, createTime, makerId: caller.accountId }),
+    ]);
     // A token or a hook may have been created while the bot was being removed.
     await this.disconnect(groupId, accountId);
     await this.members.add(caller, groupId, accountId);
-    const { createTime } = bot;
     return {
       accountId,
       username: bot.username,
@@ -162,8 +160,10 @@ export class BotStore implements Bots {
       createTime: now(),
       ...(urgentAlerts && { urgentAlerts }),
     };
-    await this.log.write(caller, 'token', request.conversationId, bot, tokenName(shown));
-    await noteMaker(store, bot.accountId, { id, createTime: shown.createTime, makerId: caller.accountId });
+    await Promise.all([
+      this.log.write(caller, 'token', request.conversationId, bot, tokenName(shown)),
+      noteMaker(store, bot.accountId, { id, createTime: shown.createTime, makerId: caller.accountId }),
+    ]);
     await optimistically(async () => {
       const profile = await findProfile(store, bot.accountId);
       const account = await findAccount(store, foldUsername(bot.username));
@@ -196,12 +196,14 @@ export class BotStore implements Bots {
     // A command is the id of its hook, so the check of the commit keeps it unique.
     const id = wish.command === '' ? Buffer.from(random(6)).toString('hex') : `/${wish.command}`;
     if (rows.some((row) => storedHook(row).id === id)) throw new ChatError('HOOK_COMMAND_TAKEN');
-    await this.log.write(caller, 'hook', groupId, bot, hookName(wish));
     const record: HookRecord = {
       ...{ ...wish, ...freshHook, accountId: bot.accountId, secret: random(32), createTime: now() },
       ...{ seq: access.head.seq, change: access.head.deletions },
     };
-    await noteMaker(store, bot.accountId, { id, createTime: record.createTime, makerId: caller.accountId });
+    await Promise.all([
+      this.log.write(caller, 'hook', groupId, bot, hookName(wish)),
+      noteMaker(store, bot.accountId, { id, createTime: record.createTime, makerId: caller.accountId }),
+    ]);
     const key = botKeys.hook(groupId, id);
     const value = records.hook.encode(record);
     const result = await store.commit({

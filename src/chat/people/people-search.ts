@@ -12,6 +12,7 @@ import { records } from '../records/records.js';
 import type { AccountRecord } from '../records/records.js';
 import { accountRange } from '../store-keys/keys.js';
 import { profileView } from './account-lookup.js';
+import { botHomes } from './bot-homes.js';
 import type { PeopleRequest } from './profiles.js';
 
 const maxText = 128;
@@ -34,17 +35,26 @@ export function requireShortText(text: string): void {
 /** Finds people by their names. See `FindPeople` in proto/holdfast/v1/people.proto. */
 export class PeopleSearch {
   constructor(
-    private readonly store: Pick<Store, 'read'>,
+    private readonly store: Store,
     private readonly searches: ScanLimiter,
   ) {}
 
   /** Throws SEARCH_TEXT_TOO_LONG or SEARCHES_TOO_MANY. */
-  async find({ text, withinWords = false, ...request }: PeopleRequest): Promise<Page<Profile>> {
+  async find({
+    text,
+    withinWords = false,
+    withBots = false,
+    ...request
+  }: PeopleRequest): Promise<Page<Profile>> {
     requireShortText(text);
     const paging = new Paging([withinWords ? 'people within' : 'people', text], request, position);
     const beginning = foldName(text).trim().replace(/^@/, '');
     const isName = /^[a-z0-9._-]*$/.test(beginning);
     const matches = nameMatcher(text, withinWords);
+    const bots = new Set<string>();
+    if (withBots && beginning !== '')
+      for await (const { accountId, available } of botHomes(this.store)) if (available) bots.add(accountId);
+    const isListed = ({ id, username }: AccountRecord) => !isBot(username) || bots.has(id);
     let found: readonly Profile[] = [];
     if (isName && paging.position?.[0] !== parts.rest) {
       const page = await this.scan(
@@ -52,7 +62,7 @@ export class PeopleSearch {
         parts.beginning,
         parseWildcard(`${beginning}*`),
         paging.size,
-        () => true,
+        isListed,
       );
       // Every username begins with an empty text, so there are no other results.
       if (page.nextPageToken !== '' || beginning === '') return page;
@@ -60,7 +70,7 @@ export class PeopleSearch {
       if (found.length === paging.size) return { ...page, nextPageToken: paging.tokenAt([parts.rest, '']) };
     }
     const isOther = (record: AccountRecord) =>
-      !(isName && record.username.toLowerCase().startsWith(beginning)) && matches(record);
+      isListed(record) && !(isName && record.username.toLowerCase().startsWith(beginning)) && matches(record);
     const rest = await this.searches.run(async () =>
       this.scan(paging, parts.rest, anyone, paging.size - found.length, isOther),
     );
@@ -79,8 +89,7 @@ export class PeopleSearch {
       Promise.resolve(
         entries.map(({ value }) => {
           const record = records.account.decode(value);
-          const isPerson = record.state === 'active' && !isBot(record.username);
-          return isPerson && isFound(record) ? profileView(record) : undefined;
+          return record.state === 'active' && isFound(record) ? profileView(record) : undefined;
         }),
       );
     return scanNames({

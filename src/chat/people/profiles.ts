@@ -1,7 +1,11 @@
 import type { Caller, Page, PageRequest, Profile } from '../context/types.js';
 
-/** `withinWords`: also finds names that only contain a word of the text. */
-export type PeopleRequest = PageRequest & { readonly text: string; readonly withinWords?: boolean };
+/** `withinWords`: also finds names that only contain a word of the text. `withBots`: also available bots. */
+export type PeopleRequest = PageRequest & {
+  readonly text: string;
+  readonly withinWords?: boolean;
+  readonly withBots?: boolean;
+};
 
 /** What people show beside their usernames: a display name and a status. */
 export interface Profiles {

@@ -12,6 +12,7 @@ export const botKeys = {
   hooks: (): KeyRange => rangeOf(['b', 'bots', 'h']),
   maker: (botId: string, id: string, createTime: number): Key =>
     encodeKey(['u', botId, 'bmk', id, String(createTime)]),
+  makers: (botId: string): KeyRange => rangeOf(['u', botId, 'bmk']),
   use: (botId: string): Key => encodeKey(['u', botId, 'bus']),
   /** `subject`, `id`: hashes (src/chat/bots/incoming-webhooks/tracked-posts.ts). */
   post: (accountId: string, subject: string, id: string): Key =>

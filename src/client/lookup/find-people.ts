@@ -10,7 +10,7 @@ import type { Page, PageRequest, Profile } from '../types.js';
  */
 export async function findPeople(
   client: Pick<ChatClient, 'people' | 'listAccounts'>,
-  { text, ...page }: PageRequest & { readonly text: string },
+  { text, ...page }: PageRequest & { readonly text: string; readonly withBots?: boolean },
   options: RequestOptions = {},
 ): Promise<Page<Profile>> {
   const [, within] = /^\*([^*?]+)\*$/.exec(text) ?? [];

@@ -79,14 +79,18 @@ export class PeopleClient {
   /**
    * Finds people by the beginnings of words in their names. An exact username comes first, then usernames
    * that begin with the text. `withinWords`: also finds names that only contain a word of the text, unless the server is
-   * older.
+   * older. `withBots`: also finds available bots.
    */
   async find(
-    request: PageRequest & { readonly text: string; readonly withinWords?: boolean },
+    request: PageRequest & {
+      readonly text: string;
+      readonly withinWords?: boolean;
+      readonly withBots?: boolean;
+    },
     options: RequestOptions = {},
   ): Promise<Page<Profile>> {
-    const { text, withinWords = false } = request;
-    const query = { text, withinWords, ...encodePage(request) };
+    const { text, withinWords = false, withBots = false } = request;
+    const query = { text, withinWords, withBots, ...encodePage(request) };
     const reply = await this.#calls.repeat(({ people }, call) => people.findPeople(query, call), options);
     return { items: reply.profiles.map(decodeProfile), nextPageToken: reply.nextPageToken };
   }

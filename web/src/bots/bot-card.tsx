@@ -78,7 +78,9 @@ export function BotCard({ bot, calls, isOwner, described, onEdit, onAdd, onEnd, 
               {t('bots.answers', { commands: commands.map((one) => `/${one}`).join(', ') })}
             </p>
           )}
-          {(bot.available || bot.external || tokens.some(({ reach }) => reach === 'all')) && (
+          {(bot.available === true ||
+            bot.external === true ||
+            tokens.some(({ reach }) => reach === 'all')) && (
             <a className={styles.link} href={formatRoute({ page: 'with', username })}>
               {t('details.writeTo', { name: username })}
             </a>

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import type { Bot, BotClient } from '../../../src/client/rpc/bot-client.js';
 import { t } from '../i18n/translate.js';
+import { usePeople } from '../session/session-context.js';
 import check from '../ui/styles/check.module.css';
 import choice from '../ui/styles/choice.module.css';
 import details from '../ui/styles/details.module.css';
@@ -20,12 +21,14 @@ export function BotProfileDialog({ bot, calls, onClose }: BotProfileDialogProps)
   const [available, setAvailable] = useState(bot.available === true);
   const [file, setFile] = useState<File>();
   const [removes, setRemoves] = useState(false);
+  const people = usePeople();
   const input = useRef<HTMLInputElement>(null);
   const { busy, problem, run } = useAction();
   const save = async () => {
     const image = removes ? new Blob() : file && ((await resizePicture(file, 256, 0.85)) ?? file);
     const picture = image && new Uint8Array(await image.arrayBuffer());
     await calls.update(bot.username, { displayName: displayName.trim(), available, picture });
+    people.refresh();
     onClose();
   };
   return (

@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { useChat, usePeople, useSession } from '../session/session-context.js';
+import { isBot } from '../../../src/client/display-text/people-text.js';
 import { personIn } from '../../../src/client/rules/conversation-names.js';
 import { Avatar } from './avatar.js';
 import { classes } from '../ui/styles/classes.js';
@@ -54,7 +55,8 @@ export function PeoplePicker(props: PeoplePickerProps) {
   const search = usePeopleSearch(isListed ? part : query.trim());
   const { found, hasMore, answered, loading, problem } = search;
   const field = useRef<HTMLInputElement>(null);
-  const known = query === '' ? conversations.flatMap((one) => personIn(one) ?? []) : [];
+  const known =
+    query === '' ? conversations.flatMap((one) => personIn(one) ?? []).filter((name) => !isBot(name)) : [];
   const all = [...known, ...found.map(({ username }) => username)];
   const { names, nobody: why } = choosable(all, { already, self, isSearch: query !== '' });
   const { list, height, rows, styleOf } = useVirtualList(names.length, rowHeight);

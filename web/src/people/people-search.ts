@@ -10,12 +10,13 @@ export function peopleOf(
   client: Pick<ChatClient, 'people' | 'listAccounts'>,
   self?: Profile,
   known?: Pick<People, 'learn'>,
+  withBots = false,
 ): Named<Profile> {
   return {
     read: async ({ pattern, ...page }, options) => {
       // Searches for the beginning of a name also find display names.
       const text = /^[^*?]+(?=\*$)/.exec(pattern)?.[0] ?? pattern;
-      const found = await findPeople(client, { text, ...page }, options);
+      const found = await findPeople(client, { text, ...page, ...(withBots && { withBots }) }, options);
       known?.learn(found.items);
       return found;
     },

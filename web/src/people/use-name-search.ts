@@ -47,15 +47,15 @@ export function useNameSearch<T>(named: Named<T>, query: string | undefined): Se
  * Of the previous results, only those stay that match the new text, so that somebody who types quickly chooses nobody
  * else. `query`: undefined for no search. `turn`: another number reads the same people again.
  */
-export function usePeopleSearch(query: string | undefined, turn = 0): Search<Profile> {
+export function usePeopleSearch(query: string | undefined, turn = 0, withBots = false): Search<Profile> {
   const { session, saved, model } = useSession();
   const { client } = session;
   const { accountId, username } = saved;
   const { people: known } = model;
   const people = useMemo(() => {
     const self = known.of(accountId) ?? profileOf({ id: accountId, username, createTime: 0 });
-    return peopleOf(client, self, known);
-  }, [client, known, accountId, username, turn]);
+    return peopleOf(client, self, known, withBots);
+  }, [client, known, accountId, username, turn, withBots]);
   const search = useNameSearch(people, query);
   return search.answered ? search : { ...search, found: search.found.filter(nameMatcher(query ?? '')) };
 }

@@ -25,6 +25,9 @@ export type StoredManagedBot = Omit<ManagedBot, 'credentials'> & {
   readonly credentials: readonly StoredCredential[];
 };
 
+/** Number of bots that are read in parallel. */
+const batchSize = 20;
+
 /** All bots of the service, by name. */
 export async function readManagedBots(store: Store): Promise<readonly StoredManagedBot[]> {
   const [rows, hookRows] = await Promise.all([
@@ -32,10 +35,12 @@ export async function readManagedBots(store: Store): Promise<readonly StoredMana
     readRange(store, botKeys.hooks()),
   ]);
   const hooks = hookRows.map(storedHook);
-  const bots = rows
-    .map(({ value }) => records.bot.decode(value))
-    .filter((bot) => !('external' in bot && bot.external));
-  const found = await Promise.all(bots.map(async (bot) => readBot(store, bot, hooks)));
+  const bots = rows.map(({ value }) => records.bot.decode(value)).filter((bot) => !bot.external);
+  const found: (StoredManagedBot | undefined)[] = [];
+  for (let i = 0; i < bots.length; i += batchSize)
+    found.push(
+      ...(await Promise.all(bots.slice(i, i + batchSize).map(async (bot) => readBot(store, bot, hooks)))),
+    );
   return found.filter((bot) => bot !== undefined).sort((a, b) => a.username.localeCompare(b.username, 'en'));
 }
 

@@ -5,6 +5,7 @@ import { areValidCommands } from '../../../chat/bots/interactions/slash-commands
 import { isGroupId } from '../../../chat/context/ids.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { encodeBotRecord } from '../../../chat/records/bot-records.js';
+import type { BotMakerRecord } from '../../../chat/records/bot-records.js';
 import { records } from '../../../chat/records/records.js';
 import { botKeys } from '../../../chat/store-keys/bot-keys.js';
 import { interactionKeys } from '../../../chat/store-keys/interaction-keys.js';
@@ -14,7 +15,7 @@ import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import { count, time } from './line-fields.js';
+import { count, id as idField, time } from './line-fields.js';
 
 const hash = z.string().regex(/^[A-Za-z0-9_-]{43}$/);
 const commandList = z
@@ -25,6 +26,8 @@ const commandList = z
 export const botField = z.strictObject({
   group_id: z.string().refine(isGroupId),
   resolves: z.boolean(),
+  maker_id: idField.optional(),
+  use_time: time.optional(),
   available: z.boolean().optional(),
   /** The groups besides its home that have or had the bot. */
   other_group_ids: z.array(z.string().refine(isGroupId)).optional(),
@@ -38,6 +41,7 @@ export const botField = z.strictObject({
       reach: z.enum(botReaches).optional(),
       label: z.string().max(128),
       create_time: time,
+      maker_id: idField.optional(),
       urgent_alerts: z.boolean().optional(),
     }),
   ),
@@ -50,6 +54,7 @@ export const botField = z.strictObject({
       with_bots: z.boolean(),
       secret: hash,
       create_time: time,
+      maker_id: idField.optional(),
       seq: count,
       change: count,
       last_number: count,
@@ -66,6 +71,8 @@ export type BotField = z.infer<typeof botField>;
 export function botNeedsVersion6(bot: BotField | undefined): boolean {
   if (!bot) return false;
   return (
+    [bot, ...bot.tokens, ...bot.hooks].some((one) => one.maker_id !== undefined) ||
+    bot.use_time !== undefined ||
     bot.available !== undefined ||
     bot.other_group_ids !== undefined ||
     bot.tokens.some(({ reach }) => reach !== undefined) ||
@@ -76,8 +83,11 @@ export function botNeedsVersion6(bot: BotField | undefined): boolean {
   );
 }
 
-/** Returns a function that finds the field of an account, or undefined if it is no bot of a group. */
-export async function readBots(reader: MomentReader) {
+/**
+ * Returns a function that finds the field of an account, or undefined if it is no bot of a group. `withUse`: adds the
+ * last use, which alone is no reason for a newer version of the format.
+ */
+export async function readBots(reader: MomentReader, withUse = false) {
   const bots = new Map<string, Pick<BotField, 'group_id' | 'resolves' | 'available'>>();
   const otherGroups = new Map<string, string[]>();
   for await (const { key, value } of reader.entries(botKeys.bots())) {
@@ -95,8 +105,11 @@ export async function readBots(reader: MomentReader) {
     const [[stored] = []] = (await reader.read([{ key: interactionKeys.commands(accountId) }])).results;
     const lists = stored && records.botCommands.decode(stored.value);
     const commands = lists && { commands: [...lists.commands], shared_commands: [...lists.sharedCommands] };
+    const makerOf = await readMakers(reader, accountId);
+    const [use] = withUse ? (await reader.read([{ key: botKeys.use(accountId) }])).results.flat() : [];
     const tokens = tokensIn(sessions).map(({ createTime, urgentAlerts, ...token }) => ({
       ...token,
+      ...makerOf(token.id, createTime),
       create_time: isoTime(createTime),
       ...(urgentAlerts && { urgent_alerts: true }),
     }));
@@ -104,6 +117,7 @@ export async function readBots(reader: MomentReader) {
       const { url, events, command, withBots, secret, createTime, seq, change, lastNumber, queue } = record;
       const hook = {
         ...{ id, url, events: [...events], command, with_bots: withBots },
+        ...makerOf(id, createTime),
         ...{ secret: Buffer.from(secret).toString('base64url'), create_time: isoTime(createTime) },
         ...{
           seq,
@@ -117,8 +131,39 @@ export async function readBots(reader: MomentReader) {
       return record.accountId === accountId ? [hook] : [];
     });
     const others = otherGroups.get(accountId);
-    return { ...bot, ...(others && { other_group_ids: others }), ...commands, tokens, hooks };
+    return {
+      ...bot,
+      ...makerOf(accountId),
+      ...(use && { use_time: isoTime(records.botUse.decode(use.value).time) }),
+      ...(others && { other_group_ids: others }),
+      ...commands,
+      tokens,
+      hooks,
+    };
   };
+}
+
+/** Returns a function that finds a maker. The time tells a command's hook from earlier ones with its id. */
+async function readMakers(reader: MomentReader, botId: string) {
+  const rows: BotMakerRecord[] = [];
+  for await (const { value } of reader.entries(botKeys.makers(botId)))
+    rows.push(records.botMaker.decode(value));
+  return (id: string, createTime?: number): { maker_id?: string } => {
+    const row = rows.find(
+      (one) => one.id === id && (createTime === undefined || one.createTime === createTime),
+    );
+    return row ? { maker_id: row.makerId } : {};
+  };
+}
+
+function makerRows(botId: string, id: string, createTime: number, makerId: string | undefined): NewEntry[] {
+  if (makerId === undefined) return [];
+  return [
+    {
+      key: botKeys.maker(botId, id, createTime),
+      value: records.botMaker.encode({ id, createTime, makerId }),
+    },
+  ];
 }
 
 export function botRows(
@@ -136,11 +181,20 @@ export function botRows(
     commands,
     shared_commands: sharedCommands = [],
     available = false,
+    maker_id: makerId,
+    use_time: useTime,
     other_group_ids: others = [],
   }: BotField,
 ): readonly NewEntry[] {
   const { id: accountId, username, createTime, silenced } = account;
   return [
+    ...makerRows(accountId, accountId, createTime, makerId),
+    ...[...tokens, ...hooks].flatMap((one) =>
+      makerRows(accountId, one.id, Date.parse(one.create_time), one.maker_id),
+    ),
+    ...(useTime === undefined
+      ? []
+      : [{ key: botKeys.use(accountId), value: records.botUse.encode({ time: Date.parse(useTime) }) }]),
     ...tokens.map(({ id, scope, reach, label, create_time, urgent_alerts: urgentAlerts }) => ({
       key: keys.session(accountId, id),
       value: encodeToken(

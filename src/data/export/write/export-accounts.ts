@@ -39,7 +39,7 @@ export async function* exportAccounts(
 ): AsyncGenerator<ExportLine> {
   const limit = reader.pageSize;
   const breakGlass = version >= 6 ? await exportBreakGlass(reader) : undefined;
-  const botOf = await readBots(reader);
+  const botOf = await readBots(reader, version >= 6);
   for await (const { entries } of reader.pages(keys.accounts(), Math.min(together, limit))) {
     const accounts = entries.map(({ value }) => records.account.decode(value));
     const { results } = await reader.read(

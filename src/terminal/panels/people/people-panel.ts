@@ -62,7 +62,7 @@ export class PeoplePanel extends SearchPanel<Found> {
         const own = page.pageToken ? [] : (groups ?? []).filter((group) => matches(group, text));
         const found = text.startsWith('#')
           ? { items: [], nextPageToken: '' }
-          : await findPeople(client, { ...page, text: textIn(pattern) || pattern }, options);
+          : await findPeople(client, { ...page, text: textIn(pattern) || pattern, withBots: true }, options);
         people.learn(found.items);
         // Enter takes the first, so a name that was typed in full comes before longer ones.
         const all: readonly Found[] = [...found.items, ...own];

@@ -1,5 +1,4 @@
 import { useEffect, useMemo, useState } from 'react';
-import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { BlockClient } from '../../../../src/client/rpc/block-client.js';
 import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import { memberActions } from '../../../../src/client/rules/member-actions.js';
@@ -111,7 +110,7 @@ export function MemberList({ conversationId, group, changes }: MemberListProps) 
     }
     const actions = memberActions(group.role, member, accountId === saved.accountId);
     const items = actions.flatMap((action) => itemsOf(action, username));
-    if (accountId === saved.accountId || isBot(username)) return items;
+    if (accountId === saved.accountId) return items;
     if (blocked.has(accountId)) {
       const unblock = () => BlockClient.of(session.client).unblock(username);
       return [...items, { label: t('common.unblock'), onSelect: () => void run(unblock) }];

@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { childrenOf, shownText, sourceOf, standsAlone } from '../../../../src/client/markup/markup-node.js';
 import type { AnyNode, Item, MarkupNode, TableRow } from '../../../../src/client/markup/markup-node.js';
 import { t } from '../../i18n/translate.js';
-import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { classes } from '../../ui/styles/classes.js';
 import { formatRoute } from '../../navigation/route.js';
 import { TextWithEmoji } from '../custom-emoji/emoji-picture.js';
@@ -142,7 +141,7 @@ function NodeView({ node, accountId }: Reader & { readonly node: Exclude<MarkupN
             {node.text}
           </mark>
         );
-      if (everyone || mentioned === '' || isBot(username))
+      if (everyone || mentioned === '')
         return (
           <span className={styles.here} dir="ltr">
             {node.text}

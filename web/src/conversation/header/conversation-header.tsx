@@ -1,3 +1,4 @@
+import { isBot } from '../../../../src/client/display-text/people-text.js';
 import type { ReactNode } from 'react';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import type { Target } from '../../../../src/client/types.js';
@@ -74,7 +75,7 @@ export function ConversationHeader(props: ConversationHeaderProps) {
       }
       {...(hasDetails && { details: formatRoute({ ...routeOf(target), part: 'details' }) })}
     >
-      {mayCall && (
+      {mayCall && !isBot(username ?? '') && (
         <LazyBoundary>
           <CallButtons target={target} conversation={conversation} />
         </LazyBoundary>

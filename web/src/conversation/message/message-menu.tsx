@@ -3,7 +3,6 @@ import { EyeIcon, AlertIcon, ClockIcon, PinIcon, PlusIcon, SmileIcon } from '../
 import type { ReactElement } from 'react';
 import { FileIcon } from '../../ui/icons/file-icons.js';
 import { PersonalClient } from '../../../../src/client/rpc/personal-client.js';
-import { isBot } from '../../../../src/client/display-text/people-text.js';
 import type { Message } from '../../../../src/client/types.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { soleKind } from '../../../../src/model/content/sole-kind.js';
@@ -218,7 +217,6 @@ function itemsOfAll(message: Message, reader: Reader, actions: RowActions): read
   const items: readonly (MenuItem | false)[] = [
     reader.inGroup &&
       !own &&
-      !isBot(username) &&
       !senderDeleted && {
         label: t('messages.writeTo', { name: reader.nameOf({ accountId: senderId, username }) }),
         icon: <PersonIcon size={18} />,

@@ -76,9 +76,10 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const isTeam = useLayout() === 'team';
   const isNamed = !isTeam && first && reader.inGroup && !own;
   // The links can't be focused, so that the keys move from message to message.
-  const place = isBot(sender)
-    ? ({ page: 'conversation', id: message.conversationId, part: 'bots' } as const)
-    : ({ page: 'with', username: sender } as const);
+  const place =
+    isBot(sender) && reader.inGroup
+      ? ({ page: 'conversation', id: message.conversationId, part: 'bots' } as const)
+      : ({ page: 'with', username: sender } as const);
   const withSender = name === '' ? undefined : formatRoute(place);
   const call = message.content?.type === 'call' ? message.content : undefined;
   const hasFoot = last || pinned || editTime !== undefined || call !== undefined;

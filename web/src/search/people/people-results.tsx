@@ -41,7 +41,7 @@ export type PeopleFound = {
  */
 export function usePeopleResults(query: string | undefined, isWhole: boolean): PeopleFound {
   const { saved } = useSession();
-  const search = usePeopleSearch(query);
+  const search = usePeopleSearch(query, 0, true);
   const partners = usePartners(query);
   const ids = new Set(partners.map(({ accountId }) => accountId));
   const people =

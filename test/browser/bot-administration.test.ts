@@ -9,8 +9,9 @@ import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const browser = TestBrowser.use();
+const name = 'Watchdog of the night shift in the north';
 
-it("an owner names a bot, and revokes its maker's tokens", async () => {
+it("an owner names a bot, shares it, writes to it, and revokes its maker's tokens", async () => {
   const home = await temporaryFolder();
   const settings = { server_data: join(home, 'data') };
   const { address, webAddress } = await startServer(settings);
@@ -22,7 +23,8 @@ it("an owner names a bot, and revokes its maker's tokens", async () => {
   const shell = new CommandLine(home, address);
   await shell.run(['admin', 'role', 'ann', 'owner', '--config', config]);
   const client = connect(address);
-  await client.conversations.createGroup({ title: 'Ops', handle: 'ops' }, await login(client, 'ann'));
+  const headers = await login(client, 'ann');
+  await client.conversations.createGroup({ title: 'Ops', handle: 'ops' }, headers);
   await page.getByRole('link', { name: /Ops/ }).click();
   await page.getByRole('link', { name: 'Details', exact: true }).click();
   await page.getByRole('link', { name: 'Bots and webhooks' }).click();
@@ -31,10 +33,38 @@ it("an owner names a bot, and revokes its maker's tokens", async () => {
   const webhook = (await dialog.locator('code').textContent()) ?? '';
   await page.getByRole('button', { name: 'Done' }).click();
   await page.getByRole('button', { name: 'Profile', exact: true }).click();
-  await dialog.getByRole('textbox', { name: 'Name' }).fill('Watchdog');
+  await dialog.getByRole('textbox', { name: 'Name' }).fill(name);
+  await dialog.getByRole('checkbox', { name: /Other groups/ }).check();
   expect(await violations(ann)).toEqual([]);
   await dialog.getByRole('button', { name: 'Save' }).click();
   await page.getByRole('list', { name: 'Bots and webhooks' }).getByText('Watchdog').waitFor();
+  await fetch(webhook, { method: 'POST', body: '{"text": "Disk is full"}' });
+  await page
+    .getByRole('list', { name: 'Messages in Ops' })
+    .getByText(/north \[bot\]:?$/)
+    .waitFor();
+
+  await client.conversations.createGroup({ title: 'Lab', handle: 'lab' }, headers);
+  await page.getByRole('link', { name: /Lab/ }).click();
+  await ann.field('Lab').waitFor();
+  await page.getByRole('link', { name: 'Details', exact: true }).click();
+  await page.getByRole('link', { name: 'Bots and webhooks' }).click();
+  await page.getByRole('button', { name: 'Bots of other groups' }).click();
+  const add = dialog.getByRole('button', { name: 'Add: ops-alerts[bot]' });
+  await add.waitFor();
+  expect(await violations(ann)).toEqual([]);
+  await add.click();
+  await page.getByText('Another group manages this bot').waitFor();
+
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('watchd');
+  await page.getByRole('link', { name: /^Watchdog.*@ops-alerts/ }).click();
+  await page.getByRole('textbox', { name: /Watchdog/ }).fill('Are you there?');
+  await page.keyboard.press('Enter');
+  await expect
+    .poll(async () => (await client.conversations.listConversations({}, headers)).conversations.length)
+    .toBe(1);
+  expect(await violations(ann)).toEqual([]);
 
   await page.goto(new URL('#/admin/bots', page.url()).href);
   await page.reload();

@@ -1,7 +1,7 @@
 import { t } from '../../model/i18n/client-messages.js';
 import type { Member, MemberRole, Message } from '../types.js';
 
-export { isBot } from '../../model/bots.js';
+export { botMark, isBot, unmarked } from '../../model/bots.js';
 
 // Names people in sentences.
 

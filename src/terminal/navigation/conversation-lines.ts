@@ -10,7 +10,7 @@ import type { ChatSnapshot } from '../../client/state/chat-snapshot.js';
 import type { Notifications, OutboxTarget, Section, Target, ThreadNews, Time } from '../../client/types.js';
 import { titleOf, titleOfTarget } from '../render/conversation-title.js';
 import type { Row, Span } from '../render/row.js';
-import { columnsOf, cut, fit } from '../render/text.js';
+import { columnsOf, cutName, fit } from '../render/text.js';
 
 /** A line of the list on the left. */
 export type ConversationLine = {
@@ -173,7 +173,7 @@ export function lineRow(
   const used = marks.reduce((sum, { text }) => sum + columnsOf(text), 0);
   const isMarked = isHere && hasFocus;
   const room = Math.max(1, columns - 2 - used);
-  const title = cut(line.title, room);
+  const title = cutName(line.title, room);
   const left = room - columnsOf(title);
   // A shorter part of the name says nothing.
   const by = writer === '' || left < 3 + Math.min(3, writer.length) ? '' : ` · ${writer}`;

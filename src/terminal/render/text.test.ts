@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { columnsOf, cut, fit, wrap } from './text.js';
+import { columnsOf, cut, cutName, fit, wrap } from './text.js';
 
 describe('columns', () => {
   it('counts what terminals show', () => {
@@ -54,4 +54,9 @@ describe('wrapping', () => {
       }),
     );
   });
+});
+
+it('keeps the mark when it cuts the name of a bot', () => {
+  expect(cutName('Ann Baker [bot]', 9)).toBe('Ann…[bot]');
+  expect(cutName('Ann Bakerson', 9)).toBe('Ann Bake…');
 });

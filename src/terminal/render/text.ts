@@ -1,4 +1,5 @@
 import stringWidth from 'string-width';
+import { botMark } from '../../client/display-text/people-text.js';
 import { printable } from '../../client/display-text/printable.js';
 
 // Texts as terminals show them, measured in characters with their accents (clusters) and columns.
@@ -70,6 +71,13 @@ export function cut(text: string, columns: number): string {
     used += width;
   }
   return columns > 0 ? `${kept}…` : '';
+}
+
+/** Like `cut`, but the name of a bot keeps its mark. */
+export function cutName(name: string, columns: number): string {
+  const shown = cut(name, columns);
+  if (!name.includes(botMark) || shown.includes(botMark) || columns < botMark.length) return shown;
+  return `${cut(name, columns - botMark.length)}${botMark}`;
 }
 
 /** Cuts or fills a text to so many columns. */

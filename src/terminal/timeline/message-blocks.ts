@@ -2,7 +2,7 @@ import { buttonText } from '../../client/display-text/button-text.js';
 import { codeColors } from '../render/code-colors.js';
 import { pollRows } from './poll-rows.js';
 import { urgentRows } from './urgent-rows.js';
-import { withNames } from '../../client/display-text/people-text.js';
+import { isBot, withNames } from '../../client/display-text/people-text.js';
 import type { NameOf } from '../../client/display-text/people-text.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { Mention } from '../../client/markup/markup-node.js';
@@ -17,7 +17,7 @@ import { formattedRows } from '../render/formatted-rows.js';
 import { row, rule } from '../render/row.js';
 import type { Row, Span } from '../render/row.js';
 import { highlightMatches } from '../render/search-highlights.js';
-import { columnsOf, wrap } from '../render/text.js';
+import { columnsOf, cutName, wrap } from '../render/text.js';
 import { eventsText } from './event-text.js';
 import {
   fileRows,
@@ -306,7 +306,10 @@ export class MessageBlocks {
     const pieces = dim ? [{ kind: 'text', text } as const] : parseMarkup(text, called);
     const rows =
       columnsOf(head) > columns / 2 || standsAlone(pieces[0])
-        ? [[{ ...name, text: `${name.text}:` }], ...formattedRows(pieces, columns, { dim })]
+        ? [
+            [{ ...name, text: `${isBot(name.text) ? cutName(name.text, columns - 1) : name.text}:` }],
+            ...formattedRows(pieces, columns, { dim }),
+          ]
         : formattedRows(pieces, columns, { dim }, [name, { text: ': ', dim }]);
     bodies.set(owner, { key, rows });
     return rows;

@@ -12,7 +12,7 @@ import { Box, Text } from '../render/ink.js';
 import { columnsOfRow, cutRow, row, rule } from '../render/row.js';
 import type { Row, Span } from '../render/row.js';
 import type { CursorPosition } from '../render/screen.js';
-import { columnsOf, cut, fit, splitSigns, wrap } from '../render/text.js';
+import { columnsOf, cut, cutName, fit, splitSigns, wrap } from '../render/text.js';
 import { around } from '../widgets/panel.js';
 import type { App } from '../workspace/app.js';
 import type { Workspace } from '../workspace/workspace.js';
@@ -189,7 +189,8 @@ function Piece({ span, hasColors }: { span: Span; hasColors: boolean }): ReactNo
 /** A row over the whole width, with text at both ends. */
 function bar(left: string, right: string, columns: number): Row {
   const end = cut(right, Math.max(0, columns - 12));
-  return [{ text: `${fit(left, Math.max(0, columns - columnsOf(end) - 1))}${end} `, inverse: true }];
+  const room = Math.max(0, columns - columnsOf(end) - 1);
+  return [{ text: `${fit(cutName(left, room), room)}${end} `, inverse: true }];
 }
 
 function header(workspace: Workspace, { columns, isWide, messages }: Layout): Row {

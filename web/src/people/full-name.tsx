@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { usePeople } from '../session/session-context.js';
 import { classes } from '../ui/styles/classes.js';
 import styles from './full-name.module.css';
+import { NameText } from './name-text.js';
 
 type FullNameProps = {
   readonly username: string;
@@ -17,7 +18,9 @@ export function FullName({ username, className, children }: FullNameProps) {
   const displayName = usePeople().called(username)?.displayName ?? '';
   return (
     <span className={classes(styles.full, className)}>
-      <bdi className={styles.name}>{displayName || username}</bdi>
+      <bdi className={styles.name}>
+        <NameText name={displayName || username} />
+      </bdi>
       {displayName !== '' && (
         <span className={classes(styles.username, username.length > long && styles.long)}>
           {' '}

@@ -1,6 +1,7 @@
 import { Argument, Option } from 'commander';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
+import { BotAdminClient } from '../../../client/rpc/bot-admin-client.js';
 import type { ManagedAccount, ServiceRole } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { partOf, withListOptions } from '../../arguments/list-options.js';
@@ -100,11 +101,11 @@ export function addAdminCommand(program: Command): void {
   command('disable', 'log an account out everywhere and prevent its use; its data stays', 'disable ben')
     .argument('<username>', whose)
     .action(
-      administrate(async ({ admin: calls, session }, [username = '']) => {
+      administrate(async ({ admin: calls, client, session }, [username = '']) => {
         const account = await calls.disable(username);
         const line = `${printable(account.username)} is disabled and logged out everywhere.`;
         session.output.print(line, managedAccountJson(account));
-        await noteBotsOf(calls, session.output, account.username);
+        await noteBotsOf(calls, BotAdminClient.of(client), session.output, account.username);
       }),
     );
 
@@ -147,7 +148,7 @@ export function addAdminCommand(program: Command): void {
     .option('--erase-messages', 'also delete its messages for everyone')
     .option('--yes', 'do not ask')
     .action(
-      administrate<DeleteOptions>(async ({ admin: calls, session }, [username = ''], options) => {
+      administrate<DeleteOptions>(async ({ admin: calls, client, session }, [username = ''], options) => {
         const { yes, freeName, eraseMessages } = options;
         const messages = eraseMessages
           ? 'The messages that it has sent are deleted for everyone.'
@@ -156,7 +157,7 @@ export function addAdminCommand(program: Command): void {
         await confirm(session, { question, effect: `this deletes the account ${username} for ever`, yes });
         await calls.deleteAccount({ username, freeName, eraseMessages });
         session.output.print(`The account ${username} is deleted.`, { deleted: username });
-        await noteBotsOf(calls, session.output, username);
+        await noteBotsOf(calls, BotAdminClient.of(client), session.output, username);
       }),
     );
 

@@ -1,4 +1,7 @@
+import { Code } from '@connectrpc/connect';
 import { expect, it } from 'vitest';
+import { ClientError } from '../../../client/client-error.js';
+import type { ManagedBot } from '../../../client/rpc/bot-admin-client.js';
 import type { AuditEntry, ManagedAccount } from '../../../client/types.js';
 import { noteBotsOf } from './leaver-bots.js';
 
@@ -17,7 +20,7 @@ const log = [
   ['Ann', 'bot.hook', 'gone[bot]', 'https://ann.example'],
 ];
 
-async function notesFor(username: string): Promise<readonly string[]> {
+async function notesFor(username: string, bots?: readonly ManagedBot[]): Promise<readonly string[]> {
   const notes: string[] = [];
   const entries = log.map(
     ([actor, action, subject, before]) => ({ actor, action, subject, before, after: '#ops' }) as AuditEntry,
@@ -29,6 +32,12 @@ async function notesFor(username: string): Promise<readonly string[]> {
         const items = text === 'gone[bot]' ? [] : [{ username: text, state: 'active' } as ManagedAccount];
         return Promise.resolve({ items, nextPageToken: '' });
       },
+    },
+    {
+      list: () =>
+        bots
+          ? Promise.resolve(bots)
+          : Promise.reject(new ClientError(Code.Unimplemented, 'METHOD_UNKNOWN', '')),
     },
     { note: (line) => void notes.push(line), commandLine: (words) => `holdfast ${words}` },
     username,
@@ -44,4 +53,13 @@ it('names the tokens and hooks of a leaver that have not ended', async () => {
     "The owners of these groups can replace them. To stop a bot now: holdfast admin disable 'reader[bot]'",
   ]);
   expect(await notesFor('cat')).toEqual([]);
+});
+
+it('leaves out what no longer exists, and says how to end the rest', async () => {
+  const maker = { accountId: 'a', username: 'Ann' };
+  const credentials = [{ bot: 'reader[bot]', isHook: false, name: 'aaaa (read)', maker }];
+  const notes = await notesFor('ann', [{ username: 'reader[bot]', groups: [], useTime: null, credentials }]);
+  expect(notes.join()).not.toContain('paused');
+  expect(notes.at(-1)).toBe('To end them in one step: holdfast admin revoke-tokens Ann');
+  expect(await notesFor('ann', [])).toEqual([]);
 });

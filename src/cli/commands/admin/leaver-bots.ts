@@ -1,11 +1,14 @@
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { unsupported } from '../../../client/people.js';
 import type { AdminClient } from '../../../client/rpc/admin-client.js';
+import type { BotAdminClient, BotCredential, BotMaker } from '../../../client/rpc/bot-admin-client.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { eachOf } from '../../arguments/pages.js';
 import type { Output } from '../../output/output.js';
 
 type Calls = Pick<AdminClient, 'listAuditLog' | 'listAccounts'>;
+type Named = Pick<BotCredential, 'bot' | 'name'>;
 
 /** What a bot had before one of these has ended with it. */
 const endings = ['bot.create', 'bot.remove', 'account.delete'];
@@ -16,12 +19,20 @@ const endings = ['bot.create', 'bot.remove', 'account.delete'];
  */
 export async function noteBotsOf(
   calls: Calls,
+  bots: Pick<BotAdminClient, 'list'>,
   output: Pick<Output, 'note' | 'commandLine'>,
   username: string,
 ): Promise<void> {
   let left: Awaited<ReturnType<typeof leftBy>>;
+  let makers: readonly (BotMaker | undefined)[] = [];
   try {
     left = await leftBy(calls, username);
+    const current = left.length > 0 ? await currentCredentials(bots) : undefined;
+    if (current) {
+      // The log does not say which ones were revoked together.
+      left = left.filter((one) => current.some((other) => isSame(one, other)));
+      makers = current.filter((one) => left.some((other) => isSame(one, other))).map(({ maker }) => maker);
+    }
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     output.note(`The tokens and hooks that ${printable(username)} has made are not known: ${error.message}`);
@@ -33,11 +44,31 @@ export async function noteBotsOf(
   for (const { bot, what } of left) output.note(printable(`  ${bot}: ${what}`));
   const command = output.commandLine(`admin disable ${shellWord(first.bot)}`);
   output.note(`The owners of these groups can replace them. To stop a bot now: ${printable(command)}`);
+  const maker = makers.find((one) => one?.username.toLowerCase() === username.toLowerCase());
+  if (!maker) return;
+  const revoke = output.commandLine(`admin revoke-tokens ${shellWord(maker.username)}`);
+  output.note(`To end them in one step: ${printable(revoke)}`);
+}
+
+function isSame(one: Named, other: Named): boolean {
+  return one.bot === other.bot && one.name === other.name;
+}
+
+/** Undefined with an older server. */
+async function currentCredentials(
+  bots: Pick<BotAdminClient, 'list'>,
+): Promise<readonly BotCredential[] | undefined> {
+  try {
+    return (await bots.list()).flatMap(({ credentials }) => credentials);
+  } catch (error) {
+    if (error instanceof ClientError && unsupported.has(error.reason)) return undefined;
+    throw error;
+  }
 }
 
 /** Reads the audit log from its newest entry, so that the end of a token comes before its creation. */
 async function leftBy(calls: Calls, username: string) {
-  const made: { readonly bot: string; readonly what: string }[] = [];
+  const made: (Named & { readonly what: string })[] = [];
   const ended = new Set<string>();
   const revoked = new Set<string>();
   const disabled = new Set<string>();
@@ -54,7 +85,7 @@ async function leftBy(calls: Calls, username: string) {
         if (actor.toLowerCase() !== username.toLowerCase() || ended.has(bot)) return;
         // A hook is named even after a deletion: the log has only its server, which others can share.
         if (isToken && (disabled.has(bot) || revoked.has(`${bot} ${name}`))) return;
-        made.push({ bot, what: `${isToken ? 'token' : 'hook to'} ${name} in ${group}` });
+        made.push({ bot, name, what: `${isToken ? 'token' : 'hook to'} ${name} in ${group}` });
       }
     },
   );

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import type { Target } from '../../../../src/client/types.js';
 import { CallButtons } from '../../calls/lazy.js';
+import { NameText } from '../../people/name-text.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
 import { usePeople } from '../../session/session-context.js';
 import { useTrouble } from '../../connection/connection-line.js';
@@ -43,7 +44,7 @@ export function ConversationHeader(props: ConversationHeaderProps) {
   const text = noteOf(kind, displayName && isolated(`@${username}`), status, conversation);
   return (
     <PaneHeader
-      title={kind === 'self' ? t('common.notes') : shownName(partner)}
+      title={kind === 'self' ? t('common.notes') : <NameText name={shownName(partner)} />}
       note={
         <>
           <span className={classes(styles.note, trouble && styles.onlyWide)}>

@@ -1,5 +1,6 @@
 import type { Message } from '../../../../src/client/types.js';
 import { saidIn } from '../../model/messages/preview.js';
+import { NameText } from '../../people/name-text.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { classes } from '../../ui/styles/classes.js';
 import { hueOf } from '../../ui/styles/hue.js';
@@ -61,7 +62,9 @@ function Quote({ quote, onShow }: Pick<MessageQuoteProps, 'quote'> & { readonly 
       onClick={onShow}
     >
       <span className="hidden-but-read">{t('messages.repliesToThis')} </span>
-      <span className={styles.writer}>{senderId === accountId ? t('common.you') : name}</span>
+      <span className={styles.writer}>
+        <NameText name={senderId === accountId ? t('common.you') : name} />
+      </span>
       <span className="hidden-but-read">: </span>
       <span className={classes(styles.text, deleted && styles.gone)} dir="auto">
         {deleted ? t('messages.deleted') : saidIn(quote)}

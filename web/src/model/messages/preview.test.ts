@@ -95,3 +95,8 @@ it('tells the outcome of a call from its content', () => {
   const content = { type: 'call', video: true, outcome: 'completed', seconds: 312 };
   expect(previewOf({ text: 'a fallback', content } as Message, 'ann')).toBe('Video call · 5:12');
 });
+
+it('keeps the mark in the short name of a bot', () => {
+  expect(firstName('Ann Baker [bot]')).toBe('Ann Baker [bot]');
+  expect(firstName('Ann Baker of the night shift [bot]')).toBe('Ann Baker of…[bot]');
+});

@@ -1,4 +1,5 @@
 import { eventText } from './event-text.js';
+import { botMark, isBot, unmarked } from '../../../../src/client/display-text/people-text.js';
 import type { NameOf } from '../../../../src/client/display-text/people-text.js';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import { isTakenFrom } from '../../../../src/client/rules/text-validation.js';
@@ -86,6 +87,7 @@ export function writerOf(
 /** Leaves room for what was said. */
 export function shortName(name: string): string {
   if (name.length <= longestName) return name;
+  if (isBot(name)) return `${shortName(unmarked(name))}${botMark}`;
   // Whole words, if the first ones are neither too short nor too long.
   return `${/^.{2,12}[^\s.](?=\s)/u.exec(name)?.[0] ?? beginningOf(name, longestName - 2).trimEnd()}…`;
 }
@@ -93,7 +95,7 @@ export function shortName(name: string): string {
 /** For a row of the list. A name keeps the username that tells two people apart, and nobody else is called "You". */
 export function firstName(name: string): string {
   const first = /^\S{1,15}[^\s.,](?=,? [^@]+$)/u.exec(name)?.[0];
-  return first === undefined || first === t('common.you') ? shortName(name) : first;
+  return first === undefined || isBot(name) || first === t('common.you') ? shortName(name) : first;
 }
 
 export function oneLine(text: string): string {

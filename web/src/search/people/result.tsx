@@ -3,6 +3,7 @@ import type { GroupSummary, Profile } from '../../../../src/client/types.js';
 import { Avatar } from '../../people/avatar.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { Route } from '../../navigation/route.js';
+import { NameText } from '../../people/name-text.js';
 import { shortDate } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
@@ -50,7 +51,7 @@ export function personResult(
     key: accountId,
     route: { page: 'with', username },
     face: <Avatar name={name} of={username} size="small" />,
-    name: self ? t('common.notes') : name,
+    name: self ? t('common.notes') : <NameText name={name} />,
     note: note || t('finding.hereSince', { day: shortDate(createTime) }),
   };
 }

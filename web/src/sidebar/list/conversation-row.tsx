@@ -8,6 +8,7 @@ import {
 import type { Time } from '../../../../src/client/types.js';
 import { unreadText } from '../../../../src/client/display-text/unread-text.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
+import { NameText } from '../../people/name-text.js';
 import { useLayout } from '../../session/layout.js';
 import { GroupIcon } from './group-icon.js';
 import { DeliveryTick, OnlineDot, TypingLine } from './lazy.js';
@@ -83,7 +84,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
                 {isTeam && group.join !== 'open' ? t('list.privateGroup') : t('common.group')}{' '}
               </span>
             )}
-            {self ? t('common.notes') : name || t('common.deletedAccount')}
+            <NameText name={self ? t('common.notes') : name || t('common.deletedAccount')} />
           </span>
           {inSight && !group && (
             <LazyBoundary>

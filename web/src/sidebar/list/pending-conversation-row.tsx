@@ -1,4 +1,5 @@
 import type { Beginning } from '../../../../src/client/state/chat-snapshot.js';
+import { NameText } from '../../people/name-text.js';
 import { useLayout } from '../../session/layout.js';
 import { usePeople } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
@@ -25,7 +26,9 @@ export function PendingConversationRow({
     >
       <Avatar name={name} of={username} size={isTeam ? 'tiny' : 'normal'} />
       <span className={styles.text}>
-        <span className={styles.name}>{name}</span>
+        <span className={styles.name}>
+          <NameText name={name} />
+        </span>
         <span className={classes(styles.last, styles.deleted)}>
           <bdi>{t('menus.notSentYet', { count: pending })}</bdi>
         </span>

@@ -1,34 +1,26 @@
 import { createConnectTransport } from '@connectrpc/connect-web';
 import { ChatClient } from '../client/chat-client.js';
-import { ClientError } from '../client/client-error.js';
 import { FileClient } from '../client/files/file-client.js';
-import type { FileTransfer } from '../client/files/file-transfer.js';
-import { grpcFileTransfer } from '../client/files/grpc-file-transfer.js';
 import { InteractionClient } from '../client/rpc/interaction-client.js';
+import { parseServers } from './arguments.js';
 import { events } from './events.js';
+import { fetchTransfer } from './fetch-transfer.js';
 import type { Connection, ConnectOptions, Place, SendOptions } from './types.js';
 
-const transfer: FileTransfer<Blob> = {
-  ...grpcFileTransfer,
-  async upload({ address, headers }, { fileId, offset, content, signal, onSent }) {
-    const response = await fetch(`${address}/files/${fileId}?offset=${offset}`, {
-      method: 'PUT',
-      headers,
-      body: content.slice(offset),
-      signal,
-    });
-    await response.arrayBuffer();
-    if (!response.ok) throw ClientError.lost();
-    onSent(content.size);
-  },
-};
+export { ClientError } from '../client/client-error.js';
+
+/** Milliseconds, so that `close` ends even with unlimited patience. */
+const logoutPatience = 15_000;
 
 export async function connect(options: ConnectOptions): Promise<Connection> {
+  if (!('token' in options ? options.token : options.username && options.password))
+    throw new TypeError('connect needs a token, or a username and a password');
   const anonymous = ChatClient.create({
-    servers: options.servers.map((url) => url.replace(/\/$/, '')),
+    servers: parseServers(options.servers),
+    patience: options.patience,
     addresses: 'web',
     exchange: false,
-    createTransport: (baseUrl) => createConnectTransport({ baseUrl }),
+    createTransport: (baseUrl) => createConnectTransport({ baseUrl, useBinaryFormat: true }),
   });
   const token =
     'token' in options
@@ -44,7 +36,7 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
   await client.status();
   const stop = new AbortController();
   const rules = { signal: stop.signal };
-  const files = client.extend((failover) => new FileClient(failover, transfer));
+  const files = client.extend((failover) => new FileClient(failover, fetchTransfer));
   const targetOf = async (to: string | Place) => {
     if (typeof to !== 'string')
       return { target: { conversationId: to.conversationId }, threadSeq: to.threadSeq };
@@ -71,7 +63,8 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
     );
   return {
     send,
-    reply: (to, text, extras) => send(to, text, extras, to.seq),
+    // A press in an ephemeral reply has no message to quote.
+    reply: (to, text, extras) => send(to, text, extras, to.seq === 0 ? undefined : to.seq),
     async replyEphemeral(to, text, { id = client.random.id(), buttons } = {}) {
       const { conversationId, threadSeq } = to;
       const accountId = 'accountId' in to ? to.accountId : to.senderId;
@@ -90,10 +83,11 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
       (await files.upload({ name, content, kind: null, clientFileId: client.random.id() }, rules)).id,
     download: ({ conversationId, seq }, fileId) =>
       files.download({ place: { conversationId, seq, fileId } }, rules),
+    setCommands: (commands) => InteractionClient.of(client).setCommands(commands, rules),
     events: (wanted = {}) => events(client, wanted, stop.signal),
     async close() {
       stop.abort();
-      if (!('token' in options)) await client.logOut();
+      if (!('token' in options)) await client.logOut({ patience: logoutPatience });
     },
   };
 }

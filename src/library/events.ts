@@ -1,6 +1,6 @@
 import type { ChatClient } from '../client/chat-client.js';
-import type { StreamPosition } from '../client/event-stream.js';
 import { InteractionClient } from '../client/rpc/interaction-client.js';
+import { parseCursor } from './arguments.js';
 import type { Event, EventOptions } from './types.js';
 
 /** Merges a subscription with the bot's presses, which are listed again after each connection. */
@@ -13,19 +13,19 @@ export async function* events(
   const signal = AbortSignal.any([closed, stop.signal]);
   const rules = { signal, patience: Infinity };
   const interactions = InteractionClient.of(client);
-  const due = { presses: false, event: false };
+  const due = { connected: false, presses: false, event: false };
   let wake: (() => void) | undefined;
   const stream = client.subscribe({
-    from: options.cursor ? (JSON.parse(options.cursor) as StreamPosition) : undefined,
+    from: options.cursor ? parseCursor(options.cursor) : undefined,
     kinds: ['direct', 'group'],
     changes: true,
     personal: options.presses,
     onState: ({ state }) => {
       if (state !== 'connected') return;
       due.presses = options.presses ?? false;
-      if (!due.event) cursor = JSON.stringify(stream.position);
+      cursor = JSON.stringify(stream.position);
+      due.connected = true;
       wake?.();
-      options.onConnected?.();
     },
   });
   let cursor = options.cursor ?? '';
@@ -42,7 +42,11 @@ export async function* events(
   };
   try {
     for (let next = pull(); !signal.aborted;) {
-      if (due.presses) {
+      if (due.connected) {
+        due.connected = false;
+        // Not in `onState`, where an exception would count as the server's failure.
+        await options.onConnected?.(cursor);
+      } else if (due.presses) {
         due.presses = false;
         for (const press of await interactions.listPresses(rules)) {
           yield { type: 'press', press, cursor };
@@ -54,8 +58,9 @@ export async function* events(
         const event = result.value;
         cursor = JSON.stringify(stream.position);
         if (event.type === 'pressesChanged') due.presses = true;
-        if (event.type === 'resync') yield { type: 'resync', cursor };
-        if (event.type === 'message' || event.type === 'messageChanged')
+        if (event.type === 'resync') yield { type: 'resync', conversationId: event.conversationId, cursor };
+        if (event.type === 'messageDeleted') yield { ...event, cursor };
+        if ((event.type === 'message' || event.type === 'messageChanged') && !event.message.event)
           yield { type: event.type, message: event.message, cursor };
         next = pull();
       } else

@@ -1,17 +1,20 @@
-import { spawnSync } from 'node:child_process';
-import { readdir, writeFile } from 'node:fs/promises';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join as joinAs } from '../testkit/client/api-client.js';
+import { libraryGroup } from '../testkit/client/library-group.js';
+import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const script = fileURLToPath(new URL('../../scripts/package.js', import.meta.url));
 
 function run(command: string, ...args: string[]): string {
   const { status, stdout, stderr, error } = spawnSync(command, args, { encoding: 'utf8' });
-  expect([command, status, error, status === 0 ? '' : stderr]).toEqual([command, 0, undefined, '']);
+  expect([command, status, error, status === 0 ? '' : stdout + stderr]).toEqual([command, 0, undefined, '']);
   return stdout;
 }
 
@@ -38,19 +41,67 @@ it('what npm run package makes runs where there is nothing else', async () => {
   await joinAs(connect(address ?? ''), 'ann');
   const answer = await fetch(page ?? '');
   expect([answer.status, await answer.text()]).toEqual([200, expect.stringContaining('<script')]);
-  const example = join(unpacked, 'ping.ts');
-  run('cp', 'examples/bots/ping.ts', example);
-  run(
-    process.execPath,
-    'node_modules/typescript/bin/tsc',
-    ...'--ignoreConfig --strict --module nodenext --types node --typeRoots node_modules/@types'.split(' '),
-    example,
-  );
-  const bot = spawnSync(process.execPath, ['--no-addons', join(unpacked, 'ping.js'), page ?? ''], {
-    encoding: 'utf8',
-    env: { HOLDFAST_TOKEN: 'wrong' },
-  });
-  expect(bot.stderr).toMatch(/reason: '(TOKEN|SESSION)_/);
   server.signal('SIGTERM');
   expect((await server.ended()).status).toBe(0);
+
+  const project = join(folder, 'project');
+  await mkdir(join(project, 'node_modules'), { recursive: true });
+  await writeFile(join(project, 'package.json'), '{ "type": "module" }');
+  // The library needs none of the server's packages.
+  await rm(join(unpacked, 'node_modules'), { recursive: true });
+  await rename(unpacked, join(project, 'node_modules/holdfast'));
+  await expectEveryPathResolves(project);
+  await expectExamplesRun(project);
 }, 180_000);
+
+/** 0.3.0 had no `exports`, so each file could be imported. */
+async function expectEveryPathResolves(project: string): Promise<void> {
+  const file = join(project, 'paths.js');
+  await writeFile(
+    file,
+    `import { equal } from 'node:assert';
+    import { readdirSync, statSync } from 'node:fs';
+    import { createRequire } from 'node:module';
+    import { fileURLToPath } from 'node:url';
+    const { resolve } = createRequire(import.meta.url);
+    const root = import.meta.dirname + '/node_modules/';
+    for (const path of readdirSync(root, { recursive: true })) {
+      if (!statSync(root + path).isFile() || path.startsWith('holdfast/dist/library/')) continue;
+      equal(fileURLToPath(import.meta.resolve(path)), root + path);
+      equal(resolve(path), root + path);
+    }
+    for (const path of ['package', 'bin/holdfast', 'dist/program/main']) resolve('holdfast/' + path);`,
+  );
+  run(process.execPath, file);
+}
+
+async function expectExamplesRun(project: string): Promise<void> {
+  const [ping, manual] = [join(project, 'ping.ts'), join(project, 'manual.ts')];
+  await cp('examples/bots/ping.ts', ping);
+  await writeFile(manual, /```ts\n([^]*?)```/.exec(await readFile('docs/api/library.md', 'utf8'))?.[1] ?? '');
+  const flags = '--ignoreConfig --strict --module nodenext --types node --typeRoots node_modules/@types';
+  run(process.execPath, 'node_modules/typescript/bin/tsc', ...flags.split(' '), ping, manual);
+
+  const { address, webAddress } = await startServer();
+  const { token, say, texts } = await libraryGroup([address], 'ann');
+  const start = (file: string) => {
+    const child = spawn(process.execPath, ['--no-addons', file, webAddress], {
+      cwd: project,
+      env: { HOLDFAST_TOKEN: token },
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    onTestFinished(() => void child.kill());
+    return child;
+  };
+  await once(start('ping.js').stdout, 'data');
+  await say('ping');
+  await expect.poll(texts).toEqual(['ping', 'pong']);
+
+  const stopped = start('manual.js');
+  await expect.poll(() => readFile(join(project, 'cursor'), 'utf8')).not.toBe('');
+  stopped.kill();
+  await once(stopped, 'exit');
+  await say('hello');
+  start('manual.js');
+  await expect.poll(texts).toEqual(['ping', 'pong', 'hello', 'Welcome']);
+}

@@ -29,6 +29,8 @@ it('the examples of the API guide work as written', async () => {
   };
   await symlink(resolve('dist'), join(folder, 'dist'));
   await symlink(resolve('node_modules'), join(folder, 'node_modules'));
+  await symlink(resolve('package.json'), join(folder, 'package.json'));
+  await writeFile(join(folder, 'client.mjs'), await examples('docs/api/client.md', 'js'));
   await writeFile(join(folder, 'exchange.mjs'), await examples('docs/api/exchange.md', 'js'));
   await writeFile(join(folder, 'hello.mjs'), await examples('docs/api/README.md', 'js'));
 
@@ -38,11 +40,13 @@ it('the examples of the API guide work as written', async () => {
       'node hello.mjs',
       await examples('docs/api/files.md', 'sh'),
       await examples('docs/api/exchange.md', 'sh'),
+      'node client.mjs',
     ].join('\n'),
   );
 
   expect(output).toMatch(/"messages":[^]*"text": +"Hello"/);
   expect(output).toContain('Sent message 2');
+  expect(output).toMatch(/Sent message \d+\n$/);
   expect(output).toContain('Stored: One connection');
   expect(await shell('npx holdfast download ann 3 --to -')).toBe('hello');
   expect(await shell("npx holdfast read '#ops'")).toMatch(

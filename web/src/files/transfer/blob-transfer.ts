@@ -1,6 +1,4 @@
-import type { JsonValue } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
-import { codeFromHttpStatus, errorFromJson } from '@connectrpc/connect/protocol-connect';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type {
   DownloadPart,
@@ -8,6 +6,7 @@ import type {
   FileTransfer,
   UploadPart,
 } from '../../../../src/client/files/file-transfer.js';
+import { refusalOf } from '../../../../src/client/files/http-refusal.js';
 import { isReadable } from './is-readable.js';
 
 /** Moves files between the browser and a node over HTTP (`src/server/http/file-requests.ts`). */
@@ -59,17 +58,4 @@ async function* download(server: FileServer, part: DownloadPart): AsyncGenerator
   if (!response.ok) throw refusalOf(response.status, await response.text());
   const reader = response.body?.getReader();
   for (let next = await reader?.read(); next && !next.done; next = await reader?.read()) yield next.value;
-}
-
-/** A server's error, or that of a proxy, which is not JSON. */
-function refusalOf(status: number, answer: string): ConnectError {
-  // Any other answer of a proxy counts as a lost connection, after which the file is sent again.
-  const message = 'The file is larger than the proxy of this service accepts: tell its operator.';
-  const cause = status === 413 ? new ClientError(Code.InvalidArgument, 'FILE_TOO_LARGE', message) : undefined;
-  const fallback = new ConnectError(`HTTP ${status}`, codeFromHttpStatus(status), {}, [], cause);
-  try {
-    return errorFromJson(JSON.parse(answer) as JsonValue, undefined, fallback);
-  } catch {
-    return fallback;
-  }
 }

@@ -1,0 +1,22 @@
+import type { StreamPosition } from '../client/event-stream.js';
+
+/** The base URLs of `servers`, which plain JavaScript can pass as anything. */
+export function parseServers(servers: unknown): string[] {
+  const isUrl = (url: unknown): url is string =>
+    typeof url === 'string' && /^https?:\/\/[^\s/]\S*$/i.test(url);
+  if (!Array.isArray(servers) || servers.length === 0 || !servers.every(isUrl))
+    throw new TypeError("servers must list at least one web address, such as ['https://chat.example.org']");
+  return servers.map((url: string) => new URL(url).href.replace(/\/$/, ''));
+}
+
+export function parseCursor(cursor: string): StreamPosition {
+  try {
+    const position = JSON.parse(cursor) as StreamPosition;
+    const numbers = [position.generation ?? 0, ...Object.values(position.delivered)];
+    if (typeof position.resumeToken === 'string' && numbers.every((n) => Number.isSafeInteger(n) && n >= 0))
+      return position;
+  } catch {
+    // Reported below, like JSON of another shape.
+  }
+  throw new TypeError('the cursor is damaged: pass that of an event unchanged, or none to start now');
+}

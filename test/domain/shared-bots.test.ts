@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Caller, Target } from '../../src/chat/context/types.js';
 import { requireRequestInReach } from '../../src/server/auth/bot-reach.js';
+import { botKeys } from '../../src/chat/store-keys/bot-keys.js';
+import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
+import { startChat } from '../testkit/domain/test-chat.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 
@@ -9,10 +12,10 @@ const refused = async (call: Promise<unknown>, reason: string) =>
   expect(call).rejects.toMatchObject({ reason });
 
 /** Ben has added the bot of Ann's group to his own. */
-async function start() {
-  const world = await startBotWorld();
+async function start(options: Parameters<typeof startBotWorld>[0] = {}) {
+  const world = await startBotWorld(options);
   const { chat, ann, ben } = world;
-  const { named: home, caller: old } = await world.addBot('cat', 'manage');
+  const { named: home, caller: old, token: oldToken } = await world.addBot('cat', 'manage');
   const away = { conversationId: (await chat.groups.create(ben, groupOf())).id, name: 'cat' };
   await refused(chat.bots.add(ben, away), 'BOT_NOT_AVAILABLE');
   await chat.bots.update(ann, { ...home, available: true });
@@ -20,7 +23,7 @@ async function start() {
   const { token } = await chat.bots.createToken(ann, { ...home, scope: 'manage', reach: 'all', label: '' });
   const send = async (caller: Caller, target: Target, text: string, threadSeq = 0) =>
     chat.messages.send(caller, { target, text, clientMessageId: text, knownSeq: undefined, threadSeq });
-  return { ...world, home, away, old, send, wide: await chat.sessions.authenticate(token) };
+  return { ...world, home, away, old, oldToken, token, send, wide: await chat.sessions.authenticate(token) };
 }
 
 it('a token of reach home learns nothing of other conversations', async () => {
@@ -101,4 +104,58 @@ it('only a token of reach all creates a group, whose first person can remove the
   const { id } = await chat.bots.createGroup(wide, request);
   await chat.bots.remove(ben, { conversationId: id, name: 'cat' });
   expect(await chat.bots.list(ben, id)).toEqual([]);
+});
+
+it('a bot that owns a group does not see the credentials of others', async () => {
+  const { chat, ben, wide } = await start();
+  const { id } = await chat.bots.createGroup(wide, groupOf({ usernames: ['ben'] }));
+  const dog = { conversationId: id, name: 'dog' };
+  await chat.bots.create(ben, dog);
+  await chat.bots.createToken(ben, { ...dog, scope: 'post', label: '' });
+  expect(await chat.bots.list(wide, id)).toMatchObject([{ tokens: [] }, { tokens: [] }]);
+});
+
+it('an export keeps groups and reach, also that of files', async () => {
+  const { chat, store, ben, home, away, wide, token, oldToken, send } = await start({
+    store: await openStore(),
+  });
+  await send(ben, { username: 'cat[bot]' }, 'a');
+  const file = await chat.files.create(wide, { name: 'a', size: 0, clientFileId: 'a', keepDetails: false });
+  const post = { text: 'a', clientMessageId: 'a', knownSeq: undefined, fileIds: [file.id] };
+  await chat.messages.send(wide, { ...post, target: away });
+  const [text, copy] = [await exportText(store), await openStore()];
+  await importText(copy, text);
+  expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
+  const { sessions, conversations, messages } = (await startChat({ store: copy })).chat;
+  const old = await sessions.authenticate(oldToken);
+  expect((await conversations.list(old, page)).items).toHaveLength(1);
+  expect((await conversations.list(await sessions.authenticate(token), page)).items).toHaveLength(3);
+  await refused(messages.send(old, { ...post, target: home }), 'FILE_NOT_FOUND');
+});
+
+it("an older bot's direct conversation is not exported for programs that know no reach", async () => {
+  const { chat, store, ben, addBot } = await startBotWorld({ store: await openStore() });
+  const { accountId } = (await addBot('cat')).caller;
+  await store.commit({ checks: [], writes: [{ type: 'deleteRange', ...botKeys.makers(accountId) }] });
+  const target = { username: 'cat[bot]' };
+  await chat.messages.send(ben, { target, text: 'a', clientMessageId: 'a', knownSeq: undefined });
+  const text = await exportText(store);
+  expect(text).toContain('"version":6');
+  await importText(await openStore(), text);
+});
+
+it('a bot goes with its home group', async () => {
+  const caller = { accepts: () => true, call: () => Promise.reject(new Error('there are no hooks')) };
+  const { chat, ann, ben, id, away, token } = await start({ hooks: { caller, interval: 5 } });
+  await chat.groups.delete(ann, id);
+  await expect.poll(async () => chat.bots.list(ben, away.conversationId)).toEqual([]);
+  await refused(chat.sessions.authenticate(token, { current: true }), 'SESSION_ENDED');
+});
+
+it('a blocked bot does not reach the person', async () => {
+  const { chat, ben, wide, send } = await start();
+  await send(wide, { username: 'ben' }, 'welcome');
+  await chat.blocks.block(ben, 'cat[bot]');
+  await send(wide, { username: 'ben' }, 'unwanted');
+  expect(JSON.stringify(await chat.messages.listUnread(ben, page))).not.toContain('unwanted');
 });

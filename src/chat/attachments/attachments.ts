@@ -1,6 +1,8 @@
 import { maxFiles } from '../../model/file-name.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { ownsFile } from '../context/reach.js';
+import type { Uploader } from '../context/reach.js';
 import { isId } from '../context/ids.js';
 import type { FileInfo } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
@@ -34,7 +36,7 @@ export class Attachments {
 
   /** For a person's own files and stickers. Throws FILES_TOO_MANY, FILE_NOT_FOUND or FILE_INCOMPLETE. */
   async attach(
-    accountId: string,
+    owner: Uploader,
     conversationId: string,
     fileIds: readonly string[],
   ): Promise<readonly AttachedFile[]> {
@@ -45,7 +47,7 @@ export class Attachments {
         this.use(
           id,
           conversationId,
-          async ({ ownerId }) => ownerId === accountId || hasSticker(this.context.store, accountId, id),
+          async (file) => ownsFile(owner, file) || hasSticker(this.context.store, owner.accountId, id),
         ),
       ),
     );
@@ -55,10 +57,11 @@ export class Attachments {
    * For the owner of a picture that will be shown for a person or a group. `user`: `ownPicture` of the account, or the
    * group's id. Throws FILE_NOT_FOUND, FILE_INCOMPLETE or PREVIEW_NOT_FOUND.
    */
-  async attachPicture(accountId: string, user: string, fileId: string): Promise<void> {
-    await this.use(fileId, user, ({ ownerId, preview, state }) => {
-      if (ownerId === accountId && state === 'complete' && !preview) throw new ChatError('PREVIEW_NOT_FOUND');
-      return ownerId === accountId;
+  async attachPicture(owner: Uploader, user: string, fileId: string): Promise<void> {
+    await this.use(fileId, user, (file) => {
+      if (!ownsFile(owner, file)) return false;
+      if (file.state === 'complete' && !file.preview) throw new ChatError('PREVIEW_NOT_FOUND');
+      return true;
     });
   }
 

@@ -81,7 +81,10 @@ export class BotStore implements Bots {
     const bots = await groupBots(this.context.store, groupId.slice(0, 64));
     // After the read, so that nobody sees what was created after their removal.
     const { member } = await this.accesses.requireGroup(caller, groupId);
-    return member.role === 'owner' ? bots : bots.map((bot) => ({ ...bot, tokens: [], hooks: [] }));
+    // A bot can own a group, but the URLs of hooks are secrets of the people who set them.
+    return member.role === 'owner' && !caller.scope
+      ? bots
+      : bots.map((bot) => ({ ...bot, tokens: [], hooks: [] }));
   }
 
   async update(caller: BotOwner, request: BotRequest & BotChange): Promise<Bot> {

@@ -46,9 +46,10 @@ export function unnamedGroupId(accountIds: readonly string[], generation: number
   return groupIdOf([...accountIds].sort().join(' '), `unnamed\0${generation}`);
 }
 
-/** Always the same for the same account and `clientFileId`, so that an upload can be continued. */
-export function fileIdOf(accountId: string, clientFileId: string): string {
+/** Always the same for the same account, `clientFileId` and reach, so that an upload can be continued. */
+export function fileIdOf(accountId: string, clientFileId: string, reach?: 'all'): string {
   const hash = createHash('sha256').update(`file\0${accountId}\0${clientFileId}`);
+  if (reach) hash.update(`\0${reach}`);
   return hash.digest().subarray(0, 16).toString('base64url');
 }
 

@@ -1,6 +1,8 @@
-import { reaches } from '../context/reach.js';
+import { onlyGroupOf, reaches } from '../context/reach.js';
 import type { Key } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { records } from '../records/records.js';
+import { readRange } from '../store-access/read-all.js';
 import type { EventBody } from '../context/types.js';
 import type { Accesses } from '../membership/access.js';
 import { readEntryPages } from '../membership/conversation-entries.js';
@@ -29,6 +31,7 @@ export async function changedLists(
   { caller, personal }: Subscriber,
 ) {
   const { accountId } = caller;
+  const homeId = onlyGroupOf(caller);
   const lists: { readonly body: EventBody; readonly key: Key }[] = [
     { body: { type: 'blocksChanged' }, key: keys.blocking(accountId) },
   ];
@@ -39,7 +42,8 @@ export async function changedLists(
     lists.push({ body: { type: 'stickersChanged' }, key: keys.stickerHead(accountId) });
     lists.push({ body: { type: 'remindersChanged' }, key: reminderKeys.head(accountId) });
     lists.push({ body: { type: 'ephemeralChanged' }, key: interactionKeys.replyHead(accountId) });
-    lists.push({ body: { type: 'pressesChanged' }, key: interactionKeys.pressHead(accountId) });
+    if (homeId === undefined)
+      lists.push({ body: { type: 'pressesChanged' }, key: interactionKeys.pressHead(accountId) });
     lists.push({ body: { type: 'emojiChanged' }, key: emojiKeys.head() });
     lists.push({ body: { type: 'foldersChanged' }, key: folderKeys.head(accountId) });
     lists.push({ body: { type: 'devicesChanged' }, key: keys.devices(accountId) });
@@ -54,10 +58,17 @@ export async function changedLists(
   ]);
   // A drill's row changes once its people are listed.
   const bodies: readonly EventBody[] = [...lists.map(({ body }) => body), { type: 'drillChanged' }];
-  return bodies.map((body, i) => ({
+  const changes = bodies.map((body, i) => ({
     body,
     changed: Math.max(0, ...(results[i] ?? []).map(({ revision }) => revision)),
   }));
+  if (personal && homeId !== undefined) {
+    const presses = await readRange(context.store, interactionKeys.presses(accountId));
+    const atHome = presses.filter(({ value }) => records.press.decode(value).conversationId === homeId);
+    const changed = Math.max(0, ...atHome.map(({ revision }) => revision));
+    changes.push({ body: { type: 'pressesChanged' }, changed });
+  }
+  return changes;
 }
 
 /** Registers the subscriber for the changes of all its conversations. */

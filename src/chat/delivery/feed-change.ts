@@ -65,7 +65,7 @@ export type FeedChange =
   | { readonly type: 'reminders' }
   | { readonly type: 'emoji' }
   | { readonly type: 'drill' }
-  | { readonly type: 'presses' }
+  | { readonly type: 'presses'; readonly pressedIn: string }
   | { readonly type: 'ephemeral' }
   /** The subscriber's preferences have changed. */
   | { readonly type: 'preferences' }
@@ -131,7 +131,8 @@ export function decodeChange(change: Change, partition: Partition): FeedChange |
     if (kind === 'jn') return { type: 'stickers' };
     if (kind === 'rmn') return { type: 'reminders' };
     if (kind === 'ien') return { type: 'ephemeral' };
-    if (kind === 'ipn') return { type: 'presses' };
+    if (kind === 'ip')
+      return { type: 'presses', pressedIn: records.press.decode(change.value).conversationId };
     if (kind === 'lh') return { type: 'folders' };
     if (kind === 'on') return { type: 'scheduled' };
     if (kind === 'pf') return { type: 'preferences' };

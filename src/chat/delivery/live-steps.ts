@@ -1,3 +1,4 @@
+import { reaches } from '../context/reach.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import { isGroupId } from '../context/ids.js';
 import { isBlocking, readableBy } from '../membership/direct-heads.js';
@@ -73,7 +74,7 @@ export class LiveSteps {
    * `caughtUp`: changes up to this revision were already delivered.
    */
   async of({ revision, changes }: FeedBatch, caughtUp: number): Promise<LiveStep[]> {
-    const { personal } = this.subscriber;
+    const { caller, personal } = this.subscriber;
     const byConversation = new Map<string, FeedChange[]>();
     for (const change of changes) {
       // `CatchUp` does not deliver read positions of others.
@@ -89,7 +90,9 @@ export class LiveSteps {
       steps.push({ body: { type: 'blocksChanged' }, conversationId: '' });
     }
     for (const list of personal && revision > caughtUp ? personalLists : []) {
-      if (changes.some(({ type }) => type === list))
+      if (
+        changes.some((one) => one.type === list && (!('pressedIn' in one) || reaches(caller, one.pressedIn)))
+      )
         steps.push({ body: { type: `${list}Changed` }, conversationId: '' });
     }
     for (const conversationId of [...byConversation.keys()].sort()) {

@@ -97,7 +97,7 @@ export class EmojiStore {
     await this.requirePicture(fileId, ownerId);
     if ((await this.context.store.count(emojiKeys.all())) >= maxCustomEmoji)
       throw new ChatError('EMOJI_TOO_MANY');
-    await this.attachments.attach(ownerId, emojiUse, [fileId]);
+    await this.attachments.attach({ accountId: ownerId }, emojiUse, [fileId]);
     const key = emojiKeys.emoji(name);
     return this.service.change({
       reads: [key],

@@ -1,4 +1,4 @@
-import { reaches } from '../context/reach.js';
+import { ownsFile, reaches } from '../context/reach.js';
 import { fileSize } from '../../model/file-size.js';
 import { clientIdPattern } from '../../model/limits.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -80,14 +80,16 @@ export class FileStore implements Files {
     const { file: most } = this.parts.limits;
     if (size > most) throw new ChatError('FILE_TOO_LARGE', { about: `More than ${fileSize(most)}` });
     await requireSchema(store, 3);
-    const id = fileIdOf(caller.accountId, clientFileId);
+    const reach = caller.reach === 'all' ? caller.reach : undefined;
+    const id = fileIdOf(caller.accountId, clientFileId, reach);
     const known = await readFile(store, id);
     if (known) return this.again(known, size);
     const named = await nameAndKind(store, request);
-    await this.takeSpace(caller.accountId, id, size);
+    await this.takeSpace(caller, id, size);
     const value = records.file.encode({
       ownerId: caller.accountId,
       ...named,
+      ...(reach && { reach }),
       type: '',
       size,
       width: 0,
@@ -155,9 +157,9 @@ export class FileStore implements Files {
     return this.open(caller, place);
   }
 
-  async delete({ accountId }: Caller, fileId: string): Promise<void> {
+  async delete(caller: Caller, fileId: string): Promise<void> {
     requireFileId(fileId);
-    if (!(await this.deleteOwn(accountId, fileId, ({ record }) => record.useTime === 0)))
+    if (!(await this.deleteOwn(caller, fileId, ({ record }) => record.useTime === 0)))
       throw new ChatError('FILE_NOT_FOUND');
   }
 
@@ -191,7 +193,8 @@ export class FileStore implements Files {
   }
 
   /** Gives up abandoned uploads of the caller if there is no space otherwise. */
-  private async takeSpace(accountId: string, fileId: string, size: number): Promise<void> {
+  private async takeSpace(caller: Caller, fileId: string, size: number): Promise<void> {
+    const { accountId } = caller;
     const { space } = this.parts;
     try {
       await space.take(accountId, fileId, size);
@@ -202,7 +205,7 @@ export class FileStore implements Files {
         record.state === 'open' && Math.max(record.createTime, chunks.at(-1)?.time ?? 0) < latest;
       let isMore = false;
       for (const id of await this.openFiles(await space.files(accountId)))
-        if (await this.deleteOwn(accountId, id, isAbandoned)) isMore = true;
+        if (await this.deleteOwn(caller, id, isAbandoned)) isMore = true;
       if (!isMore) throw error;
       await space.take(accountId, fileId, size);
     }
@@ -222,20 +225,20 @@ export class FileStore implements Files {
 
   /** Returns false if the person has no such file, or if it may not be deleted. */
   private async deleteOwn(
-    accountId: string,
+    caller: Caller,
     fileId: string,
     mayDelete: (file: StoredFile) => boolean,
   ): Promise<boolean> {
     const { store } = this.context;
     const deleted = await optimistically(async () => {
       const file = await readFile(store, fileId);
-      if (file?.record.ownerId !== accountId || !mayDelete(file)) return 'kept' as const;
+      if (!file || !ownsFile(caller, file.record) || !mayDelete(file)) return 'kept' as const;
       const checks = [{ key: keys.file(fileId), revision: file.revision }];
       const writes = [{ type: 'deleteRange' as const, ...keys.wholeFile(fileId) }];
       return applied(await store.commit({ reserve: true, checks, writes })) && file.chunks;
     });
     if (deleted === 'kept') return false;
-    await this.parts.space.free(accountId, fileId);
+    await this.parts.space.free(caller.accountId, fileId);
     // The reconciler deletes what is left.
     await this.parts.contents.remove(deleted.map(({ name }) => name)).catch(() => undefined);
     return true;
@@ -253,7 +256,6 @@ export class FileStore implements Files {
     caller: Caller,
     place: FilePlace,
   ): Promise<{ readonly file: StoredFile; readonly info?: FileInfo }> {
-    const { accountId } = caller;
     const { fileId, message } = place;
     requireFileId(fileId);
     const conversationId = message?.conversationId ?? place.groupId;
@@ -263,15 +265,16 @@ export class FileStore implements Files {
     const isShown = info !== undefined || (await this.isPicture(caller, place));
     const file = await readFile(this.context.store, fileId);
     const isElsewhere = (place.message ?? place.groupId ?? place.accountId) !== undefined;
-    if (!file || !(isShown || (!isElsewhere && (await this.isReadableById(file, accountId)))))
+    if (!file || !(isShown || (!isElsewhere && (await this.isReadableById(file, caller)))))
       throw new ChatError('FILE_NOT_FOUND');
     return { file, ...(info && { info }) };
   }
 
-  private async isReadableById({ id, record }: StoredFile, accountId: string): Promise<boolean> {
+  private async isReadableById({ id, record }: StoredFile, caller: Caller): Promise<boolean> {
     return record.useTime === 0
-      ? record.ownerId === accountId
-      : (await isEmojiPicture(this.context.store, id)) || hasSticker(this.context.store, accountId, id);
+      ? ownsFile(caller, record)
+      : (await isEmojiPicture(this.context.store, id)) ||
+          hasSticker(this.context.store, caller.accountId, id);
   }
 
   /** The file, if the caller can read this message and it has the file. */

@@ -2,6 +2,7 @@ import { blockBytes, chunkBytes } from '../../storage/blobs/blob-store.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { ownsFile } from '../context/reach.js';
 import type { Caller, FileInfo } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { FileRecord, ChunkRecord } from '../records/file-records.js';
@@ -36,12 +37,12 @@ export class Uploads {
   ) {}
 
   async upload(
-    { accountId }: Caller,
+    caller: Caller,
     { fileId, offset }: { readonly fileId: string; readonly offset: number },
     bytes: AsyncIterable<Uint8Array, unknown>,
   ): Promise<FileInfo> {
     let file = await readFile(this.context.store, fileId);
-    if (file?.record.ownerId !== accountId) throw new ChatError('FILE_NOT_FOUND');
+    if (!file || !ownsFile(caller, file.record)) throw new ChatError('FILE_NOT_FOUND');
     if (file.record.state === 'complete') return fileView(file);
     if (offset > file.storedBytes) throw new ChatError('FILE_OFFSET_WRONG');
     const source = new Source(bytes, file.storedBytes - offset, file.record.size - file.storedBytes);

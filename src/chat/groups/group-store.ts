@@ -96,7 +96,7 @@ export class GroupStore implements Groups {
       const about = await handles.summary(id);
       // Check the permission first, because the file counts as sent from then on.
       if (about) authorize(painter, 'moderate', about);
-      await attachments.attachPicture(accountId, id, request.picture);
+      await attachments.attachPicture(caller, id, request.picture);
     }
     const member = handle === undefined ? undefined : (await accesses.requireGroup(caller, id)).member;
     // Remember the current handle now. It has to be released even if the outcome of the first attempt stays

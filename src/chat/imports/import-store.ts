@@ -157,7 +157,10 @@ export class ImportStore {
     const withFiles = messages.filter(({ fileIds }) => fileIds.length > 0);
     const attached = await forEach(withFiles, async (message) => {
       const owner = people[message.author]?.accountId ?? '';
-      return [message, await this.parts.attachments.attach(owner, id, message.fileIds)] as const;
+      return [
+        message,
+        await this.parts.attachments.attach({ accountId: owner }, id, message.fileIds),
+      ] as const;
     });
     const files = new Map(attached);
     return messages.map((message) => ({ message, files: files.get(message) ?? [] }));

@@ -142,7 +142,10 @@ export class ImportedChanges {
     const lines = text?.split('\n') ?? [];
     const at = lines.findLastIndex((line) => notedFile(line) === file.name);
     if (at < 0 || old.length >= maxFiles || old.some(([one]) => one === file.id)) return [];
-    const files = [...old, ...(await this.attachments.attach(people[0]?.accountId ?? '', id, [file.id]))];
+    const files = [
+      ...old,
+      ...(await this.attachments.attach({ accountId: people[0]?.accountId ?? '' }, id, [file.id])),
+    ];
     draft.rewrite(message, { text: lines.toSpliced(at, 1).join('\n'), files });
     return fileWrites(
       id,

@@ -191,16 +191,17 @@ export class MessageStore implements Messages {
 
   /** The text and files to send: those of the request, or those of the forwarded message. */
   private async contentOf(
-    { accountId }: Caller,
+    caller: Caller,
     target: string,
     { text, content, forward, fileIds = [] }: SendRequest,
   ) {
+    const { accountId } = caller;
     if (replacesText(content) && (await hasSchema(this.context.store, firstSchemaWith.content)))
       return { text, content: newContent(content) };
     if (!forward && fileIds.length === 0) return { text };
     if (!forward) {
       try {
-        return { text, files: await this.attachments.attach(accountId, target, fileIds) };
+        return { text, files: await this.attachments.attach(caller, target, fileIds) };
       } catch (error) {
         // The message may have been sent and deleted since, and its files with it.
         if (error instanceof ChatError && error.reason === 'FILE_NOT_FOUND')

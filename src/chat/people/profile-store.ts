@@ -55,7 +55,7 @@ export class ProfileStore implements Profiles {
       ...(picture !== undefined && { picture }),
     };
     await requireSchema(store, 3);
-    if (picture) await this.attachments.attachPicture(accountId, ownPicture(accountId), picture);
+    if (picture) await this.attachments.attachPicture({ accountId }, ownPicture(accountId), picture);
     return optimistically(async () => {
       const { folded, account } = await callerAccount(store, accountId);
       const record = { ...account.record, ...wanted };

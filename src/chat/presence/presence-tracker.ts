@@ -109,7 +109,8 @@ export class PresenceTracker implements LiveSignals {
 
   async watch(caller: Caller, accountIds: readonly string[]) {
     const states = await this.presence(caller, accountIds);
-    const reported = this.feed.isLive(caller.accountId);
+    // Reports go to all streams of an account, and would tell a bot's other tokens whom it meets elsewhere.
+    const reported = caller.reach !== 'all' && this.feed.isLive(caller.accountId);
     if (reported) this.watches.add(caller.accountId, accountIds, this.context.elapsed());
     return { states, reported };
   }

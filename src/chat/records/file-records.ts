@@ -27,6 +27,8 @@ export type FileRecord = {
   readonly useTime: Time;
   /** Null: the name decides. */
   readonly kind: StoredKind | null;
+  /** Of the bot's token that has uploaded it. */
+  readonly reach?: 'all';
 };
 
 /** Partition file: a part of the content (src/storage/blobs/blob-store.ts). */
@@ -56,7 +58,7 @@ export type MessageOfFileRecord = { readonly seq: number };
 
 const fileVersions = defineRecord<FileRecord>(
   'file',
-  2,
+  3,
   {
     ownerId: text,
     name: text,
@@ -70,14 +72,15 @@ const fileVersions = defineRecord<FileRecord>(
     createTime: number,
     useTime: number,
     kind: maybe(isStoredKind),
+    reach: oneOf('all'),
   },
-  { kind: { since: 2, before: null } },
+  { kind: { since: 2, before: null }, reach: { since: 3, before: undefined } },
 );
 
-/** A file without a kind keeps the form that nodes of 0.3 read. */
+/** A file without a kind or reach keeps the form that nodes of 0.3 read. */
 const file: RecordType<FileRecord> = {
   ...fileVersions,
-  encode: (record) => fileVersions.encode(record, record.kind ? 2 : 1),
+  encode: (record) => fileVersions.encode(record, record.reach ? 3 : record.kind ? 2 : 1),
 };
 
 export const fileRecords = {

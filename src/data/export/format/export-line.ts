@@ -271,7 +271,12 @@ export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'recipients' || line.type === 'acknowledgement') return 6;
   if ('unread_from' in line && line.unread_from !== undefined) return 6;
   if (('client_message_id' in line && 'content' in line) || 'option_ids' in line) return 6;
-  if (line.type === 'stickers' || line.type === 'sticker' || (line.type === 'file' && line.kind)) return 6;
+  if (
+    line.type === 'stickers' ||
+    line.type === 'sticker' ||
+    (line.type === 'file' && (line.kind ?? line.reach))
+  )
+    return 6;
   if ('files' in line && line.files?.some(({ kind }) => kind)) return 6;
   if (line.type === 'service' && line.setup) return 6;
   if (line.type === 'scheduled' && isExtendedId(line.id)) return 6;

@@ -37,6 +37,8 @@ export const fileLines = [
     ...about,
     /** The account that has uploaded it. It may have been deleted. */
     owner_id: id,
+    /** Since version 6: of the bot's token that has uploaded it. */
+    reach: z.literal('all').optional(),
     create_time: time,
     /** Private details of pictures were kept on purpose. */
     keeps_details: z.literal(true).optional(),

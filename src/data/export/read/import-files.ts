@@ -32,6 +32,7 @@ export class ImportedFiles {
       preview: line.preview ?? false,
       state: 'complete',
       keepsDetails: line.keeps_details ?? false,
+      ...(line.reach && { reach: line.reach }),
       createTime,
       useTime: createTime,
       kind: line.kind ?? null,

@@ -23,17 +23,18 @@ export async function* exportFiles(
     const uses = of('u').map(({ key }) => String(decodeKey(key)[3]));
     // It is being uploaded, or was never sent.
     if (record?.state !== 'complete' || uses.length === 0) continue;
-    const { size, ownerId, createTime, keepsDetails } = record;
+    const { size, ownerId, createTime, keepsDetails, reach } = record;
     yield {
       type: 'file',
       ...describeFile(toAttached(id, record)),
       owner_id: ownerId,
       create_time: isoTime(createTime),
       ...(keepsDetails && { keeps_details: true }),
+      ...(reach && { reach }),
       conversation_ids: uses,
     };
     const pieces = of('p').map(({ value }) => records.piece.decode(value));
-    yield* contentLines(id, contents && contentOf(contents, pieces)(0, size));
+    if (size > 0) yield* contentLines(id, contents && contentOf(contents, pieces)(0, size));
   }
 }
 

@@ -33,7 +33,7 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.teams(), 1)).entries.length > 0) return 6;
   if (!(await exportDrills(reader).next()).done || (await hasVersion6Bot(reader))) return 6;
-  if (await hasFileKindsOrEmoji(reader)) return 6;
+  if (await hasVersion6File(reader)) return 6;
   if ((await reader.read([{ key: serviceKeys.setup() }])).results[0]?.[0]) return 6;
   const hasMail = (await reader.page(mailKeys.boxes(), 1)).entries.length > 0;
   const hasLinks = (await reader.page(signInKeys.links(), 1)).entries.length > 0;
@@ -118,15 +118,20 @@ async function versionOfChanges(
 
 async function hasVersion6Bot(reader: MomentReader): Promise<boolean> {
   const botOf = await readBots(reader);
-  for await (const { value } of reader.entries(botKeys.bots()))
-    if (botNeedsVersion6(await botOf(records.bot.decode(value).accountId))) return true;
+  for await (const { value } of reader.entries(botKeys.bots())) {
+    const { accountId } = records.bot.decode(value);
+    if (botNeedsVersion6(await botOf(accountId))) return true;
+    // Older programs would show its direct conversations to all its tokens.
+    if ((await reader.page(keys.entries(accountId), 1)).entries.length > 0) return true;
+  }
   return false;
 }
 
-async function hasFileKindsOrEmoji(reader: MomentReader): Promise<boolean> {
+async function hasVersion6File(reader: MomentReader): Promise<boolean> {
   for await (const { key, value } of reader.entries(keys.files())) {
     const [, , kind, use] = decodeKey(key);
-    if (use === emojiUse || (kind === 'i' && records.file.decode(value).kind)) return true;
+    const file = kind === 'i' ? records.file.decode(value) : undefined;
+    if (use === emojiUse || (file?.kind ?? file?.reach) !== undefined) return true;
   }
   return false;
 }

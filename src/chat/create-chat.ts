@@ -329,7 +329,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       if (options.search?.index) indexer.start(incarnation);
       notifications.pushJob?.start();
       hookJob?.start();
-      escalationJob.start();
+      await escalationJob.start();
       notifications.mailJob?.start();
       scheduler.start();
       reminderJob.start();

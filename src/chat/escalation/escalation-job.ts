@@ -58,7 +58,10 @@ export class EscalationJob {
     });
   }
 
-  start(): void {
+  /** A leader has loaded its escalations when this resolves, unless the store fails: then the job tries again. */
+  async start(): Promise<void> {
+    if (this.parts.isMyTurn())
+      await withReadBarrier(async () => this.load()).catch(() => (this.changes = undefined));
     this.job.start();
   }
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { exitStatus } from '../../src/cli/errors/cli-error.js';
+import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
 import { OutboxFolder } from '../../src/client-node/outbox-folder.js';
 import { objects, startPeople, startProcessAndPeople } from '../testkit/cli/cli-people.js';
 import { DamagedWire } from '../testkit/network/damaged-wire.js';
@@ -54,6 +55,19 @@ describe('exit statuses', () => {
       [{ error: 'EXEC_FAILED', message: expect.stringContaining('status 7') as string, exit_status: 5 }],
     ]);
     provoked.add('execFailed');
+    const urgent = ['--json', 'send', 'ben', '--urgent', '--wait'];
+    const waiting = ann.run([...urgent, 'Fire']);
+    const pending = async () => UrgentClient.of(people.ben.client).listPending();
+    await expect.poll(pending).toHaveLength(1);
+    for (const { message } of await pending()) await UrgentClient.of(ann.client).cancel(message);
+    for (const [status, outcome] of [
+      ['unacknowledged', await waiting],
+      ['timedOut', await ann.run([...urgent, '--timeout', '0s', 'Smoke'])],
+    ] as const) {
+      expect(outcome.status).toBe(exitStatus[status]);
+      expect(objects(outcome.err).at(-1)).toMatchObject({ exit_status: exitStatus[status] });
+      provoked.add(status);
+    }
     // At a prompt.
     const asking = shell.onTerminal(['login', 'ann']);
     await asking.shows('Password');

@@ -13,7 +13,6 @@ it('a named person logs in with a passkey while the provider is down, until it r
   const url = `http://localhost:${port}`;
   const identity = await IdentityProvider.start([`${url}/sign-in/back/work`]);
   identity.people.ann = { groups: ['owners'] };
-  identity.twist = (claims) => ({ ...claims, name: claims.sub });
   const provider = { ...identity.settings, groups: { owners: { role: 'owner' } } };
   await startServer({ url, web_port: port, sign_in: { providers: [provider] } });
   const signIn = async (username: string) => {

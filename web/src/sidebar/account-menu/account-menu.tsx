@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { lazy } from '../../ui/lazy/lazy-component.js';
 import { useApp, usePeople, useSession } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
+import { initialsOf } from '../../people/initials.js';
 import { AskedMenu } from '../../ui/menus/menu-button.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { t } from '../../i18n/translate.js';
@@ -17,6 +18,9 @@ export function AccountMenu({ onShortcuts }: { readonly onShortcuts: () => void 
   const app = useApp();
   const { saved, session } = useSession();
   const name = usePeople().nameOf(saved.username);
+  const label = t('list.account', { username: saved.username });
+  // Voice control finds a button by its visible text. A single sign counts as an icon.
+  const initials = initialsOf(name, false);
   const [asking, setAsking] = useState(false);
   const logOut = () => {
     void needsLogOutQuestion(session.outbox).then((asks) => (asks ? setAsking(true) : app.logOut()));
@@ -25,7 +29,7 @@ export function AccountMenu({ onShortcuts }: { readonly onShortcuts: () => void 
     <>
       <AskedMenu
         className={styles.me}
-        label={t('list.account', { username: saved.username })}
+        label={initials === initialsOf(name, true) ? label : `${label} (${initials})`}
         aria-describedby="reported"
         menu={(trigger) => <AccountItems trigger={trigger} onShortcuts={onShortcuts} onLogOut={logOut} />}
       >

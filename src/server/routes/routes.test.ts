@@ -56,5 +56,12 @@ it('offers only administration, teams, imports, the authority, backups, certific
       'JoinTokenService',
     ].includes(name),
   );
-  expect(routed(operatorRoutes)).toEqual([...declared(offered), 'ClusterService.GetStatus'].sort());
+  const methods = [
+    'ClusterService.GetStatus',
+    ...['ListBreakGlass', 'SetBreakGlass'].map((name) => `BreakGlassService.${name}`),
+    ...['ListDrillResults', 'ListDrills', 'SetDrillSchedule', 'StartDrill'].map(
+      (name) => `DrillService.${name}`,
+    ),
+  ];
+  expect(routed(operatorRoutes)).toEqual([...declared(offered), ...methods].sort());
 });

@@ -5,13 +5,16 @@ import { adminRoutes } from './admin/routes.js';
 import { authorityRoutes } from './authority/routes.js';
 import { backupRoutes } from './backup/routes.js';
 import { botRoutes } from './bot/routes.js';
+import { listBreakGlass } from './break-glass/list-break-glass.js';
 import { breakGlassRoutes } from './break-glass/routes.js';
+import { setBreakGlass } from './break-glass/set-break-glass.js';
 import { callRoutes } from './call/routes.js';
 import { certificateRoutes } from './certificate/routes.js';
 import { getStatus } from './cluster/get-status.js';
 import { clusterRoutes } from './cluster/routes.js';
 import { conversationRoutes } from './conversation/routes.js';
-import { drillAdminRoutes, drillRoutes } from './drill/routes.js';
+import { drillAdminRoutes } from './drill/admin-routes.js';
+import { drillRoutes } from './drill/routes.js';
 import { emojiRoutes } from './emoji/routes.js';
 import { fileRoutes } from './file/routes.js';
 import { folderRoutes } from './folder/routes.js';
@@ -80,7 +83,8 @@ export const operatorRoutes: readonly Route[] = [
   ...joinTokenRoutes,
   ...authorityRoutes,
   ...backupRoutes,
-  ...breakGlassRoutes,
+  listBreakGlass,
+  setBreakGlass,
   ...certificateRoutes,
   ...drillAdminRoutes,
   ...teamRoutes,

@@ -14,7 +14,7 @@ export async function handleAcknowledgeLink(
   const [path = '', query] = (request.url ?? '').split('?', 2);
   const language = new URLSearchParams(query).get('language') === 'de' ? 'de' : 'en';
   const { t } = serverMessages[language];
-  const title = t('urgent.acknowledge');
+  const title = t('urgent.acknowledgeButton');
   const button = `<form method="post"><button>${title}</button></form>`;
   const send = (status: number, text: string, form = ''): void =>
     sendPlainPage(

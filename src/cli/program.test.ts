@@ -53,7 +53,7 @@ describe('--help', () => {
 
 function pathOf(command: Command): string {
   const { parent } = command;
-  return parent?.parent ? `${parent.name()} ${command.name()}` : command.name();
+  return parent?.parent ? `${pathOf(parent)} ${command.name()}` : command.name();
 }
 
 it.each([

@@ -3,7 +3,7 @@ import { WebPush } from './web-push.js';
 
 it('attempts an urgent message during a back-off, unless the service has asked its device to wait (G14)', async () => {
   let response = { status: 503, wait: 0 };
-  const poster = { post: async () => response, close: () => undefined };
+  const poster = { post: () => Promise.resolve(response), close: () => undefined };
   const push = new WebPush({ poster, allowed: [], elapsed: () => 0, logger: { warn: () => undefined } });
   const keys = push.newKeyPair();
   const send = async (device: string, skipsBackoff: boolean) =>

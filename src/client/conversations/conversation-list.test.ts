@@ -256,3 +256,21 @@ it('keeps a mark from a message against older cursors and pages', () => {
   list.merge([{ ...read, markVersion: 1 }]);
   expect(list.get('ben')).toMatchObject({ readSeq: 5, unreadCount: 0 });
 });
+
+it('loads a new conversation until a page covers the messages that came before it was listed', () => {
+  const list = listOf();
+  const loadWhileArriving = (headSeq: number, ...seqs: number[]) => {
+    const { lastMark } = list;
+    for (const seq of seqs) list.add(message('a', seq, 'a'));
+    list.merge([conversation('a', 1, { headSeq, readSeq: 0, unreadCount: headSeq })], lastMark);
+    list.giveUp(lastMark);
+  };
+  list.add(message('a', 1, 'a'));
+  loadWhileArriving(1, 2, 3);
+  loadWhileArriving(3, 4);
+  loadWhileArriving(4, 5);
+  expect(list.stale).toBe(true);
+  loadWhileArriving(5);
+  list.add(message('a', 6, 'a'));
+  expect([list.stale, list.get('a')?.unreadCount]).toEqual([false, 6]);
+});

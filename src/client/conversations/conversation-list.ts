@@ -37,6 +37,8 @@ export class ConversationList {
   /** Ids of missing and outdated conversations, with the number of the last mark. */
   private readonly missing = new Map<string, number>();
   private marks = 0;
+  /** Conversations whose count lacks messages. Only a page that no message has overtaken corrects it. */
+  private readonly undercounted = new Set<string>();
   /** Groups that the user has left. A page that was requested before does not bring them back. */
   private readonly left = new Set<string>();
   /** Conversations as they were at an earlier time. They are shown until the servers' list replaces them. */
@@ -218,6 +220,7 @@ export class ConversationList {
     }
     if (this.old.has(known.id)) this.want(known.id);
     if (message.seq <= known.headSeq) return;
+    if (message.seq > known.headSeq + 1 && this.missing.has(known.id)) this.undercounted.add(known.id);
     const isHeard =
       message.senderId !== this.accountId && !this.isBlocked(message.senderId) && this.isShown(message);
     const isNews = isHeard && message.seq > known.readSeq && isCounted(message);
@@ -229,7 +232,7 @@ export class ConversationList {
       activity: Math.max(known.activity, message.createTime),
     };
     this.put(withMessage(changed, message, isHeard ? this.accountId : undefined));
-    if (needsLoading(known, message)) this.want(known.id);
+    if (needsLoading(known, message) || this.undercounted.has(known.id)) this.want(known.id);
   }
 
   apply(event: ChatEvent): void {
@@ -303,6 +306,7 @@ export class ConversationList {
       if (before.headSeq > fetched.headSeq) this.want(fetched.id);
     }
     const isNewer = (this.missing.get(fetched.id) ?? 0) <= mark;
+    if (!known || known.headSeq <= fetched.headSeq) this.undercounted.delete(fetched.id);
     if (!known) {
       if (isNewer) this.missing.delete(fetched.id);
       this.put({ ...fetched, activity });

@@ -29,7 +29,7 @@ export function AccountMenu({ onShortcuts }: { readonly onShortcuts: () => void 
     <>
       <AskedMenu
         className={styles.me}
-        label={initials === initialsOf(name, true) ? label : `${label} (${initials})`}
+        label={initials === initialsOf(name, true) ? label : `${label}, ${initials}`}
         aria-describedby="reported"
         menu={(trigger) => <AccountItems trigger={trigger} onShortcuts={onShortcuts} onLogOut={logOut} />}
       >

@@ -47,6 +47,7 @@ async function postMessage(request: SlackCall): Promise<object> {
     text,
     content,
     clientMessageId,
+    knownSeq: 0,
     threadSeq: root?.seq ?? 0,
   });
   return {

@@ -6,6 +6,7 @@ import { typedBound } from '../../../client/transcript/period.js';
 import type { Period } from '../../../client/transcript/period.js';
 import { findTarget, whoHelp } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { writeParts } from '../../files/write-parts.js';
 import { act, examples, wantsJson } from '../../session/command.js';
 
 type Options = {
@@ -43,7 +44,6 @@ export function addTranscriptCommand(program: Command): void {
         if (to === '-' && wantsJson(command))
           throw new CliError(exitStatus.usage, '--json needs --to with a file');
         const { transcript } = await import('../../../client/transcript/transcript.js');
-        const { writeParts } = await import('../../files/write-parts.js');
         const { client, saved } = await session.loggedIn();
         const target = await findTarget(client, who);
         await writeParts(to, (signal) =>

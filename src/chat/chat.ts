@@ -21,6 +21,7 @@ import type { Sessions } from './auth/sessions/sessions.js';
 import type { Blocks } from './blocking/blocks.js';
 import type { BotGuard } from './bots/accounts/bot-guard.js';
 import type { Bots } from './bots/accounts/bots.js';
+import type { BotEvents } from './bots/event-queue/bot-events.js';
 import type { Webhooks } from './bots/incoming-webhooks/webhooks.js';
 import type { ButtonPresses } from './bots/interactions/button-presses.js';
 import type { EphemeralReplies } from './bots/interactions/ephemeral-replies.js';
@@ -152,6 +153,7 @@ export interface Chat {
   readonly quiet: Quiet;
   readonly bots: Bots;
   readonly botAdmin: BotAdministration;
+  readonly botEvents: BotEvents;
   readonly presses: ButtonPresses;
   readonly ephemeral: EphemeralReplies;
   readonly commands: SlashCommands;

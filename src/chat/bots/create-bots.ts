@@ -20,6 +20,7 @@ import type { SharingDependencies } from './accounts/bot-sharing.js';
 import type { Bots } from './accounts/bots.js';
 import { BotAdministration } from './bot-administration.js';
 import { BotStore } from './bot-store.js';
+import { BotEvents } from './event-queue/bot-events.js';
 import { Webhooks } from './incoming-webhooks/webhooks.js';
 import { ButtonPresses } from './interactions/button-presses.js';
 import { EphemeralReplies } from './interactions/ephemeral-replies.js';
@@ -58,6 +59,7 @@ export type BotsModule = {
   readonly botAdmin: BotAdministration;
   readonly botGuard: BotGuard;
   readonly webhooks: Webhooks;
+  readonly botEvents: BotEvents;
   readonly presses: ButtonPresses;
   readonly ephemeral: EphemeralReplies;
   readonly commands: SlashCommands;
@@ -74,6 +76,7 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
   const botGuard = new BotGuard(context, accesses, changes);
   const ephemeral = new EphemeralReplies(dependencies);
   const presses = new ButtonPresses(dependencies, ephemeral);
+  const commands = new SlashCommands(dependencies);
   const sender = new HookSender({ ephemeral, presses, context, caller, accesses, messages, changes });
   const sweep = new BotSweep(context, dependencies.tasks);
   return {
@@ -92,7 +95,8 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
     webhooks: new Webhooks({ context, accesses, messages, changes, threads, urgent, guard: botGuard }),
     presses,
     ephemeral,
-    commands: new SlashCommands(dependencies),
+    commands,
+    botEvents: new BotEvents({ ...dependencies, presses, commands }),
     escalationHooks: new EscalationHooks({ context, caller, changes }),
     hookJob: hooks && new HookJob({ context, sender, sweep, isMyTurn, interval: hooks.interval }),
   };

@@ -33,6 +33,7 @@ import { pushRecords } from './push-records.js';
 import { quietRecords } from './quiet-records.js';
 import type { Readable } from './readable-ranges.js';
 import { defineRecord, kinds } from './record.js';
+import { botEventRecords } from './bot-event-records.js';
 import { interactionRecords } from './interaction-records.js';
 import { reminderRecords } from './reminder-records.js';
 import { scheduledRecords } from './scheduled-records.js';
@@ -281,6 +282,7 @@ export const records = {
   ...emojiRecords,
   ...reminderRecords,
   ...interactionRecords,
+  ...botEventRecords,
   ...preferenceRecords,
   ...teamRecords,
   ...urgentRecords,

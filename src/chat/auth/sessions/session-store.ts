@@ -193,6 +193,14 @@ export class SessionStore implements Sessions {
     return this.requireLive(caller, record && { record, revision: entry.revision }, '');
   }
 
+  /** The caller that a session's token would give now. Throws SESSION_ENDED or SESSION_EXPIRED. */
+  async current(ids: Caller): Promise<Caller> {
+    const session = await this.read(ids.accountId, ids.sessionId);
+    this.assertLive(session);
+    const caller = callerOf(ids, session.record);
+    return caller.scope ? this.withHome(caller) : caller;
+  }
+
   async expiryOf({ accountId, sessionId }: Caller): Promise<Time> {
     const session = await this.reads.later(keys.session(accountId, sessionId));
     this.assertLive(session);

@@ -2,11 +2,15 @@ import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
+import { isGroupId } from '../../context/ids.js';
+import { decodeGroupAccess } from '../../membership/access.js';
 import { foldUsername } from '../../people/username.js';
 import { records } from '../../records/records.js';
 import { LegalHoldList } from '../../service/legal-hold-list.js';
 import { importUnfinished } from '../../store-access/import-state.js';
+import { readAll } from '../../store-access/read-all.js';
 import { readPages } from '../../store-access/read-pages.js';
+import { botEventKeys } from '../../store-keys/bot-event-keys.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
 import { keys } from '../../store-keys/keys.js';
 import type { UnfinishedTasks } from '../../tasks/unfinished-tasks.js';
@@ -50,7 +54,7 @@ export class BotSweep {
     // The head of a deleted group stays.
     const isGroupGone = head !== undefined && records.groupHead.decode(head.value).closed;
     if (!isGroupGone && (exists || confirmedTime(this.context) - createTime < creationTime)) {
-      if (!external) await this.forgetPosts(accountId);
+      if (!external) await Promise.all([this.forgetPosts(accountId), this.forgetEvents(accountId, folded)]);
       return;
     }
     if (await importUnfinished(store)) return;
@@ -80,6 +84,30 @@ export class BotSweep {
         ({ value }) => confirmedTime(this.context) - records.webhookPost.decode(value).time > postLifetime,
       );
       if (old.length > 0) await this.delete(old);
+    }
+  }
+
+  /** Deletes the event queues of revoked tokens, and what the others remember of groups that the bot is no longer in. */
+  private async forgetEvents(accountId: string, folded: string): Promise<void> {
+    const { store } = this.context;
+    for (const range of botEventKeys.all(accountId)) {
+      for await (const { entries } of readPages(store, range, 100)) {
+        const places = entries.map(({ key }) => botEventKeys.placeOf(key));
+        const results = await readAll(
+          store,
+          places.flatMap(({ sessionId, conversationId: id }) =>
+            [keys.session(accountId, sessionId), keys.member(id, folded), keys.groupHead(id)].map((key) => ({
+              key,
+            })),
+          ),
+        );
+        const unused = entries.filter((_, i) => {
+          const id = places[i]?.conversationId ?? '';
+          const [session, member, head] = results.slice(3 * i, 3 * i + 3).map(([entry]) => entry);
+          return !session || (isGroupId(id) && !decodeGroupAccess(accountId, id, member, head));
+        });
+        if (unused.length > 0) await this.delete(unused);
+      }
     }
   }
 

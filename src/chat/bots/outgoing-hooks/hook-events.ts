@@ -12,11 +12,17 @@ import type { HookHttpRequest } from './hook-client.js';
 
 /** What follows the hook's command in a message. Undefined if the message is not this command. */
 export function argumentsIn({ command }: HookRecord, message: Message): string | undefined {
+  const typed = commandIn(message);
+  return typed?.name === command ? typed.text : undefined;
+}
+
+/** `name`: in lower case, without the slash. */
+export function commandIn(message: Message): { name: string; text: string } | undefined {
   if (message.forwardedFrom !== undefined || message.withoutText) return undefined;
-  const [typed, name] = /^\/([\w-]+)(?:\s+|$)/.exec(message.text) ?? [];
-  return typed !== undefined && name?.toLowerCase() === command
-    ? message.text.slice(typed.length)
-    : undefined;
+  const [typed, name = ''] = /^\/([\w-]+)(?:\s+|$)/.exec(message.text) ?? [];
+  return typed === undefined
+    ? undefined
+    : { name: name.toLowerCase(), text: message.text.slice(typed.length) };
 }
 
 /** `isChange`: the message is not new but has changed. */

@@ -1,0 +1,242 @@
+import type { ButtonPress } from '../../../model/content/interactions.js';
+import type { Commit, Write } from '../../../storage/kv/store.js';
+import { reaches } from '../../context/reach.js';
+import type { Caller, EventBody, Message } from '../../context/types.js';
+import { ChatError } from '../../errors/chat-error.js';
+import type { Accesses } from '../../membership/access.js';
+import { readEntryPages } from '../../membership/conversation-entries.js';
+import { callerProfile, profileCheck } from '../../people/account-lookup.js';
+import type { BotEventRecord, QueuedEventRecord } from '../../records/bot-event-records.js';
+import { records } from '../../records/records.js';
+import { optimistically, readRecord } from '../../store-access/optimistic.js';
+import { readRange } from '../../store-access/read-all.js';
+import { botEventKeys } from '../../store-keys/bot-event-keys.js';
+import { keys } from '../../store-keys/keys.js';
+import type { ButtonPresses } from '../interactions/button-presses.js';
+import { EventFinder, sinceOf } from './event-finder.js';
+import type { FinderDependencies } from './event-finder.js';
+
+/** With this many unconfirmed events of a token, no more are queued. */
+export const maxUnconfirmed = 50;
+/** Milliseconds after which any connection can take an unconfirmed event again. */
+const confirmTimeout = 5_000;
+/** Milliseconds after which nobody wants a command to be carried out any more. */
+const commandLifetime = 600_000;
+
+export type QueueDependencies = FinderDependencies & {
+  readonly accesses: Accesses;
+  readonly presses: Pick<ButtonPresses, 'list' | 'confirm'>;
+};
+
+/** `root`: of the thread. Only the press on an ephemeral reply has no `message`. */
+export type BotEvent = QueuedEventRecord & {
+  readonly message: Message | undefined;
+  readonly root: Message | undefined;
+  readonly press: ButtonPress | undefined;
+};
+
+/**
+ * One connection's end of a token's queue. A commit moves a cursor and stores the events that it passes, and the connection
+ * whose commit succeeds sends them. They stay stored until they are confirmed.
+ */
+export class EventQueue {
+  private readonly finder: EventFinder;
+  /** The conversations that may have news, in the order of their turns. */
+  private readonly changed = new Set<string>();
+  private mayHavePresses = true;
+  private needsScan = true;
+
+  constructor(
+    private readonly parts: QueueDependencies,
+    private readonly bot: Caller,
+  ) {
+    this.finder = new EventFinder(parts, bot);
+  }
+
+  /** A token's first connection starts at the present. */
+  async start(): Promise<void> {
+    const { context, accesses } = this.parts;
+    const key = botEventKeys.queue(this.bot);
+    if (await readRecord(context.store, key, records.eventQueue)) return;
+    const startTime = context.now();
+    const writes: Write[] = [];
+    for (const id of await this.conversationIds()) {
+      const access = await ifMember(accesses.require(this.bot, id));
+      if (!access) continue;
+      const { seq, deletions: change } = access.head;
+      const value = records.eventCursor.encode({
+        seq,
+        change,
+        since: sinceOf(access),
+        startChange: change,
+        startTime,
+      });
+      writes.push({ type: 'put', key: botEventKeys.cursor(this.bot, id), value });
+    }
+    writes.push({ type: 'put', key, value: records.eventQueue.encode({}) });
+    while (writes.length > 0) {
+      const part = writes.splice(0, 200);
+      await optimistically<unknown>(
+        async () =>
+          (await this.commit([{ key, revision: null }], part)) ||
+          readRecord(context.store, key, records.eventQueue),
+      );
+    }
+  }
+
+  /** Takes the events of the bot's subscription, which only say where to look. */
+  notice(body: EventBody): void {
+    if (body.type === 'pressesChanged') this.mayHavePresses = true;
+    else if ('message' in body) this.changed.add(body.message.conversationId);
+    else if (body.type === 'conversation') this.changed.add(body.conversation.id);
+    else if ('conversationId' in body && body.conversationId !== undefined)
+      this.changed.add(body.conversationId);
+    else if (body.type === 'resync') this.needsScan = true;
+  }
+
+  /** The next events to send, overdue ones first. Undefined: there is nothing to do for now. */
+  async take(): Promise<readonly QueuedEventRecord[] | undefined> {
+    const { store, now } = this.parts.context;
+    const rows = (await readRange(store, botEventKeys.events(this.bot)))
+      .map(({ key, value, revision }) => ({ key, revision, event: records.queuedEvent.decode(value) }))
+      .sort((a, b) => a.revision - b.revision || a.event.position - b.event.position);
+    // The clock of the last node may have been ahead.
+    const overdue = rows
+      .filter(({ event }) => Math.abs(now() - event.sendTime) >= confirmTimeout)
+      .slice(0, maxUnconfirmed);
+    if (overdue.length > 0) {
+      const again = overdue.map(({ event }) => ({ ...event, attempt: event.attempt + 1 }));
+      return this.claim(
+        again,
+        overdue.map(({ key, revision }) => ({ key, revision })),
+      );
+    }
+    if (rows.length >= maxUnconfirmed) return undefined;
+    try {
+      return await this.takeNew(new Set(rows.map(({ event }) => event.id)));
+    } catch (error) {
+      this.needsScan = true;
+      throw error;
+    }
+  }
+
+  /** What the bot may see of an event now. Undefined: nothing, or it was taken back. */
+  async read(event: QueuedEventRecord): Promise<BotEvent | undefined> {
+    const { context, changes, presses } = this.parts;
+    const { conversationId, type } = event;
+    const get = async (seq = 0): Promise<Message | undefined> =>
+      seq === 0 ? undefined : (await ifMember(changes.get(this.bot, { conversationId, seqs: [seq] })))?.[0];
+    const message = await get(event.seq);
+    if (type === 'press') {
+      const press = (await presses.list(this.bot)).find(({ id }) => id === event.id);
+      return press && { ...event, press, message, root: await get(press.threadSeq) };
+    }
+    if (!message || (message.deleted && type !== 'deleted')) return undefined;
+    const isVoid =
+      type === 'command' && (message.editTime !== undefined || context.now() - event.time > commandLifetime);
+    return {
+      ...event,
+      type: isVoid ? 'message' : type,
+      message,
+      root: await get(message.threadSeq),
+      press: undefined,
+    };
+  }
+
+  async confirm(events: readonly BotEventRecord[]): Promise<void> {
+    const pressIds = events.filter(({ type }) => type === 'press').map(({ id }) => id);
+    if (pressIds.length > 0) await this.parts.presses.confirm(this.bot, pressIds);
+    const writes = events.map(({ id }): Write => ({ type: 'delete', key: botEventKeys.event(this.bot, id) }));
+    await this.parts.context.store.commit({ reserve: true, checks: [], writes });
+  }
+
+  private async takeNew(queued: ReadonlySet<string>): Promise<readonly QueuedEventRecord[] | undefined> {
+    const room = maxUnconfirmed - queued.size;
+    if (this.needsScan) {
+      this.needsScan = false;
+      this.mayHavePresses = true;
+      for (const id of await this.conversationIds()) this.changed.add(id);
+    }
+    // A token that only reads must not take presses from one that can answer.
+    if (this.mayHavePresses && this.bot.scope !== 'read') {
+      this.mayHavePresses = false;
+      const presses = (await this.parts.presses.list(this.bot)).filter(({ id }) => !queued.has(id));
+      if (presses.length > 0) return this.takePresses(presses.slice(0, room));
+    }
+    for (const id of this.changed) {
+      this.changed.delete(id);
+      const events = await ifMember(this.takeFrom(id, room));
+      if (!events) continue;
+      this.changed.add(id);
+      return events;
+    }
+    return undefined;
+  }
+
+  private async takePresses(presses: readonly ButtonPress[]): Promise<readonly QueuedEventRecord[]> {
+    this.mayHavePresses = true;
+    const events = presses.map(({ id, conversationId, seq, accountId, pressTime: time }): BotEventRecord => ({
+      id,
+      type: 'press',
+      conversationId,
+      seq,
+      accountId,
+      emoji: '',
+      time,
+    }));
+    return this.claim(
+      events,
+      events.map(({ id }) => ({ key: botEventKeys.event(this.bot, id), revision: null })),
+    );
+  }
+
+  private async takeFrom(id: string, room: number): Promise<readonly QueuedEventRecord[] | undefined> {
+    const key = botEventKeys.cursor(this.bot, id);
+    const stored = await readRecord(this.parts.context.store, key, records.eventCursor);
+    const access = await this.parts.accesses.require(this.bot, id);
+    const cursor =
+      stored?.record.since === sinceOf(access) ? stored.record : await this.finder.cursorAtJoining(access);
+    const found = await this.finder.next(access, cursor, room);
+    if (!found) return undefined;
+    const moved: Write = { type: 'put', key, value: records.eventCursor.encode(found.cursor) };
+    return this.claim(found.events, [{ key, revision: stored?.revision ?? null }], [moved, ...found.writes]);
+  }
+
+  /** Empty if another connection was faster. */
+  private async claim(
+    events: readonly BotEventRecord[],
+    checks: Commit['checks'],
+    writes: readonly Write[] = [],
+  ): Promise<readonly QueuedEventRecord[]> {
+    const sendTime = this.parts.context.now();
+    const queued = events.map((event, position) => ({ attempt: 0, ...event, sendTime, position }));
+    const puts = queued.map((event): Write => ({
+      type: 'put',
+      key: botEventKeys.event(this.bot, event.id),
+      value: records.queuedEvent.encode(event),
+    }));
+    return (await this.commit(checks, [...writes, ...puts])) ? queued : [];
+  }
+
+  /** Leaves no row behind a deleted account. */
+  private async commit(checks: Commit['checks'], writes: readonly Write[]): Promise<boolean> {
+    const { store } = this.parts.context;
+    const { accountId } = this.bot;
+    const exists = profileCheck(accountId, await callerProfile(store, accountId));
+    return (await store.commit({ reserve: true, checks: [exists, ...checks], writes })).ok;
+  }
+
+  private async conversationIds(): Promise<readonly string[]> {
+    const all: string[] = [];
+    for (const range of [keys.groupEntries(this.bot.accountId), keys.entries(this.bot.accountId)])
+      for await (const { ids } of readEntryPages(this.parts.context.store, range)) all.push(...ids);
+    return all.filter((id) => reaches(this.bot, id));
+  }
+}
+
+async function ifMember<T>(work: Promise<T>): Promise<T | undefined> {
+  return work.catch((error: unknown) => {
+    if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return undefined;
+    throw error;
+  });
+}

@@ -1,0 +1,76 @@
+import { defineRecord, kinds } from './record.js';
+
+const { text, number, oneOf } = kinds;
+const eventTypes = [
+  'message',
+  'mention',
+  'command',
+  'joined',
+  'edited',
+  'deleted',
+  'reacted',
+  'unreacted',
+  'press',
+] as const;
+
+/** Refers to a message or a press, and keeps no text. As a row of partition user: a change that the queue has seen. */
+export type BotEventRecord = {
+  readonly id: string;
+  readonly type: (typeof eventTypes)[number];
+  readonly conversationId: string;
+  readonly seq: number;
+  /** Who has written, joined, reacted or pressed. */
+  readonly accountId: string;
+  /** Only of reactions. */
+  readonly emoji: string;
+  readonly time: number;
+};
+
+/** Partition user: an event that a connection has taken, and that the bot has not confirmed. */
+export type QueuedEventRecord = BotEventRecord & {
+  /** 0 for the first delivery. */
+  readonly attempt: number;
+  readonly sendTime: number;
+  /** Among the events of one commit. */
+  readonly position: number;
+};
+
+/** Partition user: up to which message, and which entry of the change log, a conversation's events were queued. */
+export type EventCursorRecord = {
+  readonly seq: number;
+  readonly change: number;
+  /** Number of the message about the bot's last joining; 0 in a direct conversation. */
+  readonly since: number;
+  /** Reactions up to this entry of the change log, and edits before this time, are history. */
+  readonly startChange: number;
+  readonly startTime: number;
+};
+
+const eventFields = {
+  id: text,
+  type: oneOf(...eventTypes),
+  conversationId: text,
+  seq: number,
+  accountId: text,
+  emoji: text,
+  time: number,
+};
+
+export const botEventRecords = {
+  /** Partition user: the token has a cursor for each conversation that is older than its first connection. */
+  eventQueue: defineRecord<object>('event queue', 1, {}),
+  queuedEvent: defineRecord<QueuedEventRecord>('queued event', 1, {
+    ...eventFields,
+    attempt: number,
+    sendTime: number,
+    position: number,
+  }),
+  seenChange: defineRecord<BotEventRecord>('seen change', 1, eventFields),
+  eventCursor: defineRecord<EventCursorRecord>('event cursor', 1, {
+    seq: number,
+    change: number,
+    since: number,
+    startChange: number,
+    startTime: number,
+  }),
+};

@@ -53,6 +53,6 @@ function isPosition<Shape extends readonly Part[]>(value: unknown, shape: Shape)
   return shape.every((part, i) => {
     const one: unknown = value[i];
     if (part === 'number') return Number.isSafeInteger(one) && (one as number) >= 0;
-    return typeof one === 'string' && /^[A-Za-z0-9._-]{0,32}$/.test(one);
+    return typeof one === 'string' && /^[A-Za-z0-9._-]{0,32}(?:\[bot\])?$/.test(one);
   });
 }

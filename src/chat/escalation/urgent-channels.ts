@@ -1,3 +1,4 @@
+import { permalink } from '../../model/permalink.js';
 import { createHash } from 'node:crypto';
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
@@ -183,10 +184,9 @@ export class UrgentChannels {
       .title;
   }
 
-  private linkTo({ conversationId, seq, threadSeq }: Message): string {
+  private linkTo(message: Message): string {
     const page = this.parts.pages?.()[0];
-    const thread = threadSeq === undefined ? '' : `thread/${threadSeq}/`;
-    return page === undefined ? '' : new URL(`/#/conversation/${conversationId}/${thread}${seq}`, page).href;
+    return page === undefined ? '' : permalink(page, message);
   }
 
   private async once(name: string, send: () => Promise<boolean>): Promise<boolean> {

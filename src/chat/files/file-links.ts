@@ -4,7 +4,7 @@ import type { Caller, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { previewFor } from '../membership/access.js';
 import { unknownToken } from '../store-access/import-state.js';
-import type { FilePlace } from './files.js';
+import type { FilePlace, UploadLink } from './files.js';
 
 /** Milliseconds for which a link works. */
 const lifetime = 15 * 60_000;
@@ -49,5 +49,24 @@ export class FileLinks {
     // The link of a guest or a bot ends with its membership, even in a group with previews.
     const caller: Caller = { accountId, sessionId, ...(mayPreview !== 1 && { guest: true }) };
     return { caller, place: { fileId, message, ...picture } };
+  }
+
+  async createUpload({ accountId, sessionId, reach }: Caller, fileId: string): Promise<string> {
+    return this.secret.seal('upload', [
+      accountId,
+      sessionId,
+      reach ?? '',
+      fileId,
+      this.context.now() + lifetime,
+    ]);
+  }
+
+  /** Like `read`. */
+  async readUpload(token: string): Promise<UploadLink> {
+    const parts = await this.secret.open('upload', token);
+    if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
+    const [accountId, sessionId, reach, fileId, expireTime] = parts as [string, string, string, string, Time];
+    if (this.context.now() >= expireTime) throw new ChatError('FILE_LINK_ENDED');
+    return { caller: { accountId, sessionId, ...(reach === 'all' && { reach }) }, fileId };
   }
 }

@@ -24,7 +24,7 @@ import { keys, latestFirst } from '../store-keys/keys.js';
 import { asRefusal } from './blob-errors.js';
 import { FileLinks } from './file-links.js';
 import type { FileQuota } from './file-quota.js';
-import type { FilePlace, Files, NewFileRequest, OpenedFile, PreviewPixels } from './files.js';
+import type { FilePlace, Files, NewFileRequest, OpenedFile, PreviewPixels, UploadLink } from './files.js';
 import type { Pictures } from './pictures.js';
 import { isEmojiPicture, isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
 import { contentOf, fileView, readFile } from './stored-file.js';
@@ -155,6 +155,16 @@ export class FileStore implements Files {
     const { caller, place } = await this.links.read(token);
     await this.parts.sessions.check(caller);
     return this.open(caller, place);
+  }
+
+  async createUploadLink(caller: Caller, fileId: string): Promise<string> {
+    return this.links.createUpload(caller, fileId);
+  }
+
+  async openUploadLink(token: string): Promise<UploadLink> {
+    const link = await this.links.readUpload(token);
+    await this.parts.sessions.check(link.caller);
+    return link;
   }
 
   async delete(caller: Caller, fileId: string): Promise<void> {

@@ -12,6 +12,8 @@ export type FilePlace = {
   readonly accountId?: string | undefined;
 };
 
+export type UploadLink = { readonly caller: Caller; readonly fileId: string };
+
 export type NewFileRequest = {
   readonly name: string;
   readonly size: number;
@@ -56,6 +58,10 @@ export interface Files {
   ): Promise<{ readonly token: string; readonly expireTime: Time }>;
   /** Throws FILE_LINK_ENDED. */
   openLink(token: string): Promise<OpenedFile>;
+  /** Returns a token with which the content of one of the caller's files can be uploaded without a login. */
+  createUploadLink(caller: Caller, fileId: string): Promise<string>;
+  /** Returns the arguments for `upload`. Throws FILE_LINK_ENDED or SESSION_ENDED. */
+  openUploadLink(token: string): Promise<UploadLink>;
   /** Deletes a file that was not sent yet. */
   delete(caller: Caller, fileId: string): Promise<void>;
   /** Latest message first. */

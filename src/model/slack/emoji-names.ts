@@ -30,6 +30,30 @@ export async function loadEmojiNames(): Promise<EmojiNames> {
   return loaded;
 }
 
+/** Slack's name of an emoji or of a `:shortcode:`, without the outer colons. Anything else stays as it is. */
+export type NameOfEmoji = (emoji: string) => string;
+
+let reversed: Promise<NameOfEmoji> | undefined;
+
+/** The reverse of `loadEmojiNames`. */
+export async function loadNameOfEmoji(): Promise<NameOfEmoji> {
+  reversed ??= import('emoji-datasource/emoji.json', { with: { type: 'json' } }).then(({ default: all }) => {
+    const keyOf = (emoji: string): string => emoji.replaceAll('\ufe0f', '');
+    const names = new Map<string, string>();
+    for (const one of all as readonly Listed[]) {
+      const [name = ''] = one.short_names;
+      names.set(keyOf(fromCodes(one.unified)), name);
+      for (const [codes, variation] of Object.entries(one.skin_variations ?? {})) {
+        const numbers = new Set(codes.split('-').map((code) => tones.indexOf(code) + 2));
+        if (variation)
+          names.set(keyOf(fromCodes(variation.unified)), `${name}::skin-tone-${[...numbers].join('-')}`);
+      }
+    }
+    return (emoji: string) => names.get(keyOf(emoji)) ?? emoji.replace(/^:(.+):$/, '$1');
+  });
+  return reversed;
+}
+
 /** `more`: further names. Those in the list come first. */
 function namesOf(all: readonly Listed[], more: Readonly<Record<string, string>>): EmojiNames {
   const byName = new Map(all.flatMap((one) => one.short_names.map((name) => [name, one] as const)));

@@ -1,77 +1,99 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { codeToHttpStatus } from '@connectrpc/connect/protocol-connect';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { PayloadPart } from '../../model/slack/payload-part.js';
 import { authenticate } from '../auth/authenticate.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import type { RequestContext } from '../rpc/route.js';
+import { RequestContext } from '../rpc/route.js';
+import { parseArguments } from '../slack/arguments.js';
+import { errorName } from '../slack/error-names.js';
+import { uploadPath } from '../slack/file-methods.js';
 import { SlackError } from '../slack/method.js';
 import { slackMethods } from '../slack/methods.js';
+import { originOf } from '../slack/origin.js';
+import { discardBody } from './request-stream.js';
+import { takeUpload } from './slack-upload.js';
 import { bodyOf } from './webhook-requests.js';
 
 export const slackApiPath = '/slack/api/';
-const errorNames: Partial<Record<string, string>> = {
-  TOKEN_MISSING: 'not_authed',
-  UNAUTHENTICATED: 'invalid_auth',
-  BOT_SCOPE_DENIED: 'missing_scope',
-  CONVERSATION_NOT_FOUND: 'channel_not_found',
-  INVALID_ARGUMENT: 'invalid_arguments',
-  PERMISSION_DENIED: 'restricted_action',
-  UNAVAILABLE: 'service_unavailable',
-};
+
+type SlackContext = { readonly call: RequestContext; readonly log: RequestLog; readonly hold: MemoryHold };
 
 /** Answers Slack's Web API (docs/api/slack.md). */
 export async function handleSlackApi(
-  { call, log, hold }: { call: RequestContext; log: RequestLog; hold: MemoryHold },
+  context: SlackContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const [path = '', query = ''] = (request.url ?? '').split(/\?(.*)/s);
-  const running = log.begin('Slack');
-  const send = (status: number, body: object): void => {
-    response.writeHead(status, { 'content-type': 'application/json', 'cache-control': 'no-store' });
-    response.end(JSON.stringify(body));
-  };
-  try {
-    const method = slackMethods.get(path.slice(slackApiPath.length));
-    if (!method) throw new SlackError('unknown_method');
-    call.method = method.rpc;
-    const caller = await call.time.apply('read', async () => authenticate(call, { current: true }));
-    if (caller.scope === undefined) throw new SlackError('not_allowed_token_type');
-    const args = parseArguments((await bodyOf(request, hold)).toString().trim() || query);
-    send(200, {
-      ok: true,
-      ...(await call.time.apply('change', async () => method.handle({ call, caller, args }))),
-    });
-    running.succeed();
-  } catch (cause) {
-    request.resume();
-    const own = cause instanceof SlackError ? cause.message : undefined;
-    const { reason, code, retryDelay } = running.fail(
-      own ? new ChatError('REQUEST_MALFORMED') : cause,
-      () => call.address,
-    ).error;
-    const error = own ?? errorNames[reason] ?? errorNames[code] ?? reason.toLowerCase();
-    if (code === 'RESOURCE_EXHAUSTED' && retryDelay !== undefined) {
-      response.setHeader('retry-after', Math.ceil(retryDelay / 1_000));
-      send(429, { ok: false, error: 'ratelimited' });
-    } else send(code === 'UNAVAILABLE' ? 503 : 200, { ok: false, error });
+  if (path.startsWith(uploadPath)) {
+    // Only a small part of a file is in memory at a time.
+    context.hold.end();
+    const token = path.slice(uploadPath.length);
+    await answerSlack(context, request, response, async () => takeUpload(context.call, token, request));
+  } else {
+    const name = path.slice(slackApiPath.length);
+    await answerSlack(context, request, response, async () => callMethod(context, request, name, query), 200);
   }
 }
 
-function parseArguments(text: string): PayloadPart {
-  try {
-    const fields = (
-      text.startsWith('{') ? JSON.parse(text) : Object.fromEntries(new URLSearchParams(text))
-    ) as Record<string, unknown>;
-    for (const name of ['blocks', 'attachments']) {
-      const value = fields[name];
-      if (typeof value === 'string') fields[name] = JSON.parse(value || 'null');
-    }
-    return new PayloadPart(fields, () => {
-      throw new SlackError('invalid_arguments');
+/** Sends the result or the error of `work` in Slack's form. `refusedStatus`: for final refusals; default: their own. */
+export async function answerSlack(
+  { call, log }: Omit<SlackContext, 'hold'>,
+  request: IncomingMessage,
+  response: ServerResponse,
+  work: () => Promise<object>,
+  refusedStatus?: number,
+): Promise<void> {
+  const running = log.begin('Slack');
+  const send = (status: number, body: object): void => {
+    response.writeHead(status, {
+      'content-type': 'application/json; charset=utf-8',
+      'cache-control': 'no-store',
+      'x-content-type-options': 'nosniff',
     });
-  } catch {
-    throw new SlackError('invalid_json');
+    response.end(JSON.stringify(body));
+  };
+  try {
+    send(200, { ok: true, ...(await work()) });
+    running.succeed();
+  } catch (cause) {
+    discardBody(request);
+    const isOwn = cause instanceof SlackError;
+    const refusal = running.fail(isOwn ? new ChatError('REQUEST_MALFORMED') : cause, () => call.address);
+    const { code, retryDelay } = refusal.error;
+    const body = { ok: false, error: isOwn ? cause.message : errorName(refusal.error) };
+    if (code === 'UNAVAILABLE') send(503, body);
+    else if (code !== 'RESOURCE_EXHAUSTED') send(refusedStatus ?? codeToHttpStatus(refusal.code), body);
+    else if (retryDelay === undefined) send(refusedStatus ?? 413, body);
+    else {
+      response.setHeader('retry-after', Math.ceil(retryDelay / 1_000));
+      send(429, { ok: false, error: 'ratelimited' });
+    }
   }
+}
+
+async function callMethod(
+  { call: base, hold }: SlackContext,
+  request: IncomingMessage,
+  name: string,
+  query: string,
+): Promise<object> {
+  const method = slackMethods.get(name);
+  if (!method) throw new SlackError('unknown_method');
+  const origin = originOf(request, base);
+  const args = parseArguments((await bodyOf(request, hold)).toString(), query);
+  const token = args.text('token');
+  const call =
+    token === '' ? base : new RequestContext(base, `Bearer ${token}`, undefined, () => base.address);
+  call.method = method.rpc;
+  call.admission?.admit(
+    { priority: method.rpc === 'SendMessage' ? 'send' : 'ordinary', timed: false },
+    call,
+    {},
+  );
+  // A node without a majority refuses here (G9). The method has no deadline, so that it can settle unknown outcomes.
+  const caller = await base.time.apply('read', async () => authenticate(call, { current: true }));
+  if (caller.scope === undefined) throw new SlackError('not_allowed_token_type');
+  return method.handle({ call, caller, args, origin });
 }

@@ -1,36 +1,140 @@
+import { buttonsIn } from '../../chat/message-log/buttons.js';
 import { isBot } from '../../model/bots.js';
+import type { Button } from '../../model/content/content.js';
 import { anyCode, outside } from '../../model/markup/markup-writer.js';
-import type { Message } from '../../model/types.js';
-import { slackId, teamId, tsOf } from './ids.js';
+import { permalink } from '../../model/permalink.js';
+import type { NameOfEmoji } from '../../model/slack/emoji-names.js';
+import type { Thread } from '../../model/threads.js';
+import type { FileInfo, GroupEvent, Message } from '../../model/types.js';
+import { channelId, slackId, teamId, tsOf } from './ids.js';
 
-/** The text with Slack's escapes, mentions and links. */
-export function toSlackText({ text, mentions = [] }: Pick<Message, 'text' | 'mentions'>): string {
+/** What a message does not know itself. */
+export type MessageDetails = {
+  /** Without it, files have no addresses. */
+  readonly origin?: string;
+  /** Without it, emoji stay characters. */
+  readonly nameOf?: NameOfEmoji;
+  /** The thread that the message begins. */
+  readonly thread?: Thread | undefined;
+  /** Account ids by emoji. */
+  readonly reactors?: ReadonlyMap<string, readonly string[]>;
+};
+
+const linkOrMention =
+  /\[([^[\]\n]+)\]\((https?:[^\s()|]+)\)|&lt;(https?:\/\/(?:(?!&[lg]t;)[^\s|])+)&gt;|\b(https?:\/\/(?:(?!&[lg]t;)[^\s|])*[\p{L}\p{N}/=#-])|(?<![\w/])@[\w.-]*[\w-](?:\[bot\])?/gu;
+const anyEmoji = new RegExp(String.raw`\p{RGI_Emoji}`, 'gv');
+
+/** The text with Slack's escapes, mentions, links and names of emoji. */
+export function toSlackText(
+  { text, mentions = [] }: Pick<Message, 'text' | 'mentions'>,
+  nameOf: NameOfEmoji = String,
+): string {
   const people = new Map<string, string>();
   for (const one of mentions) {
-    if ('accountId' in one && one.accountId !== '')
-      people.set(one.username.toLowerCase(), `<@${slackId('U', one.accountId)}>`);
-    else people.set('all', '<!channel>');
+    if (one.accountId === '') people.set('all', '<!channel>').set('here', '<!here>');
+    else people.set(one.username.toLowerCase(), `<@${slackId('U', one.accountId)}>`);
   }
   const safe = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
   return outside(safe, anyCode, (words) =>
     words
-      .replace(/(?<![\w/])@[\w.-]*[\w-](?:\[bot\])?/g, (all) => {
+      .replace(linkOrMention, (all, label?: string, target?: string, bracketed?: string, bare?: string) => {
+        const address = target ?? bracketed ?? bare;
+        if (address !== undefined) return label === undefined ? `<${address}>` : `<${address}|${label}>`;
         const name = all.slice(1).toLowerCase();
         return people.get(name) ?? people.get(`${name}[bot]`) ?? all;
       })
-      .replace(/\[([^[\]<\n]+)\]\((https?:[^\s()|<]+)\)/g, '<$2|$1>'),
+      .replace(anyEmoji, (emoji) => (nameOf(emoji) === emoji ? emoji : `:${nameOf(emoji)}:`)),
   );
 }
 
 /** `threadTs`: that of its thread's root. */
-export function messageJson(message: Message, threadTs?: string): Record<string, unknown> {
+export function messageJson(
+  message: Message,
+  threadTs?: string,
+  { origin, nameOf = String, thread, reactors }: MessageDetails = {},
+): Record<string, unknown> {
+  const { files, reactions, editTime, event } = message;
+  const [user, ts, buttons] = [slackId('U', message.senderId), tsOf(message), buttonsIn(message.content)];
+  const text = message.withoutText ? '' : toSlackText(message, nameOf);
   return {
     type: 'message',
     team: teamId,
-    user: slackId('U', message.senderId),
-    ts: tsOf(message),
-    text: toSlackText(message),
+    user,
+    ts,
+    text,
     ...(isBot(message.sender) && { bot_id: slackId('B', message.senderId) }),
-    ...(threadTs !== undefined && { thread_ts: threadTs }),
+    ...(threadTs !== undefined && {
+      thread_ts: threadTs,
+      ...(message.alsoToGroup && { subtype: 'thread_broadcast' }),
+    }),
+    ...(thread &&
+      thread.answerCount > 0 && {
+        thread_ts: ts,
+        reply_count: thread.answerCount,
+        latest_reply: tsOf({ createTime: thread.lastTime, seq: thread.lastSeq }),
+      }),
+    ...(editTime !== undefined && { edited: { user, ts: tsOf({ createTime: editTime, seq: 0 }) } }),
+    ...(buttons.length > 0 && { blocks: blocksJson(text, buttons) }),
+    ...(files && { files: files.map((file) => fileJson(file, message, origin)) }),
+    ...(reactions && {
+      reactions: reactions.map(({ emoji, count }) => ({
+        name: nameOf(emoji),
+        count,
+        users: (reactors?.get(emoji) ?? []).map((id) => slackId('U', id)),
+      })),
+    }),
+    ...(message.pinned && { pinned_to: [channelId(message.conversationId)] }),
+    ...(event && eventJson(event, user)),
+    ...(message.deleted && { subtype: 'tombstone' }),
   };
+}
+
+/** A section with the text, and a block for each row of buttons. */
+export function blocksJson(text: string, buttons: readonly Button[]): object[] {
+  const rows = [...new Set(buttons.map(({ rowId }) => rowId))].map((row) => ({
+    type: 'actions',
+    block_id: row,
+    elements: buttons.filter(({ rowId }) => rowId === row).map(buttonJson),
+  }));
+  return [{ type: 'section', text: { type: 'mrkdwn', text } }, ...rows];
+}
+
+export function buttonJson({ id, label, value, style, url }: Button): object {
+  return { type: 'button', action_id: id, text: { type: 'plain_text', text: label }, value, style, url };
+}
+
+export function fileJson({ id, name, type, size }: FileInfo, message?: Message, origin?: string): object {
+  const filetype = /\.(\w+)$/.exec(name)?.[1]?.toLowerCase() ?? 'binary';
+  const file = { id: slackId('F', id), name, title: name, mimetype: type, filetype, size };
+  if (origin === undefined) return file;
+  const url = `${origin}/files/${id}`;
+  if (!message) return { ...file, url_private: url };
+  const sent = `${url}?conversation=${message.conversationId}&seq=${message.seq}`;
+  return {
+    ...file,
+    url_private: sent,
+    url_private_download: `${sent}&download`,
+    permalink: permalink(origin, message),
+  };
+}
+
+function eventJson({ kind, text, members: [member] }: GroupEvent, sender: string): object {
+  const user = member ? slackId('U', member.accountId) : sender;
+  switch (kind) {
+    case 'created':
+      return { subtype: 'channel_join' };
+    case 'joined':
+    case 'added':
+      return { subtype: 'channel_join', user };
+    case 'left':
+    case 'removed':
+      return { subtype: 'channel_leave', user };
+    case 'title':
+      return { subtype: 'channel_name', name: text };
+    case 'topic':
+      return { subtype: 'channel_topic', topic: text };
+    case 'settings':
+    case 'role':
+      return { subtype: `channel_${kind}` };
+  }
 }

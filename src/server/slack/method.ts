@@ -9,6 +9,8 @@ export type SlackCall = {
   readonly call: RequestContext;
   readonly caller: Caller;
   readonly args: PayloadPart;
+  /** Begins the addresses that the bot is given. See `originOf`. */
+  readonly origin: string;
 };
 
 export type SlackMethod = {

@@ -1,34 +1,70 @@
 import { slackText } from '../../chat/bots/incoming-webhooks/slack-post.js';
+import { maxPageSize } from '../../chat/paging/paging.js';
 import type { Button } from '../../model/content/content.js';
-import { idOf } from './ids.js';
-import { SlackError } from './method.js';
+import { loadEmojiNames, withEmoji } from '../../model/slack/emoji-names.js';
+import { PayloadPart } from '../../model/slack/payload-part.js';
+import { conversationIdOf, idOf } from './ids.js';
+import { channelName, findConversation } from './lookup.js';
 import type { SlackCall } from './method.js';
 
-/** Converts `text`, `blocks` and `attachments`. */
-export async function parsePost({ call, args }: SlackCall): Promise<{ text: string; buttons: Button[] }> {
-  const ids = new Set<string>();
-  let text = await slackText(args, { person: (id) => void ids.add(id) });
-  if (ids.size > 0) {
-    const people = await call.chat.profiles.get([...ids].flatMap((id) => idOf('U', id) ?? []).slice(0, 200));
-    text = await slackText(args, {
-      person: (id) => people.find((one) => !one.deleted && one.accountId === idOf('U', id))?.username,
-    });
+export type Post = { readonly text: string; readonly buttons: readonly Button[] };
+type Poster = Omit<SlackCall, 'origin'>;
+
+/** Channels in one text whose names are looked up. */
+const maxChannels = 20;
+
+/** Converts `text`, `markdown_text`, `blocks` and `attachments`. The text is empty if there is nothing to show. */
+export async function parsePost(request: Poster): Promise<Post> {
+  const markdown = request.args.text('markdown_text');
+  const args =
+    markdown === '' ? request.args : new PayloadPart({ blocks: [{ type: 'markdown', text: markdown }] });
+  const buttons = await buttonsOf(args);
+  const text = await textOf({ ...request, args });
+  return { text: text || buttons.map(({ label }) => label).join(' · '), buttons };
+}
+
+/** A first pass collects the ids whose names the second one needs. */
+async function textOf(request: Poster): Promise<string> {
+  const { call, args } = request;
+  const [users, channels] = [new Set<string>(), new Set<string>()];
+  const text = await slackText(args, {
+    person: (id) => void users.add(id),
+    group: (id) => void channels.add(id),
+  });
+  if (users.size + channels.size === 0) return text;
+  const people = await call.chat.profiles.get(
+    [...users].flatMap((id) => idOf('U', id) ?? []).slice(0, maxPageSize),
+  );
+  const names = new Map<string, string>();
+  for (const channel of [...channels].slice(0, maxChannels)) {
+    const id = conversationIdOf(channel);
+    const found = id === undefined ? undefined : await findConversation(request, id);
+    if (found?.group) names.set(channel, channelName(found));
   }
-  const buttons = args.parts('blocks').flatMap((block, row) =>
+  return slackText(args, {
+    person: (id) => people.find((one) => !one.deleted && one.accountId === idOf('U', id))?.username,
+    group: (id) => names.get(id),
+  });
+}
+
+async function buttonsOf(args: PayloadPart): Promise<Button[]> {
+  const names = await loadEmojiNames();
+  // The whole group would see a button that is meant for some people.
+  const isPublic = (part: PayloadPart): boolean => part.lenient().parts('visible_to_user_ids').length === 0;
+  const blocks = [args, ...args.parts('attachments')].flatMap((one) => one.parts('blocks'));
+  return blocks.filter(isPublic).flatMap((block, row) =>
     [...block.parts('elements'), block.part('accessory')]
-      .filter((one) => one.text('type') === 'button')
+      .filter((one) => one.text('type') === 'button' && isPublic(one))
       .map((one, i): Button => {
         const [style, value, url] = [one.text('style'), one.exact('value'), one.text('url')];
         return {
           id: one.text('action_id') || `button${i}`,
           rowId: block.text('block_id') || `row${row}`,
-          label: one.part('text').text('text'),
+          label: withEmoji(one.part('text').text('text'), names),
           ...(value && { value }),
           ...(url && { url }),
           ...((style === 'primary' || style === 'danger') && { style }),
         };
       }),
   );
-  if (text === '') throw new SlackError('no_text');
-  return { text, buttons };
 }

@@ -1,8 +1,8 @@
 // An upload has three steps: get an address, send the content there, and share the file. No node remembers anything between them.
 
 import { createHash, randomUUID } from 'node:crypto';
-import { maxFiles } from '../../chat/attachments/attachments.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import { maxFiles } from '../../model/file-name.js';
 import { PayloadPart } from '../../model/slack/payload-part.js';
 import { listIn } from './arguments.js';
 import { sendPost } from './chat-methods.js';

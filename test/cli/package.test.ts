@@ -70,7 +70,7 @@ async function expectEveryPathResolves(project: string): Promise<void> {
       equal(fileURLToPath(import.meta.resolve(path)), root + path);
       equal(resolve(path), root + path);
     }
-    for (const path of ['package', 'bin/holdfast', 'dist/program/main']) resolve('holdfast/' + path);`,
+    for (const path of ['package', 'bin/holdfast', 'dist/program/main', 'ops/healthy']) resolve('holdfast/' + path);`,
   );
   run(process.execPath, file);
 }

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { BotMembers } from '../../src/chat/bots/accounts/bot-members.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
 import { requireRequestInReach } from '../../src/server/auth/bot-reach.js';
 import { botKeys } from '../../src/chat/store-keys/bot-keys.js';
@@ -158,4 +159,18 @@ it('a blocked bot does not reach the person', async () => {
   await chat.blocks.block(ben, 'cat[bot]');
   await send(wide, { username: 'ben' }, 'unwanted');
   expect(JSON.stringify(await chat.messages.listUnread(ben, page))).not.toContain('unwanted');
+});
+
+it('consent given while a bot is being removed does not pass to the next bot of its name', async () => {
+  const { chat, ann, ben, home, away } = await start();
+  await chat.bots.remove(ben, away);
+  const late = vi.spyOn(BotMembers.prototype, 'add');
+  late.mockImplementation(async function (this: BotMembers, ...request) {
+    late.mockRestore();
+    await chat.bots.remove(ann, home);
+    await this.add(...request);
+  });
+  await chat.bots.add(ben, away);
+  await chat.bots.create(ann, home);
+  expect(await chat.bots.list(ben, away.conversationId)).toEqual([]);
 });

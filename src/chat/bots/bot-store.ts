@@ -63,8 +63,11 @@ export class BotStore implements Bots {
       this.log.write(caller, 'create', groupId, { accountId, username: bot.username }),
       noteMaker(this.context.store, accountId, { id: accountId, createTime, makerId: caller.accountId }),
     ]);
-    // A token or a hook may have been created while the bot was being removed.
-    await this.disconnect(groupId, accountId);
+    // The bot may have got a token, a hook or another group while it was being removed.
+    await Promise.all([
+      this.disconnect(groupId, accountId),
+      this.sharing.recall(groupId, { ...bot, accountId }),
+    ]);
     await this.members.add(caller, groupId, accountId);
     return {
       accountId,

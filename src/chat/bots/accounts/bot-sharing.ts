@@ -38,7 +38,7 @@ export class BotSharing {
       .sort((one, other) => (foldUsername(one.username) < foldUsername(other.username) ? -1 : 1));
   }
 
-  async setAvailable(homeId: string, { username }: Bot, available: boolean): Promise<void> {
+  async setAvailable(homeId: string, { username }: Pick<Bot, 'username'>, available: boolean): Promise<void> {
     const { store } = this.parts.context;
     const key = botKeys.bot(homeId, foldUsername(username));
     await optimistically(async () => {
@@ -70,7 +70,7 @@ export class BotSharing {
   }
 
   /** Takes a bot out of all other groups, so that their consent does not pass to a later bot of its name. */
-  async recall(homeId: string, bot: Bot): Promise<void> {
+  async recall(homeId: string, bot: Pick<Bot, 'accountId' | 'username' | 'available'>): Promise<void> {
     const { context, accesses, groups } = this.parts;
     const { accountId } = bot;
     if (bot.available) await this.setAvailable(homeId, bot, false);

@@ -1,5 +1,6 @@
 import type { SessionStore } from '../auth/sessions/session-store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import type { Conversations } from '../conversations/conversations.js';
 import type { GroupMembers } from '../groups/group-members.js';
 import type { Accesses } from '../membership/access.js';
 import type { MessageChanges } from '../messages/message-changes.js';
@@ -41,6 +42,7 @@ type BotsDependencies = InteractionDependencies &
   BotProfileDependencies & {
     readonly context: ChatContext;
     readonly accesses: Accesses;
+    readonly conversations: Conversations;
     readonly writers: ConversationWriters;
     readonly usernames: Usernames;
     readonly members: GroupMembers;

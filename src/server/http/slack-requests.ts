@@ -17,7 +17,11 @@ import { bodyOf } from './webhook-requests.js';
 
 export const slackApiPath = '/slack/api/';
 
-type SlackContext = { readonly call: RequestContext; readonly log: RequestLog; readonly hold: MemoryHold };
+export type SlackContext = {
+  readonly call: RequestContext;
+  readonly log: RequestLog;
+  readonly hold: MemoryHold;
+};
 
 /** Answers Slack's Web API (docs/api/slack.md). */
 export async function handleSlackApi(

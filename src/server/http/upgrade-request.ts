@@ -1,9 +1,10 @@
 import { IncomingMessage } from 'node:http';
+import { socketPath } from '../slack/socket-mode/paths.js';
 
 const exchangePath = '/holdfast.v1.StreamService/Exchange';
 
 /**
- * A request that counts as an upgrade only if it asks for the exchange's WebSocket. Node.js would pass all others to the
+ * A request that counts as an upgrade only if it asks for one of the WebSockets. Node.js would pass all others to the
  * listener for upgrades too, such as the ordinary requests with which Java and curl offer `h2c`.
  */
 export class UpgradeRequest extends IncomingMessage {
@@ -12,7 +13,10 @@ export class UpgradeRequest extends IncomingMessage {
   get upgrade(): boolean {
     if (!this.offersUpgrade) return false;
     if (this.method === 'CONNECT') return true;
-    return this.url?.split('?', 1)[0] === exchangePath && this.headers.upgrade?.toLowerCase() === 'websocket';
+    const path = this.url?.split('?', 1)[0];
+    return (
+      (path === exchangePath || path === socketPath) && this.headers.upgrade?.toLowerCase() === 'websocket'
+    );
   }
 
   set upgrade(offered: boolean | null) {

@@ -26,6 +26,8 @@ import { Refusal } from '../rpc/refusal.js';
 import type { RequestLog } from '../rpc/request-log.js';
 import { RequestContext } from '../rpc/route.js';
 import type { ServerContext, Route } from '../rpc/route.js';
+import { acceptSocketMode } from '../slack/socket-mode/open-connection.js';
+import { responsePath, socketPath } from '../slack/socket-mode/paths.js';
 import { handlePreflight, allowEveryOrigin } from './cors.js';
 import { filesPath } from './file-paths.js';
 import { FileRequests } from './file-requests.js';
@@ -40,6 +42,7 @@ import type { WebFiles } from './web-files.js';
 import { WebPage, securityHeaders, redirectForGuess } from './web-page.js';
 import { explainable } from './web-request.js';
 import { handleSlackApi, slackApiPath } from './slack-requests.js';
+import { handleSlackResponse } from './slack-responses.js';
 import { WebhookRelay } from './webhook-relay.js';
 import { handleWebhook, webhookPath } from './webhook-requests.js';
 import { acceptWebSocket } from './websocket-exchange.js';
@@ -93,9 +96,11 @@ export class WebServer {
     this.server = certificates ? this.secure(certificates) : this.plain();
     this.server.setTimeout(silence);
     this.exchanges = new Exchanges(routes, base, log, 'websocket', () => this.shouldLeave);
-    this.server.on('upgrade', (request: IncomingMessage, _: unknown, head: Buffer) =>
-      acceptWebSocket(this.exchanges, request, head, this.addressOf(request)),
-    );
+    this.server.on('upgrade', (request: IncomingMessage, _: unknown, head: Buffer) => {
+      const address = this.addressOf(request);
+      if (request.url?.startsWith(socketPath)) void acceptSocketMode({ base, log, address }, request, head);
+      else acceptWebSocket(this.exchanges, request, head, address);
+    });
     this.port = new TcpPort(this.server, (address) =>
       // The connections of a proxy belong to many clients.
       base.limits.connection(addresses.isProxy(address) ? undefined : networkOf(address)),
@@ -175,6 +180,11 @@ export class WebServer {
           this.addressOf(request),
         );
         await withReadBarrier(() => handleSlackApi({ call, log: this.log, hold }, request, response));
+        return;
+      }
+      if (path.startsWith(responsePath)) {
+        const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
+        await withReadBarrier(() => handleSlackResponse({ call, log: this.log, hold }, request, response));
         return;
       }
       if (path.startsWith(acknowledgePath)) {

@@ -13,9 +13,11 @@ import { completeUpload, getUploadUrl } from './file-methods.js';
 import { history, replies } from './history-methods.js';
 import type { SlackMethod } from './method.js';
 import { pin, react } from './reaction-methods.js';
+import { openConnection } from './socket-mode/open-connection.js';
 import { listUsers, testAuth, userInfo } from './user-methods.js';
 
 export const slackMethods = new Map<string, SlackMethod>([
+  ['apps.connections.open', { rpc: 'Subscribe', handle: openConnection }],
   ['auth.test', { rpc: 'GetAccount', handle: testAuth }],
   ['chat.postMessage', { rpc: 'SendMessage', handle: postMessage }],
   ['chat.update', { rpc: 'EditMessage', handle: updateMessage }],

@@ -1,7 +1,8 @@
 import type { ButtonPress } from '../../../model/content/interactions.js';
 import type { Commit, Write } from '../../../storage/kv/store.js';
 import { reaches } from '../../context/reach.js';
-import type { Caller, EventBody, Message } from '../../context/types.js';
+import type { Caller, Conversation, EventBody, Message } from '../../context/types.js';
+import type { Conversations } from '../../conversations/conversations.js';
 import { ChatError } from '../../errors/chat-error.js';
 import type { Accesses } from '../../membership/access.js';
 import { readEntryPages } from '../../membership/conversation-entries.js';
@@ -25,11 +26,13 @@ const commandLifetime = 600_000;
 
 export type QueueDependencies = FinderDependencies & {
   readonly accesses: Accesses;
+  readonly conversations: Pick<Conversations, 'get'>;
   readonly presses: Pick<ButtonPresses, 'list' | 'confirm'>;
 };
 
 /** `root`: of the thread. Only the press on an ephemeral reply has no `message`. */
 export type BotEvent = QueuedEventRecord & {
+  readonly conversation: Conversation;
   readonly message: Message | undefined;
   readonly root: Message | undefined;
   readonly press: ButtonPress | undefined;
@@ -122,20 +125,23 @@ export class EventQueue {
 
   /** What the bot may see of an event now. Undefined: nothing, or it was taken back. */
   async read(event: QueuedEventRecord): Promise<BotEvent | undefined> {
-    const { context, changes, presses } = this.parts;
+    const { context, changes, conversations, presses } = this.parts;
     const { conversationId, type } = event;
     const get = async (seq = 0): Promise<Message | undefined> =>
       seq === 0 ? undefined : (await ifMember(changes.get(this.bot, { conversationId, seqs: [seq] })))?.[0];
+    const conversation = await ifMember(conversations.get(this.bot, { conversationId }));
+    if (!conversation) return undefined;
     const message = await get(event.seq);
     if (type === 'press') {
       const press = (await presses.list(this.bot)).find(({ id }) => id === event.id);
-      return press && { ...event, press, message, root: await get(press.threadSeq) };
+      return press && { ...event, conversation, press, message, root: await get(press.threadSeq) };
     }
     if (!message || (message.deleted && type !== 'deleted')) return undefined;
     const isVoid =
       type === 'command' && (message.editTime !== undefined || context.now() - event.time > commandLifetime);
     return {
       ...event,
+      conversation,
       type: isVoid ? 'message' : type,
       message,
       root: await get(message.threadSeq),

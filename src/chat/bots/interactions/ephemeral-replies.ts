@@ -43,7 +43,7 @@ export class EphemeralReplies {
     const bot = (await callerProfile(context.store, botId)).record.username;
     requireBotName(bot);
     const body = checkedBody(caller, post);
-    const id = rowId(post.clientReplyId, [botId, conversationId, accountId]);
+    const id = replyId(botId, post);
     await accesses.requireWritable(caller, conversationId);
     await requireSchema(context.store, firstSchemaWith.interactions);
     const recipient = await memberName(this.parts, accountId, conversationId);
@@ -94,6 +94,13 @@ export class EphemeralReplies {
     const [message] = (await this.parts.views.read(accountId, conversationId, [threadSeq])) ?? [];
     return message ? (message.threadSeq ?? threadSeq) : 0;
   }
+}
+
+export function replyId(
+  botId: string,
+  post: Pick<EphemeralPost, 'conversationId' | 'accountId' | 'clientReplyId'>,
+): string {
+  return rowId(post.clientReplyId, [botId, post.conversationId, post.accountId]);
 }
 
 function checkedBody(

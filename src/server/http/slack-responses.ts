@@ -1,0 +1,31 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { fieldsOf } from '../../chat/records/stored-content.js';
+import { SlackError } from '../slack/method.js';
+import { originOf } from '../slack/origin.js';
+import { responsePath } from '../slack/socket-mode/paths.js';
+import { respond } from '../slack/socket-mode/responses.js';
+import { answerSlack } from './slack-requests.js';
+import type { SlackContext } from './slack-requests.js';
+import { bodyOf } from './webhook-requests.js';
+
+/** Answers a request to a `response_url`. */
+export async function handleSlackResponse(
+  context: SlackContext,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const { call, hold } = context;
+  await answerSlack(context, request, response, async () => {
+    const [ticket = ''] = (request.url ?? '').slice(responsePath.length).split('?', 1);
+    await respond({ call, origin: originOf(request, call) }, ticket, parseBody(await bodyOf(request, hold)));
+    return {};
+  });
+}
+
+function parseBody(body: Buffer): Readonly<Record<string, unknown>> {
+  try {
+    return fieldsOf(JSON.parse(body.toString()));
+  } catch {
+    throw new SlackError('invalid_json');
+  }
+}

@@ -1,0 +1,230 @@
+import { randomUUID } from 'node:crypto';
+import type { WebSocket } from 'ws';
+import type { EventQueue } from '../../../chat/bots/event-queue/event-queue.js';
+import { lruCache } from '../../../chat/concurrency/lru-cache.js';
+import type { Caller } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { QueuedEventRecord } from '../../../chat/records/bot-event-records.js';
+import { fieldsOf } from '../../../chat/records/stored-content.js';
+import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
+import { silenceTimeout } from '../../exchange/exchange-limits.js';
+import { MeteredWebSocket, normalClosure } from '../../exchange/metered-websocket.js';
+import type { MemoryHold } from '../../limits/request-memory.js';
+import { maxRequestBytes } from '../../rpc/parse-request.js';
+import { Refusal } from '../../rpc/refusal.js';
+import type { RequestLog } from '../../rpc/request-log.js';
+import { RequestContext } from '../../rpc/route.js';
+import type { ServerContext } from '../../rpc/route.js';
+import { appId } from '../ids.js';
+import { SlackError } from '../method.js';
+import { envelopeOf } from './envelopes.js';
+import { hasContent, respond } from './responses.js';
+
+/** Milliseconds between looks for overdue events. Each begins with a ping. */
+const idleInterval = 3_000;
+const maxRetries = 3;
+
+export type ConnectionContext = {
+  readonly base: ServerContext;
+  readonly log: RequestLog;
+  readonly address: string;
+  readonly bot: Caller;
+  /** As the bot reaches the service. */
+  readonly origin: string;
+};
+
+/** `retries`: how often this connection may still repeat it. `ticket`: for a command's answer. */
+type Sent = {
+  readonly event: QueuedEventRecord;
+  readonly ticket: string | undefined;
+  retries: number;
+  isConfirmed: boolean;
+};
+
+/** Sends a token's events over one WebSocket, and stores the confirmations (docs/api/socket-mode.md). */
+export class Connection extends MeteredWebSocket {
+  private readonly ended = new AbortController();
+  private readonly queue: EventQueue;
+  private readonly sent = lruCache<string, Sent>(500);
+  /** Confirmed or given up, which the store does not know yet. */
+  private readonly finished = new Map<string, QueuedEventRecord>();
+  private saving: Promise<void> | undefined;
+  private hasNews = false;
+  private resume: (() => void) | undefined;
+  private ping: { readonly text: string; readonly done: () => void } | undefined;
+
+  constructor(
+    webSocket: WebSocket,
+    hold: MemoryHold,
+    private readonly context: ConnectionContext,
+  ) {
+    super(webSocket, hold);
+    this.queue = context.base.chat.botEvents.queue(context.bot);
+    webSocket.on('pong', (data) => {
+      if (data.toString() === this.ping?.text) this.ping.done();
+    });
+  }
+
+  /** The subscription wakes the connection, and ends it with its token or its node. Never throws. */
+  async run(): Promise<void> {
+    const { base, bot } = this.context;
+    const request = {
+      cursors: new Map<string, number>(),
+      resumeToken: '',
+      kinds: ['direct', 'group'],
+      changes: true,
+      personal: true,
+      threads: true,
+    } as const;
+    let sending: Promise<void> | undefined;
+    try {
+      for await (const { body } of base.chat.delivery.subscribe(bot, request, {
+        signal: this.ended.signal,
+      })) {
+        sending ??= this.sendAll().catch((error: unknown) => this.onError(error));
+        this.queue.notice(body);
+        this.wake();
+      }
+    } catch (error) {
+      this.onError(error);
+    }
+  }
+
+  onMessage(data: Buffer): void {
+    if (data.length > maxRequestBytes) {
+      this.onError(new ChatError('REQUEST_TOO_LARGE'));
+      return;
+    }
+    try {
+      const { envelope_id: id, payload } = fieldsOf(JSON.parse(data.toString()));
+      const sent = typeof id === 'string' ? this.sent.get(id) : undefined;
+      if (sent && !sent.isConfirmed) void this.confirm(sent, payload);
+    } catch {
+      this.onError(new ChatError('REQUEST_MALFORMED'));
+    }
+  }
+
+  onError(error: unknown): void {
+    if (!this.isOpen()) return;
+    const { reason, code } = this.report(error);
+    if (reason === 'SHUTTING_DOWN') this.send({ type: 'disconnect', reason: 'refresh_requested' });
+    if (code === 'UNAUTHENTICATED') this.send({ type: 'disconnect', reason: 'link_disabled' });
+    this.webSocket.close(normalClosure, reason);
+    this.onClose();
+  }
+
+  onClose(): void {
+    this.ended.abort();
+    this.ping?.done();
+    this.wake();
+  }
+
+  private isOpen(): boolean {
+    return !this.ended.signal.aborted;
+  }
+
+  private async sendAll(): Promise<void> {
+    await withReadBarrier(async () => this.queue.start());
+    this.send({ type: 'hello', connection_info: { app_id: appId } });
+    while (await this.isListening()) {
+      this.hasNews = false;
+      try {
+        await this.save();
+        if (await withReadBarrier(async () => this.sendNext())) continue;
+      } catch (error) {
+        // An election is no reason to lose the confirmations that are not stored yet.
+        if (Refusal.from(error).error.code !== 'UNAVAILABLE') throw error;
+        this.report(error);
+      }
+      await this.idle();
+    }
+  }
+
+  /** False if there was nothing to do. */
+  private async sendNext(): Promise<boolean> {
+    const { base, bot, origin } = this.context;
+    const events = await this.queue.take();
+    for (const event of events ?? []) {
+      const before = this.sent.get(event.id);
+      const visible = before?.isConfirmed || before?.retries === 0 ? undefined : await this.queue.read(event);
+      if (!visible) {
+        this.finished.set(event.id, event);
+        continue;
+      }
+      const { envelope, ticket } = await envelopeOf({ chat: base.chat, bot, origin }, visible);
+      // Bolt confirms every event, but a command or a press only if it has a handler.
+      const retries = envelope.type === 'events_api' ? maxRetries : 0;
+      if (before) before.retries -= 1;
+      else this.sent.set(event.id, { event, retries, ticket, isConfirmed: false });
+      this.send(envelope);
+    }
+    return events !== undefined;
+  }
+
+  /** A pong proves that the bot has read all before it. So nothing piles up, and a dead connection takes no events. */
+  private async isListening(): Promise<boolean> {
+    if (!this.isOpen()) return false;
+    const timer = setTimeout(() => this.webSocket.terminate(), silenceTimeout);
+    await new Promise<void>((done) => {
+      this.ping = { text: randomUUID(), done };
+      this.webSocket.ping(this.ping.text);
+    });
+    clearTimeout(timer);
+    return this.isOpen();
+  }
+
+  private async confirm(sent: Sent, payload: unknown): Promise<void> {
+    const { base, address, origin } = this.context;
+    const { event, ticket } = sent;
+    sent.isConfirmed = true;
+    const answer = fieldsOf(payload);
+    if (ticket !== undefined && hasContent(answer)) {
+      const call = new RequestContext(base, undefined, undefined, () => address);
+      await withReadBarrier(async () =>
+        respond({ call, origin }, ticket, { ...answer, client_msg_id: event.id }),
+      ).catch((error: unknown) => this.report(error));
+    }
+    this.finished.set(event.id, event);
+    await this.save().catch((error: unknown) => this.report(error));
+    this.wake();
+  }
+
+  /** One commit at a time, for all that has been finished meanwhile. */
+  private async save(): Promise<void> {
+    while (this.finished.size > 0) {
+      this.saving ??= withReadBarrier(async () => {
+        const events = [...this.finished.values()];
+        await this.queue.confirm(events);
+        for (const { id } of events) this.finished.delete(id);
+      }).finally(() => {
+        this.saving = undefined;
+      });
+      await this.saving;
+    }
+  }
+
+  private async idle(): Promise<void> {
+    if (this.hasNews) return;
+    const timer = setTimeout(() => this.wake(), idleInterval);
+    await new Promise<void>((resolve) => {
+      this.resume = resolve;
+    });
+    clearTimeout(timer);
+  }
+
+  private wake(): void {
+    this.hasNews = true;
+    this.resume?.();
+  }
+
+  private send(frame: object): void {
+    if (this.isOpen()) this.webSocket.send(JSON.stringify(frame));
+  }
+
+  private report(error: unknown): ChatError {
+    const { log, address } = this.context;
+    return log
+      .begin('Slack')
+      .fail(error instanceof SlackError ? new ChatError('REQUEST_MALFORMED') : error, () => address).error;
+  }
+}

@@ -1,0 +1,127 @@
+import type { BotEvent } from '../../../chat/bots/event-queue/event-queue.js';
+import { commandIn } from '../../../chat/bots/outgoing-hooks/hook-events.js';
+import type { Chat } from '../../../chat/chat.js';
+import type { Caller, Conversation, Message } from '../../../chat/context/types.js';
+import type { ButtonPress } from '../../../model/content/interactions.js';
+import { loadNameOfEmoji } from '../../../model/slack/emoji-names.js';
+import type { NameOfEmoji } from '../../../model/slack/emoji-names.js';
+import { appId, channelId, slackId, teamId, tsOf } from '../ids.js';
+import { channelName } from '../lookup.js';
+import { buttonJson, messageJson, toSlackText } from '../message-json.js';
+import { responsePath } from './paths.js';
+import { responseTicket } from './responses.js';
+
+type Envelope = { readonly type: 'events_api' | 'slash_commands' | 'interactive'; readonly payload: object };
+type Details = { readonly origin: string; readonly nameOf: NameOfEmoji };
+
+/** `ticket`: if the confirmation can have an answer. */
+export async function envelopeOf(
+  { chat, bot, origin }: { readonly chat: Chat; readonly bot: Caller; readonly origin: string },
+  event: BotEvent,
+): Promise<{ envelope: Envelope; ticket?: string }> {
+  const { id, type, attempt, message, press } = event;
+  const details = { origin, nameOf: await loadNameOfEmoji() };
+  const frame = {
+    envelope_id: id,
+    accepts_response_payload: type === 'command',
+    retry_attempt: attempt,
+    retry_reason: attempt > 0 ? 'timeout' : '',
+  };
+  if (message && type !== 'command' && type !== 'press') {
+    const payload = {
+      type: 'event_callback',
+      team_id: teamId,
+      api_app_id: appId,
+      event_id: `Ev${Buffer.from(id, 'base64url').toString('hex').toUpperCase()}`,
+      event_time: Math.floor(event.time / 1_000),
+      authorizations: [{ team_id: teamId, user_id: slackId('U', bot.accountId), is_bot: true }],
+      event: { event_ts: eventTs(event), ...eventJson(event, message, details) },
+    };
+    return { envelope: { ...frame, type: 'events_api', payload } };
+  }
+  const ticket = await responseTicket(chat, bot, event);
+  const common = { api_app_id: appId, trigger_id: id, response_url: origin + responsePath + ticket };
+  if (press)
+    return {
+      envelope: {
+        ...frame,
+        type: 'interactive',
+        payload: { ...common, ...pressJson(event, press, details) },
+      },
+    };
+  const payload = { ...common, ...(message && commandJson(event, message, details)) };
+  return { envelope: { ...frame, type: 'slash_commands', payload }, ticket };
+}
+
+function eventJson(event: BotEvent, message: Message, details: Details): object {
+  const { type, conversation, root } = event;
+  const [channel, user, ts] = [channelId(conversation.id), slackId('U', event.accountId), tsOf(message)];
+  if (type === 'joined') {
+    const inviter = message.senderId === event.accountId ? undefined : slackId('U', message.senderId);
+    return { type: 'member_joined_channel', channel, channel_type: 'C', team: teamId, user, inviter };
+  }
+  if (type === 'reacted' || type === 'unreacted')
+    return {
+      type: type === 'reacted' ? 'reaction_added' : 'reaction_removed',
+      user,
+      reaction: details.nameOf(event.emoji),
+      item_user: slackId('U', message.senderId),
+      item: { type: 'message', channel, ts },
+    };
+  const json = messageJson(message, root && tsOf(root), details);
+  if (type === 'mention') return { ...json, type: 'app_mention', channel };
+  const place = { channel, channel_type: channelType(conversation) };
+  if (type === 'message') return { ...(message.files && { subtype: 'file_share' }), ...json, ...place };
+  const previous = { type: 'message', user, ts, thread_ts: root && tsOf(root), text: '' };
+  const change = { type: 'message', ...place, hidden: true, ts: eventTs(event), previous_message: previous };
+  return type === 'edited'
+    ? { ...change, subtype: 'message_changed', message: json }
+    : { ...change, subtype: 'message_deleted', deleted_ts: ts };
+}
+
+function commandJson({ conversation }: BotEvent, message: Message, { nameOf }: Details): object {
+  const { name = '', text = '' } = commandIn(message) ?? {};
+  return {
+    command: `/${name}`,
+    text: toSlackText({ ...message, text }, nameOf),
+    team_id: teamId,
+    channel_id: channelId(conversation.id),
+    channel_name: shownName(conversation),
+    user_id: slackId('U', message.senderId),
+    user_name: message.sender,
+  };
+}
+
+function pressJson(event: BotEvent, { button, username }: ButtonPress, details: Details): object {
+  const { conversation, message, root } = event;
+  const [channel, threadTs] = [channelId(conversation.id), root && tsOf(root)];
+  return {
+    type: 'block_actions',
+    team: { id: teamId },
+    user: { id: slackId('U', event.accountId), username, name: username, team_id: teamId },
+    channel: { id: channel, name: shownName(conversation) },
+    container: {
+      type: 'message',
+      channel_id: channel,
+      message_ts: message && tsOf(message),
+      thread_ts: threadTs,
+      is_ephemeral: event.seq === 0,
+    },
+    message: message && messageJson(message, threadTs, details),
+    state: { values: {} },
+    actions: [{ ...buttonJson(button), block_id: button.rowId ?? '', action_ts: eventTs(event) }],
+  };
+}
+
+function eventTs({ time, seq }: BotEvent): string {
+  return tsOf({ createTime: time, seq });
+}
+
+function channelType({ group }: Conversation): string {
+  if (!group) return 'im';
+  return group.join === 'open' ? 'channel' : 'group';
+}
+
+function shownName(conversation: Conversation): string {
+  return conversation.group ? channelName(conversation) : 'directmessage';
+}

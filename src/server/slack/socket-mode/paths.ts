@@ -1,0 +1,3 @@
+export const socketPath = '/slack/socket';
+/** A ticket follows it. */
+export const responsePath = '/slack/response/';

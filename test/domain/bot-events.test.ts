@@ -1,0 +1,139 @@
+import { expect, it } from 'vitest';
+import { maxUnconfirmed } from '../../src/chat/bots/event-queue/event-queue.js';
+import { noHookClient } from '../../src/chat/bots/outgoing-hooks/hook-client.js';
+import type { QueuedEventRecord } from '../../src/chat/records/bot-event-records.js';
+import { botEventKeys } from '../../src/chat/store-keys/bot-event-keys.js';
+import { kindOf } from '../../src/data/backup/backup-kind.js';
+import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
+import { groupOf, write } from '../testkit/domain/group-requests.js';
+import { checkStore } from '../testkit/store/check-store.js';
+
+async function start() {
+  const world = await startBotWorld({ hooks: { caller: noHookClient, interval: 5 } });
+  const { chat, ann, id } = world;
+  const { caller: home, named } = await world.addBot('deploy', 'write');
+  const { token } = await chat.bots.createToken(ann, { ...named, scope: 'write', label: '', reach: 'all' });
+  const bot = await chat.sessions.authenticate(token);
+  /** All that a new connection gets. */
+  const connect = async ({ confirms = true, caller = bot } = {}) => {
+    const queue = chat.botEvents.queue(caller);
+    await queue.start();
+    const events: QueuedEventRecord[] = [];
+    const lines: string[] = [];
+    for (let taken = await queue.take(); taken; taken = await queue.take()) {
+      for (const event of taken) {
+        const shown = await queue.read(event);
+        if (shown) lines.push(`${shown.type} ${shown.emoji || shown.message?.text}`.trim());
+      }
+      events.push(...taken);
+      if (confirms && taken.length > 0) await queue.confirm(taken);
+    }
+    return { events, lines };
+  };
+  const news = async () => (await connect()).lines;
+  const say = async (text: string, to = id) => write(chat, ann, to, text);
+  const react = async (to: { conversationId: string; seq: number }, emoji: string, remove = false) =>
+    chat.changes.react(ann, { conversationId: to.conversationId, seq: to.seq, emoji, remove });
+  return { ...world, bot, home, named, connect, news, say, react };
+}
+
+it('starts at the present, and reports each later change once', async () => {
+  const { chat, clock, ann, id: conversationId, news, say, react } = await start();
+  const old = await say('old');
+  const edit = async (text: string) =>
+    chat.changes.edit(ann, { conversationId, seq: old.seq, text, clientEditId: text });
+  await react(old, '👍');
+  await edit('older');
+  clock.now += minute;
+  expect(await news()).toEqual([]);
+  await react(old, '🚀');
+  expect(await news()).toEqual(['reacted 🚀']);
+  await edit('new');
+  expect(await news()).toEqual(['edited new']);
+  await edit('newer');
+  expect(await news()).toEqual(['edited newer']);
+  await react(old, '👍', true);
+  expect(await news()).toEqual(['unreacted 👍']);
+  await chat.messages.delete(ann, { conversationId, seqs: [old.seq], forEveryone: true });
+  expect(await news()).toEqual(['deleted']);
+  clock.now += minute;
+  expect(await news()).toEqual([]);
+});
+
+it('bounds unconfirmed events, and gives them to the next connection in order', async () => {
+  const { clock, connect, say } = await start();
+  await connect();
+  const texts = Array.from({ length: maxUnconfirmed + 5 }, (_, i) => `line ${i}`);
+  for (const text of texts) await say(text);
+  const lost = await connect({ confirms: false });
+  expect(lost.events).toHaveLength(maxUnconfirmed);
+  clock.now += minute;
+  const { events, lines } = await connect();
+  expect(lines).toEqual(texts.map((text) => `message ${text}`));
+  expect(events.filter(({ attempt }) => attempt === 1).map(({ id }) => id)).toEqual(
+    lost.events.map(({ id }) => id),
+  );
+});
+
+it('gives an event to only one of several connections', async () => {
+  const { news, say } = await start();
+  await news();
+  await say('once');
+  expect((await Promise.all([news(), news(), news()])).flat()).toEqual(['message once']);
+});
+
+it('follows a group only while the bot is in it, and within reach', async () => {
+  const { chat, clock, ann, home, named, connect, news, say, react } = await start();
+  await Promise.all([connect(), connect({ caller: home })]);
+  await chat.bots.update(ann, { ...named, available: true });
+  const { id } = await chat.groups.create(ann, groupOf({ history: 'all' }));
+  const there = { ...named, conversationId: id };
+  await react(await say('before', id), '👍');
+  await chat.bots.add(ann, there);
+  await react(await say('inside', id), '🚀');
+  expect((await connect({ caller: home })).lines).toEqual([]);
+  expect((await connect({ confirms: false })).lines).toEqual(['joined', 'message inside', 'reacted 🚀']);
+  await chat.bots.remove(ann, there);
+  await say('outside', id);
+  clock.now += minute;
+  expect(await news()).toEqual([]);
+  await chat.bots.add(ann, there);
+  expect(await news()).toEqual(['joined']);
+});
+
+it('carries out neither an old command nor that of another bot', async () => {
+  const { chat, clock, addBot, news, say } = await start();
+  await chat.commands.set((await addBot('other', 'write')).caller, [
+    { name: 'theirs', description: 'Theirs' },
+  ]);
+  await news();
+  await say('/late');
+  clock.now += hour;
+  await say('/theirs');
+  await say('/free');
+  expect(await news()).toEqual(['message /late', 'message /theirs', 'command /free']);
+});
+
+it('ends tickets and queues with their time or their token', async () => {
+  const { chat, store, clock, ann, bot, home, named, connect, say, react } = await start();
+  await Promise.all([connect(), connect({ caller: home })]);
+  await react(await say('kept'), '👍');
+  await connect({ confirms: false });
+  const rows = async () => (await store.read(botEventKeys.all(bot.accountId))).results.flat();
+  for (const { key, value } of await rows()) expect(kindOf(key)?.record.decode(value)).toBeDefined();
+  await checkStore(store);
+
+  const short = await chat.botEvents.issueTicket('bot-connection', home, []);
+  const long = await chat.botEvents.issueTicket('bot-response', bot, []);
+  expect((await chat.botEvents.readTicket('bot-connection', short))?.bot).toEqual(home);
+  expect(await chat.botEvents.readTicket('bot-connection', long)).toBeUndefined();
+  clock.now += minute;
+  expect(await chat.botEvents.readTicket('bot-connection', short)).toBeUndefined();
+  await chat.bots.revokeToken(ann, { ...named, tokenId: bot.sessionId });
+  await expect(chat.botEvents.readTicket('bot-response', long)).rejects.toMatchObject({
+    reason: 'SESSION_ENDED',
+  });
+  clock.now += 2 * hour;
+  await expect.poll(rows).toHaveLength(2);
+  expect((await connect({ caller: home })).lines).toEqual(['message kept', 'reacted 👍']);
+});

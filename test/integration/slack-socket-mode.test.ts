@@ -1,0 +1,210 @@
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { App, LogLevel } from '@slack/bolt';
+import { expect, it, onTestFinished } from 'vitest';
+import { WebSocket } from 'ws';
+import { BotClient } from '../../src/client/rpc/bot-client.js';
+import { InteractionClient } from '../../src/client/rpc/interaction-client.js';
+import { maxFrameBytes } from '../../src/server/exchange/exchange-limits.js';
+import { clientOf, signUp } from '../testkit/client/chat-user.js';
+import { startServer } from '../testkit/server/running-server.js';
+
+const slowly = { timeout: 20_000 };
+
+type Frame = {
+  type: string;
+  envelope_id?: string;
+  retry_attempt?: number;
+  payload?: { event?: { text: string }; command?: string; response_url?: string };
+};
+
+async function start() {
+  const server = await startServer();
+  const ann = clientOf([server.address]).as((await signUp([server.address], 'ann')).token);
+  const { id: conversationId } = await ann.groups.create({ title: 'Ops', usernames: [] });
+  const bots = BotClient.of(ann, conversationId);
+  await bots.create('deploy');
+  const { token, id: tokenId } = await bots.createToken('deploy', 'write', '', { reach: 'all' });
+  const slackApiUrl = `${server.webAddress}/slack/api/`;
+  const interactions = InteractionClient.of(ann);
+  const say = async (text: string, more: object = {}) =>
+    ann.sendMessage({
+      target: { conversationId },
+      text,
+      clientMessageId: randomUUID(),
+      knownSeq: 0,
+      ...more,
+    });
+  const startBolt = async () => {
+    const app = new App({
+      token,
+      appToken: token,
+      socketMode: true,
+      clientOptions: { slackApiUrl },
+      logLevel: LogLevel.ERROR,
+    });
+    await app.start();
+    onTestFinished(async () => {
+      await app.stop();
+    });
+    return app;
+  };
+  const connect = async ({ autoPong = true, as = token } = {}) => {
+    const answer = await fetch(`${slackApiUrl}apps.connections.open`, {
+      headers: { authorization: `Bearer ${as}` },
+    });
+    const { url } = (await answer.json()) as { url: string };
+    const socket = new WebSocket(url, { autoPong });
+    onTestFinished(() => socket.terminate());
+    const frames: Frame[] = [];
+    socket.on('message', (data: Buffer) => frames.push(JSON.parse(data.toString()) as Frame));
+    const closed = once(socket, 'close').then(([code, reason]) => `${String(code)} ${String(reason)}`.trim());
+    await once(socket, 'message');
+    const lines = () =>
+      frames
+        .slice(1)
+        .map(
+          ({ payload, retry_attempt: attempt }) => `${payload?.command ?? payload?.event?.text} ${attempt}`,
+        );
+    return { url, socket, frames, lines, closed };
+  };
+  return { server, ann, conversationId, bots, tokenId, interactions, say, startBolt, connect };
+}
+
+it('gives Bolt each kind of event', async () => {
+  const { server, ann, conversationId, say, startBolt } = await start();
+  await say('history');
+  const events: object[] = [];
+  (await startBolt()).use(async ({ payload, next }) => {
+    events.push(payload);
+    await next();
+  });
+  const expectNext = async (...wanted: object[]) => {
+    await expect.poll(() => events, slowly).toMatchObject(wanted);
+    return events.splice(0)[0] as { ts: string };
+  };
+  const { seq } = await say('a < b');
+  const { ts } = await expectNext({ type: 'message', text: 'a &lt; b' });
+  await say('@deploy[bot] hello', { threadSeq: seq });
+  await expectNext({ type: 'message', thread_ts: ts }, { type: 'app_mention', thread_ts: ts });
+  await say('psst', { target: { username: 'deploy[bot]' } });
+  await expectNext({ text: 'psst', channel_type: 'im' });
+  await ann.changes.edit({ conversationId, seq, text: 'edited' });
+  await expectNext({ subtype: 'message_changed', message: { ts, text: 'edited' } });
+  for (const remove of [false, true]) {
+    await ann.changes.react({ conversationId, seq, emoji: '🚀', remove });
+    await expectNext({
+      type: remove ? 'reaction_removed' : 'reaction_added',
+      reaction: 'rocket',
+      item: { ts },
+    });
+  }
+  await ann.deleteMessages({ conversationId, seqs: [seq], forEveryone: true });
+  await expectNext({ subtype: 'message_deleted', deleted_ts: ts });
+  await signUp([server.address], 'ben');
+  await ann.groups.addMembers({ conversationId, usernames: ['ben'] });
+  await expectNext({ type: 'member_joined_channel' });
+  await BotClient.of(ann, conversationId).update('deploy', { available: true });
+  const other = await ann.groups.create({ title: 'Other', usernames: [] });
+  await BotClient.of(ann, other.id).add('deploy');
+  await expectNext({ type: 'member_joined_channel' });
+});
+
+it.each(['ephemeral', 'in_channel'] as const)(
+  'lets Bolt send, replace and delete an answer: %s',
+  async (type) => {
+    const { ann, conversationId, interactions, say, startBolt } = await start();
+    const app = await startBolt();
+    const post = (text: string, id: string) => ({
+      text,
+      blocks: [
+        {
+          type: 'actions',
+          block_id: 'row',
+          elements: [{ type: 'button', action_id: id, text: { type: 'plain_text', text: id } }],
+        },
+      ],
+    });
+    app.command('/ask', async ({ ack, command }) =>
+      ack({ ...post(command.text, 'next'), response_type: type }),
+    );
+    app.action('next', async ({ ack, respond }) => {
+      await ack();
+      await respond({ ...post('Sure?', 'end'), replace_original: true });
+    });
+    app.action('end', async ({ ack, respond }) => {
+      await ack();
+      await respond({ delete_original: true });
+    });
+    const answers = async () => [
+      ...(await interactions.listEphemeral()).map(({ id, text }) => ({
+        type: 'ephemeral',
+        text,
+        at: { ephemeralId: id },
+      })),
+      ...(await ann.listMessages({ target: { conversationId } })).items
+        .filter(({ sender, deleted }) => sender !== 'ann' && !deleted)
+        .map(({ seq, text }) => ({ type: 'in_channel', text, at: { seq } })),
+    ];
+    const press = async (buttonId: string) =>
+      interactions.press({
+        conversationId,
+        ...(await answers())[0]?.at,
+        buttonId,
+        rowId: 'row',
+        clientPressId: buttonId,
+      });
+    await say('/ask Deploy?');
+    await expect.poll(answers, slowly).toMatchObject([{ type, text: 'Deploy?' }]);
+    await press('next');
+    await expect.poll(answers, slowly).toMatchObject([{ type, text: 'Sure?' }]);
+    await press('end');
+    await expect.poll(answers, slowly).toEqual([]);
+  },
+);
+
+it('repeats only unconfirmed events, and gives none to a connection that does not answer', async () => {
+  const { say, connect } = await start();
+  const dead = await connect({ autoPong: false });
+  const { socket, frames, lines } = await connect();
+  for (const text of ['/unknown', 'confirmed', 'ignored']) await say(text);
+  await expect.poll(lines, slowly).toContain('confirmed 0');
+  socket.send(JSON.stringify({ envelope_id: frames[2]?.envelope_id }));
+  await expect.poll(lines, slowly).toContain('ignored 1');
+  expect(lines()).toEqual(['/unknown 0', 'confirmed 0', 'ignored 0', 'ignored 1']);
+  expect(frames[4]?.payload).toEqual(frames[3]?.payload);
+  expect(dead.lines()).toEqual([]);
+}, 60_000);
+
+it('keeps addresses within their token, and ends them with it', async () => {
+  const { bots, tokenId, interactions, conversationId, say, connect } = await start();
+  const { url, frames, lines, closed } = await connect();
+  const reader = await connect({ as: (await bots.createToken('deploy', 'read', '')).token });
+  await say('/status');
+  await expect.poll(() => [...lines(), ...reader.lines()], slowly).toHaveLength(2);
+  const [own = '', ofReader = ''] = [frames, reader.frames].map((all) => all[1]?.payload?.response_url);
+  const post = async (to: string, body = '{"text":"fine","channel":"elsewhere"}') =>
+    (await fetch(to, { method: 'POST', body })).status;
+  const refusal = async (to: string) => String(await once(new WebSocket(to), 'error'));
+  expect([await post(own), await post(own, '{'), await post(`${own}x`), await post(ofReader)]).toEqual([
+    200, 400, 400, 403,
+  ]);
+  expect(await refusal(`${url}x`)).toContain('401');
+  await bots.revokeToken('deploy', tokenId);
+  expect(await closed).toBe('1000 SESSION_ENDED');
+  expect(await refusal(url)).toContain('401');
+  expect(await post(own)).toBe(401);
+  expect(await interactions.listEphemeral()).toMatchObject([{ conversationId, text: 'fine' }]);
+});
+
+it('closes on a bad frame, and asks for a new connection at shutdown', async () => {
+  const { server, connect } = await start();
+  const [malformed, large, good] = await Promise.all([connect(), connect(), connect()]);
+  for (const frame of ['null', '{"envelope_id":"unknown"}']) good.socket.send(frame);
+  malformed.socket.send('{');
+  large.socket.send('x'.repeat(maxFrameBytes + 1));
+  expect([await malformed.closed, await large.closed]).toEqual(['1000 REQUEST_MALFORMED', '1009']);
+  await server.close();
+  expect(await good.closed).toBe('1000 SHUTTING_DOWN');
+  expect(good.frames).toMatchObject([{ type: 'hello' }, { type: 'disconnect', reason: 'refresh_requested' }]);
+});

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { request } from 'node:http';
 import { describe, expect, it } from 'vitest';
 import { outcomeOf, slackWorkspace } from '../testkit/client/slack-workspace.js';
 
@@ -51,6 +53,9 @@ describe("uploads through Slack's API", () => {
     for (const form of forms) expect(await post(url, form, multipart)).toBe(400);
     expect(await post(url, 'hello', { 'content-type': 'multipart/form-data' })).toBe(400);
     expect(await post(url, 'he')).toBe(400);
+    const abandoned = request(url, { method: 'POST', headers: multipart });
+    abandoned.write(part('body', 'he'), () => void abandoned.destroy());
+    await once(abandoned, 'error');
     expect(await complete()).toBe('file_incomplete');
     expect([await post(url, 'hello'), await post(url, 'hello')]).toEqual([200, 200]);
     expect(await complete(await connect('write', 'home'))).toBe('file_not_found');

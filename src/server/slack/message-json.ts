@@ -21,7 +21,7 @@ export type MessageDetails = {
 };
 
 const linkOrMention =
-  /\[([^[\]\n]+)\]\((https?:[^\s()|]+)\)|&lt;(https?:\/\/(?:(?!&[lg]t;)[^\s|])+)&gt;|\b(https?:\/\/(?:(?!&[lg]t;)[^\s|])*[\p{L}\p{N}/=#-])|(?<![\w/])@[\w.-]*[\w-](?:\[bot\])?/gu;
+  /\[([^[\]\n]+)\]\((https?:[^\s()|]+)\)|&lt;(https?:\/\/(?:(?!&[lg]t;)[^\s|])+)&gt;|\b(https?:\/\/(?:(?!&[lg]t;)[^\s|])*(?:[\p{L}\p{N}/=#-]|\)(?<=\w\([^\s()]*\))))|(?<![\w/])@[\w.-]*[\w-](?:\[bot\])?/gu;
 const anyEmoji = new RegExp(String.raw`\p{RGI_Emoji}`, 'gv');
 
 /** The text with Slack's escapes, mentions, links and names of emoji. */

@@ -6,6 +6,16 @@ import { channelId, slackId, tsOf } from '../../../src/server/slack/ids.js';
 import { startServer } from '../server/running-server.js';
 import { clientOf, signUp } from './chat-user.js';
 
+/** The official client, without its retries. */
+export function slackClient(webAddress: string, token: string): webApi.WebClient {
+  return new webApi.WebClient(token, {
+    slackApiUrl: `${webAddress}/slack/api/`,
+    retryConfig: { retries: 0 },
+    rejectRateLimitedCalls: true,
+    logLevel: LogLevel.ERROR,
+  });
+}
+
 /** A server with ann's group #ops and its bot, and ben, who is in no group. */
 export async function slackWorkspace(config: object = {}) {
   const server = await startServer(config);
@@ -28,13 +38,7 @@ export async function slackWorkspace(config: object = {}) {
   const bots = BotClient.of(ann.client, id);
   const bot = slackId('U', (await bots.create('app')).accountId);
   const api = `${server.webAddress}/slack/api/`;
-  const withToken = (token: string) =>
-    new webApi.WebClient(token, {
-      slackApiUrl: api,
-      retryConfig: { retries: 0 },
-      rejectRateLimitedCalls: true,
-      logLevel: LogLevel.ERROR,
-    });
+  const withToken = (token: string) => slackClient(server.webAddress, token);
   const connect = async (scope: BotScope, reach: BotReach) =>
     withToken((await bots.createToken('app', scope, '', { reach })).token);
   const slack = await connect('manage', 'all');

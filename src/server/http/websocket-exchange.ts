@@ -39,6 +39,7 @@ class WebSocketTransport extends MeteredWebSocket implements ExchangeTransport {
   private hasFirstFrame = false;
   /** Milliseconds since the client was last heard; before its first frame, since the handshake. */
   private silence = 0;
+
   constructor(
     webSocket: library.WebSocket,
     private readonly socket: Duplex,

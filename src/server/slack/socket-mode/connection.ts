@@ -146,7 +146,8 @@ export class Connection extends MeteredWebSocket {
     const events = await this.queue.take();
     for (const event of events ?? []) {
       const before = this.sent.get(event.id);
-      const visible = before?.isConfirmed || before?.retries === 0 ? undefined : await this.queue.read(event);
+      const visible =
+        before && (before.isConfirmed || before.retries === 0) ? undefined : await this.queue.read(event);
       if (!visible) {
         this.finished.set(event.id, event);
         continue;
@@ -156,7 +157,8 @@ export class Connection extends MeteredWebSocket {
       const retries = envelope.type === 'events_api' ? maxRetries : 0;
       if (before) before.retries -= 1;
       else this.sent.set(event.id, { event, retries, ticket, isConfirmed: false });
-      this.send(envelope);
+      // The confirmation may have come during the reads.
+      if (!before?.isConfirmed) this.send(envelope);
     }
     return events !== undefined;
   }

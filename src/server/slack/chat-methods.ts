@@ -68,7 +68,7 @@ export async function updateMessage(request: SlackCall): Promise<object> {
   const [message] = await showMessages(request, [
     await settle(async () => call.chat.changes.edit(caller, edit)),
   ]);
-  return { channel: channelId(conversationId), ts: tsOf(before), text: message?.['text'], message };
+  return { channel: channelId(conversationId), ts: tsOf(before), text: message?.text, message };
 }
 
 export async function deleteMessage(request: SlackCall): Promise<object> {

@@ -93,12 +93,20 @@ describe.each(['HTTP/1.1', 'HTTP/2'])('over %s', (protocol) => {
   });
 
   it('counts downloads that fail, and gives the reason if nothing was sent yet', async () => {
+    const { proxy } = service();
     const path = await createFile(chunkBytes + 1);
-    await send('PUT', path, Buffer.alloc(chunkBytes + 1, 'a'));
+    // By name, because background jobs use the bucket too.
+    let lastChunk: string | undefined;
+    proxy.intercept = ({ method, url }) => {
+      if (method === 'PUT') lastChunk = url;
+      return undefined;
+    };
+    expect(await send('PUT', path, Buffer.alloc(chunkBytes + 1, 'a'))).toMatch(/^200 /);
     const before = await count('ReadFile', 'UNAVAILABLE');
-    let reads = 0;
-    service().proxy.intercept = () => ((reads += 1) > 1 ? s3Refusal(404, 'NoSuchBucket') : undefined);
+    const refusal = s3Refusal(404, 'NoSuchBucket');
+    proxy.intercept = ({ url }) => (url === lastChunk ? refusal : undefined);
     await expect(send('GET', path)).rejects.toThrow(/aborted|NGHTTP2_INTERNAL_ERROR/);
+    proxy.intercept = () => refusal;
     expect(await send('GET', path)).toMatch(/^503 .*try again/);
     expect(await count('ReadFile', 'UNAVAILABLE')).toBe(before + 2);
   });

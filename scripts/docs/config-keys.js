@@ -173,7 +173,7 @@ export const configKeys = {
     ],
     page: [
       'URL that emails link to, without a path: ideally one that always leads to a running node',
-      'the first web address, with two more as fallbacks',
+      '`url`, or else the first web address with two more as fallbacks',
     ],
   },
   'mail.oauth2': {
@@ -222,7 +222,7 @@ export const configKeys = {
     groups_claim: "claim that lists a person's groups",
     missing_groups: 'what a missing groups claim means: `unknown` changes nothing, `none` means no groups',
     groups:
-      "maps the provider's groups to a `role` (`administrator` or `owner`), a Holdfast `group`, or both",
+      "maps the provider's groups to a `role` (`administrator` or `owner`), a Holdfast `group`, a [`team`](teams.md#from-ldap-or-oidc), or several",
     admit: 'if not empty, only members of these groups can sign in',
     new_accounts: ['create an account at the first sign-in', '`true`'],
     suspend:
@@ -241,7 +241,7 @@ export const configKeys = {
     filter: 'who may sign in. People who stop matching are disabled',
     attributes: ['attribute names', 'see below'],
     groups:
-      'maps directory groups to a `role` (`administrator` or `owner`), a Holdfast `group` by handle, or both. A plain name matches every group with that `cn`, a DN only one',
+      'maps directory groups to a `role` (`administrator` or `owner`), a Holdfast `group` by handle, a [`team`](teams.md#from-ldap-or-oidc), or several. A plain name matches every group with that `cn`, a DN only one',
     group_base: 'where to search for groups by member, if entries do not list their groups',
     new_accounts: 'create an account at the first sign-in',
     max_leavers: 'maximum number of accounts to disable at once',

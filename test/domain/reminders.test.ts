@@ -113,7 +113,8 @@ it('comes due after an export and import', async () => {
   expect(await chat.reminders.list(await login(chat, 'ann'))).toMatchObject([{ due: true }]);
 });
 
-it('pushes until the push service accepts, without a text that was deleted meanwhile', async () => {
+/** Ann has a device, whose push service asks for a retry once. */
+async function startWithDevice() {
   const texts: string[] = [];
   const bytes = new Uint8Array(1);
   const { chat, store, clock, ann, ben, request } = await start({
@@ -136,6 +137,22 @@ it('pushes until the push service accepts, without a text that was deleted meanw
     checks: [],
     writes: [{ type: 'put', key: pushKeys.subscription(ann.accountId, ann.sessionId), value }],
   });
+  return { chat, clock, ann, ben, request, texts };
+}
+
+it('pushes nothing to a device whose login has expired', async () => {
+  const { chat, clock, ann, request, texts } = await startWithDevice();
+  const [session] = await chat.sessions.list(ann);
+  clock.now = (session?.expireTime ?? 0) + 1;
+  await chat.reminders.set(ann, { ...request, remindTime: clock.now + hour });
+  clock.now += hour;
+  await chat.reminderJob.round();
+  expect(await chat.reminders.list(ann)).toMatchObject([{ due: true }]);
+  expect(texts).toEqual([]);
+});
+
+it('pushes until the push service accepts, without a text that was deleted meanwhile', async () => {
+  const { chat, clock, ben, request, texts } = await startWithDevice();
   clock.now += hour;
   await chat.reminderJob.round();
   await chat.messages.delete(ben, {

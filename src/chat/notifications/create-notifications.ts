@@ -58,13 +58,14 @@ export function createNotifications(
   const isInUse = (accountId: string): boolean => live.isInUse(accountId);
   const alerts = new AlertMaker(context, accesses, conversations, profiles, threadReaders);
   const digests = new DigestMaker(context, accesses, conversations, views, profiles, threads);
+  const devicePush = new DevicePush(context, push, services);
   return {
     push,
-    devicePush: new DevicePush(context, push, services),
+    devicePush,
     mail: new MailStore(context, mail?.service),
     quiet: new QuietStore(context),
-    reminderPush: services && new ReminderPush(context, services, keys),
-    notices: new NewDeviceNotices({ context, push: services && { services, keys }, mail }),
+    reminderPush: services && new ReminderPush(context, devicePush),
+    notices: new NewDeviceNotices({ context, push: devicePush, mail }),
     pushJob:
       services &&
       new PushJob({

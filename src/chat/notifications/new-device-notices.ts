@@ -6,10 +6,9 @@ import { records } from '../records/records.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
-import { pushKeys } from '../store-keys/push-keys.js';
 import { newDeviceEmail } from './email/email-templates.js';
 import type { MailService } from './email/mail-service.js';
-import type { PushKeyPair, PushServices } from './push/push-service.js';
+import type { DevicePush } from './push/device-push.js';
 
 /** Milliseconds before each further attempt to tell somebody. */
 const pauses = [5_000, 60_000, 600_000];
@@ -20,7 +19,7 @@ const mostWaiting = 1_000;
 
 export type NewDeviceNoticesDependencies = {
   readonly context: ChatContext;
-  readonly push: { readonly services: PushServices; readonly keys: () => Promise<PushKeyPair> } | undefined;
+  readonly push: DevicePush;
   readonly mail: { readonly service: MailService; readonly pages: () => readonly string[] } | undefined;
 };
 
@@ -54,14 +53,9 @@ export class NewDeviceNotices {
   }
 
   private async push({ accountId, sessionId }: NewDevice): Promise<void> {
-    const { push, context } = this.parts;
-    if (!push) return;
-    const { results } = await context.store.read([pushKeys.subscriptionsOf(accountId)]);
-    const subscriptions = (results[0] ?? []).map(({ value }) => records.pushSubscription.decode(value));
-    if (subscriptions.length === 0) return;
-    const pair = await push.keys();
+    const { push } = this.parts;
     await Promise.all(
-      subscriptions.map(async (to) =>
+      (await push.devices(accountId)).map(async (to) =>
         this.repeat(async () => {
           const session = await this.read(accountId, sessionId);
           if (!session?.isNew) return true;
@@ -71,13 +65,7 @@ export class NewDeviceNotices {
             seq: createTime,
             device: { name: deviceName, address },
           };
-          const message = {
-            text: JSON.stringify(payload),
-            subject: 'device',
-            urgent: true,
-            lifetime,
-          };
-          return typeof (await push.services.send(to, message, pair)) === 'string';
+          return typeof (await push.send(to, payload, { urgent: true, lifetime })) === 'string';
         }),
       ),
     );

@@ -1,12 +1,16 @@
 import { expect, it } from 'vitest';
 import { maxUnconfirmed } from '../../src/chat/bots/event-queue/event-queue.js';
+import { confirmTimeout } from '../../src/chat/bots/event-queue/held-events.js';
 import { noHookClient } from '../../src/chat/bots/outgoing-hooks/hook-client.js';
 import type { QueuedEventRecord } from '../../src/chat/records/bot-event-records.js';
 import { botEventKeys } from '../../src/chat/store-keys/bot-event-keys.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
+import { startChat } from '../testkit/domain/test-chat.js';
 import { checkStore } from '../testkit/store/check-store.js';
+import { setSchema } from '../testkit/store/set-schema.js';
+import { storeOver } from '../testkit/store/store-over.js';
 
 async function start() {
   const world = await startBotWorld({ hooks: { caller: noHookClient, interval: 5 } });
@@ -15,14 +19,14 @@ async function start() {
   const { token } = await chat.bots.createToken(ann, { ...named, scope: 'write', label: '', reach: 'all' });
   const bot = await chat.sessions.authenticate(token);
   /** All that a new connection gets. */
-  const connect = async ({ confirms = true, caller = bot } = {}) => {
-    const queue = chat.botEvents.queue(caller);
+  const connect = async ({ confirms = true, caller = bot } = {}, queue = chat.botEvents.queue(caller)) => {
     await queue.start();
     const events: QueuedEventRecord[] = [];
     const lines: string[] = [];
     for (let taken = await queue.take(); taken; taken = await queue.take()) {
       for (const event of taken) {
         const shown = await queue.read(event);
+        queue.hold(event);
         if (shown) lines.push(`${shown.type} ${shown.emoji || shown.message?.text}`.trim());
       }
       events.push(...taken);
@@ -136,4 +140,82 @@ it('ends tickets and queues with their time or their token', async () => {
   clock.now += 2 * hour;
   await expect.poll(rows).toHaveLength(2);
   expect((await connect({ caller: home })).lines).toEqual(['message kept', 'reacted 👍']);
+});
+
+it('neither repeats nor gives up the events of a slow bot', async () => {
+  const { chat, clock, bot, connect, news, say } = await start();
+  await news();
+  for (const text of ['one', '/two', 'three', 'four', '/five']) await say(text);
+  const slow = chat.botEvents.queue(bot);
+  const { events } = await connect({ confirms: false }, slow);
+  for (const event of events.slice(0, -1)) {
+    clock.now += confirmTimeout - 1;
+    expect(await slow.take()).toBeUndefined();
+    expect(await news()).toEqual([]);
+    await slow.confirm([event]);
+  }
+  clock.now += minute;
+  expect(await news()).toEqual(['command /five']);
+});
+
+it('gives up what a connection ignores, but leaves a press to other tokens', async () => {
+  const { chat, store, clock, ann, id: conversationId, bot, home, connect, news, say } = await start();
+  await news();
+  const buttons = [
+    { id: 'go', label: 'Go' },
+    { id: 'link', label: 'Link', url: 'https://ci.example' },
+  ];
+  const message = { target: { conversationId }, text: 'Go?', clientMessageId: 'm', knownSeq: undefined };
+  const { seq } = await chat.messages.send(bot, { ...message, content: { type: 'buttons', buttons } });
+  for (const { id } of buttons)
+    await chat.presses.press(ann, { conversationId, seq, buttonId: id, clientPressId: id });
+  for (const text of ['/unknown', 'text']) await say(text);
+  const deaf = chat.botEvents.queue(bot);
+  for (const lines of [
+    ['press Go?', 'press Go?', 'command /unknown', 'message text'],
+    ['message text'],
+    [],
+  ]) {
+    expect((await connect({ confirms: false }, deaf)).lines).toEqual(lines);
+    clock.now += confirmTimeout;
+  }
+  expect(await news()).toEqual([]);
+  expect((await connect({ caller: home })).lines).toEqual(['press Go?']);
+  expect(await news()).toEqual([]);
+  expect((await store.read([botEventKeys.events(bot)])).results).toEqual([[]]);
+});
+
+it('reports every reaction in a group that the bot has joined while it was away', async () => {
+  const { chat, ann, named, news, say, react } = await start();
+  await news();
+  await chat.bots.update(ann, { ...named, available: true });
+  const { id } = await chat.groups.create(ann, groupOf({ history: 'all' }));
+  const message = await say('before', id);
+  await react(message, '🎉');
+  await chat.bots.add(ann, { ...named, conversationId: id });
+  for (const emoji of ['👍', '🚀']) await react(message, emoji);
+  expect(await news()).toEqual(['joined', 'reacted 👍', 'reacted 🚀']);
+});
+
+it('keeps no row for a message that was deleted long ago', async () => {
+  const { chat, store, clock, ann, id: conversationId, bot, news, say } = await start();
+  const { seq } = await say('gone');
+  await news();
+  await chat.messages.delete(ann, { conversationId, seqs: [seq], forEveryone: true });
+  expect(await news()).toEqual(['deleted']);
+  clock.now += 8 * 24 * hour;
+  await expect
+    .poll(async () => (await store.read(botEventKeys.all(bot.accountId))).results.flat())
+    .toHaveLength(2);
+  expect(await news()).toEqual([]);
+});
+
+it('issues no ticket before schema 6', async () => {
+  const { store, clock, addBot } = await startBotWorld();
+  const { caller } = await addBot('deploy', 'write');
+  await setSchema(store, 5);
+  const { chat } = await startChat({ store: storeOver(store, {}), clock });
+  await expect(chat.botEvents.issueTicket('bot-connection', caller, [])).rejects.toMatchObject({
+    reason: 'UPGRADE_UNFINISHED',
+  });
 });

@@ -167,12 +167,16 @@ it('repeats only unconfirmed events, and gives none to a connection that does no
   const { say, connect } = await start();
   const dead = await connect({ autoPong: false });
   const { socket, frames, lines } = await connect();
-  for (const text of ['/unknown', 'confirmed', 'ignored']) await say(text);
-  await expect.poll(lines, slowly).toContain('confirmed 0');
-  socket.send(JSON.stringify({ envelope_id: frames[2]?.envelope_id }));
-  await expect.poll(lines, slowly).toContain('ignored 1');
-  expect(lines()).toEqual(['/unknown 0', 'confirmed 0', 'ignored 0', 'ignored 1']);
-  expect(frames[4]?.payload).toEqual(frames[3]?.payload);
+  for (const text of ['confirmed', 'ignored']) await say(text);
+  await expect.poll(lines, slowly).toHaveLength(2);
+  socket.send(JSON.stringify({ envelope_id: frames[1]?.envelope_id }));
+  const next = await connect();
+  // Three idle rounds are longer than a lease.
+  for (let i = 0; i < 4; i += 1) await once(socket, 'ping');
+  expect([lines(), next.lines()]).toEqual([['confirmed 0', 'ignored 0'], []]);
+  socket.close();
+  await expect.poll(next.lines, slowly).toEqual(['ignored 1']);
+  expect(next.frames[1]?.payload).toEqual(frames[2]?.payload);
   expect(dead.lines()).toEqual([]);
 }, 60_000);
 
@@ -189,6 +193,8 @@ it('keeps addresses within their token, and ends them with it', async () => {
   expect([await post(own), await post(own, '{'), await post(`${own}x`), await post(ofReader)]).toEqual([
     200, 400, 400, 403,
   ]);
+  const nested = (depth: number) => `{"text":${'['.repeat(depth)}${']'.repeat(depth)}}`;
+  expect([await post(own, nested(15_000)), await post(own, nested(400_000))]).toEqual([400, 413]);
   expect(await refusal(`${url}x`)).toContain('401');
   await bots.revokeToken('deploy', tokenId);
   expect(await closed).toBe('1000 SESSION_ENDED');

@@ -70,6 +70,18 @@ const limits = {
     ['Hours for which presses and ephemeral replies are kept', 'interactionLimits.lifetime', hour],
     ['Suggested commands of a bot', 'interactionLimits.maxCommands'],
   ],
+  'src/server/slack/arguments.ts': [["JSON values in a request to Slack's API", 'maxJsonValues']],
+  'src/chat/bots/event-queue/event-queue.ts': [
+    ['Unconfirmed events of a token in Socket Mode', 'maxUnconfirmed'],
+    ['Minutes that a command waits for Socket Mode', 'commandLifetime', 60_000],
+  ],
+  'src/chat/bots/event-queue/held-events.ts': [
+    ['Seconds to confirm an event in Socket Mode', 'confirmTimeout', 1_000],
+  ],
+  'src/chat/bots/event-queue/bot-events.ts': [
+    ['Seconds to connect to an address of Socket Mode', 'ticketLifetimes.bot-connection', 1_000],
+    ['Minutes for which a `response_url` works', 'ticketLifetimes.bot-response', 60_000],
+  ],
   'src/model/scheduled.ts': [
     ['Scheduled messages', 'maxScheduled'],
     ['Days that a message can be scheduled ahead', 'maxScheduleDelay', 24 * hour],

@@ -1,6 +1,6 @@
 import { defineRecord, kinds } from './record.js';
 
-const { text, number, oneOf } = kinds;
+const { text, number, flag, oneOf } = kinds;
 const eventTypes = [
   'message',
   'mention',
@@ -30,9 +30,12 @@ export type BotEventRecord = {
 export type QueuedEventRecord = BotEventRecord & {
   /** 0 for the first delivery. */
   readonly attempt: number;
+  /** When its connection has last taken or renewed the lease. */
   readonly sendTime: number;
   /** Among the events of one commit. */
   readonly position: number;
+  /** A press that this token has ignored, and does not get again. */
+  readonly givenUp: boolean;
 };
 
 /** Partition user: up to which message, and which entry of the change log, a conversation's events were queued. */
@@ -41,8 +44,8 @@ export type EventCursorRecord = {
   readonly change: number;
   /** Number of the message about the bot's last joining; 0 in a direct conversation. */
   readonly since: number;
-  /** Reactions up to this entry of the change log, and edits before this time, are history. */
-  readonly startChange: number;
+  /** Reactions up to this revision, and edits before this time, are history. */
+  readonly startRevision: number;
   readonly startTime: number;
 };
 
@@ -64,13 +67,14 @@ export const botEventRecords = {
     attempt: number,
     sendTime: number,
     position: number,
+    givenUp: flag,
   }),
   seenChange: defineRecord<BotEventRecord>('seen change', 1, eventFields),
   eventCursor: defineRecord<EventCursorRecord>('event cursor', 1, {
     seq: number,
     change: number,
     since: number,
-    startChange: number,
+    startRevision: number,
     startTime: number,
   }),
 };

@@ -21,9 +21,9 @@ export const botEventKeys = {
   changes: ({ accountId, sessionId }: Token, conversationId: string, since: number, seq: number): KeyRange =>
     rangeOf(['u', accountId, 'bqk', sessionId, conversationId, since, seq]),
   /** `conversationId`: '' unless it is the key of a cursor or a change. */
-  placeOf: (key: Key): { sessionId: string; conversationId: string } => {
+  placeOf: (key: Key): { sessionId: string; conversationId: string; isChange: boolean } => {
     const [, , kind, sessionId = '', id = ''] = decodeKey(key).map(String);
-    return { sessionId, conversationId: kind === 'bqe' ? '' : id };
+    return { sessionId, conversationId: kind === 'bqe' ? '' : id, isChange: kind === 'bqk' };
   },
   /** Of all tokens. */
   all: (botId: string): KeyRange[] => ['bq', 'bqe', 'bqc', 'bqk'].map((kind) => rangeOf(['u', botId, kind])),

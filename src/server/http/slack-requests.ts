@@ -43,7 +43,7 @@ export async function handleSlackApi(
 
 /** Sends the result or the error of `work` in Slack's form. `refusedStatus`: for final refusals; default: their own. */
 export async function answerSlack(
-  { call, log }: Omit<SlackContext, 'hold'>,
+  { call, log, hold }: SlackContext,
   request: IncomingMessage,
   response: ServerResponse,
   work: () => Promise<object>,
@@ -51,12 +51,14 @@ export async function answerSlack(
 ): Promise<void> {
   const running = log.begin('Slack');
   const send = (status: number, body: object): void => {
+    const bytes = Buffer.from(JSON.stringify(body));
+    hold.add(bytes.length);
     response.writeHead(status, {
       'content-type': 'application/json; charset=utf-8',
       'cache-control': 'no-store',
       'x-content-type-options': 'nosniff',
     });
-    response.end(JSON.stringify(body));
+    response.end(bytes);
   };
   try {
     send(200, { ok: true, ...(await work()) });

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { fieldsOf } from '../../chat/records/stored-content.js';
-import { SlackError } from '../slack/method.js';
+import { parseJson } from '../slack/arguments.js';
 import { originOf } from '../slack/origin.js';
 import { responsePath } from '../slack/socket-mode/paths.js';
 import { respond } from '../slack/socket-mode/responses.js';
@@ -17,15 +17,8 @@ export async function handleSlackResponse(
   const { call, hold } = context;
   await answerSlack(context, request, response, async () => {
     const [ticket = ''] = (request.url ?? '').slice(responsePath.length).split('?', 1);
-    await respond({ call, origin: originOf(request, call) }, ticket, parseBody(await bodyOf(request, hold)));
+    const body = fieldsOf(parseJson((await bodyOf(request, hold)).toString()));
+    await respond({ call, origin: originOf(request, call) }, ticket, body);
     return {};
   });
-}
-
-function parseBody(body: Buffer): Readonly<Record<string, unknown>> {
-  try {
-    return fieldsOf(JSON.parse(body.toString()));
-  } catch {
-    throw new SlackError('invalid_json');
-  }
 }

@@ -1,3 +1,4 @@
+import { ChatError } from '../../chat/errors/chat-error.js';
 import { PayloadPart } from '../../model/slack/payload-part.js';
 import { SlackError } from './method.js';
 
@@ -8,12 +9,19 @@ const nested = {
   files: 'invalid_arguments',
 };
 
+/** In one JSON text. Parsed, each takes up to 30 times its bytes. */
+export const maxJsonValues = 20_000;
+const maxFormFields = 1_000;
+
 /** Reads a body, which is a form or JSON, and a query. */
 export function parseArguments(body: string, query = ''): PayloadPart {
-  const form = (text: string): object => Object.fromEntries(new URLSearchParams(text));
-  const given = /^\s*[{[]/.test(body) ? parseJson(body, 'invalid_json') : form(body);
+  const given = /^\s*[{[]/.test(body) ? parseJson(body) : parseForm(body);
   if (Array.isArray(given)) throw new SlackError('json_not_object');
-  const fields: Record<string, unknown> = { ...form(query), ...(given as object) };
+  return argumentsOf({ ...parseForm(query), ...(given as object) });
+}
+
+export function argumentsOf(given: object): PayloadPart {
+  const fields: Record<string, unknown> = { ...given };
   for (const [name, error] of Object.entries(nested)) {
     const value = fields[name];
     if (typeof value === 'string') fields[name] = parseJson(value || 'null', error);
@@ -32,10 +40,29 @@ export function listIn(args: PayloadPart, name: string): string[] {
   return [...new Set(args.text(name).match(/[^\s,]+/g))];
 }
 
-function parseJson(text: string, error: string): unknown {
+/** Throws REQUEST_TOO_LARGE, or a SlackError with the name `error`. */
+export function parseJson(text: string, error = 'invalid_json'): unknown {
+  if (countValues(text) > maxJsonValues) throw new ChatError('REQUEST_TOO_LARGE');
   try {
     return JSON.parse(text);
   } catch (cause) {
     throw new SlackError(error, { cause });
   }
+}
+
+function parseForm(text: string): object {
+  if (text.split('&', maxFormFields + 1).length > maxFormFields) throw new ChatError('REQUEST_TOO_LARGE');
+  return Object.fromEntries(new URLSearchParams(text));
+}
+
+/** Each nested value follows a bracket or a comma. */
+function countValues(json: string): number {
+  let count = 0;
+  for (let at = 0, isInText = false; at < json.length; at += 1) {
+    const sign = json[at];
+    if (sign === '\\') at += 1;
+    else if (sign === '"') isInText = !isInText;
+    else if (!isInText && (sign === ',' || sign === '[' || sign === '{')) count += 1;
+  }
+  return count;
 }

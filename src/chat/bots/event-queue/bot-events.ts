@@ -6,7 +6,7 @@ import { EventQueue } from './event-queue.js';
 import type { QueueDependencies } from './event-queue.js';
 
 /** In milliseconds. */
-const ticketLifetimes = { 'bot-connection': 30_000, 'bot-response': 1_800_000 };
+export const ticketLifetimes = { 'bot-connection': 30_000, 'bot-response': 1_800_000 };
 type Purpose = keyof typeof ticketLifetimes;
 
 /** For bots that keep no position themselves: their queues, and the tickets that stand for their token in an address. */

@@ -5,12 +5,13 @@ import type { Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Message } from '../../context/types.js';
 import type { Access } from '../../membership/access.js';
-import { changesSince, oldestLogged } from '../../message-log/change-log.js';
+import { oldestLogged, readWholeLog } from '../../message-log/change-log.js';
 import { isVoteKey } from '../../message-log/votes.js';
 import type { MessageChanges } from '../../messages/message-changes.js';
 import type { BotEventRecord, EventCursorRecord } from '../../records/bot-event-records.js';
 import { isImported } from '../../records/imported-id.js';
 import { records } from '../../records/records.js';
+import { readRecord } from '../../store-access/optimistic.js';
 import { readRange } from '../../store-access/read-all.js';
 import { botEventKeys } from '../../store-keys/bot-event-keys.js';
 import { keys } from '../../store-keys/keys.js';
@@ -47,16 +48,21 @@ export class EventFinder {
   async cursorAtJoining(access: Access): Promise<EventCursorRecord> {
     const { id, head, memberRevision } = access;
     const since = sinceOf(access);
-    if (since === 0) return { seq: 0, change: 0, since, startChange: 0, startTime: 0 };
-    const [joining] = await this.parts.changes.get(this.bot, { conversationId: id, seqs: [since] });
-    const [first] = (await changesSince(this.parts.context.store, id, head.deletions, memberRevision)) ?? [];
+    if (since === 0) return { seq: 0, change: 0, since, startRevision: 0, startTime: 0 };
+    const { store } = this.parts.context;
+    // The member's own row changes with its role.
+    const joining = await readRecord(store, keys.message(id, since), records.message);
+    const startRevision = joining ? (joining.record.appended ?? joining.revision) : memberRevision;
+    const first = (await readWholeLog(store, id, head.deletions)).find(
+      ({ revision }) => revision > startRevision,
+    );
     const change = first ? first.number - 1 : head.deletions;
     return {
       seq: since - 1,
       change,
       since,
-      startChange: change,
-      startTime: joining?.createTime ?? head.lastTime,
+      startRevision,
+      startTime: joining?.record.createTime ?? head.lastTime,
     };
   }
 
@@ -144,17 +150,19 @@ export class EventFinder {
   /** All by which a message differs from a new one. */
   private async changesOf(
     message: Message,
-    { startChange, startTime }: EventCursorRecord,
+    { startRevision, startTime }: EventCursorRecord,
   ): Promise<{ event: BotEventRecord; isNews: boolean }[]> {
     const { store, now } = this.parts.context;
     const { conversationId, seq, editTime, content } = message;
     if (message.deleted) return [{ event: eventOf('deleted', message, { time: now() }), isNews: true }];
-    const reactions = (await readRange(store, keys.reactions(conversationId, seq))).flatMap(({ key }) => {
-      const [emoji = '', order, accountId = ''] = decodeKey(key).slice(4).map(String);
-      if (content?.type === 'poll' && isVoteKey(emoji)) return [];
-      const event = eventOf('reacted', message, { accountId, emoji, time: now() }, order);
-      return [{ event, isNews: Number(order) > startChange }];
-    });
+    const reactions = (await readRange(store, keys.reactions(conversationId, seq))).flatMap(
+      ({ key, revision }) => {
+        const [emoji = '', order, accountId = ''] = decodeKey(key).slice(4).map(String);
+        if (content?.type === 'poll' && isVoteKey(emoji)) return [];
+        const event = eventOf('reacted', message, { accountId, emoji, time: now() }, order);
+        return [{ event, isNews: revision > startRevision }];
+      },
+    );
     if (editTime === undefined || editTime < startTime || isImported(message)) return reactions;
     return [{ event: eventOf('edited', message, { time: editTime }, editTime), isNews: true }, ...reactions];
   }

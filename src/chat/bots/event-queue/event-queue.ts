@@ -1,5 +1,5 @@
 import type { ButtonPress } from '../../../model/content/interactions.js';
-import type { Commit, Write } from '../../../storage/kv/store.js';
+import type { Commit, Key, Write } from '../../../storage/kv/store.js';
 import { reaches } from '../../context/reach.js';
 import type { Caller, Conversation, EventBody, Message } from '../../context/types.js';
 import type { Conversations } from '../../conversations/conversations.js';
@@ -16,13 +16,16 @@ import { keys } from '../../store-keys/keys.js';
 import type { ButtonPresses } from '../interactions/button-presses.js';
 import { EventFinder, sinceOf } from './event-finder.js';
 import type { FinderDependencies } from './event-finder.js';
+import { HeldEvents } from './held-events.js';
 
 /** With this many unconfirmed events of a token, no more are queued. */
-export const maxUnconfirmed = 50;
-/** Milliseconds after which any connection can take an unconfirmed event again. */
-const confirmTimeout = 5_000;
+export const maxUnconfirmed = 200;
+const batchSize = 50;
+/** Milliseconds after which any connection can take an unconfirmed event, unless its connection renews the lease. */
+const leaseTime = 5_000;
+const renewalAge = 1_000;
 /** Milliseconds after which nobody wants a command to be carried out any more. */
-const commandLifetime = 600_000;
+export const commandLifetime = 600_000;
 
 export type QueueDependencies = FinderDependencies & {
   readonly accesses: Accesses;
@@ -38,12 +41,15 @@ export type BotEvent = QueuedEventRecord & {
   readonly press: ButtonPress | undefined;
 };
 
+type Row = { readonly key: Key; readonly revision: number; readonly event: QueuedEventRecord };
+
 /**
  * One connection's end of a token's queue. A commit moves a cursor and stores the events that it passes, and the connection
  * whose commit succeeds sends them. They stay stored until they are confirmed.
  */
 export class EventQueue {
   private readonly finder: EventFinder;
+  private readonly held: HeldEvents;
   /** The conversations that may have news, in the order of their turns. */
   private readonly changed = new Set<string>();
   private mayHavePresses = true;
@@ -54,6 +60,7 @@ export class EventQueue {
     private readonly bot: Caller,
   ) {
     this.finder = new EventFinder(parts, bot);
+    this.held = new HeldEvents(parts.context.now);
   }
 
   /** A token's first connection starts at the present. */
@@ -71,7 +78,7 @@ export class EventQueue {
         seq,
         change,
         since: sinceOf(access),
-        startChange: change,
+        startRevision: access.headRevision,
         startTime,
       });
       writes.push({ type: 'put', key: botEventKeys.cursor(this.bot, id), value });
@@ -97,26 +104,48 @@ export class EventQueue {
     else if (body.type === 'resync') this.needsScan = true;
   }
 
-  /** The next events to send, overdue ones first. Undefined: there is nothing to do for now. */
+  /** Call this when an event was sent. */
+  hold(event: QueuedEventRecord): void {
+    this.held.add(event);
+  }
+
+  /**
+   * The next events to send, overdue ones first. Undefined: there is nothing to do for now. Renews the leases of the held events,
+   * so call it every few seconds, but only when the bot is known to have read them.
+   */
   async take(): Promise<readonly QueuedEventRecord[] | undefined> {
     const { store, now } = this.parts.context;
     const rows = (await readRange(store, botEventKeys.events(this.bot)))
       .map(({ key, value, revision }) => ({ key, revision, event: records.queuedEvent.decode(value) }))
       .sort((a, b) => a.revision - b.revision || a.event.position - b.event.position);
-    // The clock of the last node may have been ahead.
-    const overdue = rows
-      .filter(({ event }) => Math.abs(now() - event.sendTime) >= confirmTimeout)
-      .slice(0, maxUnconfirmed);
-    if (overdue.length > 0) {
-      const again = overdue.map(({ event }) => ({ ...event, attempt: event.attempt + 1 }));
-      return this.claim(
-        again,
-        overdue.map(({ key, revision }) => ({ key, revision })),
-      );
+    const { held } = this;
+    const open = rows.filter(({ event }) => !event.givenUp);
+    held.keepOnly(open.map(({ event }) => event));
+    const where = (test: (event: QueuedEventRecord) => boolean): Row[] =>
+      open.filter(({ event }) => test(event)).slice(0, maxUnconfirmed);
+    // Without a handler, Slack's libraries confirm no command or press.
+    const spent = where(
+      ({ id, type, attempt }) =>
+        held.isIgnored(id) && (attempt > 0 || type === 'command' || type === 'press'),
+    );
+    if (spent.length > 0) {
+      await this.giveUp(spent);
+      return [];
     }
-    if (rows.length >= maxUnconfirmed) return undefined;
+    // The clock of the last node may have been ahead.
+    const age = ({ sendTime }: QueuedEventRecord): number => Math.abs(now() - sendTime);
+    const overdue = where((event) =>
+      held.has(event.id) ? held.isIgnored(event.id) : age(event) >= leaseTime,
+    );
+    if (overdue.length > 0) return this.rewrite(overdue, ({ attempt }) => ({ attempt: attempt + 1 }));
+    const own = where(({ id }) => held.has(id));
+    if (own.some(({ event }) => age(event) >= renewalAge)) await this.rewrite(own, () => ({}));
+    if (open.length >= maxUnconfirmed) return undefined;
     try {
-      return await this.takeNew(new Set(rows.map(({ event }) => event.id)));
+      return await this.takeNew(
+        rows.map(({ event }) => event),
+        Math.min(batchSize, maxUnconfirmed - open.length),
+      );
     } catch (error) {
       this.needsScan = true;
       throw error;
@@ -150,14 +179,30 @@ export class EventQueue {
   }
 
   async confirm(events: readonly BotEventRecord[]): Promise<void> {
+    for (const { id } of events) this.held.confirm(id);
+    await this.remove(events);
+  }
+
+  /** A press stays for the bot's hooks and other tokens, unless it has done its job by opening a link. */
+  private async giveUp(rows: readonly Row[]): Promise<void> {
+    const presses = await this.parts.presses.list(this.bot);
+    const kept = rows.filter(({ event }) => presses.some(({ id, button }) => id === event.id && !button.url));
+    if (kept.length > 0) await this.rewrite(kept, () => ({ givenUp: true }));
+    await this.remove(rows.filter((row) => !kept.includes(row)).map(({ event }) => event));
+  }
+
+  private async remove(events: readonly BotEventRecord[]): Promise<void> {
+    if (events.length === 0) return;
     const pressIds = events.filter(({ type }) => type === 'press').map(({ id }) => id);
     if (pressIds.length > 0) await this.parts.presses.confirm(this.bot, pressIds);
     const writes = events.map(({ id }): Write => ({ type: 'delete', key: botEventKeys.event(this.bot, id) }));
     await this.parts.context.store.commit({ reserve: true, checks: [], writes });
   }
 
-  private async takeNew(queued: ReadonlySet<string>): Promise<readonly QueuedEventRecord[] | undefined> {
-    const room = maxUnconfirmed - queued.size;
+  private async takeNew(
+    queued: readonly QueuedEventRecord[],
+    room: number,
+  ): Promise<readonly QueuedEventRecord[] | undefined> {
     if (this.needsScan) {
       this.needsScan = false;
       this.mayHavePresses = true;
@@ -166,7 +211,12 @@ export class EventQueue {
     // A token that only reads must not take presses from one that can answer.
     if (this.mayHavePresses && this.bot.scope !== 'read') {
       this.mayHavePresses = false;
-      const presses = (await this.parts.presses.list(this.bot)).filter(({ id }) => !queued.has(id));
+      const waiting = new Map((await this.parts.presses.list(this.bot)).map((press) => [press.id, press]));
+      await this.remove(
+        queued.filter(({ id, givenUp }) => givenUp && !waiting.has(id)).slice(0, maxUnconfirmed),
+      );
+      for (const { id } of queued) waiting.delete(id);
+      const presses = [...waiting.values()];
       if (presses.length > 0) return this.takePresses(presses.slice(0, room));
     }
     for (const id of this.changed) {
@@ -208,6 +258,17 @@ export class EventQueue {
     return this.claim(found.events, [{ key, revision: stored?.revision ?? null }], [moved, ...found.writes]);
   }
 
+  private async rewrite(
+    rows: readonly Row[],
+    change: (event: QueuedEventRecord) => Partial<QueuedEventRecord>,
+  ): Promise<readonly QueuedEventRecord[]> {
+    const events = rows.map(({ event }) => ({ ...event, ...change(event) }));
+    return this.claim(
+      events,
+      rows.map(({ key, revision }) => ({ key, revision })),
+    );
+  }
+
   /** Empty if another connection was faster. */
   private async claim(
     events: readonly BotEventRecord[],
@@ -215,7 +276,13 @@ export class EventQueue {
     writes: readonly Write[] = [],
   ): Promise<readonly QueuedEventRecord[]> {
     const sendTime = this.parts.context.now();
-    const queued = events.map((event, position) => ({ attempt: 0, ...event, sendTime, position }));
+    const queued = events.map((event, position) => ({
+      attempt: 0,
+      givenUp: false,
+      ...event,
+      sendTime,
+      position,
+    }));
     const puts = queued.map((event): Write => ({
       type: 'put',
       key: botEventKeys.event(this.bot, event.id),

@@ -20,6 +20,8 @@ import { sweepInteractions } from '../interactions/expiring-rows.js';
 
 /** Milliseconds after which a bot without an account is not being created any more. */
 const creationTime = 3_600_000;
+/** Milliseconds for which an event queue remembers a deletion. It needs that only until its cursor has passed it. */
+const deletionLifetime = 7 * 86_400_000;
 
 /** Deletes the bots of deleted groups, the hooks of deleted bots, expired interactions, and what webhooks remember of old messages. */
 export class BotSweep {
@@ -87,7 +89,7 @@ export class BotSweep {
     }
   }
 
-  /** Deletes the event queues of revoked tokens, and what the others remember of groups that the bot is no longer in. */
+  /** Deletes the event queues of revoked tokens, and what the others remember of former groups and old deletions. */
   private async forgetEvents(accountId: string, folded: string): Promise<void> {
     const { store } = this.context;
     for (const range of botEventKeys.all(accountId)) {
@@ -101,7 +103,10 @@ export class BotSweep {
             })),
           ),
         );
-        const unused = entries.filter((_, i) => {
+        const unused = entries.filter(({ value }, i) => {
+          const change = places[i]?.isChange ? records.seenChange.decode(value) : undefined;
+          if (change?.type === 'deleted' && confirmedTime(this.context) - change.time > deletionLifetime)
+            return true;
           const id = places[i]?.conversationId ?? '';
           const [session, member, head] = results.slice(3 * i, 3 * i + 3).map(([entry]) => entry);
           return !session || (isGroupId(id) && !decodeGroupAccess(accountId, id, member, head));

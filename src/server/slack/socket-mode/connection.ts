@@ -7,7 +7,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { QueuedEventRecord } from '../../../chat/records/bot-event-records.js';
 import { fieldsOf } from '../../../chat/records/stored-content.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
-import { silenceTimeout } from '../../exchange/exchange-limits.js';
+import { congestedBytes, silenceTimeout } from '../../exchange/exchange-limits.js';
 import { MeteredWebSocket, normalClosure } from '../../exchange/metered-websocket.js';
 import type { MemoryHold } from '../../limits/request-memory.js';
 import { maxRequestBytes } from '../../rpc/parse-request.js';
@@ -15,6 +15,7 @@ import { Refusal } from '../../rpc/refusal.js';
 import type { RequestLog } from '../../rpc/request-log.js';
 import { RequestContext } from '../../rpc/route.js';
 import type { ServerContext } from '../../rpc/route.js';
+import { parseJson } from '../arguments.js';
 import { appId } from '../ids.js';
 import { SlackError } from '../method.js';
 import { envelopeOf } from './envelopes.js';
@@ -22,7 +23,6 @@ import { hasContent, respond } from './responses.js';
 
 /** Milliseconds between looks for overdue events. Each begins with a ping. */
 const idleInterval = 3_000;
-const maxRetries = 3;
 
 export type ConnectionContext = {
   readonly base: ServerContext;
@@ -33,11 +33,10 @@ export type ConnectionContext = {
   readonly origin: string;
 };
 
-/** `retries`: how often this connection may still repeat it. `ticket`: for a command's answer. */
+/** `ticket`: for a command's answer. */
 type Sent = {
   readonly event: QueuedEventRecord;
   readonly ticket: string | undefined;
-  retries: number;
   isConfirmed: boolean;
 };
 
@@ -45,7 +44,7 @@ type Sent = {
 export class Connection extends MeteredWebSocket {
   private readonly ended = new AbortController();
   private readonly queue: EventQueue;
-  private readonly sent = lruCache<string, Sent>(500);
+  private readonly sent = lruCache<string, Sent>(2_000);
   /** Confirmed or given up, which the store does not know yet. */
   private readonly finished = new Map<string, QueuedEventRecord>();
   private saving: Promise<void> | undefined;
@@ -96,7 +95,7 @@ export class Connection extends MeteredWebSocket {
       return;
     }
     try {
-      const { envelope_id: id, payload } = fieldsOf(JSON.parse(data.toString()));
+      const { envelope_id: id, payload } = fieldsOf(parseJson(data.toString()));
       const sent = typeof id === 'string' ? this.sent.get(id) : undefined;
       if (sent && !sent.isConfirmed) void this.confirm(sent, payload);
     } catch {
@@ -146,19 +145,17 @@ export class Connection extends MeteredWebSocket {
     const events = await this.queue.take();
     for (const event of events ?? []) {
       const before = this.sent.get(event.id);
-      const visible =
-        before && (before.isConfirmed || before.retries === 0) ? undefined : await this.queue.read(event);
+      const visible = before?.isConfirmed ? undefined : await this.queue.read(event);
       if (!visible) {
         this.finished.set(event.id, event);
         continue;
       }
       const { envelope, ticket } = await envelopeOf({ chat: base.chat, bot, origin }, visible);
-      // Bolt confirms every event, but a command or a press only if it has a handler.
-      const retries = envelope.type === 'events_api' ? maxRetries : 0;
-      if (before) before.retries -= 1;
-      else this.sent.set(event.id, { event, retries, ticket, isConfirmed: false });
+      if (!before) this.sent.set(event.id, { event, ticket, isConfirmed: false });
       // The confirmation may have come during the reads.
       if (!before?.isConfirmed) this.send(envelope);
+      this.queue.hold(event);
+      if (this.webSocket.bufferedAmount > congestedBytes && !(await this.isListening())) break;
     }
     return events !== undefined;
   }

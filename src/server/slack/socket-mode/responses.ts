@@ -4,7 +4,7 @@ import type { Chat } from '../../../chat/chat.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireScope } from '../../auth/bot-scopes.js';
-import { isSet, parseArguments } from '../arguments.js';
+import { argumentsOf, isSet } from '../arguments.js';
 import { countPost, deleteMessage, postEphemeral, postMessage, updateMessage } from '../chat-methods.js';
 import { channelId, slackId, tsOf } from '../ids.js';
 import { SlackError } from '../method.js';
@@ -43,7 +43,7 @@ export async function respond(
   requireScope(call.chat, caller, 'SendMessage');
   const [type, conversationId = '', accountId = '', threadTs, ts = '', id = ''] = details;
   const fixed = { channel: channelId(conversationId), user: slackId('U', accountId), ts };
-  const args = parseArguments(JSON.stringify({ thread_ts: threadTs, ...body, ...fixed }));
+  const args = argumentsOf({ thread_ts: threadTs, ...body, ...fixed });
   const request = { call, caller, args, origin };
   const replaces = args.has('replace_original')
     ? isSet(args, 'replace_original')

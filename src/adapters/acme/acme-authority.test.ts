@@ -44,3 +44,42 @@ it('ends a request when the signal aborts', async () => {
   const closing = new AbortController();
   await expect(orderAt(() => closing.abort(), closing.signal)).rejects.toThrow('canceled');
 });
+
+/** A CA whose first response at `path` fails, after the request has had its effect. Status 0 cuts the connection. */
+function failingOnce(path: string, status: number, headers = {}): RequestListener {
+  let hasFailed = false;
+  let isIssued = false;
+  return ({ url = '', headers: { host = '' }, socket }, response) => {
+    const at = (name: string): string => `https://${host}/${name}`;
+    if (url === '/finalize' && isIssued) return void response.writeHead(403).end();
+    const fails = url === path && !hasFailed;
+    hasFailed ||= fails;
+    isIssued ||= url === '/finalize' && !(fails && status === 404);
+    if (fails) return void (status === 0 ? socket.destroy() : response.writeHead(status, headers).end());
+    const directory = { newNonce: at('nonce'), newAccount: at('new-account'), newOrder: at('new-order') };
+    const order = {
+      status: isIssued ? 'valid' : 'ready',
+      finalize: at('finalize'),
+      certificate: at('chain'),
+    };
+    response.writeHead(url.startsWith('/new-') ? 201 : 200, { 'replay-nonce': 'n', location: at('order') });
+    return void response.end(
+      url === '/chain' ? 'the chain' : JSON.stringify(url === '/' ? directory : order),
+    );
+  };
+}
+
+it.each([
+  ['/finalize', 0],
+  ['/finalize', 404],
+  ['/order', 503],
+  ['/chain', 404],
+])('gets the certificate of its order although %s fails with status %d', async (path, status) => {
+  await expect(orderAt(failingOnce(path, status))).resolves.toMatchObject({ chain: 'the chain' });
+});
+
+it('gives up an order after a refusal, or if the CA asks for a long wait', async () => {
+  await expect(orderAt(failingOnce('/finalize', 400))).rejects.toThrow('status 400');
+  const limited = orderAt(failingOnce('/finalize', 429, { 'retry-after': '7200' }));
+  await expect(limited).rejects.toMatchObject({ retryAfter: 7_200_000 });
+});

@@ -30,11 +30,15 @@ export class AcmeAuthority implements CertificateAuthority {
       if (order.status === 'pending') await validate(client, session, order, publish);
       const key = newPrivateKey();
       const [, request] = await acme.crypto.createCsr({ altNames: [name] }, key);
-      await client.finalizeOrder(order, request);
-      const finished = await poll(client, session, order, ['ready', 'processing']);
+      await withRetries(session, async (isRetry) => {
+        // A request without a response may have had its effect.
+        if (!isRetry || (await client.getOrder(order)).status === 'ready')
+          await client.finalizeOrder(order, request);
+      });
+      const finished = await poll(client, session, order, ['pending', 'ready', 'processing']);
       if (finished.status !== 'valid')
         throw new AcmeError('REFUSED', `the CA refused: ${detailOf(finished.error, 'the order is invalid')}`);
-      return { chain: await client.getCertificate(finished), key };
+      return { chain: await withRetries(session, async () => client.getCertificate(finished)), key };
     });
   }
 
@@ -77,8 +81,10 @@ async function validate(
   order: Order,
   publish: CertificateOrder['publish'],
 ): Promise<void> {
-  const readChallenge = async () =>
-    (await client.getAuthorizations(order))[0]?.challenges.find(({ type }) => type === 'http-01');
+  const readChallenge = async () => {
+    const [authorization] = await withRetries(session, async () => client.getAuthorizations(order));
+    return authorization?.challenges.find(({ type }) => type === 'http-01');
+  };
   const challenge = await readChallenge();
   if (!challenge) throw new AcmeError('REFUSED', 'the CA offers no HTTP-01 challenge');
   await publish({
@@ -90,6 +96,21 @@ async function validate(
   if ((await poll(client, session, order, ['pending'])).status !== 'invalid') return;
   const detail = detailOf((await readChallenge())?.error, 'it gives no reason');
   throw new AcmeError('VALIDATION', `the CA could not validate the name: ${detail}`);
+}
+
+/** An order is not given up for a transient error, because a certificate that nobody fetches counts against the CA's limits. */
+async function withRetries<T>({ signal }: AcmeSession, send: (isRetry: boolean) => Promise<T>): Promise<T> {
+  const deadline = performance.now() + pollTimeout;
+  for (let retries = 0; ; retries += 1) {
+    try {
+      return await send(retries > 0);
+    } catch (error) {
+      if (!(error instanceof AcmeError) || !error.isTransient) throw error;
+      const delay = Math.max(firstPollDelay * 2 ** retries, error.retryAfter);
+      if (performance.now() + delay > deadline) throw error;
+      await sleep(delay, undefined, { signal });
+    }
+  }
 }
 
 /** Returns the order once its status is none of `waiting`. */
@@ -105,7 +126,7 @@ async function poll(
     if (performance.now() + retryAfter > deadline)
       throw new AcmeError('REFUSED', 'the CA did not finish the order in time', { retryAfter });
     await sleep(Math.max(delay, retryAfter), undefined, { signal });
-    const current = await client.getOrder(order);
+    const current = await withRetries(session, async () => client.getOrder(order));
     if (!waiting.includes(current.status)) return current;
   }
 }

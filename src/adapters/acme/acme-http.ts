@@ -55,11 +55,15 @@ interceptors.response.use(
     throw new AcmeError(
       type === `${problemPrefix}unauthorized` ? 'UNAUTHORIZED' : 'REFUSED',
       `the CA refused: ${detailOf(response.data, `HTTP status ${status}`)}`,
-      { retryAfter: limited && session.retryAfter === 0 ? rateLimitDelay : session.retryAfter },
+      {
+        retryAfter: limited && session.retryAfter === 0 ? rateLimitDelay : session.retryAfter,
+        // Let's Encrypt reads from replicas, which may not have a new order or certificate yet.
+        isTransient: limited || status === 404 || status >= 500,
+      },
     );
   },
   (cause: NodeJS.ErrnoException) => {
     const reason = cause.message === '' ? String(cause.code) : cause.message;
-    throw new AcmeError('UNREACHABLE', `the CA cannot be reached: ${reason}`, { cause });
+    throw new AcmeError('UNREACHABLE', `the CA cannot be reached: ${reason}`, { cause, isTransient: true });
   },
 );

@@ -29,14 +29,17 @@ export class AcmeError extends Error {
   override readonly name = 'AcmeError';
   /** Milliseconds for which the CA has asked to wait. */
   readonly retryAfter: number;
+  /** Whether the same request may succeed soon. */
+  readonly isTransient: boolean;
 
   constructor(
     readonly code: AcmeErrorCode,
     message: string,
-    options: ErrorOptions & { readonly retryAfter?: number } = {},
+    options: ErrorOptions & { readonly retryAfter?: number; readonly isTransient?: boolean } = {},
   ) {
     super(message, options);
     this.retryAfter = options.retryAfter ?? 0;
+    this.isTransient = options.isTransient ?? false;
   }
 }
 

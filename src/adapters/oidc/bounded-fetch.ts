@@ -1,3 +1,5 @@
+import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
+
 /** The other end did not answer in time, or not with anything that makes sense of it. It may later. */
 export class OutageError extends Error {
   override readonly name = 'OutageError';
@@ -34,9 +36,9 @@ type Fetch = (url: string, options: RequestInit) => Promise<Response>;
  */
 export function boundedFetch({ time, bytes }: FetchLimits, send: Fetch = fetch): Fetch {
   return async (url, options) => {
-    const signals = [AbortSignal.timeout(time), ...(options.signal ? [options.signal] : [])];
+    const signal = timeoutSignal(time, options.signal);
     try {
-      const answer = await send(url, { ...options, redirect: 'manual', signal: AbortSignal.any(signals) });
+      const answer = await send(url, { ...options, redirect: 'manual', signal });
       const body = await readWithin(answer, bytes);
       const { status, statusText, headers } = answer;
       if (status >= 500 || status === 429) throw new StatusError(new URL(url).origin, status);

@@ -4,6 +4,7 @@ import { request as httpsRequest } from 'node:https';
 import { readFile } from 'node:fs/promises';
 import { createSecureContext } from 'node:tls';
 import { z } from 'zod';
+import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import { parseAddress } from './peers.js';
 import type { Address, Peers } from './peers.js';
 
@@ -167,8 +168,7 @@ export class PeerClient {
   ): Promise<Answer | undefined> {
     const target = parseAddress(address);
     if (!target) return undefined;
-    const ends = [AbortSignal.timeout(deadline), ...(signal ? [signal] : [])];
-    const question = { ...target, path, body, signal: AbortSignal.any(ends) };
+    const question = { ...target, path, body, signal: timeoutSignal(deadline, signal) };
     const tls = await this.transport.tls?.();
     const answer = await ask(question, tls, anyHost);
     return answer || !tls || !this.transport.plainToo?.() ? answer : ask(question, undefined, anyHost);

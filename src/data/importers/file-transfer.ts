@@ -2,6 +2,7 @@ import { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ImportFile, ImportTarget, ImportedAccount } from '../../model/imports.js';
+import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import type { Archive } from './source/archive.js';
 import { SourceError } from './source/source-error.js';
 import type { SourceFile } from './source/source.js';
@@ -95,7 +96,7 @@ export class FileTransfer {
     about: Omit<ImportFile, 'size' | 'offset' | 'data'>,
   ): Promise<Stored> {
     const { download, maxBytes } = this.options;
-    const signal = AbortSignal.any([this.options.signal, AbortSignal.timeout(patience)]);
+    const signal = timeoutSignal(patience, this.options.signal);
     // The message leaves out the address, which has the secret of the whole export.
     const fail = (cause: unknown): never => {
       throw new DownloadError(

@@ -2,7 +2,6 @@ import { request as plainRequest } from 'node:http';
 import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import type { RequestOptions } from 'node:https';
-import { rootCertificates } from 'node:tls';
 import { ChatError } from '../../chat/errors/chat-error.js';
 
 /** Marks a request that was relayed, and is not relayed again. */
@@ -17,11 +16,14 @@ const relayTimeout = 8_000;
 const maxConcurrent = 32;
 const maxResponseLength = 16 * 1_024;
 
+/** A web port, and the private authority that has signed its certificate, if any. */
+type Target = { readonly url: string; readonly ca?: Buffer | string };
+
 type Relayed = { readonly status: number; readonly text: string; readonly headers: OutgoingHttpHeaders };
 
 /** Passes webhooks to the web port of a node that is ready. Many senders follow no redirect, or take it for success. */
 export class WebhookRelay {
-  private probe: { readonly time: number; readonly target: Promise<string | undefined> } | undefined;
+  private probe: { readonly time: number; readonly target: Promise<Target | undefined> } | undefined;
   private running = 0;
 
   constructor(
@@ -30,16 +32,21 @@ export class WebhookRelay {
     private readonly authority: () => Buffer | string | undefined,
   ) {}
 
-  /** The URL of a node that can take the request; undefined if there is none. */
-  async targetFor({ headers }: IncomingMessage): Promise<string | undefined> {
+  /** A node that can take the request; undefined if there is none. */
+  async targetFor({ headers }: IncomingMessage): Promise<Target | undefined> {
     const servers = this.webServers();
     if (relayedHeader in headers || servers.length === 0) return undefined;
     const time = performance.now();
     if (!this.probe || time - this.probe.time > probeLifetime) {
-      const probes = servers.map(async (server) => {
-        const { text } = await this.exchange(server, { path: '/readyz' }, probeTimeout);
+      const ca = this.authority();
+      // `ca` replaces all that Node.js trusts, also NODE_EXTRA_CA_CERTS and the system's store, so both ways are tried.
+      const targets = servers.flatMap((url): Target[] =>
+        ca === undefined ? [{ url }] : [{ url }, { url, ca }],
+      );
+      const probes = targets.map(async (target) => {
+        const { text } = await this.exchange(target, { path: '/readyz' }, probeTimeout);
         if (text !== 'ready\n') throw new ChatError('STORE_UNAVAILABLE');
-        return server;
+        return target;
       });
       this.probe = { time, target: Promise.any(probes).catch(() => undefined) };
     }
@@ -47,7 +54,7 @@ export class WebhookRelay {
   }
 
   /** Sends the request once. Throws STORE_UNAVAILABLE or OUTCOME_UNKNOWN. */
-  async send(target: string, request: IncomingMessage, body: Buffer): Promise<Relayed> {
+  async send(target: Target, request: IncomingMessage, body: Buffer): Promise<Relayed> {
     if (this.running >= maxConcurrent) throw new ChatError('STORE_UNAVAILABLE');
     const headers = { ...pick(request, requestHeaders), [relayedHeader]: '1', 'content-length': body.length };
     this.running += 1;
@@ -66,17 +73,15 @@ export class WebhookRelay {
   }
 
   private async exchange(
-    server: string,
+    { url, ca }: Target,
     given: RequestOptions,
     timeout: number,
     body?: Buffer,
   ): Promise<Relayed> {
-    const authority = this.authority();
-    const trust = authority === undefined ? {} : { ca: [...rootCertificates, authority] };
-    const options = { ...given, ...trust, signal: AbortSignal.timeout(timeout) };
-    const open = server.startsWith('https:') ? secureRequest : plainRequest;
+    const options = { ...given, ca, signal: AbortSignal.timeout(timeout) };
+    const open = url.startsWith('https:') ? secureRequest : plainRequest;
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      open(server, options, resolve).on('error', reject).end(body);
+      open(url, options, resolve).on('error', reject).end(body);
     });
     let text = '';
     for await (const chunk of response.setEncoding('utf8')) {

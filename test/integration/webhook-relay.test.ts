@@ -1,0 +1,42 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { promisify } from 'node:util';
+import { expect, it, onTestFinished } from 'vitest';
+import { makeCertificate, readCertificate } from '../testkit/server/certificates.js';
+
+// Node.js reads NODE_EXTRA_CA_CERTS only at its start.
+const relayOnce = `
+  import { readFileSync } from 'node:fs';
+  // The probe's deadline is too short for a busy machine.
+  AbortSignal.timeout = () => undefined;
+  const [module, url, ca] = process.argv.slice(1);
+  const { WebhookRelay } = await import(module);
+  const relay = new WebhookRelay(() => [url], () => readFileSync(ca));
+  const request = { method: 'POST', url: '/hooks/token', headers: {} };
+  const target = await relay.targetFor(request);
+  process.stdout.write(target ? (await relay.send(target, request, Buffer.from('{}'))).text : 'no target');
+`;
+const compiled = new URL('../../dist/server/http/webhook-relay.js', import.meta.url).href;
+
+it.each([
+  ['tls.ca', 'ok'],
+  ['NODE_EXTRA_CA_CERTS', 'ok'],
+  ['neither', 'no target'],
+])('relaying to a node whose authority is in %s gives "%s"', async (trustedBy, result) => {
+  const [own, other] = await Promise.all([makeCertificate(), makeCertificate()]);
+  const server = createServer(await readCertificate(own), ({ url }, response) =>
+    response.end(url === '/readyz' ? 'ready\n' : 'ok'),
+  ).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const authorityIn = (setting: string): string => (setting === trustedBy ? own : other).ca;
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    ['--input-type=module', '--eval', relayOnce, compiled, url, authorityIn('tls.ca')],
+    { env: { NODE_EXTRA_CA_CERTS: authorityIn('NODE_EXTRA_CA_CERTS') } },
+  );
+  expect(stdout).toBe(result);
+});

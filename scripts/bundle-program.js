@@ -1,9 +1,10 @@
 // Joins what is compiled, and the libraries that consist of many small files, into a few files: the program starts in
 // half the time (docs/development/decisions/program.md).
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 import { fastSpreads } from './fast-spreads.js';
+import { licencesOf } from './licences.js';
 import { prepareDescriptors } from './prepare-descriptors.js';
 
 /** Packages that become part of the program; all others are loaded from node_modules. */
@@ -44,21 +45,6 @@ export async function bundleProgram(folder) {
   }
   writeFileSync(join(program, 'package.json'), '{ "type": "commonjs" }\n');
   writeFileSync(join(program, 'LICENSES.txt'), licencesOf(output.flatMap(({ moduleIds = [] }) => moduleIds)));
-}
-
-/** Of the packages that these files belong to: whoever gets them has to get their licences. */
-function licencesOf(files) {
-  const packageOf = (path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0];
-  const folders = [...new Set(files.map(packageOf))].filter((path) => path !== undefined);
-  const texts = folders.sort().map((folder) => {
-    const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-    const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
-    return [
-      `${name} ${version} (${license})`,
-      ...files.map((file) => readFileSync(join(folder, file), 'utf8')),
-    ];
-  });
-  return texts.map((parts) => parts.join('\n\n')).join(`\n\n${'-'.repeat(80)}\n\n`);
 }
 
 /** Replaces `dist/library` with one module for Node.js and browsers, and its declarations. */

@@ -168,6 +168,7 @@ export function compile() {
     'package-lock.json',
     bundler,
     join('scripts', 'fast-spreads.js'),
+    join('scripts', 'licences.js'),
     ...loading,
   ];
   step('build', 'compiling', sources, join('dist', 'program'), () => {
@@ -177,7 +178,7 @@ export function compile() {
     run(process.execPath, [bundler, join(root, 'dist')]);
     run(process.execPath, [...compileAhead, join(root, 'dist', 'program')]);
   });
-  const page = [...pageSources, 'package-lock.json', 'scripts/build-web.js'];
+  const page = [...pageSources, 'package-lock.json', 'scripts/build-web.js', 'scripts/licences.js'];
   step('web', 'building the page', page, 'dist-web', () => {
     try {
       buildWeb();

@@ -6,6 +6,7 @@ import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig } from 'vite';
 import type { Plugin } from 'vite';
+import { licencesOf } from '../scripts/licences.js';
 import { lazyTexts } from './lazy-texts.js';
 import { outlineOf } from './src/proto-descriptors/outline-of.js';
 import { themeFallbacks } from './theme-fallbacks.js';
@@ -35,6 +36,7 @@ async function buildWorker(): Promise<string> {
     configFile: false,
     root: path('.'),
     logLevel: 'warn',
+    plugins: [collectModules()],
     build: { target, write: false, rolldownOptions },
   });
   if (!('output' in result)) throw new Error('the build has no service worker');
@@ -98,6 +100,29 @@ function fontLicences(): Plugin {
         fileName: 'font-licences.txt',
         source: texts.join(`\n${'-'.repeat(80)}\n\n`),
       });
+    },
+  };
+}
+
+/** The modules of the page and of its workers, which are built before it. */
+const bundledModules = new Set<string>();
+
+function collectModules(): Plugin {
+  return {
+    name: 'collect-modules',
+    renderChunk(_, { moduleIds }) {
+      for (const id of moduleIds) if (!id.startsWith('\0')) bundledModules.add(id);
+    },
+  };
+}
+
+/** Minified scripts have lost the notices of their libraries. */
+function libraryLicences(): Plugin {
+  return {
+    name: 'library-licences',
+    enforce: 'post',
+    generateBundle() {
+      this.emitFile({ type: 'asset', fileName: 'licences.txt', source: licencesOf([...bundledModules]) });
     },
   };
 }
@@ -217,6 +242,8 @@ export default defineConfig({
     pageFiles(),
     preloadFont(),
     fontLicences(),
+    collectModules(),
+    libraryLicences(),
     outlinedDescriptors(),
     plainEnums(),
     plainLibraryEnums(),
@@ -230,6 +257,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
+    plugins: () => [collectModules()],
     rolldownOptions: { output: { entryFileNames: syntaxFiles, chunkFileNames: syntaxFiles } },
   },
   server: { proxy: { '^/holdfast\\.v1\\.': server, '/files/': server } },

@@ -232,3 +232,10 @@ async function ask(
 function assetsOf(page: Buffer): string[] {
   return [...page.toString().matchAll(/"(\/assets\/[^"]+)"/g)].map(([, path = '']) => path);
 }
+
+it('serves the licences of the libraries in the page and in its workers', async () => {
+  const text = String((await ask(plain(), '/licences.txt')).body);
+  for (const name of ['react-dom', '@lezer/markdown', 'intl-messageformat', 'highlight.js'])
+    expect(text).toContain(`\n${name} `);
+  expect(text).toContain('Redistributions in binary form');
+});

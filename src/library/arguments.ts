@@ -9,6 +9,12 @@ export function parseServers(servers: unknown): string[] {
   return servers.map((url: string) => new URL(url).href.replace(/\/$/, ''));
 }
 
+export function parseBlob(content: Blob): Blob {
+  // Not `instanceof`, which fails for the Blob of another frame.
+  if (typeof (content as Partial<Blob> | undefined)?.size === 'number') return content;
+  throw new TypeError('upload needs a Blob, such as new Blob([bytes])');
+}
+
 export function parseCursor(cursor: string): StreamPosition {
   try {
     const position = JSON.parse(cursor) as StreamPosition;

@@ -2,7 +2,7 @@ import { createConnectTransport } from '@connectrpc/connect-web';
 import { ChatClient } from '../client/chat-client.js';
 import { FileClient } from '../client/files/file-client.js';
 import { InteractionClient } from '../client/rpc/interaction-client.js';
-import { parseServers } from './arguments.js';
+import { parseBlob, parseServers } from './arguments.js';
 import { events } from './events.js';
 import { fetchTransfer } from './fetch-transfer.js';
 import type { Connection, ConnectOptions, Place, SendOptions } from './types.js';
@@ -80,7 +80,12 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
       ),
     react: (message, emoji, extras) => client.changes.react({ ...message, emoji, ...extras }, rules),
     upload: async (name, content) =>
-      (await files.upload({ name, content, kind: null, clientFileId: client.random.id() }, rules)).id,
+      (
+        await files.upload(
+          { name, content: parseBlob(content), kind: null, clientFileId: client.random.id() },
+          rules,
+        )
+      ).id,
     download: ({ conversationId, seq }, fileId) =>
       files.download({ place: { conversationId, seq, fileId } }, rules),
     setCommands: (commands) => InteractionClient.of(client).setCommands(commands, rules),

@@ -139,6 +139,7 @@ it('refuses bad arguments, and ends a session of its own', async () => {
   const person = await connect({ servers, username: 'input', password });
   for (const cursor of ['{', 'null', '{}', '{"resumeToken":"","delivered":{"a":0.5}}'])
     await expect(first(person, { cursor })).rejects.toThrow('cursor is damaged');
+  await expect(person.upload('a', Buffer.from('a') as never)).rejects.toThrow('needs a Blob');
   expect(await owner.listSessions()).toHaveLength(2);
   await person.close();
   expect(await owner.listSessions()).toHaveLength(1);

@@ -16,7 +16,7 @@ const textsOf = ({ messages = [] }: { messages?: { text?: string }[] }) =>
 describe("Slack's Web API", () => {
   it('posts, edits, reacts, pins and deletes', async () => {
     const { slack, channel, ann, id, bot, server } = await slackWorkspace();
-    expect(await slack.auth.test()).toMatchObject({ user_id: bot, user: 'app[bot]' });
+    expect(await slack.auth.test()).toMatchObject({ user_id: bot, user: 'app' });
     const text = `<@${ann.user}> :rocket: &lt;3 <https://a.example/?a&amp;b|log> <https://b.example/@ann_(x)>.`;
     const { ts = '' } = await slack.chat.postMessage({ channel: '#ops', text, blocks });
     const last = async () => (await slack.conversations.history({ channel, limit: 1 })).messages?.[0];

@@ -35,7 +35,8 @@ export async function authenticate(
 /** Throws TOKEN_MISSING, TOKEN_MALFORMED or SESSION_ENDED. */
 export function tokenOf({ authorization, generation }: RequestContext): string {
   if (authorization === undefined || authorization === '') throw new ChatError('TOKEN_MISSING');
-  const [, token] = /^(?:bearer|holdfast) +(\S+) *$/i.exec(authorization) ?? [];
+  // Hubot and others insist on Slack's prefixes. They use the same token for downloads.
+  const [, token] = /^(?:bearer|holdfast) +(?:xoxb-|xapp-)?(\S+) *$/i.exec(authorization) ?? [];
   if (token === undefined) throw new ChatError('TOKEN_MALFORMED');
   // To a client that has seen a rewind, TOKEN_MALFORMED means that the server does not know its scheme.
   if (generation && !parseSessionToken(token)) throw new ChatError('SESSION_ENDED');

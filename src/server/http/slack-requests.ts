@@ -11,6 +11,7 @@ import { uploadPath } from '../slack/file-methods.js';
 import { SlackError } from '../slack/method.js';
 import { slackMethods } from '../slack/methods.js';
 import { originOf } from '../slack/origin.js';
+import { scopeNames } from '../slack/scope-names.js';
 import { discardBody } from './request-stream.js';
 import { takeUpload } from './slack-upload.js';
 import { bodyOf } from './webhook-requests.js';
@@ -37,7 +38,13 @@ export async function handleSlackApi(
     await answerSlack(context, request, response, async () => takeUpload(context.call, token, request));
   } else {
     const name = path.slice(slackApiPath.length);
-    await answerSlack(context, request, response, async () => callMethod(context, request, name, query), 200);
+    await answerSlack(
+      context,
+      request,
+      response,
+      async () => callMethod(context, request, response, name, query),
+      200,
+    );
   }
 }
 
@@ -82,6 +89,7 @@ export async function answerSlack(
 async function callMethod(
   { call: base, hold }: SlackContext,
   request: IncomingMessage,
+  response: ServerResponse,
   name: string,
   query: string,
 ): Promise<object> {
@@ -101,5 +109,6 @@ async function callMethod(
   // A node without a majority refuses here (G9). The method has no deadline, so that it can settle unknown outcomes.
   const caller = await base.time.apply('read', async () => authenticate(call, { current: true }));
   if (caller.scope === undefined) throw new SlackError('not_allowed_token_type');
+  response.setHeader('x-oauth-scopes', scopeNames[caller.scope]);
   return method.handle({ call, caller, args, origin });
 }

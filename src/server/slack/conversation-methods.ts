@@ -127,6 +127,11 @@ function channelJson(request: SlackCall, conversation: Conversation): object {
     is_im: !group,
     is_group: false,
     is_mpim: false,
+    is_shared: false,
+    is_org_shared: false,
+    is_ext_shared: false,
+    is_archived: group?.readOnly === true,
+    created: Math.floor((group?.createTime ?? 0) / 1_000),
   };
   const peer = peerOf(request, conversation);
   if (!group) return { ...common, user: peer && slackId('U', peer.accountId), is_user_deleted: closed };
@@ -134,9 +139,8 @@ function channelJson(request: SlackCall, conversation: Conversation): object {
     ...common,
     name: channelName(conversation),
     name_normalized: channelName(conversation),
-    created: Math.floor(group.createTime / 1_000),
     is_private: group.join !== 'open',
-    is_archived: group.readOnly === true,
+    is_general: false,
     is_member: true,
     num_members: group.memberCount,
     topic: { value: group.topic, creator: '', last_set: 0 },

@@ -2,6 +2,7 @@ import { isGroupId } from '../../chat/context/ids.js';
 import type { Message } from '../../model/types.js';
 
 export const teamId = 'T00000001';
+export const team = { id: teamId, name: 'Holdfast', domain: 'holdfast' } as const;
 export const appId = 'A00000001';
 const million = 1_000_000;
 

@@ -2,11 +2,12 @@ import { buttonsIn } from '../../chat/message-log/buttons.js';
 import { isBot } from '../../model/bots.js';
 import type { Button } from '../../model/content/content.js';
 import { anyCode, outside } from '../../model/markup/markup-writer.js';
+import { bareName } from '../../model/markup/mentions.js';
 import { permalink } from '../../model/permalink.js';
 import type { NameOfEmoji } from '../../model/slack/emoji-names.js';
 import type { Thread } from '../../model/threads.js';
 import type { FileInfo, GroupEvent, Message } from '../../model/types.js';
-import { channelId, slackId, teamId, tsOf } from './ids.js';
+import { appId, channelId, slackId, teamId, tsOf } from './ids.js';
 
 /** What a message does not know itself. */
 export type MessageDetails = {
@@ -41,7 +42,11 @@ export function toSlackText(
         const address = target ?? bracketed ?? bare;
         if (address !== undefined) return label === undefined ? `<${address}>` : `<${address}|${label}>`;
         const name = all.slice(1).toLowerCase();
-        return people.get(name) ?? people.get(`${name}[bot]`) ?? all;
+        for (const one of [name, bareName(name)]) {
+          const mention = people.get(one) ?? people.get(`${one}[bot]`);
+          if (mention !== undefined) return mention + all.slice(1 + one.length);
+        }
+        return all;
       })
       .replace(anyEmoji, (emoji) => (nameOf(emoji) === emoji ? emoji : `:${nameOf(emoji)}:`)),
   );
@@ -62,7 +67,7 @@ export function messageJson(
     user,
     ts,
     text,
-    ...(isBot(message.sender) && { bot_id: slackId('B', message.senderId) }),
+    ...(isBot(message.sender) && { bot_id: slackId('B', message.senderId), app_id: appId }),
     ...(threadTs !== undefined && {
       thread_ts: threadTs,
       ...(message.alsoToGroup && { subtype: 'thread_broadcast' }),
@@ -100,7 +105,14 @@ export function blocksJson(text: string, buttons: readonly Button[]): object[] {
 }
 
 export function buttonJson({ id, label, value, style, url }: Button): object {
-  return { type: 'button', action_id: id, text: { type: 'plain_text', text: label }, value, style, url };
+  return {
+    type: 'button',
+    action_id: id,
+    text: { type: 'plain_text', text: label, emoji: true },
+    value,
+    style,
+    url,
+  };
 }
 
 export function fileJson({ id, name, type, size }: FileInfo, message?: Message, origin?: string): object {

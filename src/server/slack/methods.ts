@@ -14,11 +14,12 @@ import { history, replies } from './history-methods.js';
 import type { SlackMethod } from './method.js';
 import { pin, react } from './reaction-methods.js';
 import { openConnection } from './socket-mode/open-connection.js';
-import { listUsers, testAuth, userInfo } from './user-methods.js';
+import { botInfo, listUsers, teamInfo, testAuth, userInfo } from './user-methods.js';
 
 export const slackMethods = new Map<string, SlackMethod>([
   ['apps.connections.open', { rpc: 'Subscribe', handle: openConnection }],
   ['auth.test', { rpc: 'GetAccount', handle: testAuth }],
+  ['bots.info', { rpc: 'GetProfiles', handle: botInfo }],
   ['chat.postMessage', { rpc: 'SendMessage', handle: postMessage }],
   ['chat.update', { rpc: 'EditMessage', handle: updateMessage }],
   ['chat.delete', { rpc: 'DeleteMessages', handle: deleteMessage }],
@@ -39,6 +40,7 @@ export const slackMethods = new Map<string, SlackMethod>([
   ['reactions.add', { rpc: 'React', handle: async (request) => react(request, false) }],
   ['reactions.remove', { rpc: 'React', handle: async (request) => react(request, true) }],
   ['pins.add', { rpc: 'PinMessage', handle: pin }],
+  ['team.info', { rpc: 'GetStatus', handle: teamInfo }],
   ['users.info', { rpc: 'GetProfiles', handle: userInfo }],
   ['users.list', { rpc: 'ListMembers', handle: listUsers }],
 ]);

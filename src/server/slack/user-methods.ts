@@ -1,8 +1,9 @@
 import { Paging, maxPageSize } from '../../chat/paging/paging.js';
-import { isBot } from '../../model/bots.js';
+import { isBot, unmarked } from '../../model/bots.js';
 import type { Profile } from '../../model/types.js';
-import { slackId, teamId } from './ids.js';
+import { appId, idOf, slackId, team, teamId } from './ids.js';
 import { contactsOf, userOf } from './lookup.js';
+import { SlackError } from './method.js';
 import type { SlackCall } from './method.js';
 import { nextCursor, pageOf } from './paging.js';
 
@@ -10,12 +11,36 @@ export async function testAuth({ call, caller: { accountId }, origin }: SlackCal
   const [profile] = await call.chat.profiles.get([accountId]);
   return {
     url: `${origin}/`,
-    team: 'Holdfast',
+    team: team.name,
     team_id: teamId,
-    user: profile?.username,
+    // Frameworks listen for this name, as in "hubot ping".
+    user: profile && unmarked(profile.username),
     user_id: slackId('U', accountId),
     bot_id: slackId('B', accountId),
     is_enterprise_install: false,
+  };
+}
+
+export async function teamInfo({ origin }: SlackCall): Promise<object> {
+  return Promise.resolve({ team: { ...team, url: `${origin}/` } });
+}
+
+/** Other bots keep their mark, so that none passes for the person of that name. */
+export async function botInfo({ call, caller, args }: SlackCall): Promise<object> {
+  const id = idOf('B', args.text('bot'));
+  const [profile] = id === undefined ? [] : await call.chat.profiles.get([id]);
+  if (!profile || !isBot(profile.username)) throw new SlackError('bot_not_found');
+  const { accountId, username, createTime, disabled = false } = profile;
+  return {
+    bot: {
+      id: slackId('B', accountId),
+      user_id: slackId('U', accountId),
+      app_id: appId,
+      name: accountId === caller.accountId ? unmarked(username) : username,
+      deleted: disabled,
+      updated: Math.floor(createTime / 1_000),
+      icons: {},
+    },
   };
 }
 
@@ -40,7 +65,8 @@ export async function listUsers(request: SlackCall): Promise<object> {
   };
 }
 
-function userJson({ accountId, username, displayName, status, deleted, disabled = false }: Profile): object {
+function userJson(profile: Profile): object {
+  const { accountId, username, displayName, status, createTime, deleted, disabled = false } = profile;
   const name = displayName || username;
   return {
     id: slackId('U', accountId),
@@ -49,10 +75,17 @@ function userJson({ accountId, username, displayName, status, deleted, disabled 
     real_name: name,
     deleted: deleted || disabled,
     is_bot: isBot(username),
+    is_app_user: false,
+    updated: Math.floor(createTime / 1_000),
     profile: {
       display_name: name,
       real_name: name,
+      display_name_normalized: name,
+      real_name_normalized: name,
       status_text: status,
+      status_emoji: '',
+      avatar_hash: '',
+      team: teamId,
       ...(isBot(username) && { bot_id: slackId('B', accountId) }),
     },
   };

@@ -5,7 +5,7 @@ import type { Caller, Conversation, Message } from '../../../chat/context/types.
 import type { ButtonPress } from '../../../model/content/interactions.js';
 import { loadNameOfEmoji } from '../../../model/slack/emoji-names.js';
 import type { NameOfEmoji } from '../../../model/slack/emoji-names.js';
-import { appId, channelId, slackId, teamId, tsOf } from '../ids.js';
+import { appId, channelId, slackId, team, teamId, tsOf } from '../ids.js';
 import { channelName } from '../lookup.js';
 import { buttonJson, messageJson, toSlackText } from '../message-json.js';
 import { responsePath } from './paths.js';
@@ -19,7 +19,8 @@ export async function envelopeOf(
   { chat, bot, origin }: { readonly chat: Chat; readonly bot: Caller; readonly origin: string },
   event: BotEvent,
 ): Promise<{ envelope: Envelope; ticket?: string }> {
-  const { id, type, attempt, message, press } = event;
+  const { id, type, attempt, press } = event;
+  const message = event.message && withDirectMentions(event.message, event.conversation);
   const details = { origin, nameOf: await loadNameOfEmoji() };
   const frame = {
     envelope_id: id,
@@ -30,6 +31,7 @@ export async function envelopeOf(
   if (message && type !== 'command' && type !== 'press') {
     const payload = {
       type: 'event_callback',
+      token: '',
       team_id: teamId,
       api_app_id: appId,
       event_id: `Ev${Buffer.from(id, 'base64url').toString('hex').toUpperCase()}`,
@@ -40,7 +42,12 @@ export async function envelopeOf(
     return { envelope: { ...frame, type: 'events_api', payload } };
   }
   const ticket = await responseTicket(chat, bot, event);
-  const common = { api_app_id: appId, trigger_id: id, response_url: origin + responsePath + ticket };
+  const common = {
+    token: '',
+    api_app_id: appId,
+    trigger_id: id,
+    response_url: origin + responsePath + ticket,
+  };
   if (press)
     return {
       envelope: {
@@ -51,6 +58,15 @@ export async function envelopeOf(
     };
   const payload = { ...common, ...(message && commandJson(event, message, details)) };
   return { envelope: { ...frame, type: 'slash_commands', payload }, ticket };
+}
+
+/** A direct conversation stores no mentions, but bots expect their own id there too. */
+function withDirectMentions(message: Message, { group, members }: Conversation): Message {
+  if (group) return message;
+  const mentions = members
+    .filter(({ deleted }) => !deleted)
+    .map(({ accountId, username }) => ({ accountId, username, everyone: false }));
+  return { ...message, mentions };
 }
 
 function eventJson(event: BotEvent, message: Message, details: Details): object {
@@ -68,7 +84,10 @@ function eventJson(event: BotEvent, message: Message, details: Details): object 
       item_user: slackId('U', message.senderId),
       item: { type: 'message', channel, ts },
     };
-  const json = messageJson(message, root && tsOf(root), details);
+  const json = {
+    ...messageJson(message, root && tsOf(root), details),
+    parent_user_id: root && slackId('U', root.senderId),
+  };
   if (type === 'mention') return { ...json, type: 'app_mention', channel };
   const place = { channel, channel_type: channelType(conversation) };
   if (type === 'message') return { ...(message.files && { subtype: 'file_share' }), ...json, ...place };
@@ -85,6 +104,9 @@ function commandJson({ conversation }: BotEvent, message: Message, { nameOf }: D
     command: `/${name}`,
     text: toSlackText({ ...message, text }, nameOf),
     team_id: teamId,
+    team_domain: team.domain,
+    // A text, as in Slack, where a command is a form.
+    is_enterprise_install: 'false',
     channel_id: channelId(conversation.id),
     channel_name: shownName(conversation),
     user_id: slackId('U', message.senderId),
@@ -97,7 +119,9 @@ function pressJson(event: BotEvent, { button, username }: ButtonPress, details: 
   const [channel, threadTs] = [channelId(conversation.id), root && tsOf(root)];
   return {
     type: 'block_actions',
-    team: { id: teamId },
+    team,
+    enterprise: null,
+    is_enterprise_install: false,
     user: { id: slackId('U', event.accountId), username, name: username, team_id: teamId },
     channel: { id: channel, name: shownName(conversation) },
     container: {

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+import { Packr } from 'msgpackr';
 import { expect, it } from 'vitest';
 import fc from 'fast-check';
 import { makeToken, readToken } from './checked-token.js';
@@ -10,6 +12,17 @@ it('reads what it made, for the same purpose only', () => {
       expect(readToken('resume', token)).toBeUndefined();
     }),
   );
+});
+
+it('refuses references, with which a short token can stand for a huge value', () => {
+  const read = (values: readonly unknown[]) => {
+    const payload = new Packr({ structuredClone: true }).pack(values);
+    const checksum = createHash('sha256').update('holdfast page\0').update(payload).digest().subarray(0, 12);
+    return readToken('page', Buffer.concat([checksum, payload]).toString('base64url'));
+  };
+  const shared = ['ann'];
+  expect(read([shared, ['ann']])).toEqual([shared, shared]);
+  expect(read([shared, shared])).toBeUndefined();
 });
 
 it('refuses every change of a character', () => {

@@ -1,7 +1,9 @@
 import { hash } from 'node:crypto';
-import { pack, unpack } from 'msgpackr';
+import { Unpackr, pack } from 'msgpackr';
 
 const checksumBytes = 12;
+/** With references, a forged token of a kilobyte can take days to decode. */
+const decoder = new Unpackr({ useRecords: false, structuredClone: false });
 
 function checksum(purpose: string, payload: Uint8Array): Buffer {
   // A hash object for each event is slow to create and to collect.
@@ -28,7 +30,7 @@ export function readToken(purpose: string, token: string): readonly unknown[] | 
   // returns.
   if (bytes.toString('base64url') !== token) return undefined;
   try {
-    const values: unknown = unpack(payload);
+    const values: unknown = decoder.unpack(payload);
     return Array.isArray(values) ? values : undefined;
   } catch {
     return undefined;

@@ -152,6 +152,13 @@ it("does not keep a removed guest's link to a file working", async () => {
   expect(await Promise.all(opened)).toEqual(['FILE_NOT_FOUND', 'none']);
 });
 
+it('ends the link to a file when its holder becomes a guest', async () => {
+  const { chat, ben, file } = await start();
+  const { token } = await chat.files.createLink(ben, file);
+  await chat.administration.setRole(operator, { username: 'ben', role: 'guest' });
+  expect(await reasonOf(chat.files.openLink(token))).toBe('FILE_NOT_FOUND');
+});
+
 it.each([{ preview: false }, { join: 'invited' } as const])(
   'ends at once after %o on another node',
   async (change) => {

@@ -2,7 +2,6 @@ import { SharedSecret } from '../auth/secrets/shared-secret.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { previewFor } from '../membership/access.js';
 import { unknownToken } from '../store-access/import-state.js';
 import type { FilePlace, UploadLink } from './files.js';
 
@@ -32,23 +31,28 @@ export class FileLinks {
     const token = await this.secret.seal('file', [
       ...[accountId, sessionId, fileId, conversationId, seq, expireTime],
       ...[groupId, personId],
-      previewFor(caller).preview ? 1 : 0,
     ]);
     return { token, expireTime };
   }
 
-  /** Throws FILE_LINK_ENDED. The caller's session has to be checked. */
+  /** Throws FILE_LINK_ENDED. The caller has only its ids: its session tells the rest. */
   async read(token: string): Promise<{ readonly caller: Caller; readonly place: FilePlace }> {
     const parts = await this.secret.open('file', token);
     if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
-    const [accountId, sessionId, fileId, conversationId, seq, expireTime, groupId, personId, mayPreview] =
-      parts as [string, string, string, string, number, Time, string, string, number?];
+    const [accountId, sessionId, fileId, conversationId, seq, expireTime, groupId, personId] = parts as [
+      string,
+      string,
+      string,
+      string,
+      number,
+      Time,
+      string,
+      string,
+    ];
     if (this.context.now() >= expireTime) throw new ChatError('FILE_LINK_ENDED');
     const message = conversationId === '' ? undefined : { conversationId, seq };
     const picture = { groupId: groupId || undefined, accountId: personId || undefined };
-    // The link of a guest or a bot ends with its membership, even in a group with previews.
-    const caller: Caller = { accountId, sessionId, ...(mayPreview !== 1 && { guest: true }) };
-    return { caller, place: { fileId, message, ...picture } };
+    return { caller: { accountId, sessionId }, place: { fileId, message, ...picture } };
   }
 
   async createUpload({ accountId, sessionId, reach }: Caller, fileId: string): Promise<string> {

@@ -153,8 +153,7 @@ export class FileStore implements Files {
 
   async openLink(token: string): Promise<OpenedFile> {
     const { caller, place } = await this.links.read(token);
-    await this.parts.sessions.check(caller);
-    return this.open(caller, place);
+    return this.open(await this.currentCaller(caller), place);
   }
 
   async createUploadLink(caller: Caller, fileId: string): Promise<string> {
@@ -320,8 +319,13 @@ export class FileStore implements Files {
   }
 
   private async requireAccess(caller: Caller, place: FilePlace): Promise<void> {
+    await this.find(await this.currentCaller(caller), place);
+  }
+
+  /** The role may have changed since the link was made or the download began. */
+  private async currentCaller(caller: Caller): Promise<Caller> {
     await this.parts.sessions.check(caller);
-    await this.find(caller, place);
+    return this.parts.sessions.current(caller);
   }
 
   /** Everybody who is logged in can see the pictures of people, and members those of their groups. */

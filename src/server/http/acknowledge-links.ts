@@ -6,7 +6,7 @@ import { sendPlainPage } from './plain-page.js';
 
 /** Only POST acknowledges an urgent message, because mail scanners open all links. */
 export async function handleAcknowledgeLink(
-  { chat }: Pick<ServerContext, 'chat'>,
+  base: Pick<ServerContext, 'chat'>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -27,7 +27,7 @@ export async function handleAcknowledgeLink(
     send(200, t('urgent.request'), button);
   } else if (request.method === 'POST') {
     try {
-      if (await chat.acknowledgeTokens.redeem(path.slice(acknowledgePath.length)))
+      if (await base.chat.acknowledgeTokens.redeem(path.slice(acknowledgePath.length)))
         send(200, t('urgent.done'));
       else send(410, t('urgent.old'));
     } catch {

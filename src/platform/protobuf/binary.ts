@@ -1,7 +1,7 @@
 // The results of the library's `toBinary` and `fromBinary`, from code that is compiled for each message type. Whatever is
 // rare or invalid is left to the library (docs/development/decisions/send-path.md).
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
-import type { DescMessage, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
+import type { BinaryReadOptions, DescMessage, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { asBuffer } from '../as-buffer.js';
 import { decoderOf, encoderOf } from './compile-codec.js';
 import { WireReader } from './wire-reader.js';
@@ -20,10 +20,14 @@ export function encodeBinary<D extends DescMessage>(type: D, message: MessageIni
 }
 
 /** Fields of bytes share the memory of the input. */
-export function decodeBinary<D extends DescMessage>(type: D, bytes: Uint8Array): MessageShape<D> {
+export function decodeBinary<D extends DescMessage>(
+  type: D,
+  bytes: Uint8Array,
+  options?: Pick<BinaryReadOptions, 'readUnknownFields'>,
+): MessageShape<D> {
   try {
     return decoderOf(type)(new WireReader(asBuffer(bytes)), bytes.length, 0) as MessageShape<D>;
   } catch {
-    return fromBinary(type, bytes);
+    return fromBinary(type, bytes, options);
   }
 }

@@ -21,7 +21,7 @@ import { TcpPort } from '../network/tcp-port.js';
 import { createHttpsServer } from '../network/tls-server.js';
 import type { ServerCertificates } from '../network/tls-server.js';
 import { correctDate } from '../rpc/correct-date.js';
-import { maxRequestBytes } from '../rpc/parse-request.js';
+import { binaryOptions, maxRequestBytes } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
 import type { RequestLog } from '../rpc/request-log.js';
 import { RequestContext } from '../rpc/route.js';
@@ -84,7 +84,7 @@ export class WebServer {
     certificates?: ServerCertificates,
     silence = longestSilence,
   ) {
-    const router = createConnectRouter({ readMaxBytes: maxRequestBytes, grpc: false });
+    const router = createConnectRouter({ readMaxBytes: maxRequestBytes, binaryOptions, grpc: false });
     this.register(router, routes);
     this.methods = new Map(router.handlers.map((handler) => [handler.requestPath, handler]));
     this.page = new WebPage(page, base);

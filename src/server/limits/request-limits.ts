@@ -1,10 +1,12 @@
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
 import type { Rate } from '../../chat/concurrency/rate-limit.js';
+import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
 import type { LimitsConfig } from '../config/limits-config.js';
 import { networkOf } from './client-address.js';
+import { DecodedRequests } from './decoded-requests.js';
 import { ReceiveWindows } from './receive-windows.js';
 import { RequestMemory } from './request-memory.js';
 
@@ -16,6 +18,9 @@ const streamsRetry = 10_000;
  */
 const maxLists = 8;
 const listRetry = 1_000;
+/** Pages of messages that are read for one account at a time. Each can have 3 MiB of text. */
+const maxPages = 16;
+const pageWait = { most: 30_000, error: new ChatError('CALLS_TOO_MANY', { retryDelay: listRetry }) };
 
 /** Refusals of logins that count as failed ones. */
 const wrongLogins: ReadonlySet<Reason> = new Set(['CREDENTIALS_WRONG', 'CODE_WRONG', 'PASSKEY_REFUSED']);
@@ -35,6 +40,8 @@ export class RequestLimits {
   private readonly lists = new Open();
   private readonly streams = new Open();
   private readonly connections = new Open();
+  private readonly pages = new Map<string, Semaphore>();
+  readonly decoded = new DecodedRequests();
   readonly windows: ReceiveWindows;
 
   constructor(
@@ -108,6 +115,18 @@ export class RequestLimits {
       return await act();
     } finally {
       end();
+    }
+  }
+
+  /** Further pages wait for their turn, because a client that catches up asks for many. Throws CALLS_TOO_MANY. */
+  async page<T>(accountId: string, read: () => Promise<T>): Promise<T> {
+    if (!this.calls) return read();
+    const turns = this.pages.get(accountId) ?? new Semaphore(maxPages);
+    this.pages.set(accountId, turns);
+    try {
+      return await turns.run(read, pageWait);
+    } finally {
+      if (turns.idle) this.pages.delete(accountId);
     }
   }
 

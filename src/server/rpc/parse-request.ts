@@ -5,6 +5,8 @@ import { decodeBinary } from '../../platform/protobuf/binary.js';
 
 /** The maximum size of a request. */
 export const maxRequestBytes = 1_024 * 1_024;
+/** An unknown field of two bytes would take more than a hundred in memory. */
+export const binaryOptions = { readUnknownFields: false };
 
 /** Throws REQUEST_TOO_LARGE, REQUEST_MALFORMED or REQUEST_TEXT_MALFORMED. */
 export function parseBinary<D extends DescMessage>(
@@ -12,7 +14,7 @@ export function parseBinary<D extends DescMessage>(
   bytes: Uint8Array,
   maxBytes = maxRequestBytes,
 ): MessageShape<D> {
-  return parse(bytes, () => decodeBinary(input, bytes), maxBytes);
+  return parse(bytes, () => decodeBinary(input, bytes, binaryOptions), maxBytes);
 }
 
 /** Like `parseBinary`, for ProtoJSON. Ignores unknown fields. */

@@ -212,7 +212,7 @@ export function unary<I extends DescMessage, O extends DescMessage>(
       const began = call.admission?.admit(requestClass, call, request);
       let response;
       try {
-        response = await call.time.apply(kind, work);
+        response = await call.limits.decoded.run(request, () => call.time.apply(kind, work));
       } finally {
         if (began !== undefined) call.admission?.finish(requestClass, began, response !== undefined);
       }
@@ -255,7 +255,9 @@ export function stream<I extends DescMessage, O extends DescMessage, T>(
       call.admission?.admit(requestClass, call, request);
       call.method = method.name;
       call.uncheckedRequest = request;
-      return withReadBarrier(() => open(call, request as MessageShape<I>));
+      return call.limits.decoded.run(request, () =>
+        withReadBarrier(() => open(call, request as MessageShape<I>)),
+      );
     },
     encode: toMessage,
     toBytes: (item) => toBytes?.(item as T) ?? encodeBinary(method.output, encode(item as T)),

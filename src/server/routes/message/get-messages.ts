@@ -7,6 +7,8 @@ import { unary } from '../../rpc/route.js';
 export const getMessages = unary(MessageService.method.getMessages, 'read', async (call, request) => {
   const caller = await authenticate(call);
   const { conversationId, seqs } = request;
-  const messages = await call.chat.changes.get(caller, { conversationId, seqs: seqs.map(decodeSeq) });
+  const messages = await call.limits.page(caller.accountId, () =>
+    call.chat.changes.get(caller, { conversationId, seqs: seqs.map(decodeSeq) }),
+  );
   return { messages: messages.map(encodeMessage) };
 });

@@ -8,6 +8,8 @@ export const listChanges = unary(MessageService.method.listChanges, 'read', asyn
   const caller = await authenticate(call);
   const { conversationId } = request;
   const after = decodeOptionalSeq(request.after);
-  const { messages, next, more } = await call.chat.changes.list(caller, { conversationId, after });
+  const { messages, next, more } = await call.limits.page(caller.accountId, () =>
+    call.chat.changes.list(caller, { conversationId, after }),
+  );
   return { messages: messages.map(encodeMessage), next: BigInt(next), more };
 });

@@ -12,14 +12,16 @@ export const listMessages = unary(MessageService.method.listMessages, 'read', as
     items,
     nextPageToken,
     threads = [],
-  } = await call.chat.messages.list(caller, {
-    target: decodeTarget(request.target),
-    pageSize,
-    pageToken,
-    beforeSeq: decodeOptionalSeq(request.beforeSeq),
-    afterSeq: decodeOptionalSeq(request.afterSeq),
-    preview: request.preview,
-    threads: request.threads,
-  });
+  } = await call.limits.page(caller.accountId, () =>
+    call.chat.messages.list(caller, {
+      target: decodeTarget(request.target),
+      pageSize,
+      pageToken,
+      beforeSeq: decodeOptionalSeq(request.beforeSeq),
+      afterSeq: decodeOptionalSeq(request.afterSeq),
+      preview: request.preview,
+      threads: request.threads,
+    }),
+  );
   return { messages: items.map(encodeMessage), nextPageToken, threads: threads.map(encodeThread) };
 });

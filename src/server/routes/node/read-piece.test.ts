@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { accessWith } from '../../../../test/testkit/network/peer-access.js';
 import { ReadPieceRequestSchema } from '../../../api/holdfast/internal/v1/node_pb.js';
 import { BlobError } from '../../../storage/blobs/blob-store.js';
+import { DecodedRequests } from '../../limits/decoded-requests.js';
 import type { RequestContext } from '../../rpc/route.js';
 import { readPiece } from './read-piece.js';
 
@@ -10,6 +11,7 @@ async function readWith(error: Error) {
   const readHere = () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(error) }) });
   const call = {
     authorization: 'Bearer s',
+    limits: { decoded: new DecodedRequests() },
     cluster: { peerAccess: accessWith('s'), localChunks: { readHere } },
   };
   const { items } = await readPiece.open(call as unknown as RequestContext, create(ReadPieceRequestSchema));

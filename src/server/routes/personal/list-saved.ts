@@ -6,7 +6,9 @@ import { unary } from '../../rpc/route.js';
 
 export const listSaved = unary(PersonalService.method.listSaved, 'read', async (call, request) => {
   const caller = await authenticate(call);
-  const { items, nextPageToken } = await call.chat.saved.list(caller, request);
+  const { items, nextPageToken } = await call.limits.page(caller.accountId, () =>
+    call.chat.saved.list(caller, request),
+  );
   const messages = items.map(({ conversationId, seq, saveTime, message }) => ({
     conversationId,
     seq: BigInt(seq),

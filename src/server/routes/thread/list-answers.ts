@@ -8,12 +8,14 @@ import { unary } from '../../rpc/route.js';
 export const listAnswers = unary(ThreadService.method.listAnswers, 'read', async (call, request) => {
   const caller = await authenticate(call);
   const { conversationId, pageSize, pageToken } = request;
-  const { items, nextPageToken, thread, root } = await call.chat.threads.listAnswers(caller, {
-    ...{ conversationId, threadSeq: decodeSeq(request.threadSeq), pageSize, pageToken },
-    beforeSeq: decodeOptionalSeq(request.beforeSeq),
-    afterSeq: decodeOptionalSeq(request.afterSeq),
-    preview: request.preview,
-  });
+  const { items, nextPageToken, thread, root } = await call.limits.page(caller.accountId, () =>
+    call.chat.threads.listAnswers(caller, {
+      ...{ conversationId, threadSeq: decodeSeq(request.threadSeq), pageSize, pageToken },
+      beforeSeq: decodeOptionalSeq(request.beforeSeq),
+      afterSeq: decodeOptionalSeq(request.afterSeq),
+      preview: request.preview,
+    }),
+  );
   const messages = items.map(encodeMessage);
   return {
     messages,

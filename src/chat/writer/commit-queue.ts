@@ -72,8 +72,11 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
 
   /** `fence`: of a forwarded operation. The node that has forwarded it has applied the queue's limit. */
   enqueue(operation: Operation, fence?: Fence): void {
-    if (fence) this.fences.set(operation, fence);
-    else if (this.isFull) {
+    if (fence) {
+      // A malformed operation throws here, for its sender alone, and not in the loop that serves all.
+      this.kind.weigh(operation);
+      this.fences.set(operation, fence);
+    } else if (this.isFull) {
       operation.reject(queueFull());
       return;
     } else this.own += 1;

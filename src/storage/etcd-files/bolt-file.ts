@@ -153,6 +153,6 @@ function uint64(bytes: Buffer, offset: number): number {
   return Number(bytes.readBigUInt64LE(offset));
 }
 
-function damaged(): StoreError {
-  return new StoreError('CORRUPT', "etcd's database is damaged");
+export function damaged(cause?: unknown): StoreError {
+  return new StoreError('CORRUPT', "etcd's database is damaged", { cause });
 }

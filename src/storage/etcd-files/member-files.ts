@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fromBinary } from '@bufbuild/protobuf';
+import type { DescMessage, MessageShape } from '@bufbuild/protobuf';
 import { AlarmMemberSchema } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { AlarmMember } from '../../cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
 import { KeyValueSchema } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import { StoreError } from '../kv/store-error.js';
-import { BoltFile } from './bolt-file.js';
+import { BoltFile, damaged } from './bolt-file.js';
 import { RaftLog } from './raft-log.js';
 
 /** etcd's database is ordered by revision. The key of a deletion has one byte more. */
@@ -51,7 +52,7 @@ export async function readMemberFiles(
       signal?.throwIfAborted();
       for (const { key, value } of entries) {
         revision = Math.max(revision, Number(key.readBigUInt64BE()));
-        const entry = fromBinary(KeyValueSchema, value);
+        const entry = decode(KeyValueSchema, value);
         if (key.length > revisionBytes) sink.delete(entry.key);
         else sink.put(entry);
       }
@@ -62,7 +63,7 @@ export async function readMemberFiles(
       appliedIndex: await readNumber(database, 'consistent_index'),
       revision,
       sizeBytes: database.sizeBytes,
-      alarms: (await database.entries('alarm')).map(({ key }) => fromBinary(AlarmMemberSchema, key)),
+      alarms: (await database.entries('alarm')).map(({ key }) => decode(AlarmMemberSchema, key)),
       members: new Map(members.map(({ key, value }) => [key.toString(), value.toString()])),
     };
   });
@@ -79,6 +80,14 @@ async function readAppliedIndex(dataFolder: string): Promise<number> {
   );
 }
 
+function decode<D extends DescMessage>(type: D, bytes: Uint8Array): MessageShape<D> {
+  try {
+    return fromBinary(type, bytes);
+  } catch (cause) {
+    throw damaged(cause);
+  }
+}
+
 function databasePath(dataFolder: string, name: string): string {
   return join(dataFolder, 'member', 'snap', name);
 }
@@ -88,8 +97,9 @@ async function withDatabase<T>(path: string, read: (database: BoltFile) => Promi
   try {
     const [outcome] = await Promise.allSettled([read(database)]);
     if (await database.hasChanged()) throw new StoreError('UNAVAILABLE', 'etcd writes to its database');
-    if (outcome.status === 'rejected') throw outcome.reason;
-    return outcome.value;
+    if (outcome.status === 'fulfilled') return outcome.value;
+    // Pages have no checksums, so a damaged offset shows as a read past the end.
+    throw outcome.reason instanceof RangeError ? damaged(outcome.reason) : outcome.reason;
   } finally {
     await database.close();
   }

@@ -1,51 +1,9 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { create, toBinary } from '@bufbuild/protobuf';
-import type { DescMessage, MessageInitShape } from '@bufbuild/protobuf';
 import { expect, it } from 'vitest';
+import { entry, segment, snapshot } from '../../../test/testkit/etcd/etcd-files.js';
 import { temporaryFolder } from '../../../test/testkit/temporary-folder.js';
-import {
-  InternalRaftRequestSchema,
-  MetadataSchema,
-  RaftEntrySchema,
-  RequestEnvelopeSchema,
-  WalRecordSchema,
-  WalSnapshotSchema,
-} from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
 import { RaftLog } from './raft-log.js';
-import { crc32c, recordTypes } from './wal-records.js';
-
-type Item = { readonly type: bigint; readonly data: Uint8Array };
-
-function encode<T extends DescMessage>(schema: T, message: MessageInitShape<T>): Uint8Array {
-  return toBinary(schema, create(schema, message));
-}
-
-function entry(term: bigint, index: bigint): Item {
-  const put = { key: Buffer.from(`${term}/${index}`), value: Buffer.alloc(2_000, 1) };
-  const data = Buffer.concat([
-    encode(InternalRaftRequestSchema, { put }),
-    encode(RequestEnvelopeSchema, { header: Buffer.of() }),
-  ]);
-  return { type: recordTypes.entry, data: encode(RaftEntrySchema, { term, index, data }) };
-}
-
-function snapshot(term: bigint, index: bigint): Item {
-  return { type: recordTypes.snapshot, data: encode(WalSnapshotSchema, { term, index }) };
-}
-
-function segment(...items: readonly Item[]): Buffer {
-  let crc = 0;
-  const metadata = { type: recordTypes.metadata, data: encode(MetadataSchema, { ClusterID: 1n }) };
-  const frames = [metadata, ...items].flatMap((item) => {
-    crc = crc32c(item.data, crc);
-    const record = encode(WalRecordSchema, { ...item, crc });
-    const length = Buffer.alloc(8);
-    length.writeUInt32LE(record.length);
-    return [length, record];
-  });
-  return Buffer.concat(frames);
-}
 
 /** `segments`: by the index of their first entry. */
 async function keysAfter(applied: number, segments: Readonly<Record<number, Buffer>>): Promise<string[]> {

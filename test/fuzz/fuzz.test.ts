@@ -4,9 +4,11 @@ import { exportText, openStore } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 import { bytesTargets } from './bytes-targets.js';
+import { chatTargets } from './chat-targets.js';
 import { markupTarget } from './markup-target.js';
 import { pictureTarget } from './picture-target.js';
 import { serverTargets } from './server-targets.js';
+import { storageTargets } from './storage-targets.js';
 import { runCase, runCases } from './target.js';
 import type { Target } from './target.js';
 
@@ -43,7 +45,11 @@ it('finds no flaw in what parses bytes', { timeout: total + 120_000 }, async () 
   const { id } = await chat.groups.create(ann, groupOf({ usernames: ['ben'], handle: 'ops' }));
   await write(chat, ann, id, '@ben');
   const empty = await openStore();
-  await fuzz([...bytesTargets(await exportText(store)), markupTarget, await pictureTarget()], total / 2);
+  const stateful = [...(await chatTargets()), ...(await storageTargets())];
+  await fuzz(
+    [...stateful, ...bytesTargets(await exportText(store)), markupTarget, await pictureTarget()],
+    total / 2,
+  );
   await empty.close();
 });
 

@@ -8,6 +8,7 @@ import { chatTargets } from './chat-targets.js';
 import { markupTarget } from './markup-target.js';
 import { pictureTarget } from './picture-target.js';
 import { serverTargets } from './server-targets.js';
+import { slackTargets } from './slack-targets.js';
 import { storageTargets } from './storage-targets.js';
 import { runCase, runCases } from './target.js';
 import type { Target } from './target.js';
@@ -55,6 +56,6 @@ it('finds no flaw in what parses bytes', { timeout: total + 120_000 }, async () 
 
 it('finds no flaw in a server that is sent anything', { timeout: total + 120_000 }, async () => {
   const { targets, verify } = await serverTargets();
-  await fuzz(targets, total / 2);
+  await fuzz([...targets, ...(await slackTargets())], total / 2);
   await verify();
 });

@@ -14,6 +14,32 @@ const textsOf = ({ messages = [] }: { messages?: { text?: string }[] }) =>
   messages.map(({ text }) => text).join('');
 
 describe("Slack's Web API", () => {
+  it('ends a page of history within a long run of deleted messages', async () => {
+    const { slack, channel, ann, id } = await slackWorkspace();
+    await slack.chat.postMessage({ channel, text: 'kept' });
+    for (let round = 0; round < 3; round += 1) {
+      const sent = await Promise.all(
+        Array.from({ length: 70 }, async () =>
+          ann.client.sendMessage({
+            target: { conversationId: id },
+            text: 'gone',
+            clientMessageId: crypto.randomUUID(),
+            knownSeq: 0,
+          }),
+        ),
+      );
+      await ann.client.deleteMessages({
+        conversationId: id,
+        seqs: sent.map(({ seq }) => seq),
+        forEveryone: true,
+      });
+    }
+    const first = await slack.conversations.history({ channel });
+    expect(first).toMatchObject({ messages: [], has_more: true });
+    const cursor = first.response_metadata?.next_cursor ?? '';
+    expect(textsOf(await slack.conversations.history({ channel, cursor }))).toContain('kept');
+  });
+
   it('posts, edits, reacts, pins and deletes', async () => {
     const { slack, channel, ann, id, bot, server } = await slackWorkspace();
     expect(await slack.auth.test()).toMatchObject({ user_id: bot, user: 'app' });

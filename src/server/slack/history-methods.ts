@@ -9,6 +9,9 @@ import type { SlackCall } from './method.js';
 import { itemsOf, nextCursor, pageOf } from './paging.js';
 import { showMessages } from './show-messages.js';
 
+/** A page ends early after this many deleted messages. */
+const maxSkipped = 200;
+
 /** The messages with after < seq < before. */
 type Range = { readonly after: number; readonly before: number };
 
@@ -72,14 +75,15 @@ async function take(
   threads: readonly Thread[],
 ): Promise<{ items: Message[]; more: object }> {
   const items: Message[] = [];
-  let last = 0;
+  let [last, skipped] = [0, 0];
   for await (const message of messages) {
     const { seq, deleted } = message;
     if (seq <= after || seq >= before) break;
-    if (deleted && !threads.some((one) => one.seq === seq && one.answerCount > 0)) continue;
-    if (items.length === paging.size)
+    const isSkipped = deleted && !threads.some((one) => one.seq === seq && one.answerCount > 0);
+    if (isSkipped ? skipped === maxSkipped : items.length === paging.size)
       return { items, more: { has_more: true, ...nextCursor(paging.tokenAt([last])) } };
-    items.push(message);
+    if (isSkipped) skipped += 1;
+    else items.push(message);
     last = seq;
   }
   return { items, more: { has_more: false, ...nextCursor('') } };

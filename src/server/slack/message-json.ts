@@ -23,7 +23,9 @@ export type MessageDetails = {
 
 const linkOrMention =
   /\[([^[\]\n]+)\]\((https?:[^\s()|]+)\)|&lt;(https?:\/\/(?:(?!&[lg]t;)[^\s|])+)&gt;|\b(https?:\/\/(?:(?!&[lg]t;)[^\s|])*(?:[\p{L}\p{N}/=#-]|\)(?<=\w\([^\s()]*\))))|(?<![\w/])@[\w.-]*[\w-](?:\[bot\])?/gu;
-const anyEmoji = new RegExp(String.raw`\p{RGI_Emoji}`, 'gv');
+/** The shapes of emoji (UTS #51). `\p{RGI_Emoji}` would try thousands of sequences at each character. */
+const anyEmoji =
+  /\p{RI}{2}|[#*\d]\ufe0f\u20e3|(?:\p{EBase}\p{EMod}|\p{ExtPict}\ufe0f|\p{EPres})(?:[\u{e0020}-\u{e007f}]|\u200d\p{ExtPict}(?:\p{EMod}|\ufe0f)?)*/gu;
 
 /** The text with Slack's escapes, mentions, links and names of emoji. */
 export function toSlackText(

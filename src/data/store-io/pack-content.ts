@@ -46,7 +46,7 @@ export function orPackMissing(cause: unknown): unknown {
   return new TransferError(
     'PACK_MISSING',
     'a file with old messages cannot be read on this machine: wait until holdfast status shows no files to copy, then try again; ' +
-      'if this has taken hours, raise packing.keep_replaced_hours',
+      'if this has taken hours, raise packing.keep_replaced_hours; if no node has the file, see "Lost files and packs" in docs/admin/failures.md',
     { cause },
   );
 }

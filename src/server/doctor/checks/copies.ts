@@ -1,4 +1,5 @@
 import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
+import type { Node } from '../../../api/holdfast/v1/cluster_pb.js';
 import type { CheckContext } from '../check-context.js';
 import { orOk, skipped, warning } from '../finding.js';
 import type { Finding } from '../finding.js';
@@ -35,7 +36,21 @@ export async function checkCopies({ config, status }: CheckContext): Promise<Fin
       : [];
   });
   return orOk(
-    findings,
+    [...findings, ...suspectLoss(known.nodes)],
     usesBucket ? 'No node has files left to move to the bucket.' : 'Every node has its copies of all files.',
   );
+}
+
+/** Nodes report only numbers, so each may also lack something else that it is about to copy. */
+function suspectLoss(nodes: readonly Node[]): Finding[] {
+  const allLack = (kind: 'underReplicatedFiles' | 'underReplicatedPacks') =>
+    nodes.every((node) => node.health !== NodeHealth.UNREACHABLE && node[kind] > 0);
+  if (!allLack('underReplicatedFiles') && !allLack('underReplicatedPacks')) return [];
+  return [
+    warning(
+      'COPIES_MAY_BE_LOST',
+      'Every node lacks copies, so some files or old messages may be on none of them.',
+      'If the nodes reach each other and the numbers stay, see "Lost files and packs" in docs/admin/failures.md.',
+    ),
+  ];
 }

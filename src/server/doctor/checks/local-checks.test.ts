@@ -46,6 +46,17 @@ it.each([
   expect(await codesOf(check, { status: statusWith(node) })).toEqual([code]);
 });
 
+it.each([
+  [{ underReplicatedPacks: 1 }, {}, true],
+  [{ underReplicatedFiles: 1 }, {}, true],
+  [{ underReplicatedPacks: 1 }, { underReplicatedPacks: 0, underReplicatedFiles: 1 }, false],
+  [{ underReplicatedPacks: 1 }, { health: NodeHealth.UNREACHABLE }, false],
+])('suspects a loss only if every node lacks the same kind of copy (%#)', async (both, b, suspected) => {
+  const nodes = (await statusWith()).nodes.map((node) => ({ ...node, ...both, ...(node.id === 'b' && b) }));
+  const codes = await codesOf(checkCopies, { status: statusWith({}, { nodes }) });
+  expect(codes.includes('COPIES_MAY_BE_LOST')).toBe(suspected);
+});
+
 const disk = (bytes: number, latency: number) => ({
   freeBytes: async () => Promise.resolve(bytes),
   syncLatency: async () => Promise.resolve(latency),

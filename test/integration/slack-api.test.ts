@@ -177,7 +177,7 @@ describe("Slack's Web API", () => {
       ['all', (await ben.say(closed, 'secret')).ts, [channelId(closed), '#secret-c']],
       ['all', direct.ts, ['C'.repeat(33), 'D'.repeat(33), '#missing']],
     ] as const;
-    const withoutChannel = /^(?:apps|auth|users)\.|\.(?:list|create|getUploadURLExternal)$/;
+    const withoutChannel = /^(?:apps|auth|bots|team|users)\.|\.(?:list|create|getUploadURLExternal)$/;
     for (const [reach, ts, channels] of places) {
       const client = await connect('manage', reach);
       const fields = {

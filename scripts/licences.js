@@ -7,6 +7,7 @@ import { join } from 'node:path';
  * @returns {string}
  */
 export function licencesOf(files) {
+  /** @param {string} path */
   const packageOf = (path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0];
   const folders = [...new Set(files.map(packageOf))].filter((path) => path !== undefined);
   const texts = folders.sort().map((folder) => {

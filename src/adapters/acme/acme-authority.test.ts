@@ -55,7 +55,8 @@ function failingOnce(path: string, status: number, headers = {}): RequestListene
     const fails = url === path && !hasFailed;
     hasFailed ||= fails;
     isIssued ||= url === '/finalize' && !(fails && status === 404);
-    if (fails) return void (status === 0 ? socket.destroy() : response.writeHead(status, headers).end());
+    if (fails && status === 0) return void socket.destroy();
+    if (fails) return void response.writeHead(status, headers).end();
     const directory = { newNonce: at('nonce'), newAccount: at('new-account'), newOrder: at('new-order') };
     const order = {
       status: isIssued ? 'valid' : 'ready',

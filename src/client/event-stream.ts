@@ -130,6 +130,7 @@ export class EventStream {
       if (stopped()) return;
       if (this.failover.rewinds.generation !== generation) continue;
       if (forgotten.has(error.reason) && this.resumeToken !== '') {
+        this.resumeToken = '';
         this.restart();
         continue;
       }
@@ -149,9 +150,8 @@ export class EventStream {
     }
   }
 
-  /** Gives up the position. The next connection begins with a resync. */
+  /** The next connection begins with a resync. A token from before a rewind still gets what was written after it. */
   private restart(): void {
-    this.resumeToken = '';
     this.forget(undefined);
     this.resync = true;
   }
@@ -178,6 +178,7 @@ export class EventStream {
       const { messages } = this.failover.on(server);
       const replies = messages.subscribe(this.request(), { headers, signal: stop.signal });
       const iterator = replies[Symbol.asyncIterator]();
+      const isRestart = this.resync;
       for (let first = true, heartbeats = 0; ; first = false) {
         const limit = first ? patience : (this.options.silence ?? defaultSilence);
         // The limit applies to the server, not to the consumer of the events.
@@ -193,7 +194,10 @@ export class EventStream {
           this.resync = false;
           yield { type: 'resync', conversationId: undefined };
         }
-        if (event) yield event;
+        // The server answers a token from before a rewind with a resync of its own.
+        const isRepeat =
+          isRestart && heartbeats === 1 && event?.type === 'resync' && event.conversationId === undefined;
+        if (event && !isRepeat) yield event;
         if (first) this.options.onState?.({ state: 'connected', server });
         // What was missed stands between the first two heartbeats.
         if (next.value.event.case === 'heartbeat' && (heartbeats += 1) === 2) this.options.onCaughtUp?.();

@@ -5,6 +5,7 @@ import { SessionFile } from '../../src/client-node/session-file.js';
 import type { ChatClient } from '../../src/client/chat-client.js';
 import { ChatModel } from '../../src/client/chat-model.js';
 import { ChatSession } from '../../src/client/chat-session.js';
+import type { StreamPosition } from '../../src/client/event-stream.js';
 import { MemoryOutboxStorage } from '../../src/client/outbox/outbox-storage.js';
 import { LostMessages } from '../../src/client/rewind/lost-messages.js';
 import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
@@ -266,4 +267,40 @@ it('a lost urgent message is urgent again, unless it has ended or is old', async
   expect(await UrgentClient.of(ben()).listPending()).toMatchObject([
     { message: { text: 'open', content: { mode: 'each' } } },
   ]);
+});
+
+it('a stream of before gets what was written between the restore and its return, after one resync', async () => {
+  const { service, model, saved, ben } = await start();
+  await model.close();
+  const { id: conversationId } = await ben().groups.create({ title: 'Ops', usernames: ['ann'] });
+  const sayInBoth = async (text: string) => {
+    await say(ben(), text);
+    await ben().sendMessage({ target: { conversationId }, text, clientMessageId: text });
+  };
+  const catchUp = async (from?: StreamPosition) => {
+    const stop = new AbortController();
+    const stream = clientOf([service.address])
+      .as(saved.token)
+      .subscribe({ from, kinds: ['direct', 'group'], onCaughtUp: () => stop.abort() });
+    const seen: string[] = [];
+    for await (const event of stream.events(stop.signal)) {
+      if (event.type === 'message') seen.push(event.message.text);
+      if (event.type === 'resync') seen.push(event.type);
+    }
+    return { seen, position: stream.position };
+  };
+  await sayInBoth('kept');
+  await service.backUp();
+  await sayInBoth('lost');
+  const { position } = await catchUp();
+  await service.restore();
+  await service.serve('restored');
+  await sayInBoth('new');
+
+  // A stream that runs knows its generation; a stored position leaves out 0.
+  for (const from of [position, { ...position, generation: 0 }]) {
+    const after = await catchUp({ ...from, delivered: { [conversationId]: 3 } });
+    expect(after.seen).toEqual(['resync', 'new', 'new']);
+    expect((await catchUp(after.position)).seen).toEqual([]);
+  }
 });

@@ -6,6 +6,7 @@ import type { ConversationStore } from '../conversations/conversation-store.js';
 import { ChatError } from '../errors/chat-error.js';
 import type { Accesses } from '../membership/access.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { keys } from '../store-keys/keys.js';
 import { CatchUp } from './catch-up.js';
 import type { Delivery, SubscribeRequest } from './delivery.js';
 import type { Feed } from './feed.js';
@@ -124,6 +125,13 @@ export class Subscriptions implements Delivery, SubscriptionRegistry {
     }
   }
 
+  /** The position between the restored data and all that is new to a subscriber of before. Undefined without a rewind. */
+  private async afterRewind(): Promise<ResumePosition | undefined> {
+    const { results } = await this.context.store.read([{ key: keys.rewind() }]);
+    const rewind = results[0]?.[0];
+    return rewind && ResumePosition.at(rewind.revision);
+  }
+
   private async position(
     caller: Caller,
     { cursors, resumeToken, kinds = ['direct'], changes = false }: SubscribeRequest,
@@ -138,9 +146,10 @@ export class Subscriptions implements Delivery, SubscriptionRegistry {
       const parsed = ResumePosition.parse(resumeToken);
       if (!parsed) throw new ChatError('RESUME_TOKEN_INVALID');
       if (parsed.accountId !== caller.accountId) throw new ChatError('RESUME_TOKEN_MISMATCH');
+      if (parsed.incarnation !== this.incarnation())
+        return { position: await this.afterRewind(), starts: wanted(() => 0), resync: true };
       const { revision } = await this.context.store.read([]);
-      const known = parsed.incarnation === this.incarnation() && parsed.newest <= revision;
-      if (!known) return { position: undefined, starts: wanted(() => 0), resync: true };
+      if (parsed.newest > revision) return { position: undefined, starts: wanted(() => 0), resync: true };
       // Kinds that the earlier stream did not include start with the present.
       const starts = wanted((kind) => parsed.starts[kind] ?? revision);
       const resync =

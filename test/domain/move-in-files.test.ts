@@ -59,3 +59,16 @@ it('a later import adds the files that were left out, but not to a deleted messa
   expect(bodyOf(await exportText(store))).toEqual(before);
   expect(await exportText(store)).toContain('map.txt');
 });
+
+it("imports the files in slackdump's folders of attachments", async () => {
+  const { chat } = await startChat({ files: await filesOnDisk() });
+  const files = ['F1', 'F12', 'F2'].map((id) => ({ id, name: 'sea-chart.txt' }));
+  const team = slackTeam({
+    'deck/2020-09-13.json': [said(1, 'UI', 'look', { files })],
+    'deck/attachments/F12-sea-chart.txt': 'north',
+    'attachments/F2-sea-chart.txt': 'south-west',
+  });
+  await move(chat, await folderOf(team));
+  const { deck } = await seenBy(chat, await claim(chat, 'ida'));
+  expect(deck?.messages.flatMap((message) => message.files ?? []).map(({ size }) => size)).toEqual([5, 10]);
+});

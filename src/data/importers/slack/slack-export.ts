@@ -49,7 +49,8 @@ const otherFiles = [
   ['lists.json', 'lists'],
   ['huddle_transcripts.json', 'transcripts of huddles'],
 ] as const;
-const uploads = '__uploads';
+/** Where tools such as slackdump put a file: `__uploads/ID/NAME` or `[CHANNEL/]attachments/ID-NAME`. */
+const uploadPath = /^__uploads\/([^/]+)|^(?:[^/]+\/)?attachments\/(F[A-Z\d]+)-/;
 
 type Listed = {
   readonly channel: SourceChannel;
@@ -129,7 +130,10 @@ async function readDays(
 ) {
   const paths = archive.names.filter((name) => name.startsWith(root)).map((name) => name.slice(root.length));
   const contents = new Map(
-    paths.filter((path) => path.startsWith(`${uploads}/`)).map((path) => [path.split('/')[1], root + path]),
+    paths.flatMap((path) => {
+      const match = uploadPath.exec(path);
+      return match ? [[match[1] ?? match[2], root + path] as const] : [];
+    }),
   );
   const byFolder = new Map<string, Listed>();
   for (const one of listed) {

@@ -86,6 +86,7 @@ it('leads somebody who is back after a day through five talks of thirty people, 
       await first.focus();
       await page.keyboard.press('End');
       await inThread(page).getByText('Route 69.').waitFor();
+      await page.locator('[data-row]:focus').getByText('Route 69.').waitFor();
       await row.getByText('4 threads with new replies').waitFor();
     }
     if (name === 'Money') break;

@@ -34,7 +34,7 @@ import { useLinkedMessage } from './use-linked-message.js';
 import type { Way } from '../editing/use-message-tools.js';
 import { useUnreadDivider } from './use-unread-divider.js';
 import { useReader } from '../../model/messages/use-reader.js';
-import { useRowFocus } from './use-row-focus.js';
+import { messagesIn, useRowFocus } from './use-row-focus.js';
 import { useRowBatches } from './use-row-batches.js';
 import { useRows } from './use-rows.js';
 import { t } from '../../i18n/translate.js';
@@ -193,14 +193,15 @@ export function MessageList(props: MessageListProps) {
     look.current();
   };
 
-  const jump = () => {
+  const jump = (onArrived?: () => void) => {
     left.current = undefined;
     endLead();
-    if (!hasNewer) {
+    const arrive = () => {
       keeper.current?.toBottom();
-      return;
-    }
-    void timeline.showLatest().then(() => requestAnimationFrame(() => keeper.current?.toBottom()));
+      onArrived?.();
+    };
+    if (hasNewer) void timeline.showLatest().then(() => requestAnimationFrame(arrive));
+    else arrive();
   };
 
   const onFocus = useRowFocus(content);
@@ -273,6 +274,12 @@ export function MessageList(props: MessageListProps) {
     content.current?.querySelector<HTMLElement>('[data-row="message"]')?.focus({ preventScroll: true });
   };
 
+  const focusLast = () => {
+    // The user may have moved on while the messages were loading.
+    if (content.current?.contains(document.activeElement))
+      messagesIn(content.current).at(-1)?.focus({ preventScroll: true });
+  };
+
   // The buttons lie on the messages, but are not inside of what scrolls.
   const onWheel = ({ target, deltaY }: WheelEvent) => {
     if (!scroller.current?.contains(target as Node)) scroller.current?.scrollBy(0, deltaY);
@@ -318,7 +325,7 @@ export function MessageList(props: MessageListProps) {
           onKeyDown={(event) =>
             onListKey(event, {
               Home: () => runJump(toBeginning),
-              End: jump,
+              End: () => jump(focusLast),
               openThread: reader.inGroup && !reader.threadSeq ? actions.openThread : undefined,
               select: (seq) => actions.select(seq, selected),
             })
@@ -365,7 +372,7 @@ export function MessageList(props: MessageListProps) {
         </LazyBoundary>
       )}
       {(!atBottom || hasNewer) && messages.length > 0 && (
-        <JumpButton unread={skipped ? 0 : unread} inGroup={reader.inGroup} onJump={jump} />
+        <JumpButton unread={skipped ? 0 : unread} inGroup={reader.inGroup} onJump={() => jump()} />
       )}
     </div>
   );

@@ -42,6 +42,6 @@ export function useRowFocus(
   };
 }
 
-function messagesIn(list: HTMLElement | null): readonly HTMLElement[] {
+export function messagesIn(list: HTMLElement | null): readonly HTMLElement[] {
   return [...(list?.querySelectorAll<HTMLElement>('[data-row="message"]') ?? [])];
 }

@@ -1,3 +1,4 @@
+import { Code } from '@connectrpc/connect';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { UrgentMode, UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
@@ -53,6 +54,39 @@ it('shows a banner, also after a reload, until the message is acknowledged or st
   await banner.waitFor();
   await button(ann, 'Stop alerting').click();
   await banner.waitFor({ state: 'detached' });
+});
+
+it('keeps the urgency of a draft as long as its text', async () => {
+  const joe = await signedUp('joe');
+  await join(connect(server().address), 'kim');
+  await joe.talkTo('kim');
+  await joe.field('kim').fill('The pump stands');
+  await button(joe, 'Urgent').click();
+  await joe.page.reload();
+  expect(await button(joe, 'Urgent').getAttribute('aria-pressed')).toBe('true');
+  await joe.field('kim').press('Enter');
+  await button(joe, 'Stop alerting').waitFor();
+
+  await joe.field('kim').fill('Never mind');
+  expect(await button(joe, 'Urgent').getAttribute('aria-pressed')).toBe('false');
+  await button(joe, 'Urgent').click();
+  await joe.field('kim').fill('');
+  await joe.page.reload();
+  await joe.field('kim').fill('Lunch?');
+  expect(await button(joe, 'Urgent').getAttribute('aria-pressed')).toBe('false');
+});
+
+it('does not offer to repeat a message that was stored without its urgency', async () => {
+  const lea = await signedUp('lea');
+  await join(connect(server().address), 'max');
+  await lea.talkTo('max');
+  await lea.intercept('SendMessage', { outcome: { code: Code.FailedPrecondition, reason: 'URGENCY_LOST' } });
+  await sendUrgent(lea, 'max', 'The pump stands');
+  const row = lea.page.locator('[data-pending=refused]');
+  expect(await row.getByRole('alert').innerText()).not.toContain('Not sent');
+  expect(await row.getByRole('button').allInnerTexts()).toEqual(['Close']);
+  await row.getByRole('button').click();
+  await row.waitFor({ state: 'detached' });
 });
 
 it("addresses a group's first step, and tells the sender who cannot be reached", async () => {

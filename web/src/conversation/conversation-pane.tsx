@@ -20,6 +20,7 @@ import { FindBar } from '../search/lazy.js';
 import { UnreadThreadsBar, ThreadPane } from './thread-view/lazy.js';
 import { lazy } from '../ui/lazy/lazy-component.js';
 import { useBlocked, usePeople, useSession } from '../session/session-context.js';
+import { urgencyName } from './composer/use-urgent-mode.js';
 import { useTopic } from './composer/use-topic.js';
 import { classes } from '../ui/styles/classes.js';
 import { focusIfLost, isInThread } from '../ui/input/focus.js';
@@ -104,8 +105,11 @@ function OpenConversation(props: OpenTimeline & ConversationPaneProps) {
   const [draft, setDraft] = useState(newestDraft);
   useLayoutEffect(() => {
     const { username } = target;
-    if (id !== undefined && username !== undefined)
-      drafts.rename(draftName({ username }), draftName({ conversationId: id }));
+    if (id !== undefined && username !== undefined) {
+      const [before, name] = [draftName({ username }), draftName({ conversationId: id })];
+      drafts.rename(before, name);
+      drafts.rename(urgencyName(before), urgencyName(name));
+    }
     setDraft(newestDraft);
   }, [id, target.username, drafts, newestDraft]);
 

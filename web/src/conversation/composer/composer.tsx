@@ -7,7 +7,6 @@ import type { OutboxExtras } from '../../../../src/client/outbox/outbox-storage.
 import { threadKey } from '../../../../src/client/rules/thread-key.js';
 import type { Timeline, TimelineSnapshot } from '../../../../src/client/timeline.js';
 import { typedName } from '../../../../src/client/input/typed-name.js';
-import type { UrgentMode } from '../../../../src/model/content/urgent.js';
 import type { ComposerFiles } from '../../files/upload/composer-files.js';
 import {
   ComposeTargetBar,
@@ -35,6 +34,7 @@ import type { Partner } from '../../model/conversations/partner.js';
 import { lengthHint } from './length-hint.js';
 import { hasOpenFence } from './open-fence.js';
 import { usePaste } from './use-paste.js';
+import { useUrgentMode } from './use-urgent-mode.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import { t } from '../../i18n/translate.js';
 import styles from './composer.module.css';
@@ -87,7 +87,7 @@ export function Composer(props: ComposerProps) {
   const text = editing ? edited : written;
   const [problem, setProblem] = useState('');
   const [enclosed, setEnclosed] = useState<ComposerFiles>();
-  const [urgentMode, setUrgentMode] = useState<UrgentMode>();
+  const [urgentMode, setUrgentMode] = useUrgentMode(props.draft);
   const field = useRef<HTMLTextAreaElement>(null);
   const pasted = usePaste(field);
   const begun = useRef(about);

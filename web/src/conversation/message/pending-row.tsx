@@ -139,16 +139,24 @@ function OnItsWay({ entry, waits, isOnlyHere, withTime }: OnItsWayProps) {
 function Refusal({ entry, onEdit }: { readonly entry: OutboxEntry; readonly onEdit: RowActions['edit'] }) {
   const { session } = useSession();
   const { key, text } = entry;
+  // The server has stored the text, so another attempt would repeat it.
+  const isStored = entry.problem?.reason === 'URGENCY_LOST';
   return (
     <>
       <span className={styles.state} role="alert">
         <AlertIcon size={16} />
-        {t('conversation.notSent')} {entry.problem?.message}
+        {!isStored && t('conversation.notSent')} {entry.problem?.message}
       </span>
       <span className={styles.choices}>
-        <Button onClick={() => onEdit(entry)}>{t('conversation.edit')}</Button>
-        <Button onClick={() => void session.outbox.edit(key, text)}>{t('common.tryAgain')}</Button>
-        <Button onClick={() => void session.outbox.drop(key)}>{t('conversation.drop')}</Button>
+        {!isStored && (
+          <>
+            <Button onClick={() => onEdit(entry)}>{t('conversation.edit')}</Button>
+            <Button onClick={() => void session.outbox.edit(key, text)}>{t('common.tryAgain')}</Button>
+          </>
+        )}
+        <Button onClick={() => void session.outbox.drop(key)}>
+          {isStored ? t('common.close') : t('conversation.drop')}
+        </Button>
       </span>
     </>
   );

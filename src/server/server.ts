@@ -330,7 +330,9 @@ export class HoldfastServer implements ServerContext {
   /** The name for clients. With TLS, it has to be in the certificate. */
   private get ownName(): string {
     const { grpc: certificates } = this.certificates;
-    return certificates ? advertisedName(certificates.current, hostname()) : hostname();
+    return certificates
+      ? advertisedName(certificates.current, hostname(), this.options.config.url)
+      : hostname();
   }
 
   private async serve(): Promise<void> {

@@ -66,6 +66,14 @@ it.each([
   expect(advertisedName(material, preferred)).toBe(expected);
 });
 
+it("prefers the machine's full name to the public URL's, and to no other", async () => {
+  const names = ['chat.example', 'beta2.example', 'beta.example'];
+  const material = { ...(await readTlsFiles(await makeCertificate())), names };
+  expect(advertisedName(material, 'beta', 'https://chat.example')).toBe('beta.example');
+  expect(advertisedName(material, 'vm', 'https://chat.example')).toBe('chat.example');
+  expect(advertisedName(material, 'beta')).toBe('chat.example');
+});
+
 it('calls a machine by its own name when the certificate has none for others', async () => {
   const material = await readTlsFiles(await makeCertificate());
   const own = { ...material, names: ['*.example', 'localhost', '127.0.0.1', '0:0:0:0:0:0:0:1'] };

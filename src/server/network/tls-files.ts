@@ -65,10 +65,15 @@ export async function readAuthorities(key: string, path: string): Promise<Buffer
 }
 
 /** A name of the certificate that other machines can use: the preferred one if the certificate has it. */
-export function advertisedName({ names }: TlsMaterial, preferred: string): string {
+export function advertisedName({ names }: TlsMaterial, preferred: string, publicUrl?: string): string {
   const same = names.find((name) => name.toLowerCase() === preferred.toLowerCase());
   const others = names.filter((name) => !name.startsWith('*') && name !== 'localhost' && !isLoopback(name));
-  return same ?? others[0] ?? preferred;
+  // Clients cannot fail over between nodes that all go by the public URL's name.
+  const isShared = publicUrl !== undefined && others[0]?.toLowerCase() === new URL(publicUrl).hostname;
+  const full = others.find(
+    (name) => isShared && name.toLowerCase().startsWith(`${preferred.toLowerCase()}.`),
+  );
+  return same ?? full ?? others[0] ?? preferred;
 }
 
 function namesOf({ subjectAltName = '' }: X509Certificate): string[] {

@@ -19,7 +19,9 @@ if (!existsSync(join(checkout, 'dist'))) fail(`${checkout} is not built: run npm
 const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
 const target = join(root, 'test', 'releases', version);
 if (existsSync(target)) fail(`${version} is recorded already; to replace it, remove ${target}`);
-const hasGroups = version.localeCompare('0.3.0', 'en', { numeric: true }) >= 0;
+/** @type {(first: string) => boolean} */
+const isAtLeast = (first) => version.localeCompare(first, 'en', { numeric: true }) >= 0;
+const hasGroups = isAtLeast('0.3.0');
 
 const folder = mkdtempSync(join(tmpdir(), 'holdfast-release-'));
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -49,6 +51,7 @@ const tokens = {};
 
 try {
   const requests = [...(await writeDirectMessages()), ...(hasGroups ? await writeGroup() : [])];
+  if (isAtLeast('0.4.0')) requests.push(...(await writeIncident()));
   const reads = [];
   for (const [user, rpc, request = {}] of requests) {
     const response = await as(user, rpc, request);
@@ -196,5 +199,64 @@ async function writeGroup() {
     ['Ben', 'PersonalService.ListSaved'],
     ['Ben', 'PersonalService.ListDrafts'],
     ['Ben', 'ScheduledService.ListScheduled'],
+  ];
+}
+
+/** @returns {Promise<Read[]>} The requests that read it all back. */
+async function writeIncident() {
+  const { conversation } = await as('ann', 'ConversationService.CreateGroup', {
+    title: 'Incident',
+    usernames: ['Ben'],
+  });
+  const group = { conversationId: conversation.id };
+  command(['admin', 'role', 'ann', 'owner', '--config', 'config.json']);
+  await as('ann', 'TeamService.CreateTeam', { name: 'oncall', usernames: ['Ben'] });
+  await as('Ben', 'ActivityService.UpdateKeywords', { add: ['disk'] });
+  const policy = { steps: [{ afterSeconds: 600, teams: ['oncall'] }] };
+  await as('ann', 'UrgentService.SetEscalationPolicy', { ...group, policy });
+  const urgent = await send('ann', { ...group, text: 'the disk is full, @oncall', content: { urgent: {} } });
+  await as('Ben', 'UrgentService.AcknowledgeMessage', urgent);
+  const options = [{ text: 'now' }, { text: 'later' }];
+  const poll = await send('ann', {
+    ...group,
+    content: { poll: { question: 'Restart?', options, single: true } },
+  });
+  await as('Ben', 'MessageService.Vote', { ...poll, optionId: 1 });
+  await as('Ben', 'ReminderService.SetReminder', {
+    ...poll,
+    remindTime: new Date(Date.now() + 86_400_000).toISOString(),
+  });
+  const { folderId } = await as('Ben', 'FolderService.CreateFolder', { name: 'Work' });
+  await as('Ben', 'FolderService.SetFolder', { ...group, folderId });
+
+  const bot = { ...group, name: 'deploy' };
+  await as('ann', 'BotService.CreateBot', bot);
+  await as('ann', 'BotService.UpdateBot', { ...bot, available: true, displayName: 'Deployer' });
+  const { token } = await as('ann', 'BotService.CreateBotToken', {
+    ...bot,
+    scope: 'BOT_SCOPE_WRITE',
+    reach: 'BOT_REACH_ALL',
+  });
+  tokens.deploy = token;
+  await as('deploy', 'InteractionService.SetCommands', {
+    commands: [{ name: 'ship', description: 'Ships it' }],
+  });
+  await send('deploy', {
+    ...group,
+    text: 'Ship?',
+    content: { buttons: { buttons: [{ id: 'go', label: 'Go' }] } },
+  });
+  delete tokens.deploy;
+  return [
+    ['Ben', 'MessageService.ListMessages', group],
+    ['Ben', 'MessageService.ListVoters', { ...poll, optionId: 1 }],
+    ['ann', 'UrgentService.GetUrgent', urgent],
+    ['ann', 'UrgentService.GetEscalationPolicy', group],
+    ['ann', 'TeamService.GetTeam', { name: 'oncall' }],
+    ['ann', 'BotService.ListBots', group],
+    ['Ben', 'InteractionService.ListCommands', group],
+    ['Ben', 'ActivityService.ListKeywords'],
+    ['Ben', 'ReminderService.ListReminders'],
+    ['Ben', 'FolderService.ListFolders'],
   ];
 }

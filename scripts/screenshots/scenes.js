@@ -34,6 +34,7 @@ export async function captureScenes(browser, cluster, { password, launchId, thre
   await capture(page, 'phone-list', 'Cleo Fischer');
 
   await open(`conversation/${launchId}`, phone);
+  await page.locator('img[src^="blob:"]').nth(1).waitFor();
   await capture(page, 'phone-conversation', '5 votes');
 
   await open(`conversation/${launchId}/thread/${threadSeq}`, desktop);

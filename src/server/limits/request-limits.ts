@@ -1,6 +1,7 @@
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
 import type { Rate } from '../../chat/concurrency/rate-limit.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
+import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
@@ -124,7 +125,11 @@ export class RequestLimits {
     const turns = this.pages.get(accountId) ?? new Semaphore(maxPages);
     this.pages.set(accountId, turns);
     try {
-      return await turns.run(read, pageWait);
+      return await turns.run(async () => {
+        // LMDB never waits, so all pages would be read before the first is sent.
+        if (turns.waiting > 0) await yieldToEventLoop();
+        return read();
+      }, pageWait);
     } finally {
       if (turns.idle) this.pages.delete(accountId);
     }

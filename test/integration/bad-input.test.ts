@@ -227,6 +227,8 @@ it('answers bytes that are no request with a reason, on the web port too', async
   const cutOff = Buffer.from([0x0a, 0x7f, 0x01]);
   const bomb = gzipSync(Buffer.alloc(20 * 1_024 * 1_024, ' '));
   const named = Buffer.from('{"username": "a b", "password": "12345678"}');
+  const padded = (item: unknown, length: number) =>
+    JSON.stringify({ username: 'a b', password: '12345678', more: Array.from({ length }, () => item) });
   const asked: [reason: string, path: string, type: string, body: Buffer | string, headers?: object][] = [
     ['REQUEST_MALFORMED', create, 'json', '{"username": 5}'],
     ['REQUEST_MALFORMED', create, 'json', 'not json'],
@@ -239,6 +241,10 @@ it('answers bytes that are no request with a reason, on the web port too', async
     ['REQUEST_COMPRESSION_UNKNOWN', create, 'json', named, { 'content-encoding': 'br' }],
     ['REQUEST_TOO_LARGE', create, 'json', bomb, { 'content-encoding': 'gzip' }],
     ['REQUEST_TOO_LARGE', create, 'json', Buffer.alloc(2_000_000, ' ')],
+    ['USERNAME_INVALID', create, 'json', padded({}, 19_999)],
+    ['REQUEST_TOO_LARGE', create, 'json', padded({}, 20_000)],
+    ['USERNAME_INVALID', create, 'json', padded('"{,', 99_000)],
+    ['REQUEST_TOO_LARGE', create, 'json', padded(0, 100_000)],
     ['REQUEST_MALFORMED', create, 'proto', cutOff],
     ['REQUEST_TEXT_MALFORMED', create, 'proto', badText],
     ['REQUEST_MALFORMED', create, 'grpc-web+proto', envelope(cutOff)],

@@ -108,7 +108,10 @@ export const reasons = {
     'The request is not a valid message for this method: encode it as the API definition says.',
   ],
   REQUEST_TEXT_MALFORMED: ['INVALID_ARGUMENT', 'The request contains text that is not valid UTF-8.'],
-  REQUEST_TOO_LARGE: ['RESOURCE_EXHAUSTED', 'The request is larger than 1 MiB: send less at once.'],
+  REQUEST_TOO_LARGE: [
+    'RESOURCE_EXHAUSTED',
+    'The request is larger than 1 MiB, or has too many items: send less at once.',
+  ],
   REQUEST_COMPRESSION_UNKNOWN: [
     'UNIMPLEMENTED',
     'The server does not support the compression of this request: use gzip, deflate or none.',

@@ -2,9 +2,12 @@ import { fromJsonString } from '@bufbuild/protobuf';
 import type { DescMessage, MessageShape } from '@bufbuild/protobuf';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { decodeBinary } from '../../platform/protobuf/binary.js';
+import { countJson } from '../../platform/text/count-json.js';
 
 /** The maximum size of a request. */
 export const maxRequestBytes = 1_024 * 1_024;
+/** No valid request has this many. Decoding comes before authentication, and blocks the node meanwhile. */
+const jsonLimits = { values: 100_000, objects: 20_000 };
 /** An unknown field of two bytes would take more than a hundred in memory. */
 export const binaryOptions = { readUnknownFields: false };
 
@@ -21,6 +24,8 @@ export function parseBinary<D extends DescMessage>(
 export function parseJson<D extends DescMessage>(input: D, bytes: Uint8Array): MessageShape<D> {
   return parse(bytes, () => {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    const { values, objects } = countJson(text);
+    if (values > jsonLimits.values || objects > jsonLimits.objects) throw new ChatError('REQUEST_TOO_LARGE');
     return fromJsonString(input, text, { ignoreUnknownFields: true });
   });
 }
@@ -30,6 +35,7 @@ function parse<T>(bytes: Uint8Array, act: () => T, maxBytes = maxRequestBytes): 
   try {
     return act();
   } catch (cause) {
+    if (cause instanceof ChatError) throw cause;
     throw new ChatError(isUtf8Error(cause) ? 'REQUEST_TEXT_MALFORMED' : 'REQUEST_MALFORMED', { cause });
   }
 }

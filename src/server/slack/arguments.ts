@@ -1,5 +1,6 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { PayloadPart } from '../../model/slack/payload-part.js';
+import { countJson } from '../../platform/text/count-json.js';
 import { SlackError } from './method.js';
 
 /** The fields that a form has as JSON text, with the error for each. */
@@ -42,7 +43,7 @@ export function listIn(args: PayloadPart, name: string): string[] {
 
 /** Throws REQUEST_TOO_LARGE, or a SlackError with the name `error`. */
 export function parseJson(text: string, error = 'invalid_json'): unknown {
-  if (countValues(text) > maxJsonValues) throw new ChatError('REQUEST_TOO_LARGE');
+  if (countJson(text).values > maxJsonValues) throw new ChatError('REQUEST_TOO_LARGE');
   try {
     return JSON.parse(text);
   } catch (cause) {
@@ -53,16 +54,4 @@ export function parseJson(text: string, error = 'invalid_json'): unknown {
 function parseForm(text: string): object {
   if (text.split('&', maxFormFields + 1).length > maxFormFields) throw new ChatError('REQUEST_TOO_LARGE');
   return Object.fromEntries(new URLSearchParams(text));
-}
-
-/** Each nested value follows a bracket or a comma. */
-function countValues(json: string): number {
-  let count = 0;
-  for (let at = 0, isInText = false; at < json.length; at += 1) {
-    const sign = json[at];
-    if (sign === '\\') at += 1;
-    else if (sign === '"') isInText = !isInText;
-    else if (!isInText && (sign === ',' || sign === '[' || sign === '{')) count += 1;
-  }
-  return count;
 }

@@ -1,3 +1,4 @@
+import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 import type { OAuth2Settings } from './smtp-settings.js';
 
 /** Milliseconds for a request. */
@@ -73,17 +74,10 @@ export class AccessTokens {
       ...(refreshToken !== undefined && { refresh_token: refreshToken }),
       ...(scope !== undefined && { scope }),
     });
-    // `AbortSignal.any` holds its sources weakly, so the signal of `AbortSignal.timeout` could be collected.
-    const late = new AbortController();
-    const timer = setTimeout(() => late.abort(new Error('no response in time')), timeout);
-    try {
-      const signal = AbortSignal.any([this.signal, late.signal]);
-      // A redirect would carry the secrets elsewhere.
-      const response = await fetch(tokenUrl, { method: 'POST', body, redirect: 'manual', signal });
-      return { status: response.status, fields: await readFields(response) };
-    } finally {
-      clearTimeout(timer);
-    }
+    const signal = timeoutSignal(timeout, this.signal);
+    // A redirect would carry the secrets elsewhere.
+    const response = await fetch(tokenUrl, { method: 'POST', body, redirect: 'manual', signal });
+    return { status: response.status, fields: await readFields(response) };
   }
 
   private failure(reason: string, cause?: unknown): Error {

@@ -55,22 +55,16 @@ export class FileLinks {
     return { caller: { accountId, sessionId }, place: { fileId, message, ...picture } };
   }
 
-  async createUpload({ accountId, sessionId, reach }: Caller, fileId: string): Promise<string> {
-    return this.secret.seal('upload', [
-      accountId,
-      sessionId,
-      reach ?? '',
-      fileId,
-      this.context.now() + lifetime,
-    ]);
+  async createUpload({ accountId, sessionId }: Caller, fileId: string): Promise<string> {
+    return this.secret.seal('upload', [accountId, sessionId, fileId, this.context.now() + lifetime]);
   }
 
   /** Like `read`. */
   async readUpload(token: string): Promise<UploadLink> {
     const parts = await this.secret.open('upload', token);
     if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
-    const [accountId, sessionId, reach, fileId, expireTime] = parts as [string, string, string, string, Time];
+    const [accountId, sessionId, fileId, expireTime] = parts as [string, string, string, Time];
     if (this.context.now() >= expireTime) throw new ChatError('FILE_LINK_ENDED');
-    return { caller: { accountId, sessionId, ...(reach === 'all' && { reach }) }, fileId };
+    return { caller: { accountId, sessionId }, fileId };
   }
 }

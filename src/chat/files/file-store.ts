@@ -161,9 +161,8 @@ export class FileStore implements Files {
   }
 
   async openUploadLink(token: string): Promise<UploadLink> {
-    const link = await this.links.readUpload(token);
-    await this.parts.sessions.check(link.caller);
-    return link;
+    const { caller, fileId } = await this.links.readUpload(token);
+    return { caller: await this.currentCaller(caller), fileId };
   }
 
   async delete(caller: Caller, fileId: string): Promise<void> {

@@ -27,3 +27,13 @@ it('lets an account make 200 tokens or hooks at once, and one a minute after tha
   now += 60_000;
   expect(make('ann')).not.toThrow();
 });
+
+it('lets the event loop run between the pages of a long queue, although no read waits', async () => {
+  const limits = new RequestLimits(defaultLimits, Date.now);
+  let read = 0;
+  const readBeforeTurn = new Promise((resolve) => setImmediate(() => resolve(read)));
+  await Promise.all(
+    Array.from({ length: 100 }, () => limits.page('ann', () => Promise.resolve((read += 1)))),
+  );
+  expect([await readBeforeTurn, read]).toEqual([16, 100]);
+});

@@ -10,7 +10,11 @@ export async function* events(
   closed: AbortSignal,
 ): AsyncGenerator<Event> {
   const stop = new AbortController();
-  const signal = AbortSignal.any([closed, stop.signal]);
+  const { signal } = stop;
+  // Safari before 17.4 has no `AbortSignal.any`.
+  const close = (): void => stop.abort(closed.reason);
+  if (closed.aborted) close();
+  closed.addEventListener('abort', close);
   const rules = { signal, patience: Infinity };
   const interactions = InteractionClient.of(client);
   const due = { connected: false, presses: false, event: false };
@@ -71,6 +75,7 @@ export async function* events(
   } catch (error) {
     if (!closed.aborted) throw error;
   } finally {
+    closed.removeEventListener('abort', close);
     stop.abort();
     await source.return(undefined);
   }

@@ -117,6 +117,8 @@ it.each(['granted', 'timed out', 'missing'])('tries a change once if the lock is
     steps.push(name);
     await run().finally(() => steps.push('released'));
   };
+  // Safari 16.4 has no more.
+  vi.stubGlobal('AbortSignal', { timeout: AbortSignal.timeout.bind(AbortSignal) });
   vi.stubGlobal('navigator', how === 'missing' ? {} : { locks: { request } });
   onTestFinished(() => void vi.unstubAllGlobals());
   const sent = new PageOutbox(undefined).withLock('a', new AbortController().signal, () => {

@@ -92,12 +92,20 @@ export class PageOutbox implements OutboxStorage {
 
   async withLock<T>(key: string, signal: AbortSignal, send: () => Promise<T>): Promise<T> {
     let sending: Promise<T> | undefined;
+    // Safari before 17.4 has no `AbortSignal.any`.
+    const waiting = new AbortController();
+    const giveUp = (): void => waiting.abort();
+    const timer = setTimeout(giveUp, signal.aborted ? 0 : lockTimeout);
+    signal.addEventListener('abort', giveUp);
     try {
-      const options = { signal: AbortSignal.any([signal, AbortSignal.timeout(lockTimeout)]) };
+      const options = { signal: waiting.signal };
       return await navigator.locks.request(`holdfast/outbox/${key}`, options, () => (sending = send()));
     } catch {
       // Also without the lock, which pages have only with TLS.
-      return sending ?? send();
+      return await (sending ?? send());
+    } finally {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', giveUp);
     }
   }
 

@@ -18,6 +18,7 @@ import type { ThreadStates } from './conversations/thread-states.js';
 import type { Outbox } from './outbox.js';
 import { affects, withChanges } from './outbox/outbox-change.js';
 import type { MessageChange } from './outbox/outbox-change.js';
+import { hasLostUrgency } from './outbox/outbox-entry.js';
 import type { ChangeEntry, OutboxEntry } from './outbox/outbox-entry.js';
 import type { OutboxExtras } from './outbox/outbox-storage.js';
 import { peopleInMessage } from './people.js';
@@ -578,7 +579,7 @@ export class Timeline {
       (entry) =>
         this.isFor(entry.target) &&
         this.awaits(entry) &&
-        (!shown.has(entry.clientMessageId) || entry.problem?.reason === 'URGENCY_LOST'),
+        (!shown.has(entry.clientMessageId) || hasLostUrgency(entry)),
     );
     const { isLoading: loading, problem } = this.queue;
     const { left, endSeq, changes } = this;

@@ -66,6 +66,11 @@ export function view({ record, state, problem, sentBytes }: OutboxItem): OutboxE
   };
 }
 
+/** A server has the message. The entry only remains to tell the sender that it is not urgent. */
+export function hasLostUrgency({ problem }: OutboxEntry): boolean {
+  return problem?.reason === 'URGENCY_LOST';
+}
+
 export function changeView(item: OutboxItem, change: MessageChange): ChangeEntry {
   const { key, addTime, state, problem } = view(item);
   return { key, addTime, state, problem, change };

@@ -121,11 +121,13 @@ it('shows what is on its way, and why it was not sent', () => {
     { hasOlder: true, pending: [entry('sending')] },
     { hasOlder: true, hasNewer: true, pending: [entry('waiting', why)] },
     { hasOlder: true, pending: [entry('refused', why)] },
+    { hasOlder: true, pending: [entry('refused', { reason: 'URGENCY_LOST', message: 'Sent.' })] },
   ];
   expect(all.map((snapshot) => shown(snapshot).slice(1))).toEqual([
     [' send… ann: waiting'],
     [' wait… ann: waiting', '       Waiting: No server.␛[2J'],
     [' error ann: waiting', '       Not sent: No ', '       server.␛[2J'],
+    [' error ann: waiting', '       Sent.'],
   ]);
 });
 

@@ -9,6 +9,7 @@ import type { Mention } from '../../client/markup/markup-node.js';
 import { parseMarkup, standsAlone } from '../../client/markup/parse-markup.js';
 import { changeText } from '../../client/outbox/change-text.js';
 import { affects } from '../../client/outbox/outbox-change.js';
+import { hasLostUrgency } from '../../client/outbox/outbox-entry.js';
 import type { ChangeEntry, OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import type { TimelineSnapshot } from '../../client/timeline.js';
 import type { Message, Thread } from '../../client/types.js';
@@ -283,7 +284,8 @@ export class MessageBlocks {
     const urgency = entry.content?.type === 'urgent' ? [row('! urgent', { dim: true })] : [];
     const rows = marked(time, [...before, ...content, ...urgency], selected === entry.key ? '▌' : ' ');
     if (!entry.problem || (entry.state === 'sending' && !isRefused)) return rows;
-    const why = isRefused ? `Not sent: ${entry.problem.message}` : `Waiting: ${entry.problem.message}`;
+    const { message } = entry.problem;
+    const why = hasLostUrgency(entry) ? message : `${isRefused ? 'Not sent' : 'Waiting'}: ${message}`;
     const reasons = wrap(printable(why), columns - indent);
     const look = isRefused ? ({ tone: 'bad' } as const) : { dim: true };
     return [...rows, ...reasons.map((line) => row(' '.repeat(indent) + line, look))];

@@ -1,4 +1,5 @@
 import { memo, useState } from 'react';
+import { hasLostUrgency } from '../../../../src/client/outbox/outbox-entry.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import { useLayout } from '../../session/layout.js';
 import { Byline } from './byline.js';
@@ -140,7 +141,7 @@ function Refusal({ entry, onEdit }: { readonly entry: OutboxEntry; readonly onEd
   const { session } = useSession();
   const { key, text } = entry;
   // The server has stored the text, so another attempt would repeat it.
-  const isStored = entry.problem?.reason === 'URGENCY_LOST';
+  const isStored = hasLostUrgency(entry);
   return (
     <>
       <span className={styles.state} role="alert">

@@ -1,3 +1,4 @@
+import { hasLostUrgency } from '../../../../src/client/outbox/outbox-entry.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { Message, Time } from '../../../../src/client/types.js';
 import { isSameDay } from '../../ui/time/times.js';
@@ -111,7 +112,7 @@ export function rowsOf(input: RowsInput): readonly Row[] {
     if (!('message' in line)) {
       const { entry } = line;
       // Such an entry stays beside its stored message.
-      const prefix = entry.problem?.reason === 'URGENCY_LOST' ? 'refused' : 'message';
+      const prefix = hasLostUrgency(entry) ? 'refused' : 'message';
       rows.push({ kind: 'pending', key: `${prefix} ${entry.clientMessageId} ${accountId}`, entry, place });
       return;
     }

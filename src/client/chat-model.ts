@@ -245,6 +245,12 @@ export class ChatModel {
     this.unlisten = [
       this.session.client.rewinds.subscribe(() => this.rewind()),
       this.session.outbox.on((event) => this.onOutbox(event)),
+      this.blocked.subscribe(() => {
+        // Until now, new messages were counted by the earlier blocks.
+        if (!this.loader.loaded) return;
+        this.list.wantAll();
+        this.loader.loadMissing();
+      }),
       this.session.onEnded((error) => this.setConnection({ state: 'ended', error })),
     ];
     this.isSentStale = !this.from;

@@ -118,6 +118,80 @@ describe('what is unread', () => {
   });
 });
 
+describe('a page that events overtake', () => {
+  const deletion = { type: 'messageDeleted', conversationId: 'a', seqs: [4], forEveryone: true } as const;
+
+  it('corrects the count together with the later messages', () => {
+    const list = listOf(conversation('a', 1));
+    list.apply(deletion);
+    const mark = list.lastMark;
+    for (const seq of [6, 7, 8]) list.add(message('a', seq, seq === 7 ? 'me' : 'a'));
+    list.apply({ type: 'messageChanged', message: { ...message('a', 8, 'a'), text: 'edited' } });
+    list.merge([conversation('a', 1, { headSeq: 6, unreadCount: 2 })], mark);
+    expect(list.get('a')).toMatchObject({ headSeq: 8, unreadCount: 3, lastMessage: { text: 'edited' } });
+    expect(list.stale).toBe(false);
+  });
+
+  it('is requested again after too many messages', () => {
+    const list = listOf(conversation('a', 1));
+    list.apply(deletion);
+    const mark = list.lastMark;
+    for (let seq = 6; seq < 300; seq += 1) list.add(message('a', seq, 'a'));
+    list.merge([conversation('a', 1, { unreadCount: 1 })], mark);
+    list.giveUp(mark);
+    expect(list.wanted()).toEqual(['a']);
+  });
+
+  it('does not replace what an event has told since', () => {
+    const list = listOf(conversation('a', 1));
+    const mark = list.lastMark;
+    list.apply({
+      type: 'conversation',
+      conversation: conversation('a', 1, { unreadCount: 1, closed: true }),
+    });
+    list.merge([conversation('a', 1)], mark);
+    expect(list.get('a')).toMatchObject({ unreadCount: 1, closed: true });
+  });
+
+  it('does not bring back a mark as unread that an own message has ended', () => {
+    const marked = conversation('a', 1, { markedUnread: true });
+    const list = listOf(marked);
+    list.apply(deletion);
+    const mark = list.lastMark;
+    list.add(message('a', 6, 'me'));
+    list.merge([marked], mark);
+    expect(list.get('a')?.markedUnread).toBe(false);
+  });
+
+  it('is not confused with one whose head a block has lowered', () => {
+    const list = listOf(conversation('a', 1));
+    list.apply({ type: 'blocksChanged' });
+    list.merge([conversation('a', 1, { headSeq: 4, unreadCount: 1 })]);
+    expect([list.get('a')?.unreadCount, list.stale]).toEqual([1, false]);
+  });
+
+  it('is requested again for conversations that changed before they were listed', () => {
+    const list = listOf();
+    list.restore([{ ...conversation('b', 1), activity: 1 }]);
+    list.apply({ type: 'read', conversationId: 'c', readSeq: 3 });
+    const mark = list.lastMark;
+    list.apply(deletion);
+    list.apply({ type: 'read', conversationId: 'b', readSeq: 5 });
+    expect(list.stale).toBe(false);
+    list.merge([conversation('a', 1), conversation('b', 1), conversation('c', 1)], mark);
+    expect(list.wanted()).toEqual(['a', 'b']);
+  });
+
+  it('is requested again if it may count a deleted message', () => {
+    const list = listOf(conversation('a', 1, { unreadCount: 0 }));
+    list.apply({ type: 'blocksChanged' });
+    const mark = list.lastMark;
+    list.apply(deletion);
+    list.merge([conversation('a', 1)], mark);
+    expect(list.wanted()).toEqual(['a']);
+  });
+});
+
 describe('a conversation that is not in the list', () => {
   it('is asked for, until it is there', () => {
     const list = listOf(conversation('a', 1));
@@ -268,9 +342,9 @@ it('loads a new conversation until a page covers the messages that came before i
   list.add(message('a', 1, 'a'));
   loadWhileArriving(1, 2, 3);
   loadWhileArriving(3, 4);
-  loadWhileArriving(4, 5);
   expect(list.stale).toBe(true);
-  loadWhileArriving(5);
+  loadWhileArriving(4, 5);
+  expect([list.stale, list.get('a')?.unreadCount]).toEqual([false, 5]);
   list.add(message('a', 6, 'a'));
   expect([list.stale, list.get('a')?.unreadCount]).toEqual([false, 6]);
 });

@@ -1,5 +1,6 @@
 import type { Folder } from '../../model/folder.js';
 import { isInConversation } from '../../model/threads.js';
+import { hasLostUrgency } from '../outbox/outbox-entry.js';
 import type { OutboxEntry } from '../outbox/outbox-entry.js';
 import { isWith } from '../rules/conversation-names.js';
 import {
@@ -26,6 +27,9 @@ export type ListedConversation = Conversation & {
   readonly threadNews?: ThreadNews;
 };
 
+/** If more messages overtake a page, it is requested again. */
+const maxArrivals = 200;
+
 /**
  * The latest conversations, which events keep up to date. Some changes need data that events do not contain: a
  * conversation that is not in the list yet, or the unread count after a cursor has moved. Then the list is `stale`, and
@@ -37,8 +41,12 @@ export class ConversationList {
   /** Ids of missing and outdated conversations, with the number of the last mark. */
   private readonly missing = new Map<string, number>();
   private marks = 0;
-  /** Conversations whose count lacks messages. Only a page that no message has overtaken corrects it. */
-  private readonly undercounted = new Set<string>();
+  /** The latest messages of outdated conversations, for a page that they overtake. */
+  private readonly arrivals = new Map<string, readonly Message[]>();
+  /** The number of the mark at which each conversation was read. What was requested earlier is ignored. */
+  private readonly takenMarks = new Map<string, number>();
+  /** The number of the mark at which a conversation changed while it was not in the list. */
+  private readonly unlistedMarks = new Map<string, number>();
   /** Groups that the user has left. A page that was requested before does not bring them back. */
   private readonly left = new Set<string>();
   /** Conversations as they were at an earlier time. They are shown until the servers' list replaces them. */
@@ -62,7 +70,7 @@ export class ConversationList {
     for (const pending of entries) {
       const { conversationId: id, username = '' } = pending.target;
       const known = id === undefined ? this.with(username) : this.all.get(id);
-      if (!known) continue;
+      if (!known || hasLostUrgency(pending)) continue;
       const activity = pending.state === 'refused' ? 0 : pending.addTime;
       all.set(known.id, { ...known, activity: Math.max(known.activity, activity), pending });
     }
@@ -120,6 +128,7 @@ export class ConversationList {
   /** Nothing is up to date any more. The conversations are shown until the servers' list replaces them. */
   age(): void {
     this.missing.clear();
+    this.arrivals.clear();
     this.left.clear();
     for (const id of this.all.keys()) this.old.add(id);
   }
@@ -174,7 +183,7 @@ export class ConversationList {
   giveUp(mark: number): void {
     for (const [id, one] of this.missing) {
       if (one > mark) continue;
-      this.missing.delete(id);
+      this.unwant(id);
       if (this.old.has(id)) this.drop(id);
     }
   }
@@ -213,26 +222,17 @@ export class ConversationList {
   /** Adds a stored message, from an event or from the answer to a send. */
   add(message: Message): void {
     let known = this.all.get(message.conversationId);
-    if (known && message.senderId === this.accountId && !message.event) known = this.unmark(known);
+    if (known && this.endsMark(message)) known = this.unmark(known);
     if (!known) {
       this.want(message.conversationId);
       return;
     }
     if (this.old.has(known.id)) this.want(known.id);
     if (message.seq <= known.headSeq) return;
-    if (message.seq > known.headSeq + 1 && this.missing.has(known.id)) this.undercounted.add(known.id);
-    const isHeard =
-      message.senderId !== this.accountId && !this.isBlocked(message.senderId) && this.isShown(message);
-    const isNews = isHeard && message.seq > known.readSeq && isCounted(message);
-    const changed = {
-      ...known,
-      headSeq: message.seq,
-      lastMessage: message,
-      unreadCount: known.unreadCount + (isNews ? 1 : 0),
-      activity: Math.max(known.activity, message.createTime),
-    };
-    this.put(withMessage(changed, message, isHeard ? this.accountId : undefined));
-    if (needsLoading(known, message) || this.undercounted.has(known.id)) this.want(known.id);
+    if (this.missing.has(known.id))
+      this.arrivals.set(known.id, [...(this.arrivals.get(known.id) ?? []), message].slice(-maxArrivals));
+    this.put({ ...this.after(known, message), activity: Math.max(known.activity, message.createTime) });
+    if (needsLoading(known, message)) this.want(known.id);
   }
 
   apply(event: ChatEvent): void {
@@ -241,26 +241,30 @@ export class ConversationList {
         this.add(event.message);
         break;
       case 'messageChanged':
+        this.noteChange(event.message.conversationId);
         this.change(event.message);
         break;
       case 'messageMarked':
         break;
       case 'read':
+        this.noteChange(event.conversationId);
         this.read(event.conversationId, event.readSeq);
         break;
       case 'conversation':
         this.left.delete(event.conversation.id);
-        this.take(event.conversation, event.conversation.lastMessage?.createTime ?? 0, this.marks);
+        this.take(event.conversation, event.conversation.lastMessage?.createTime ?? 0);
         break;
       case 'messageDeleted':
+        this.noteChange(event.conversationId);
         this.delete(event.conversationId, event.seqs, event.forEveryone);
         break;
       case 'accountDeleted':
+        this.noteChange(event.conversationId);
         this.closeFor(event.conversationId, event.accountId);
         break;
       case 'conversationLeft':
         this.drop(event.conversationId);
-        this.missing.delete(event.conversationId);
+        this.unwant(event.conversationId);
         this.left.add(event.conversationId);
         break;
       case 'blocksChanged':
@@ -271,11 +275,45 @@ export class ConversationList {
     }
   }
 
+  private endsMark({ senderId, event }: Message): boolean {
+    return senderId === this.accountId && !event;
+  }
+
   private isShown(message: Message): boolean {
     return !this.newsIn || isInConversation(message);
   }
 
+  private after<T extends Conversation>(conversation: T, message: Message): T {
+    const isHeard =
+      message.senderId !== this.accountId && !this.isBlocked(message.senderId) && this.isShown(message);
+    const isNews = isHeard && message.seq > conversation.readSeq && isCounted(message);
+    const unreadCount = conversation.unreadCount + (isNews ? 1 : 0);
+    const unmarked = conversation.markedUnread && this.endsMark(message) && { markedUnread: false };
+    const changed = { ...conversation, ...unmarked, headSeq: message.seq, lastMessage: message, unreadCount };
+    return withMessage(changed, message, isHeard ? this.accountId : undefined);
+  }
+
+  /** Adds the messages that have overtaken a page, if all are known. In a busy group, every page is overtaken. */
+  private withArrivals(fetched: Conversation): Conversation {
+    const known = this.all.get(fetched.id);
+    const later = this.arrivals.get(fetched.id)?.filter(({ seq }) => seq > fetched.headSeq) ?? [];
+    if (later.length === 0 || known?.headSeq !== fetched.headSeq + later.length) return fetched;
+    // The last message may have changed since it arrived.
+    return { ...later.reduce((one, next) => this.after(one, next), fetched), lastMessage: known.lastMessage };
+  }
+
+  /** A page that is on its way may be older. */
+  private noteChange(id: string): void {
+    if (!this.has(id)) this.unlistedMarks.set(id, (this.marks += 1));
+  }
+
+  private unwant(id: string): void {
+    this.missing.delete(id);
+    this.arrivals.delete(id);
+  }
+
   private drop(id: string): void {
+    this.takenMarks.delete(id);
     this.newsMarks.delete(id);
     this.all.delete(id);
     this.old.delete(id);
@@ -291,30 +329,41 @@ export class ConversationList {
     this.all.set(id, added && added.seq > readSeq ? { ...rest, added } : rest);
   }
 
-  private take(told: Conversation, activity: Time, mark: number): void {
+  /** `pageMark`: undefined for an event. */
+  private take(told: Conversation, activity: Time, pageMark?: number): void {
+    const mark = pageMark ?? (this.marks += 1);
+    if (this.has(told.id) && (this.takenMarks.get(told.id) ?? 0) > mark) return;
     const isOvertaken = (this.newsMarks.get(told.id) ?? 0) > mark;
     const news = isOvertaken ? this.all.get(told.id)?.group?.threadCounts?.news : undefined;
-    const fetched = withCursorAtMark(this.newsIn ? withNews(withoutThreadReplies(told), news) : told);
+    const fetched = this.withArrivals(
+      withCursorAtMark(this.newsIn ? withNews(withoutThreadReplies(told), news) : told),
+    );
     const before = this.all.get(fetched.id);
     let known = this.old.delete(fetched.id) ? undefined : before;
     const newMarks = (fetched.markVersion ?? 0) - (before?.markVersion ?? 0);
     // The page was read before the last mark.
     if (known && newMarks < 0) return;
+    this.takenMarks.set(fetched.id, mark);
     if (before && newMarks > 0 && fetched.unreadFromSeq) {
       this.onMarked?.(fetched.id, known !== undefined);
       known &&= { ...known, readSeq: fetched.readSeq };
       if (before.headSeq > fetched.headSeq) this.want(fetched.id);
     }
     const isNewer = (this.missing.get(fetched.id) ?? 0) <= mark;
-    if (!known || known.headSeq <= fetched.headSeq) this.undercounted.delete(fetched.id);
     if (!known) {
-      if (isNewer) this.missing.delete(fetched.id);
+      if (isNewer) this.unwant(fetched.id);
+      if ((this.unlistedMarks.get(fetched.id) ?? 0) > mark) this.want(fetched.id);
+      this.unlistedMarks.delete(fetched.id);
       this.put({ ...fetched, activity });
       return;
     }
+    const isWanted = this.missing.has(fetched.id);
+    // Such a page is right even with a lower head, which a block can cause.
+    const isCurrent = pageMark !== undefined && isWanted && isNewer && !this.arrivals.has(fetched.id);
     // Events can be newer than the fetched page, and the local read cursor can be ahead of the servers'.
-    const ahead = known.headSeq > fetched.headSeq;
-    if (!ahead && isNewer) this.missing.delete(fetched.id);
+    const ahead = known.headSeq > fetched.headSeq && !isCurrent;
+    this.unwant(fetched.id);
+    if (isWanted && (ahead || !isNewer)) this.want(fetched.id);
     const { headSeq, lastMessage } = ahead ? known : fetched;
     const unreadCount = ahead ? known.unreadCount : unreadIn(known, fetched);
     const { section, sectionTime = 0 } = known;
@@ -357,7 +406,8 @@ export class ConversationList {
       this.put({ ...known, lastMessage: gone });
     }
     // The event does not say who sent these messages, so the unread count is unknown.
-    if (known.unreadCount > 0 && seqs.some((seq) => seq > known.readSeq)) this.want(id);
+    const mayCount = known.unreadCount > 0 || this.missing.has(id);
+    if (mayCount && seqs.some((seq) => seq > known.readSeq)) this.want(id);
   }
 
   private closeFor(id: string, accountId: string): void {

@@ -56,6 +56,7 @@ export class ListLoader {
     this.moreArchived = page.moreArchived ?? false;
     this.pages += 1;
     onChange();
+    this.loadMissing();
   }
 
   /** Starts to load whatever is missing or outdated, if anything is. */

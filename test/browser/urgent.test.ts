@@ -80,10 +80,13 @@ it('does not offer to repeat a message that was stored without its urgency', asy
   const lea = await signedUp('lea');
   await join(connect(server().address), 'max');
   await lea.talkTo('max');
+  await Promise.all([lea.calls.response('SendMessage'), lea.say('max', 'Hello')]);
+  await lea.page.getByRole('navigation').getByText('Hello').waitFor();
   await lea.intercept('SendMessage', { outcome: { code: Code.FailedPrecondition, reason: 'URGENCY_LOST' } });
   await sendUrgent(lea, 'max', 'The pump stands');
   const row = lea.page.locator('[data-pending=refused]');
-  expect(await row.getByRole('alert').innerText()).not.toContain('Not sent');
+  await row.getByRole('alert').waitFor();
+  expect(await lea.page.locator('body').innerText()).not.toMatch(/not sent/i);
   expect(await row.getByRole('button').allInnerTexts()).toEqual(['Close']);
   await row.getByRole('button').click();
   await row.waitFor({ state: 'detached' });
@@ -169,11 +172,14 @@ it('rings in one tab when a later step adds the user, also in a thread, and fall
     hal,
   );
   await bannerIn(second).waitFor();
+  // The open conversation asks for the recipients, and the deletion can overtake that request.
+  gus.foreseen = /\(MESSAGE_DELETED\) .*\/GetUrgent/;
   await client.messages.deleteMessages(
     { conversationId, seqs: [message?.seq ?? 0n], forEveryone: true },
     hal,
   );
-  await bannerIn(second).waitFor({ state: 'detached' });
+  for (const tab of tabs) await bannerIn(tab).waitFor({ state: 'detached' });
+  await button(gus, 'Acknowledge').waitFor({ state: 'detached' });
 });
 
 it("acknowledges from the notification while no page is open and the page's node is dead", async () => {

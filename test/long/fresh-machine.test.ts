@@ -49,10 +49,10 @@ it(
     expect(await (await fetch(page)).text()).toContain('<script');
     await expectConversation('single', address);
 
-    const tests = 'npm test -- s3-contents.test src/chat/paging/wildcard.test';
+    const tests = 'npm test -- s3-blobs.test src/chat/paging/wildcard.test';
     const output = await machine().run(`cd single && ${tests}`);
     expect(output).toMatch(/Test Files +1 passed/);
-    expect(output).toMatch(/SKIPPED without minio.*\n +src\/contents\/s3-contents.test.ts\n +To get it: /);
+    expect(output).toMatch(/SKIPPED without minio.*\n +src\/.*\/s3-blobs.test.ts\n +To get it: /);
     await expect(machine().run(`cd single && HOLDFAST_NO_SKIPS=1 ${tests}`)).rejects.toThrow('skipped tests');
   },
   limit,

@@ -55,10 +55,15 @@ describe('what events and readings tell of the same time', () => {
     expect([shown(), timeline.getSnapshot().pending]).toEqual([[1], []]);
     // The events were complete, so nothing was loaded again.
     expect(script.asked.filter((method) => method === 'read')).toHaveLength(1);
-    script.before = {};
+    const late = gate();
+    // The server has what it acknowledges, but no event tells of it yet. Nor does the list arrive.
+    script.before = { send: () => script.event(4), list: () => late.opened };
     await timeline.send('another');
     await quiet();
     expect(shown()).toEqual([1, 4]);
+    expect(model.getSnapshot().conversations).toMatchObject([{ headSeq: 4, lastMessage: { seq: 4 } }]);
+    late.open();
+    await quiet();
     expect(model.getSnapshot().conversations).toMatchObject([{ headSeq: 4, lastMessage: { seq: 4 } }]);
     await model.close();
   });

@@ -52,7 +52,9 @@ it(
     const tests = 'npm test -- s3-blobs.test src/chat/paging/wildcard.test';
     const output = await machine().run(`cd single && ${tests}`);
     expect(output).toMatch(/Test Files +1 passed/);
-    expect(output).toMatch(/SKIPPED without minio.*\n +src\/.*\/s3-blobs.test.ts\n +To get it: /);
+    expect(output).toMatch(
+      /SKIPPED without minio.*\n +src\/storage\/blobs\/s3\/s3-blobs.test.ts\n +To get it: /,
+    );
     await expect(machine().run(`cd single && HOLDFAST_NO_SKIPS=1 ${tests}`)).rejects.toThrow('skipped tests');
   },
   limit,

@@ -1,4 +1,6 @@
+import { systemClock } from '../../../../src/client/async/clock.js';
 import { Observable } from '../../../../src/client/async/observable.js';
+import { withTimeout } from '../../../../src/client/async/timeout.js';
 import type { OutboxRecord, OutboxStorage } from '../../../../src/client/outbox/outbox-storage.js';
 import { isClosed } from './database.js';
 
@@ -92,20 +94,13 @@ export class PageOutbox implements OutboxStorage {
 
   async withLock<T>(key: string, signal: AbortSignal, send: () => Promise<T>): Promise<T> {
     let sending: Promise<T> | undefined;
-    // Safari before 17.4 has no `AbortSignal.any`.
-    const waiting = new AbortController();
-    const giveUp = (): void => waiting.abort();
-    const timer = setTimeout(giveUp, signal.aborted ? 0 : lockTimeout);
-    signal.addEventListener('abort', giveUp);
     try {
-      const options = { signal: waiting.signal };
-      return await navigator.locks.request(`holdfast/outbox/${key}`, options, () => (sending = send()));
+      return await withTimeout(systemClock, lockTimeout, signal, async (waiting) =>
+        navigator.locks.request(`holdfast/outbox/${key}`, { signal: waiting }, () => (sending = send())),
+      );
     } catch {
       // Also without the lock, which pages have only with TLS.
       return await (sending ?? send());
-    } finally {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', giveUp);
     }
   }
 

@@ -294,3 +294,22 @@ describe('a conversation that is opened again', () => {
     await model.close();
   });
 });
+
+it('counts again once it knows of a new block, because messages have come meanwhile', async () => {
+  const script = new Script();
+  script.event(1);
+  const { clock, model } = await startModel(script);
+  const { open, opened } = gate();
+  script.before = { blocked: () => opened };
+  script.blocked = ['ben'];
+  script.emit(create(SubscribeResponseSchema, { event: { case: 'blocksChanged', value: {} } }).event);
+  await clock.pass(1_000);
+  script.emit(script.event(2));
+  script.emit(script.event(3));
+  await clock.pass(1_000);
+  expect(model.getSnapshot().conversations).toMatchObject([{ unreadCount: 1 }]);
+  open();
+  await clock.pass(1_000);
+  expect(model.getSnapshot().conversations).toMatchObject([{ unreadCount: 0 }]);
+  await model.close();
+});

@@ -22,6 +22,8 @@ export class Script {
   reactions: { readonly emoji: string; readonly count: number; readonly own: boolean }[] = [];
   /** There are older messages than `seqs`. */
   hasOlder = false;
+  /** Ids of the accounts that the user blocks. */
+  blocked: string[] = [];
   /** The names of the called methods. */
   readonly asked: string[] = [];
   /** `known_seq` of the last sent message. */
@@ -87,6 +89,12 @@ export class Script {
             this.readSeq = Number(seq);
             return { readSeq: seq };
           }),
+      },
+      people: {
+        listBlocked: async () => {
+          await this.before.blocked?.();
+          return { people: this.blocked.map((accountId) => ({ accountId, username: accountId })) };
+        },
       },
       messages: {
         listMessages: () =>

@@ -24,3 +24,14 @@ it('takes the field payload of a multipart form', async () => {
   form.append('payload', '{"text": "a & b"}');
   expect(payloadIn(await bodyOf())).toEqual({ text: 'a & b' });
 });
+
+it.each<(body: string) => string>([
+  (body) => body,
+  (body) => `payload=${body}`,
+  (body) => `payload=${encodeURIComponent(body)}`,
+])('takes 100,000 values and no more, in form %#', (form) => {
+  const bodyOf = (length: number) =>
+    Buffer.from(form(JSON.stringify({ text: 'a, b', more: Array(length).fill(0) })));
+  expect(payloadIn(bodyOf(99_998))).toHaveProperty('text', 'a, b');
+  expect(() => payloadIn(bodyOf(99_999))).toThrow(expect.objectContaining({ reason: 'REQUEST_TOO_LARGE' }));
+});

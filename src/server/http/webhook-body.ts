@@ -1,11 +1,16 @@
-import { parse, printParseErrorCode } from 'jsonc-parser';
-import type { ParseError } from 'jsonc-parser';
+import { printParseErrorCode, visit } from 'jsonc-parser';
+import type { ParseErrorCode } from 'jsonc-parser';
 import { PayloadError } from '../../chat/bots/incoming-webhooks/incoming-post.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { countJson } from '../../platform/text/count-json.js';
 import { EncodingError, decodeText } from '../../platform/text/decode-text.js';
+
+/** Parsing blocks the node. A body of 1 MiB from Alertmanager has less than half as many. */
+const maxValues = 100_000;
 
 /**
  * Parses the body of a request to a webhook: JSON, or a form with JSON in its field `payload`. The content tells which,
- * because scripts often send the wrong type or none. Throws PayloadError.
+ * because scripts often send the wrong type or none. Throws PayloadError or REQUEST_TOO_LARGE.
  */
 export function payloadIn(bytes: Buffer): unknown {
   const body = textOf(bytes).trimEnd();
@@ -40,7 +45,12 @@ function textOf(bytes: Buffer): string {
   }
 }
 
+function checkCount(text: string): void {
+  if (countJson(text).values > maxValues) throw new ChatError('REQUEST_TOO_LARGE');
+}
+
 function isJson(text: string): boolean {
+  checkCount(text);
   try {
     JSON.parse(escaped(text));
     return true;
@@ -50,6 +60,7 @@ function isJson(text: string): boolean {
 }
 
 function parsed(text: string): unknown {
+  checkCount(text);
   try {
     return JSON.parse(escaped(text));
   } catch {
@@ -69,15 +80,17 @@ function escaped(text: string): string {
 
 /** Node's own message does not always name the place. */
 function placeOfError(text: string): string {
-  const errors: ParseError[] = [];
+  let place = '';
+  const onError = (code: ParseErrorCode, offset: number): never => {
+    const lines = text.slice(0, offset).split('\n');
+    const what = printParseErrorCode(code).replace(/(?<=.)[A-Z]/g, ' $&');
+    place = `line ${lines.length}, column ${(lines.at(-1) ?? '').length + 1}: ${what.toLowerCase()}; `;
+    throw new SyntaxError(place);
+  };
   try {
-    parse(text, errors, { disallowComments: true });
+    visit(text, { onError }, { disallowComments: true });
   } catch {
-    // It is nested too deeply for this parser.
+    // The first error has ended the search, or the text is nested too deeply for this parser.
   }
-  const [first] = errors;
-  if (!first) return '';
-  const lines = text.slice(0, first.offset).split('\n');
-  const what = printParseErrorCode(first.error).replace(/(?<=.)[A-Z]/g, ' $&');
-  return `line ${lines.length}, column ${(lines.at(-1) ?? '').length + 1}: ${what.toLowerCase()}; `;
+  return place;
 }

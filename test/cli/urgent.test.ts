@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
 import { objects, startPeople } from '../testkit/cli/cli-people.js';
+import { putLostUrgency } from '../testkit/client/lost-urgency.js';
 
 it('sends, lists, acknowledges and cancels urgent messages', async () => {
   const { ana, ben } = (await startPeople('ben', 'ana')).people;
@@ -43,4 +44,14 @@ it("changes a part of a group's policy, and the choice for quiet hours", async (
 
   expect((await ben.run(['quiet', 'allow', '--urgent'])).out).toContain('urgent messages');
   expect((await ben.run(['quiet', 'allow', '--urgent', '--remove'])).out).not.toContain('urgent messages');
+});
+
+it('does not send a message again that has only lost its urgency', async () => {
+  const { people, home } = await startPeople('ben', 'ana');
+  const { ana, ben } = people;
+  await ana.say('ben', 'Fire');
+  await putLostUrgency(home, ana.saved.accountId, 'ben');
+  const { status, err } = await ana.run(['outbox', '--again', 'lost']);
+  expect([status, err]).toEqual([1, expect.stringMatching(/was sent, though not as urgent.*--drop lost/)]);
+  expect(objects((await ben.run(['--json', 'read', 'ana', '--all'])).out)).toHaveLength(1);
 });

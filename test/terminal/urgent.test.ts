@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { TerminalPerson } from '../testkit/cli/terminal-person.js';
+import { putLostUrgency } from '../testkit/client/lost-urgency.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 const escape = '\u001b';
@@ -22,4 +23,21 @@ it('sends an urgent message, which rings in a terminal that starts later and is 
     ['Enter acknowledgements', '\r'],
   );
   await sender.shows('ben: acknowledged');
+});
+
+it('offers no edit of a message that has only lost its urgency, which would send it again', async () => {
+  const { address } = await startServer();
+  const ann = await TerminalPerson.join([address], 'ann');
+  await TerminalPerson.join([address], 'ben');
+  await ann.say('ben', 'Hello');
+  await putLostUrgency(ann.home, ann.saved.accountId, 'ben');
+  const screen = ann.chat();
+  await screen.answer(
+    ['ben', '\r'],
+    ['not as urgent', escape],
+    ['choose', `${escape}[Ae`],
+    ['It was sent already', 'x'],
+    ['The message was sent, and stays.', 'x'],
+  );
+  await screen.shows('It is dropped.');
 });

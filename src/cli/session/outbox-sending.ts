@@ -3,6 +3,7 @@ import { printable } from '../../client/display-text/printable.js';
 import type { Outbox } from '../../client/outbox.js';
 import { changeText } from '../../client/outbox/change-text.js';
 import type { OutboxEvent } from '../../client/outbox/outbox-delivery.js';
+import { hasLostUrgency } from '../../client/outbox/outbox-entry.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import { lostSummary } from '../../client/rewind/lost-text.js';
 import type { Message } from '../../client/types.js';
@@ -37,7 +38,7 @@ export function tellOutcome(session: CliSession, event: OutboxEvent): void {
     const to = printable(formatTarget(entry.target));
     const why = `${entry.problem?.message ?? ''} (${entry.problem?.reason ?? ''})`;
     session.output.note(
-      `Refused to ${to}: ${preview(entry)}\n  ${printable(why)} It stays in the outbox: ${session.output.commandLine('outbox')}`,
+      `${hasLostUrgency(entry) ? 'Sent' : 'Refused'} to ${to}: ${preview(entry)}\n  ${printable(why)} It stays in the outbox: ${session.output.commandLine('outbox')}`,
     );
   }
 }

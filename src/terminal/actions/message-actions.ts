@@ -3,6 +3,7 @@ import { PollActions } from './poll-actions.js';
 import { TasksPanel, tasksOf } from '../panels/messages/tasks-panel.js';
 import type { ChatSession } from '../../client/chat-session.js';
 import { printable } from '../../client/display-text/printable.js';
+import { hasLostUrgency } from '../../client/outbox/outbox-entry.js';
 import type { OutboxEntry } from '../../client/outbox/outbox-entry.js';
 import { BlockClient } from '../../client/rpc/block-client.js';
 import type { ThreadName } from '../../client/rpc/thread-client.js';
@@ -193,6 +194,10 @@ export class MessageActions {
   }
 
   private edit(entry: OutboxEntry, open: OpenConversation): boolean {
+    if (hasLostUrgency(entry)) {
+      this.parts.say('It was sent already: drop this notice with x.', 'bad');
+      return false;
+    }
     if (entry.tried && entry.state !== 'refused') {
       this.parts.say('It is being sent: too late to edit it.', 'bad');
       return false;
@@ -214,12 +219,15 @@ export class MessageActions {
 
   private askDrop(entry: OutboxEntry): void {
     const { session, say } = this.parts;
-    const text =
+    const fate =
       entry.tried && entry.state !== 'refused'
         ? 'It may have been sent, although no answer has come.'
         : 'It was not sent.';
+    const [title, text] = hasLostUrgency(entry)
+      ? ['Drop this notice?', 'The message was sent, and stays.']
+      : ['Drop this message?', fate];
     this.host.show(
-      new ChoicePanel(this.host, 'Drop this message?', text, [
+      new ChoicePanel(this.host, title, text, [
         {
           key: 'x',
           label: 'drop it',

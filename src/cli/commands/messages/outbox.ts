@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import type { Outbox } from '../../../client/outbox.js';
 import { changeText } from '../../../client/outbox/change-text.js';
+import { hasLostUrgency } from '../../../client/outbox/outbox-entry.js';
 import type { ChangeEntry, OutboxEntry } from '../../../client/outbox/outbox-entry.js';
 import { formatTarget, shownName } from '../../arguments/target.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
@@ -49,6 +50,13 @@ export function addOutboxCommand(program: Command): void {
         if (again !== undefined) {
           const entry = find(outbox, again);
           if (entry.state !== 'refused') throw new CliError(exitStatus.refused, `${again} was not refused`);
+          if (!('change' in entry) && hasLostUrgency(entry)) {
+            const remove = session.output.commandLine(`outbox --drop ${again}`);
+            throw new CliError(
+              exitStatus.refused,
+              `${again} was sent, though not as urgent. To remove it: ${remove}`,
+            );
+          }
           await ('change' in entry ? outbox.retry(entry) : outbox.edit(entry.key, entry.text));
         }
         if (send || again !== undefined) await sendAll(session, outbox);

@@ -192,6 +192,7 @@ export class Caller {
       call: { op: 'listConversations', size, page: placeOf(page), ...as(login) },
       method: ConversationService.method.listConversations,
       request: { pageSize: size, pageToken: page.token },
+      isEstimate: ({ conversations }) => conversations.some(({ estimated }) => estimated),
       result: ({ conversations, nextPageToken }) => ({
         conversations: conversations.map(seenConversation),
         more: nextPageToken !== '',

@@ -104,6 +104,7 @@ export class GroupCaller {
       ...this.with(way, login, { op: 'getGroup', group }),
       method: ConversationService.method.getConversation,
       request: { target: { case: 'conversationId', value: group } },
+      isEstimate: ({ conversation }) => conversation?.estimated ?? false,
       result: ({ conversation }) => inGroup(conversation),
     });
   }

@@ -26,6 +26,8 @@ export type Recorded<I extends DescMessage, O extends DescMessage> = {
   readonly request: MessageInitShape<I>;
   /** Converts the reply to its record. */
   readonly result: (reply: MessageShape<O>) => Result;
+  /** For reads. Estimates cannot be checked, and must be as rare as refusals, so they are recorded as such. */
+  readonly isEstimate?: (reply: MessageShape<O>) => boolean;
 };
 
 /** Reasons of errors after which the outcome is unknown. */
@@ -82,6 +84,8 @@ export class Recorder {
     } catch (error) {
       return this.end(id, endOf(error));
     }
+    if (recorded.isEstimate?.(reply))
+      return this.end(id, { outcome: 'refused', reason: 'STORE_UNAVAILABLE' });
     return this.end(id, { outcome: 'ok', reason: '', reply }, recorded.result(reply));
   }
 

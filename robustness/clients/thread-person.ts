@@ -94,6 +94,7 @@ export class ThreadPerson {
       ...this.about({ op: 'lookAtNews' }, node),
       method: ConversationService.method.getConversation,
       request: { target: { case: 'conversationId', value: this.conversationId } },
+      isEstimate: ({ conversation }) => conversation?.estimated ?? false,
       result: ({ conversation }) => {
         const counts = conversation?.threadCounts;
         const unread = counts?.unreadCount ?? Number(conversation?.unreadCount);

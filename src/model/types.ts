@@ -446,6 +446,8 @@ export type Conversation = {
   readonly unreadFromSeq?: number;
   /** Increases with each such mark. Missing: 0. */
   readonly markVersion?: number;
+  /** The server cannot read old messages now, so the counts are estimates and `lastMessage` can be missing. */
+  readonly estimated?: boolean;
   /** Missing: 'main', and the user has never moved the conversation. */
   readonly section?: Section;
   /** When the user has put it there. Each change has a later time than the one before. */

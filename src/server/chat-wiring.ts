@@ -168,6 +168,7 @@ export class ChatWiring {
     return {
       ...this.parts.config.packing,
       packerStore: this.parts.gate()?.forPacker(),
+      inBucket: this.parts.config.files.s3 !== undefined,
       isMyTurn: () => backend.leads,
       isShort: async () => {
         const { space } = await backend.cluster.node();

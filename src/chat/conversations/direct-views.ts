@@ -1,6 +1,7 @@
 import type { ChatContext } from '../context/chat-context.js';
 import { directMembers as idsOfMembers } from '../context/ids.js';
 import type { Conversation } from '../context/types.js';
+import { eachUnlessUnreadable, unlessUnreadable } from '../errors/unreadable-pack.js';
 import { notificationsOf } from '../membership/conversation-entries.js';
 import { emptyHead, isBlocking, readableBy } from '../membership/direct-heads.js';
 import { toConversation } from '../membership/direct-records.js';
@@ -9,6 +10,7 @@ import { sectionOf } from '../membership/sections.js';
 import { isDirectMarked, markFromOf } from '../membership/unread-marks.js';
 import { directMembers } from '../message-log/member-lookup.js';
 import { readMessages } from '../message-log/message-log.js';
+import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { records } from '../records/records.js';
 import { keys } from '../store-keys/keys.js';
@@ -43,24 +45,37 @@ export class DirectViews {
   }
 
   async show(accountId: string, page: readonly OwnDirect[]): Promise<Conversation[]> {
-    const { store, now } = this.context;
-    const stretches = page.map(({ id, last }) => ({ id, from: last }));
-    const hidden = stretches.map(({ id, from }) => ({ key: keys.hidden(accountId, id, from) }));
-    const { messages, beside } = await readMessages(store, stretches, hidden);
-    const unread = await Promise.all(page.map(async (own) => this.unread.of(accountId, own)));
-    return page.map(({ id, state, entry, readable, last }, i) => {
-      const message = beside[i]?.[0] ? undefined : messages[i]?.[0];
+    const { now } = this.context;
+    const messages = await eachUnlessUnreadable(page, async (some) => this.lastMessages(accountId, some));
+    const unread = await Promise.all(
+      page.map(async (own) => unlessUnreadable(this.unread.of(accountId, own))),
+    );
+    return page.map((own, i) => {
+      const { id, state, entry, readable, last } = own;
+      const message = messages[i]?.[0];
       return toConversation(id, state, accountId, {
         headSeq: last,
         readSeq: entry.readSeq,
-        unreadCount: unread[i] ?? 0,
+        unreadCount: unread[i] ?? this.unread.estimate(accountId, own),
         lastMessage: message && toMessage(id, message.seq, message.record, directMembers(state.info.record)),
         ...(isBlocking(readable) && { blocked: true }),
         ...notificationsOf(entry, now()),
         ...sectionOf(entry),
         ...markFromOf(entry),
         ...(isDirectMarked(state, accountId, entry) && { markedUnread: true as const }),
+        ...((unread[i] === undefined || !messages[i]) && { estimated: true as const }),
       });
     });
+  }
+
+  /** For each conversation its last message, or none if the account has deleted it for itself. */
+  private async lastMessages(
+    accountId: string,
+    page: readonly OwnDirect[],
+  ): Promise<readonly (readonly StoredMessage[])[]> {
+    const stretches = page.map(({ id, last }) => ({ id, from: last }));
+    const hidden = stretches.map(({ id, from }) => ({ key: keys.hidden(accountId, id, from) }));
+    const { messages, beside } = await readMessages(this.context.store, stretches, hidden);
+    return messages.map((found, i) => (beside[i]?.[0] ? [] : found));
   }
 }

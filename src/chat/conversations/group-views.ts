@@ -1,10 +1,11 @@
-import type { ThreadCounts } from '../../model/threads.js';
+import type { ThreadCounts, ThreadNews } from '../../model/threads.js';
 import type { Store } from '../../storage/kv/store.js';
 import { decodeBlocked } from '../blocking/ignored-senders.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
 import { lruCache } from '../concurrency/lru-cache.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Conversation } from '../context/types.js';
+import { eachUnlessUnreadable, unlessUnreadable } from '../errors/unreadable-pack.js';
 import { notificationsOf } from '../membership/conversation-entries.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import type { OwnGroup } from '../membership/own-groups.js';
@@ -30,7 +31,15 @@ import type { GroupCount, GroupUnreadCounts } from '../unread/group-unread-count
 const shownOwners = 3;
 type Settings = { readonly changes: number; readonly record: GroupRecord };
 
+type Unread = GroupCount & {
+  /** Undefined if the group has no threads, or the user is no longer in it. */
+  readonly threads: ThreadCounts | undefined;
+  readonly isMarked: boolean;
+  readonly estimated?: true;
+};
+
 const noCount: GroupCount = { unread: 0, mentions: 0 };
+const noNews: ThreadNews = { threadCount: 0, mentionCount: 0 };
 
 /** Builds the `Conversation`s that clients see, for groups. */
 export class GroupViews {
@@ -71,24 +80,18 @@ export class GroupViews {
     const removed = await this.removed(doubtful);
     const marked = new Set(hidden.filter((_, i) => rest[changed.length + i]?.[0]));
     const blocked = decodeBlocked(blocks);
-    const counts = await this.counts.of(accountId, page, blocked);
-    const threads = await this.threadCounts(accountId, page, counts, blocked);
+    const exact = await eachUnlessUnreadable(page, async (some) => this.unread(accountId, some, blocked));
+    const counts = await Promise.all(
+      page.map(async (own, i) => exact[i] ?? this.estimate(accountId, own, blocked)),
+    );
     const reports = await readReportCounts(this.context.store, page);
     const shown = page.flatMap((own, i) => {
-      if (removed.has(own) || (own.access.head.threadTurn > 0 && !threads.has(own))) return [];
+      const count = counts[i];
+      if (!count || removed.has(own) || (own.access.head.threadTurn > 0 && !count.threads)) return [];
       const group = read.has(own) ? read.get(own) : this.settings.get(own.id)?.record;
       const message = marked.has(own) ? undefined : messages[i]?.[0];
       // The group was deleted in the meantime.
-      return group
-        ? [
-            {
-              own,
-              group,
-              message,
-              count: { ...noCount, ...counts[i], reports: reports.get(own.id), threads: threads.get(own) },
-            },
-          ]
-        : [];
+      return group ? [{ own, group, message, count: { ...count, reports: reports.get(own.id) } }] : [];
     });
     await this.people.load(
       shown.flatMap(({ own, group, message }) =>
@@ -104,6 +107,31 @@ export class GroupViews {
     return Promise.all(
       shown.map(async ({ own, group, message, count }) => this.view(own, group, message, count)),
     );
+  }
+
+  private async unread(accountId: string, page: readonly OwnGroup[], blocked: Blocked): Promise<Unread[]> {
+    const counts = await this.counts.of(accountId, page, blocked);
+    const threads = await this.threadCounts(accountId, page, counts, blocked);
+    return Promise.all(
+      page.map(async (own, i) => ({
+        ...(counts[i] ?? noCount),
+        threads: threads.get(own),
+        isMarked: await isGroupMarked(this.context.store, own.access, own.entry),
+      })),
+    );
+  }
+
+  /** For a group whose exact counts need a pack that cannot be read now. */
+  private async estimate(accountId: string, own: OwnGroup, blocked: Blocked): Promise<Unread> {
+    const count = await this.counts.estimate(accountId, own, blocked);
+    const isMarked =
+      (await unlessUnreadable(isGroupMarked(this.context.store, own.access, own.entry))) ?? true;
+    const unread = { ...count, threads: undefined, isMarked, estimated: true } as const;
+    if (own.access.head.threadTurn === 0) return unread;
+    const reader = this.threads.of(own, blocked);
+    const news = (await unlessUnreadable(readNews(reader)))?.news ?? noNews;
+    const threads = { unreadCount: count.unread, mentionCount: count.mentions, news };
+    return (await this.threads.isStillIn(reader)) ? { ...unread, threads } : unread;
   }
 
   /** For the groups with threads that the user is still in. `flat`: the counts of the page with all answers. */
@@ -148,7 +176,7 @@ export class GroupViews {
     { id, access, entry }: OwnGroup,
     group: GroupRecord,
     message: StoredMessage | undefined,
-    count: GroupCount & { readonly reports: number | undefined; readonly threads: ThreadCounts | undefined },
+    count: Unread & { readonly reports: number | undefined },
   ): Promise<Conversation> {
     const { head, member } = access;
     const { title, topic, handle, createTime, join, history, posting, adding, retentionDays } = group;
@@ -188,7 +216,8 @@ export class GroupViews {
       ...notificationsOf(entry, this.context.now()),
       ...sectionOf(entry),
       ...markFromOf(entry),
-      ...((await isGroupMarked(this.context.store, access, entry)) && { markedUnread: true as const }),
+      ...(count.isMarked && { markedUnread: true as const }),
+      ...(count.estimated && { estimated: true as const }),
     };
   }
 }

@@ -71,7 +71,7 @@ export class ListOrders {
         order = { ...order, ranks: merge(order.ranks, await reader.load(missing)) };
         continue;
       }
-      if (order.ranks.length > this.shortList) this.orders.set(name, order);
+      if (order.ranks.length > this.shortList && reader.isExact) this.orders.set(name, order);
       else this.orders.delete(name);
       return {
         conversations: page.flatMap(({ id }) => reader.loaded.get(id) ?? []),

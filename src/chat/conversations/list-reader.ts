@@ -38,6 +38,8 @@ const loadSize = Math.floor(limits.readRequests / 3);
 export class ListReader {
   /** What `load` has read, by id. Undefined: the conversation is not in the list. */
   readonly loaded = new Map<string, OwnConversation | undefined>();
+  /** False if a conversation was put last because its time is in an unreadable pack. */
+  isExact = true;
   private readonly entries = new Map<string, Entry>();
 
   constructor(
@@ -97,6 +99,7 @@ export class ListReader {
       const found = await this.read(part);
       const directs = found.filter((own) => own !== undefined && 'state' in own);
       const times = await lastTimes(this.store, directs);
+      if (times.size < directs.length) this.isExact = false;
       part.forEach((id, i) => {
         const own = found[i];
         this.loaded.set(id, own);

@@ -4,6 +4,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import type { Caller, EventBody } from '../context/types.js';
 import type { ConversationStore } from '../conversations/conversation-store.js';
+import { UnreadablePack, unlessUnreadable } from '../errors/unreadable-pack.js';
 import type { Access, Accesses } from '../membership/access.js';
 import { decodeAnnotations, annotationRequests } from '../message-log/annotations.js';
 import type { ChangeEntry } from '../message-log/change-entries.js';
@@ -185,8 +186,14 @@ export class CatchUp {
     // Include changes after `until`: such an entry may have replaced that of an earlier edit, and the feed's
     // event for it would not contain the text.
     const changed = told(log.filter((entry) => entry.changed));
-    if (changes) yield* this.changed(accountId, id, changed);
-    else if (await this.isEdited(id, changed, base)) yield { body: { type: 'resync', conversationId: id } };
+    try {
+      if (changes) yield* this.changed(accountId, id, changed);
+      else if (await this.isEdited(id, changed, base)) yield { body: { type: 'resync', conversationId: id } };
+    } catch (error) {
+      // A change to an old message must not hold up the new ones.
+      if (!(error instanceof UnreadablePack)) throw error;
+      yield { body: { type: 'resync', conversationId: id } };
+    }
   }
 
   private async *changed(accountId: string, id: string, seqs: readonly number[]): AsyncGenerator<Step> {
@@ -226,9 +233,16 @@ export class CatchUp {
     let high = head.seq + 1;
     if (headRevision <= base) return high;
     let low = 0;
+    // The search can overshoot into a pack. An unreadable message counts as old, unless the result rests on that.
+    const unreadable = new Set<number>();
+    const isNew = async (probed: number): Promise<boolean> => {
+      const found = await unlessUnreadable(this.isNew(id, probed, base));
+      if (found === undefined) unreadable.add(probed);
+      return found ?? false;
+    };
     // Usually few messages are new: search backwards in growing steps, then bisect.
     for (let stride = 1; high - stride > 0; stride *= 2) {
-      if (!(await this.isNew(id, high - stride, base))) {
+      if (!(await isNew(high - stride))) {
         low = high - stride;
         break;
       }
@@ -236,9 +250,10 @@ export class CatchUp {
     }
     while (high - low > 1) {
       const middle = Math.floor((low + high) / 2);
-      if (await this.isNew(id, middle, base)) high = middle;
+      if (await isNew(middle)) high = middle;
       else low = middle;
     }
+    if (unreadable.has(low) && (await this.isNew(id, low, base))) return this.firstNew(access, base, seq);
     return high;
   }
 

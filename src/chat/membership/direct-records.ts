@@ -58,7 +58,10 @@ export function toConversation(
     readonly lastMessage: Message | undefined;
     readonly blocked?: boolean;
     readonly notifications?: Notifications;
-  } & Pick<Conversation, 'section' | 'sectionTime' | 'markedUnread' | 'unreadFromSeq' | 'markVersion'>,
+  } & Pick<
+    Conversation,
+    'section' | 'sectionTime' | 'markedUnread' | 'unreadFromSeq' | 'markVersion' | 'estimated'
+  >,
 ): Conversation {
   const { memberIds, memberNames, memberDeleted } = state.info.record;
   const other = memberIds.length === 1 ? 0 : memberIds.findIndex((member) => member !== accountId);

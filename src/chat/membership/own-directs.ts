@@ -1,6 +1,7 @@
 import { limits } from '../../storage/kv/limits.js';
 import type { ReadRequest, Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
+import { eachUnlessUnreadable } from '../errors/unreadable-pack.js';
 import { readMessages } from '../message-log/message-log.js';
 import { readableUpTo } from '../records/readable-ranges.js';
 import type { Readable } from '../records/readable-ranges.js';
@@ -56,7 +57,7 @@ export async function readOwnDirects(store: Store, accountId: string) {
   return { conversations, revision: revision ?? 0 };
 }
 
-/** For each conversation, the time of the last message that the account may read. */
+/** For each conversation, the time of the last message that the account may read, unless its pack is unreadable. */
 export async function lastTimes(
   store: Store,
   conversations: readonly OwnDirect[],
@@ -65,11 +66,14 @@ export async function lastTimes(
   const older = conversations.filter(({ state, last }) => last < state.head.record.seq);
   for (let at = 0; at < older.length; at += limits.readRequests) {
     const part = older.slice(at, at + limits.readRequests);
-    const { messages } = await readMessages(
-      store,
+    const messages = await eachUnlessUnreadable(
       part.map(({ id, last }) => ({ id, from: last })),
+      async (some) => (await readMessages(store, some)).messages,
     );
-    part.forEach(({ id }, i) => times.set(id, messages[i]?.[0]?.record.createTime ?? 0));
+    part.forEach(({ id }, i) => {
+      if (messages[i]) times.set(id, messages[i][0]?.record.createTime ?? 0);
+      else times.delete(id);
+    });
   }
   return times;
 }

@@ -10,6 +10,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, isGroupId } from '../context/ids.js';
 import type { Caller, Message, Page } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { BucketFailure } from '../errors/unreadable-pack.js';
 import type { Reason } from '../errors/chat-error.js';
 import { previewFor } from '../membership/access.js';
 import type { Accesses } from '../membership/access.js';
@@ -19,7 +20,7 @@ import { checkContent, newContent } from '../message-log/message-content.js';
 import { readMessages } from '../message-log/message-log.js';
 import { checkText } from '../message-log/message-text.js';
 import type { MessageViews } from '../message-views/message-views.js';
-import { Paging } from '../paging/paging.js';
+import { Paging, pageSizeOf } from '../paging/paging.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames } from '../people/usernames.js';
 import { isReadable, readableFrom, readableUpTo } from '../records/readable-ranges.js';
@@ -222,7 +223,18 @@ export class MessageStore implements Messages {
     };
   }
 
+  /** While the bucket fails, a page that reaches into a pack is shortened, so that the newest messages can be read. */
   async list(caller: Caller, request: ListMessagesRequest): Promise<MessagePage> {
+    try {
+      return await this.page(caller, request);
+    } catch (error) {
+      const pageSize = Math.floor(pageSizeOf(request) / 2);
+      if (!(error instanceof BucketFailure) || pageSize === 0) throw error;
+      return this.list(caller, { ...request, pageSize });
+    }
+  }
+
+  private async page(caller: Caller, request: ListMessagesRequest): Promise<MessagePage> {
     const { beforeSeq, afterSeq } = request;
     if (beforeSeq !== undefined && afterSeq !== undefined) throw new ChatError('SEQ_RANGE_AMBIGUOUS');
     const { conversationId, peerId } = await this.directory.resolve(caller, request.target);

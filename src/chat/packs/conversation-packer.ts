@@ -1,11 +1,11 @@
 import { keyAfter } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
+import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { readRange } from '../store-access/read-all.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
 import { messageRange } from '../store-keys/keys.js';
 import { PackFence } from './pack-fence.js';
-import { UnreadablePack } from './pack-files.js';
 import type { PackFiles } from './pack-files.js';
 import { firstIn, messageSeries, numberOf, packKeys, packOf, packSize } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';

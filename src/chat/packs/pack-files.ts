@@ -1,8 +1,8 @@
 import { LRUCache } from 'lru-cache';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
-import { StoreError } from '../../storage/kv/store-error.js';
 import { Semaphore } from '../concurrency/semaphore.js';
+import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { contentOf } from '../files/stored-file.js';
 import { records } from '../records/records.js';
 import { decodeBlock } from './pack-block.js';
@@ -17,9 +17,6 @@ const cacheBytes = 16 * 1_024 * 1_024;
 const rowBytes = 160;
 /** Number of blocks that are read at the same time. */
 const together = 16;
-
-/** No copy of a pack's file can be read now. */
-export class UnreadablePack extends StoreError {}
 
 /** Reads the files of packs. A file never changes, so what is cached is never out of date. */
 export class PackFiles {

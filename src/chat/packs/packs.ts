@@ -2,6 +2,7 @@ import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { ChangeBatch, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { readRecord } from '../store-access/optimistic.js';
+import { BucketPackFiles } from './bucket-pack-files.js';
 import { PackFiles } from './pack-files.js';
 import { packKeys } from './pack-keys.js';
 import { packRecords } from './pack-records.js';
@@ -15,6 +16,8 @@ export type PacksOptions = PackingOptions & {
   readonly onTotals?: (totals: PackTotals) => void;
   /** For the packer, if the chat's store refuses reads during an import. */
   readonly packerStore?: Store | undefined;
+  /** Whether the files of packs are in a bucket. Default: false. */
+  readonly inBucket?: boolean;
 };
 
 /** Everything that one node does for packs (docs/development/decisions/packs.md). */
@@ -32,7 +35,7 @@ export class Packs {
     private readonly options: PacksOptions,
   ) {
     const files = new PackFiles(contents, context.alone);
-    this.store = new PackedStore(context.store, files);
+    this.store = new PackedStore(context.store, options.inBucket ? new BucketPackFiles(files) : files);
     this.packer = new Packer(
       { ...context, store: options.packerStore ?? context.store },
       contents,

@@ -11,6 +11,10 @@ type PositionOf<Shape extends readonly Part[]> = {
 const defaultPageSize = 50;
 export const maxPageSize = 200;
 
+export function pageSizeOf({ pageSize }: Pick<PageRequest, 'pageSize'>): number {
+  return Math.min(pageSize === 0 ? defaultPageSize : pageSize, maxPageSize);
+}
+
 /**
  * Handles the page size and the page tokens of a list. `query`: name and arguments of the method without the
  * page size. A token is only valid for the same query.
@@ -28,7 +32,7 @@ export class Paging<const Shape extends readonly Part[] = readonly Part[]> {
     shape: Shape,
   ) {
     if (request.pageSize < 0) throw new ChatError('PAGE_SIZE_NEGATIVE');
-    this.size = Math.min(request.pageSize === 0 ? defaultPageSize : request.pageSize, maxPageSize);
+    this.size = pageSizeOf(request);
     if (request.pageToken === '') return;
     const values = readToken('page', request.pageToken);
     if (values?.length !== 2) throw new ChatError('PAGE_TOKEN_INVALID');

@@ -5,6 +5,7 @@ import type { Entry, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { Caller, Message } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { unlessUnreadable } from '../errors/unreadable-pack.js';
 import type { Accesses, AccessOptions } from '../membership/access.js';
 import { annotationRequests, decodeAnnotations } from '../message-log/annotations.js';
 import { readMessages } from '../message-log/message-log.js';
@@ -84,15 +85,25 @@ export class ThreadedPages {
         if (length > firstRows) await yieldToEventLoop();
         const from = forward ? block : Math.max(0, block + 1 - length);
         const to = forward ? Math.min(whole, block + length) : block + 1;
-        const range = { start: keys.senders(id, from), end: keys.senders(id, to) };
-        for (let one = from; one < to; one += 1) rows.set(one, noSenders);
-        for (const { key, value } of (await this.store.read([range])).results[0] ?? [])
-          rows.set(Number(decodeKey(key)[3]), records.senders.decode(value).senders);
+        // Reading ahead can reach a pack that the page does not need.
+        const read =
+          (await unlessUnreadable(this.senders(id, from, to))) ?? (await this.senders(id, block, block + 1));
+        for (const [number, senders] of read) rows.set(number, senders);
         length = Math.min(4 * length, limits.readEntries);
       }
       if (!isAsideAt(rows.get(block) ?? noSenders, seq - firstOf(block))) seqs.push(seq);
     }
     return seqs;
+  }
+
+  /** The rows of senders with from <= block < to. */
+  private async senders(id: string, from: number, to: number): Promise<ReadonlyMap<number, Senders>> {
+    const rows = new Map<number, Senders>();
+    for (let block = from; block < to; block += 1) rows.set(block, noSenders);
+    const range = { start: keys.senders(id, from), end: keys.senders(id, to) };
+    for (const { key, value } of (await this.store.read([range])).results[0] ?? [])
+      rows.set(Number(decodeKey(key)[3]), records.senders.decode(value).senders);
+    return rows;
   }
 
   /** Reads messages with their threads and the membership from one snapshot. `seqs`: ascending. */

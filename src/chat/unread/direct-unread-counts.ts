@@ -4,6 +4,7 @@ import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { isBlocking } from '../membership/direct-heads.js';
 import { countOfOthers } from '../membership/direct-records.js';
 import type { OwnDirect } from '../membership/own-directs.js';
+import { countedAfter } from '../membership/unread-marks.js';
 import { readLog, surelyLogged } from '../message-log/change-log.js';
 import { readMessages } from '../message-log/message-log.js';
 import { closedBetween, isReadable } from '../records/readable-ranges.js';
@@ -38,12 +39,14 @@ export class DirectUnreadCounts {
 
   async of(accountId: string, direct: OwnDirect): Promise<number> {
     const own = await withCursorAtMark(this.store, accountId, direct);
-    const { state, entry, readable } = own;
-    if (isBlocking(readable)) return 0;
-    // A person who blocks can't send, so all messages hidden by a block are from the other one.
-    const blocked = closedBetween(readable, entry.readSeq + 1, state.head.record.seq);
-    const stored = countOfOthers(state, accountId) - entry.readOthers - entry.hiddenUnread - blocked;
-    return stored <= 0 ? 0 : Math.max(0, stored - (await this.deleted(accountId, own)));
+    const stored = storedCount(accountId, own);
+    return stored === 0 ? 0 : Math.max(0, stored - (await this.deleted(accountId, own)));
+  }
+
+  /** An upper bound that reads no message. */
+  estimate(accountId: string, own: OwnDirect): number {
+    const marked = Math.max(0, own.entry.readSeq - countedAfter(own.entry));
+    return isBlocking(own.readable) ? 0 : storedCount(accountId, own) + marked;
   }
 
   /**
@@ -100,4 +103,12 @@ export class DirectUnreadCounts {
     }
     return found;
   }
+}
+
+/** Includes the messages that were deleted for everyone. */
+function storedCount(accountId: string, { state, entry, readable }: OwnDirect): number {
+  if (isBlocking(readable)) return 0;
+  // A person who blocks can't send, so all messages hidden by a block are from the other one.
+  const blocked = closedBetween(readable, entry.readSeq + 1, state.head.record.seq);
+  return Math.max(0, countOfOthers(state, accountId) - entry.readOthers - entry.hiddenUnread - blocked);
 }

@@ -5,6 +5,7 @@ import type { Entry, ReadRange, Store } from '../../storage/kv/store.js';
 import { IgnoredSenders } from '../blocking/ignored-senders.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
+import { unlessUnreadable } from '../errors/unreadable-pack.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import { countedAfter } from '../membership/unread-marks.js';
@@ -31,7 +32,8 @@ class Count {
   /** The first message that may be unread. */
   readonly from: number;
   readonly hidden = new Set<number>();
-  readonly mentioned = new Set<number>();
+  /** The sender of each message that mentions the reader. */
+  readonly mentioned = new Map<number, number>();
   /** Ranges of mentions that have not been read yet. */
   more: Marks[] = [];
   readonly rows = new Map<number, Senders>();
@@ -79,7 +81,7 @@ class Count {
 
   /** Number of unread messages that mention the reader, among the loaded rows. */
   get mentions(): number {
-    return Math.min([...this.mentioned].filter((seq) => this.counts(seq)).length, maxUnreadCount);
+    return Math.min([...this.mentioned.keys()].filter((seq) => this.counts(seq)).length, maxUnreadCount);
   }
 
   /** Counts backwards from the newest message, as far as rows are loaded. */
@@ -150,6 +152,17 @@ export class GroupUnreadCounts {
     );
   }
 
+  /** Without the rows of senders, which may be packed. So deleted mentions count, and all messages as unread. */
+  async estimate(accountId: string, own: OwnGroup, blocked: Blocked): Promise<GroupCount> {
+    const count = this.begin(own, blocked, false);
+    const { ignored, hidden, mentioned } = count;
+    await unlessUnreadable(this.readMarks(accountId, [count]));
+    const unread = Math.min(Math.max(0, own.access.head.seq + 1 - count.from), maxUnreadCount);
+    await ignored?.look(mentioned.values());
+    const heard = [...mentioned].filter(([seq, sender]) => !hidden.has(seq) && !ignored?.has(sender));
+    return { unread, mentions: Math.min(heard.length, unread) };
+  }
+
   /** Numbers of some unread messages from `from` on, in order. Empty only if there is none. */
   async unreadFrom(
     accountId: string,
@@ -215,9 +228,11 @@ export class GroupUnreadCounts {
       for (const { key, value } of entries) {
         const { self } = count.own.access;
         const mention = kind === 'mentioned' && records.mention.decode(value);
+        const seq = decodeKey(key)[4] as number;
+        if (!mention) count.hidden.add(seq);
         // Ignore the reader's own messages to everybody.
-        if (!mention || (mention.sender !== self && mentionsMember(mention, self)))
-          count[kind].add(decodeKey(key)[4] as number);
+        else if (mention.sender !== self && mentionsMember(mention, self))
+          count.mentioned.set(seq, mention.sender);
       }
       const last = entries.at(-1);
       const full = entries.length === (range.limit ?? limits.readEntries);
@@ -238,7 +253,7 @@ export class GroupUnreadCounts {
   /** Reads the rows of senders for mentions that are older than the counted messages. */
   private async readMentionedRows(counts: readonly Count[]): Promise<void> {
     const wanted = counts.flatMap((count) =>
-      [...new Set([...count.mentioned].map(blockOf))]
+      [...new Set([...count.mentioned.keys()].map(blockOf))]
         .filter((block) => !count.rows.has(block))
         .map((block) => ({ count, key: keys.senders(count.own.id, block) })),
     );

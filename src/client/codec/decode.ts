@@ -223,6 +223,7 @@ export function decodeConversation(one: conversation.Conversation): Conversation
     ...(one.markedUnread && { markedUnread: true }),
     ...(one.unreadFromSeq > 0n && { unreadFromSeq: Number(one.unreadFromSeq) }),
     ...(one.markVersion > 0 && { markVersion: one.markVersion }),
+    ...(one.estimated && { estimated: true }),
     ...(section && { section, sectionTime: decodeTime(one.sectionTime) }),
     ...(one.kind === ConversationKind.GROUP && { group: decodeGroup(one) }),
     ...(notifications && { notifications }),

@@ -1,4 +1,5 @@
-import { PackFiles, UnreadablePack } from '../../chat/packs/pack-files.js';
+import { UnreadablePack } from '../../chat/errors/unreadable-pack.js';
+import { PackFiles } from '../../chat/packs/pack-files.js';
 import { packRecords, chunksOf } from '../../chat/packs/pack-records.js';
 import { blockBytes, chunkBytes } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';

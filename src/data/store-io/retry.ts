@@ -1,4 +1,4 @@
-import { UnreadablePack } from '../../chat/packs/pack-files.js';
+import { UnreadablePack } from '../../chat/errors/unreadable-pack.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import { requireLost } from './require-lost.js';
 

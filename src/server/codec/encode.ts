@@ -101,6 +101,7 @@ export function encodeConversation(conversation: Conversation): MessageInitShape
     markedUnread: conversation.markedUnread ?? false,
     unreadFromSeq: BigInt(conversation.unreadFromSeq ?? 0),
     markVersion: conversation.markVersion ?? 0,
+    estimated: conversation.estimated ?? false,
     ...(section && { section: sections.valueOf(section), sectionTime: timestampFromMs(sectionTime) }),
   };
 }

@@ -6,6 +6,7 @@ import type { ErrorInfo, RetryInfo } from '../../api/google/rpc/error_details_pb
 import { StatusSchema } from '../../api/google/rpc/status_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason, StatusCode } from '../../chat/errors/chat-error.js';
+import { BucketFailure } from '../../chat/errors/unreadable-pack.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { StoreErrorCode } from '../../storage/kv/store-error.js';
 
@@ -41,6 +42,9 @@ export class Refusal {
   /** Converts any error. Unexpected ones become INTERNAL. */
   static from(error: unknown): Refusal {
     if (error instanceof ChatError) return new Refusal(error);
+    // STORE_UNAVAILABLE would make clients leave this node, and end their streams.
+    if (error instanceof BucketFailure)
+      return new Refusal(new ChatError('FILES_UNAVAILABLE', { cause: error }));
     const reason = error instanceof StoreError ? storeReasons[error.code] : undefined;
     return new Refusal(new ChatError(reason ?? 'INTERNAL', { cause: error }));
   }

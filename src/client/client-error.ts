@@ -138,6 +138,11 @@ export class ClientError extends Error {
     return serverTrouble.has(this.reason);
   }
 
+  /** The request needs a file or old messages that cannot be read or stored now. Other requests may work. */
+  get lacksFiles(): boolean {
+    return this.reason === 'FILES_UNAVAILABLE';
+  }
+
   /** The server has done nothing and asks the client to try again later. */
   get busy(): boolean {
     return this.code === Code.ResourceExhausted && this.retryDelay !== undefined;

@@ -249,7 +249,13 @@ export class Timeline {
         }
       }
       const readSeq = this.farBack();
-      await (readSeq === undefined ? this.readLatest() : this.readFrom(readSeq));
+      try {
+        await (readSeq === undefined ? this.readLatest() : this.readFrom(readSeq));
+      } catch (error) {
+        // People can still talk while old messages cannot be read.
+        if (readSeq === undefined || !(error instanceof ClientError && error.lacksFiles)) throw error;
+        await this.readLatest();
+      }
     });
   }
 
@@ -689,7 +695,7 @@ export class Timeline {
     const [{ mark }, headSeq] = [threads, this.listed()?.headSeq ?? 0];
     const page = await client.listMessages(
       { target: this.target(), ...request, threads: hasThreads },
-      { signal },
+      { signal, givesUp: ({ lacksFiles }) => lacksFiles },
     );
     threads.merge(page.threads ?? [], mark);
     if (this.hasGaps && reachesEnd(request, page)) this.through = Math.max(this.through, headSeq);

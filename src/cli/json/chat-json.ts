@@ -173,6 +173,7 @@ export function conversationJson(conversation: Conversation) {
     head_seq: conversation.headSeq,
     read_seq: conversation.readSeq,
     unread_count: conversation.unreadCount,
+    ...(conversation.estimated && { estimated: true }),
     closed,
     ...(conversation.blocked && { blocked: true }),
     ...(conversation.markedUnread && { marked_unread: true }),

@@ -348,3 +348,10 @@ it('loads a new conversation until a page covers the messages that came before i
   list.add(message('a', 6, 'a'));
   expect([list.stale, list.get('a')?.unreadCount]).toEqual([false, 6]);
 });
+
+it('still knows a count as an estimate if a message has overtaken the exact one', () => {
+  const list = listOf(conversation('a', 1, { unreadCount: 9, estimated: true }));
+  list.add(message('a', 6, 'a'));
+  list.merge([conversation('a', 1)]);
+  expect([list.get('a').unreadCount, [...list.estimated]]).toEqual([10, ['a']]);
+});

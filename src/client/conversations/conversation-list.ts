@@ -53,6 +53,7 @@ export class ConversationList {
   private readonly old = new Set<string>();
   /** The number of the mark at which the news of a group's threads were told last, by id. */
   private readonly newsMarks = new Map<string, number>();
+  private readonly estimates = new Set<string>();
 
   constructor(
     private readonly accountId: string,
@@ -98,6 +99,11 @@ export class ConversationList {
 
   get stale(): boolean {
     return this.missing.size > 0;
+  }
+
+  /** Ids of the conversations whose counts a server has estimated. */
+  get estimated(): ReadonlySet<string> {
+    return this.estimates;
   }
 
   /** The number of the last mark. Data requested now makes up for this mark and all earlier ones. */
@@ -315,6 +321,7 @@ export class ConversationList {
   private drop(id: string): void {
     this.takenMarks.delete(id);
     this.newsMarks.delete(id);
+    this.estimates.delete(id);
     this.all.delete(id);
     this.old.delete(id);
   }
@@ -324,6 +331,8 @@ export class ConversationList {
     const news = told.group?.threadCounts?.news;
     const rest = news && this.newsIn ? { ...told, threadNews: this.newsIn(told.id, news) } : told;
     const { id, lastMessage: last, readSeq } = rest;
+    if (rest.estimated) this.estimates.add(id);
+    else this.estimates.delete(id);
     // Other messages may have followed it.
     const added = last && isAddition(last, this.accountId) ? last : before;
     this.all.set(id, added && added.seq > readSeq ? { ...rest, added } : rest);
@@ -371,6 +380,7 @@ export class ConversationList {
       ...fetched,
       ...(section && sectionTime > (fetched.sectionTime ?? 0) && { section, sectionTime }),
       ...combined(fetched, known, { ahead, unreadCount }),
+      ...(ahead && known.estimated && { estimated: true }),
       headSeq,
       lastMessage,
       readSeq: Math.max(known.readSeq, fetched.readSeq),

@@ -71,3 +71,21 @@ it('loads again what becomes outdated while it is loaded', async () => {
   await clock.pass(1_000);
   expect([requests.length, list.wanted(), list.get('a')?.unreadCount]).toEqual([3, [], 0]);
 });
+
+it('asks for estimated counts again every minute, until they are exact', async () => {
+  const { clock, requests, list, loader } = start();
+  const exact = { id: 'a', title: 'ann', members: [], headSeq: 3, readSeq: 0, unreadCount: 2, closed: false };
+  const estimate = { items: [{ ...exact, unreadCount: 3, estimated: true }], nextPageToken: '' };
+  loader.loadMissing();
+  requests[0](estimate);
+  await clock.pass(0);
+  await clock.pass(59_000);
+  loader.loadMissing();
+  expect([requests.length, list.get('a').unreadCount]).toEqual([1, 3]);
+  await clock.pass(1_000);
+  requests[1](estimate);
+  await clock.pass(60_000);
+  requests[2]({ items: [exact], nextPageToken: '' });
+  await clock.pass(600_000);
+  expect([requests.length, list.get('a').unreadCount]).toEqual([3, 2]);
+});

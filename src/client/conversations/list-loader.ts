@@ -7,6 +7,8 @@ import type { ConversationList } from './conversation-list.js';
 const pauses = { first: 500, longest: 15_000 };
 /** Milliseconds between two passes. */
 const pauseBetween = 200;
+/** Milliseconds after which estimated counts are requested again. */
+const estimateLifetime = 60_000;
 
 export type ListLoaderDependencies = {
   readonly client: Pick<ChatClient, 'listConversations' | 'clock' | 'random'>;
@@ -35,6 +37,7 @@ export class ListLoader {
   private pages = 0;
   /** Number of calls of `reset`. Pages that were requested before the last one are ignored. */
   private resets = 0;
+  private awaitsExactCounts = false;
 
   constructor(private readonly parts: ListLoaderDependencies) {}
 
@@ -61,6 +64,7 @@ export class ListLoader {
 
   /** Starts to load whatever is missing or outdated, if anything is. */
   loadMissing(): void {
+    void this.replaceEstimates();
     if (this.loaded && !this.parts.list.stale) return;
     this.pass ??= this.loadUntilComplete();
   }
@@ -114,6 +118,19 @@ export class ListLoader {
       // In the same turn as the last check above, so that no call of `loadMissing` is lost in between.
       this.pass = undefined;
     }
+    void this.replaceEstimates();
+  }
+
+  /** No event tells that a server can count again. */
+  private async replaceEstimates(): Promise<void> {
+    const { client, list, signal } = this.parts;
+    if (this.awaitsExactCounts || list.estimated.size === 0) return;
+    this.awaitsExactCounts = true;
+    await client.clock.wait(estimateLifetime, signal);
+    if (signal.aborted) return;
+    this.awaitsExactCounts = false;
+    for (const id of list.estimated) list.want(id);
+    this.loadMissing();
   }
 
   private async loadPages(): Promise<void> {

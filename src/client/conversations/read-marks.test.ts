@@ -86,3 +86,17 @@ it('sends again what could not be sent before its pause was over', async () => {
   await marks.flush();
   expect(sent).toEqual(['g1', 'g2', 'g2']);
 });
+
+it('goes on with other cursors if one needs old messages that cannot be read, and sends it later', async () => {
+  let isDown = true;
+  const { sent, marks } = start((id) => {
+    if (isDown && id === 'a') throw new ClientError(Code.Unavailable, 'FILES_UNAVAILABLE', 'Not now.');
+  });
+  marks.mark('a', 1);
+  marks.mark('b', 2);
+  await quiet();
+  expect([sent, marks.unsent]).toEqual([['a1', 'b2'], [['a', 1]]]);
+  isDown = false;
+  await marks.flush();
+  expect(marks.unsent).toEqual([]);
+});

@@ -60,13 +60,18 @@ export class ReadMarks {
   }
 
   private async sendAll(): Promise<void> {
-    for (let next = first(this.wanted); next; next = first(this.wanted)) {
+    const postponed = new Set<string>();
+    for (let next = first(this.wanted, postponed); next; next = first(this.wanted, postponed)) {
       const [conversationId, seq] = next;
       try {
         await this.client.markRead({ conversationId, seq }, { signal: this.signal });
       } catch (error) {
         if (this.signal.aborted) return;
         if (!(error instanceof ClientError)) throw error;
+        if (error.lacksFiles) {
+          postponed.add(conversationId);
+          continue;
+        }
         // If trying again cannot help, for example because the conversation no longer exists, continue with the others.
         if (!error.final) return;
       }
@@ -121,7 +126,7 @@ export class ReadMarks {
   }
 }
 
-function first(map: ReadonlyMap<string, number>): [string, number] | undefined {
-  const [entry] = map;
-  return entry;
+function first(map: ReadonlyMap<string, number>, except: ReadonlySet<string>): [string, number] | undefined {
+  for (const entry of map) if (!except.has(entry[0])) return entry;
+  return undefined;
 }

@@ -52,10 +52,12 @@ export type RequestRules = {
   readonly patience?: number | undefined;
   /** Milliseconds that one attempt may take. Before a long one, the server has to show that it is alive. */
   readonly deadline?: number | undefined;
+  /** Chooses errors that are thrown at once, although a repeat may succeed. */
+  readonly givesUp?: ((error: ClientError) => boolean) | undefined;
 };
 
 /** Methods of `ChatClient` take these as their last argument. */
-export type RequestOptions = Pick<RequestRules, 'signal' | 'patience'>;
+export type RequestOptions = Pick<RequestRules, 'signal' | 'patience' | 'givesUp'>;
 
 /** The part of `ChatClient` on which the clients of single services are built. */
 export interface ExtensibleClient {
@@ -208,7 +210,7 @@ export class Failover {
   }
 
   private async attempts<T>(
-    { signal, patience = this.options.patience ?? defaultPatience }: RequestRules,
+    { signal, givesUp, patience = this.options.patience ?? defaultPatience }: RequestRules,
     attempt: (server: string, round: number) => Promise<T>,
     mayRepeat: (error: ClientError) => boolean,
   ): Promise<T> {
@@ -233,7 +235,7 @@ export class Failover {
           !signal?.aborted &&
           servers.hasAnswered(server, clock.now() - began - 1);
         const error = isSlow ? cause : this.judged(server, cause, signal);
-        if (!mayRepeat(error)) throw error;
+        if (!mayRepeat(error) || givesUp?.(error)) throw error;
         if (this.rewinds.generation !== generation) continue;
         if (isSlow) {
           if (clock.now() > end) throw error;

@@ -53,6 +53,8 @@ export function addConversationCommands(program: Command): void {
             `There are no conversations yet. Start one: ${session.output.commandLine('send WHO TEXT')}`,
           );
         }
+        if (items.some(({ estimated }) => estimated))
+          session.output.note('Some counts are estimates: the server cannot read old messages now.');
         session.output.more(`conversations --limit ${options.limit}`, nextPageToken);
         // Older servers have no scheduled messages.
         const scheduled = await ScheduledClient.of(client)

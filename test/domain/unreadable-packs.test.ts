@@ -187,10 +187,10 @@ it.each([false, true])('shortens the newest page to what needs no pack (threads:
 /** A group, and the token of a stream that has seen all of it. */
 async function followed({ chat, ben, longGroup }: Awaited<ReturnType<typeof start>>, options = {}) {
   const group = await longGroup();
-  const stream = new Subscriber(chat, ben, { kinds, ...options });
-  await stream.until(({ body }) => body.type === 'heartbeat');
   await group.send('seen');
-  const { resumeToken } = await stream.message('seen');
+  const stream = new Subscriber(chat, ben, { kinds, ...options });
+  // Unlike that of a message, a heartbeat's token names no number, so the first missed message has to be searched.
+  const { resumeToken } = await stream.until(({ body }) => body.type === 'heartbeat');
   return { group, resumeToken };
 }
 

@@ -313,3 +313,17 @@ it('counts again once it knows of a new block, because messages have come meanwh
   expect(model.getSnapshot().conversations).toMatchObject([{ unreadCount: 0 }]);
   await model.close();
 });
+
+it('asks again for old messages that could not be read, without leaving the server', async () => {
+  const script = new Script();
+  script.event(1);
+  script.before = { read: () => Promise.reject(refusal(Code.Unavailable, 'FILES_UNAVAILABLE')) };
+  const { clock, model, timeline, shown } = await startModel(script);
+  const { problem } = timeline.getSnapshot();
+  expect([problem?.reason, model.getSnapshot().connection.state]).toEqual(['FILES_UNAVAILABLE', 'connected']);
+  await clock.pass(10_000);
+  script.before = {};
+  await clock.pass(10_000);
+  expect([shown(), script.asked.filter((method) => method === 'read').length]).toEqual([[1], 3]);
+  await model.close();
+});

@@ -53,6 +53,8 @@ export type TimelineDependencies = {
   readonly onClose: (timeline: Timeline) => void;
   /** Messages were loaded. */
   readonly onLoad: () => void;
+  /** Old messages could not be read. */
+  readonly onLacksFiles: () => void;
 };
 
 export type TimelineSnapshot = WindowState & {
@@ -79,6 +81,8 @@ export type TimelineSnapshot = WindowState & {
   readonly missed: number;
   /** More of those may follow, so nothing is to be marked as read yet. */
   readonly isBehind: boolean;
+  /** Increases when it begins with the latest messages because the first unread ones cannot be read. Missing: 0. */
+  readonly skips?: number;
   /** The user is no longer in this group, or it was deleted. Nothing of it is shown any more. */
   readonly left: boolean;
   /** Why the last loading failed. */
@@ -98,6 +102,7 @@ export class Timeline {
   readonly threadSeq: number | undefined;
   protected readonly window: MessageWindow;
   protected readonly queue: LoadQueue;
+  private skips = 0;
   private readonly quotes: Quotes;
   private readonly missed: Missed;
   private id: string | undefined;
@@ -136,6 +141,7 @@ export class Timeline {
     const onChange = () => {
       this.view.changed();
       parts.onLoad();
+      if (this.queue.problem?.lacksFiles) parts.onLacksFiles();
     };
     this.queue = new LoadQueue({ connected, signal, onChange });
     this.quotes = new Quotes({ client: parts.client, signal, onChange });
@@ -254,6 +260,7 @@ export class Timeline {
       } catch (error) {
         // People can still talk while old messages cannot be read.
         if (readSeq === undefined || !(error instanceof ClientError && error.lacksFiles)) throw error;
+        this.skips += 1;
         await this.readLatest();
       }
     });
@@ -596,7 +603,7 @@ export class Timeline {
     const quotes = this.quotes.of(this.window.state.messages, pending);
     const conversation = this.conversation();
     const { turn: missed, isBehind } = this.missed;
-    const state = { loading, missed, isBehind, left, problem };
+    const state = { loading, missed, isBehind, left, problem, ...(this.skips > 0 && { skips: this.skips }) };
     return { ...this.window.state, messages, conversation, pending, changes, quotes, endSeq, ...state };
   }
 

@@ -16,7 +16,7 @@ it('lets people talk in a group with packed mentions, pins and threads while the
   });
   const client = connect(server.address);
   const ann = await join(client, 'ann');
-  await join(client, 'ben');
+  const bensLogin = await join(client, 'ben');
   const { conversation } = await client.conversations.createGroup({ title: 'Ops', usernames: ['ben'] }, ann);
   const target = { case: 'conversationId', value: conversation.id };
   let last = 0n;
@@ -43,10 +43,14 @@ it('lets people talk in a group with packed mentions, pins and threads while the
   await page.getByRole('link', { name: /Ops/ }).click();
   const messages = page.getByRole('list', { name: 'Messages in Ops' });
   await messages.getByText('the newest').waitFor();
+  // The unread messages before them are skipped, not read.
+  await page.getByRole('button', { name: /new messages/ }).waitFor();
   await ben.say('Ops', 'I am here');
   await expect
     .poll(async () => (await client.messages.listMessages({ target, pageSize: 1 }, ann)).messages[0].text)
     .toBe('I am here');
   await send('good to hear');
   await messages.getByText('good to hear').waitFor();
+  const listed = await client.conversations.getConversation({ target }, bensLogin);
+  expect(listed.conversation).toMatchObject({ readSeq: 0n, mentionCount: 1, estimated: true });
 });

@@ -10,6 +10,8 @@ import type { TimelineName } from './timeline-reloads.js';
 
 /** Number of closed conversations that stay in memory. */
 const mostKept = 50;
+/** Milliseconds after which old messages that could not be read are requested again. */
+const retryDelay = 10_000;
 
 /** The open conversations of a model, and the closed ones that are still kept up to date. */
 export class Timelines {
@@ -18,13 +20,14 @@ export class Timelines {
   private readonly kept = new TimelineCache(mostKept, (dropped) => this.all.delete(dropped));
   private readonly reloads: TimelineReloads;
   private readonly parts: TimelineDependencies;
+  private isRetryDue = false;
 
-  constructor(parts: Omit<TimelineDependencies, 'onClose'>) {
+  constructor(parts: Omit<TimelineDependencies, 'onClose' | 'onLacksFiles'>) {
     const onClose = (closed: Timeline) => {
       closed.rest();
       this.kept.keep(closed);
     };
-    this.parts = { ...parts, onClose };
+    this.parts = { ...parts, onClose, onLacksFiles: () => void this.retryLater() };
     this.reloads = new TimelineReloads({
       signal: parts.signal,
       prepare: async (names) => {
@@ -110,6 +113,16 @@ export class Timelines {
   retry(): void {
     for (const timeline of this.all) timeline.retry();
     this.reloads.retry();
+  }
+
+  /** Other failures are repeated after the next connection, but this one leaves the connection open. */
+  private async retryLater(): Promise<void> {
+    const { client, signal } = this.parts;
+    if (this.isRetryDue) return;
+    this.isRetryDue = true;
+    await client.clock.wait(retryDelay, signal);
+    this.isRetryDue = false;
+    if (!signal.aborted) this.retry();
   }
 
   private createAgain({ conversationId = '', threadSeq, username }: TimelineName): Timeline {

@@ -124,6 +124,10 @@ export function MessageList(props: MessageListProps) {
     if (timeline.getSnapshot().conversation?.unreadCount !== 0) place.skip();
   };
 
+  useLayoutEffect(() => {
+    if (snapshot.skips) skipUnread();
+  }, [snapshot.skips]);
+
   // Return to where the user has read before, as soon as it is loaded.
   const left = useRef(timeline.place);
   useLayoutEffect(() => {

@@ -4,7 +4,7 @@ import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import type { Chunk } from '../../src/storage/blobs/blob-store.js';
-import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
+import { MemoryContents, historyOf, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
 import { Subscriber, say, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -42,9 +42,9 @@ async function start(options = {}) {
   const { chat, join, clock } = await startChat({ store, ...packing(bucket, options) });
   const [ann, ben] = [await join('ann'), await join('ben')];
   /** Packs, and starts a node that has cached nothing. */
-  const coldNode = async () => {
+  const coldNode = async (more = {}) => {
     await chat.packer.survey();
-    const { chat: cold } = await startChat({ store, clock, ...packing(bucket, { inBucket: true }) });
+    const { chat: cold } = await startChat({ store, clock, ...packing(bucket, { inBucket: true }), ...more });
     const list = async () =>
       (await cold.conversations.list(ben, { kinds, pageSize: 200, pageToken: '' })).items;
     return { cold, list };
@@ -225,4 +225,16 @@ it('skips no missed message that is in an unreadable pack', async () => {
   const stream = new Subscriber(cold, ben, { kinds, resumeToken });
   await expect(stream.message('text 39')).rejects.toThrow(BucketFailure);
   expect(stream.texts()).toEqual([]);
+});
+
+it('applies retention to the other conversations', async () => {
+  const { chat, bucket, ann, coldNode } = await start({ keep: 64 });
+  // Conversations are swept in the order of their ids.
+  const ids = [await newGroup(chat, ann, []), await newGroup(chat, ann, [])].sort();
+  await sendMany(chat, [ann], ids[0], 300);
+  await sendMany(chat, [ann], ids[1], 20);
+  await chat.packer.survey();
+  bucket.refuse();
+  await coldNode({ retention: { maxMessages: 10, first: 0 } });
+  await expect.poll(async () => (await historyOf(chat, ann, ids[1]))[5]?.deleted).toBe(true);
 });

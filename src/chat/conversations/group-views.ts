@@ -39,7 +39,8 @@ type Unread = GroupCount & {
 };
 
 const noCount: GroupCount = { unread: 0, mentions: 0 };
-const noNews: ThreadNews = { threadCount: 0, mentionCount: 0 };
+/** For threads that cannot be read. None would let emails and marking all as read pass over the group. */
+const someNews: ThreadNews = { threadCount: 1, mentionCount: 0 };
 
 /** Builds the `Conversation`s that clients see, for groups. */
 export class GroupViews {
@@ -129,7 +130,7 @@ export class GroupViews {
     const unread = { ...count, threads: undefined, isMarked, estimated: true } as const;
     if (own.access.head.threadTurn === 0) return unread;
     const reader = this.threads.of(own, blocked);
-    const news = (await unlessUnreadable(readNews(reader)))?.news ?? noNews;
+    const news = (await unlessUnreadable(readNews(reader)))?.news ?? someNews;
     const threads = { unreadCount: count.unread, mentionCount: count.mentions, news };
     return (await this.threads.isStillIn(reader)) ? { ...unread, threads } : unread;
   }

@@ -223,13 +223,13 @@ export class MessageStore implements Messages {
     };
   }
 
-  /** While the bucket fails, a page that reaches into a pack is shortened, so that the newest messages can be read. */
+  /** While the bucket fails, a page that reaches back into a pack is shortened, so that the newest messages can be read. */
   async list(caller: Caller, request: ListMessagesRequest): Promise<MessagePage> {
     try {
       return await this.page(caller, request);
     } catch (error) {
       const pageSize = Math.floor(pageSizeOf(request) / 2);
-      if (!(error instanceof BucketFailure) || pageSize === 0) throw error;
+      if (!(error instanceof BucketFailure) || pageSize === 0 || request.afterSeq !== undefined) throw error;
       return this.list(caller, { ...request, pageSize });
     }
   }

@@ -6,6 +6,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import { isGroupId } from '../context/ids.js';
 import { ChatError } from '../errors/chat-error.js';
+import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
 import type { LogHead } from '../message-log/log-ends.js';
 import { readMessage, readMessages } from '../message-log/message-log.js';
@@ -87,7 +88,9 @@ export class Retention {
       try {
         if (isLimited || isGroupId(id)) await this.trim(id);
       } catch (error) {
-        if (!(error instanceof StoreError) || error.code !== 'CORRUPT') throw error;
+        const isOwn =
+          error instanceof UnreadablePack || (error instanceof StoreError && error.code === 'CORRUPT');
+        if (!isOwn) throw error;
         // A failure in one conversation must not block the others.
         logger.error(
           { err: error, conversationId: id },

@@ -201,6 +201,7 @@ function seenGroup(conversation: Conversation): SeenGroup {
     readSeq: Number(readSeq),
     unread: Number(unreadCount),
     mentions: mentionCount,
+    ...(conversation.estimated && { estimated: true }),
     members: memberCount,
     role: roleOf(role),
   };

@@ -27,6 +27,8 @@ export type SeenGroup = {
   readonly readSeq: number;
   readonly unread: number;
   readonly mentions: number;
+  /** The server says that the two counts are estimates. */
+  readonly estimated?: true;
   readonly members: number;
   readonly role: Role;
 };

@@ -122,6 +122,7 @@ class GroupCheck {
         call,
         `shows ${account} as ${seen.role} at ${headSeq}, who is ${role ?? 'out'}`,
       );
+    if (seen.estimated) return;
     const unread = this.count(call, seen, () => true);
     const mentions = this.count(call, seen, (to) => to.includes('*') || to.includes(account));
     for (const [what, shown, [from, to]] of [

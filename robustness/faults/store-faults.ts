@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { EtcdClient } from '../../src/cluster/etcd-client/etcd-client.js';
 import { SocketAddress } from '../../src/cluster/etcd-supervisor/socket-address.js';
 import type { NodeProcess } from '../cluster/node-process.js';
@@ -5,23 +6,34 @@ import type { Fault, FaultParts } from './fault.js';
 
 /** Milliseconds for one request to a member. */
 const deadline = 30_000;
+/** Attempts of a compaction, and milliseconds between them. */
+const [attempts, retryDelay] = [4, 3_000];
 
 /**
  * Compacts the store at its current revision, so that streams and snapshots suddenly lose the history that
  * they read.
  */
 export function compact({ cluster }: FaultParts, number: number): Fault {
-  return {
-    kind: 'compact',
-    nodes: [number],
-    stops: false,
-    begin: async () =>
-      withMember(cluster.node(number), async (client) => {
+  const attempt = async (left: number): Promise<string> => {
+    try {
+      return await withMember(cluster.node(number), async (client) => {
         const { header } = await client.status({ deadline });
         const revision = header?.revision ?? 0n;
         await client.compact({ revision }, { deadline });
         return `compacted at revision ${revision}`;
-      }),
+      });
+    } catch (error) {
+      // Raft drops the request if another fault has just hit the leader.
+      if (left === 0) throw error;
+      await sleep(retryDelay);
+      return attempt(left - 1);
+    }
+  };
+  return {
+    kind: 'compact',
+    nodes: [number],
+    stops: false,
+    begin: async () => attempt(attempts - 1),
     heal: () => Promise.resolve('it cannot be undone'),
   };
 }

@@ -4,8 +4,8 @@ import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import type { Chunk } from '../../src/storage/blobs/blob-store.js';
-import { MemoryContents, historyOf, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
-import { Subscriber, say, startChat } from '../testkit/domain/test-chat.js';
+import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
+import { Subscriber, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
@@ -227,14 +227,16 @@ it('skips no missed message that is in an unreadable pack', async () => {
   expect(stream.texts()).toEqual([]);
 });
 
-it('applies retention to the other conversations', async () => {
-  const { chat, bucket, ann, coldNode } = await start({ keep: 64 });
-  // Conversations are swept in the order of their ids.
-  const ids = [await newGroup(chat, ann, []), await newGroup(chat, ann, [])].sort();
-  await sendMany(chat, [ann], ids[0], 300);
-  await sendMany(chat, [ann], ids[1], 20);
+it('goes on with retention after each conversation whose pack is unreadable', async () => {
+  const { chat, bucket, coldNode, longGroup } = await start();
+  const ids = [(await longGroup()).id, (await longGroup()).id];
   await chat.packer.survey();
   bucket.refuse();
-  await coldNode({ retention: { maxMessages: 10, first: 0 } });
-  await expect.poll(async () => (await historyOf(chat, ann, ids[1]))[5]?.deleted).toBe(true);
+  const skipped = new Set<string>();
+  const error = ({ conversationId }: { conversationId: string }) => void skipped.add(conversationId);
+  await coldNode({
+    retention: { maxMessages: 10, first: 0 },
+    context: { logger: { ...silentLogger, error } },
+  });
+  await expect.poll(() => skipped).toEqual(new Set(ids));
 });

@@ -13,7 +13,7 @@ import { turn } from '../testbed/turn.js';
 /** Numbers of switches, typed letters and sent messages in a round. */
 const count = { switches: 18, letters: 30, sends: 10, memory: 300 };
 /** Number of conversations that the list shows without scrolling. */
-const inSight = 9;
+const inSight = 8;
 /** Milliseconds of scrolling, and pixels of each turn of the wheel. */
 const scrolling = { time: 4_000, pixels: 600, pause: 30 };
 

@@ -5,7 +5,7 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import { countJson } from '../../platform/text/count-json.js';
 import { EncodingError, decodeText } from '../../platform/text/decode-text.js';
 
-/** Parsing blocks the node. A body of 1 MiB from Alertmanager has less than half as many. */
+/** Parsing blocks the node. As for other requests in JSON. */
 const maxValues = 100_000;
 
 /**

@@ -10,6 +10,11 @@ export class BucketFailure extends UnreadablePack {
   }
 }
 
+/** Whether the error comes from the data of one conversation, so that work on the others can go on. */
+export function isOfOneConversation(error: unknown): boolean {
+  return error instanceof UnreadablePack || (error instanceof StoreError && error.code === 'CORRUPT');
+}
+
 /** Undefined if the read needs a pack that cannot be read now. */
 export async function unlessUnreadable<T>(reading: Promise<T>): Promise<T | undefined> {
   try {

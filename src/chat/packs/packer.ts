@@ -1,11 +1,10 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
-import { StoreError } from '../../storage/kv/store-error.js';
 import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
-import { UnreadablePack } from '../errors/unreadable-pack.js';
+import { isOfOneConversation } from '../errors/unreadable-pack.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
@@ -227,9 +226,7 @@ export class Packer {
     try {
       await act();
     } catch (cause) {
-      const isOwn =
-        cause instanceof UnreadablePack || (cause instanceof StoreError && cause.code === 'CORRUPT');
-      if (!isOwn) throw cause;
+      if (!isOfOneConversation(cause)) throw cause;
       failures.push(new Error(`conversation ${id} cannot be packed`, { cause }));
     }
   }

@@ -1,12 +1,11 @@
 import { Job } from '../../platform/jobs/job.js';
-import { StoreError } from '../../storage/kv/store-error.js';
 import type { Entry } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import { isGroupId } from '../context/ids.js';
 import { ChatError } from '../errors/chat-error.js';
-import { UnreadablePack } from '../errors/unreadable-pack.js';
+import { isOfOneConversation } from '../errors/unreadable-pack.js';
 import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
 import type { LogHead } from '../message-log/log-ends.js';
 import { readMessage, readMessages } from '../message-log/message-log.js';
@@ -88,10 +87,7 @@ export class Retention {
       try {
         if (isLimited || isGroupId(id)) await this.trim(id);
       } catch (error) {
-        const isOwn =
-          error instanceof UnreadablePack || (error instanceof StoreError && error.code === 'CORRUPT');
-        if (!isOwn) throw error;
-        // A failure in one conversation must not block the others.
+        if (!isOfOneConversation(error)) throw error;
         logger.error(
           { err: error, conversationId: id },
           'expired messages of a conversation cannot be deleted',

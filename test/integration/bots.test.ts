@@ -86,7 +86,8 @@ it('a webhook takes JSON and forms whatever their type says, and answers as Slac
     '400 invalid_payload: line 2: the body is not in UTF-8',
   );
   expect(await answerTo(url, '{}')).toMatch(/^400 missing_text_or_fallback_or_attachments/);
-  expect(await answerTo(url, '['.repeat(200_000))).toMatch(/^400 invalid_payload/);
+  for (const depth of [90_000, 200_000])
+    expect(await answerTo(url, '['.repeat(depth))).toMatch(/^400 invalid_payload/);
   expect(await answerTo(url, ' '.repeat(1_100_000))).toMatch(/^413 /);
   expect(await answerTo(url, undefined, { method: 'GET' })).toMatch(/^405 /);
   const reader = await bots.createToken('ann', 'read');

@@ -1,3 +1,6 @@
+/** Of a request in JSON. No valid one has this many, and parsing blocks the node. */
+export const maxRequestValues = 100_000;
+
 export type JsonCounts = {
   /** All nested values. An empty object or array counts as having one. */
   readonly values: number;

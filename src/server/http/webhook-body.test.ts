@@ -33,5 +33,5 @@ it.each<(body: string) => string>([
   const bodyOf = (length: number) =>
     Buffer.from(form(JSON.stringify({ text: 'a, b', more: Array(length).fill(0) })));
   expect(payloadIn(bodyOf(99_998))).toHaveProperty('text', 'a, b');
-  expect(() => payloadIn(bodyOf(99_999))).toThrow(expect.objectContaining({ reason: 'REQUEST_TOO_LARGE' }));
+  expect(() => payloadIn(bodyOf(99_999))).toThrow('the JSON has more than 100,000 values');
 });

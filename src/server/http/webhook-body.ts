@@ -1,16 +1,12 @@
 import { printParseErrorCode, visit } from 'jsonc-parser';
 import type { ParseErrorCode } from 'jsonc-parser';
 import { PayloadError } from '../../chat/bots/incoming-webhooks/incoming-post.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
-import { countJson } from '../../platform/text/count-json.js';
+import { countJson, maxRequestValues } from '../../platform/text/count-json.js';
 import { EncodingError, decodeText } from '../../platform/text/decode-text.js';
-
-/** Parsing blocks the node. As for other requests in JSON. */
-const maxValues = 100_000;
 
 /**
  * Parses the body of a request to a webhook: JSON, or a form with JSON in its field `payload`. The content tells which,
- * because scripts often send the wrong type or none. Throws PayloadError or REQUEST_TOO_LARGE.
+ * because scripts often send the wrong type or none. Throws PayloadError.
  */
 export function payloadIn(bytes: Buffer): unknown {
   const body = textOf(bytes).trimEnd();
@@ -20,8 +16,8 @@ export function payloadIn(bytes: Buffer): unknown {
   if (field === undefined) return parsed(body);
   // `curl -d 'payload={…}'` does not encode the field. Then a + or & in it is meant as it stands.
   const raw = body.trimStart().slice(field.length);
-  if (raw.startsWith('{') && isJson(raw)) return parsed(raw);
-  return parsed(new URLSearchParams(body.trimStart()).get('payload') ?? '');
+  const payload = raw.startsWith('{') ? valueOf(raw) : undefined;
+  return payload ?? parsed(new URLSearchParams(body.trimStart()).get('payload') ?? '');
 }
 
 /** Of a multipart form, as `curl -F` and PHP send it. Its first line is what divides its parts. */
@@ -45,27 +41,22 @@ function textOf(bytes: Buffer): string {
   }
 }
 
-function checkCount(text: string): void {
-  if (countJson(text).values > maxValues) throw new ChatError('REQUEST_TOO_LARGE');
-}
-
-function isJson(text: string): boolean {
-  checkCount(text);
+/** Undefined if the text is not JSON. */
+function valueOf(text: string): unknown {
+  if (countJson(text).values > maxRequestValues)
+    throw new PayloadError(`the JSON has more than ${maxRequestValues.toLocaleString('en')} values`);
   try {
-    JSON.parse(escaped(text));
-    return true;
+    return JSON.parse(escaped(text));
   } catch {
-    return false;
+    return undefined;
   }
 }
 
 function parsed(text: string): unknown {
-  checkCount(text);
-  try {
-    return JSON.parse(escaped(text));
-  } catch {
+  const value = valueOf(text);
+  if (value === undefined)
     throw new PayloadError(`${placeOfError(text)}send JSON, such as {"text": "Hello"}`);
-  }
+  return value;
 }
 
 /** Scripts put the output of programs between quotes as it is, with line breaks, tabs and colours. Slack takes that. */

@@ -2,12 +2,12 @@ import { fromJsonString } from '@bufbuild/protobuf';
 import type { DescMessage, MessageShape } from '@bufbuild/protobuf';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { decodeBinary } from '../../platform/protobuf/binary.js';
-import { countJson } from '../../platform/text/count-json.js';
+import { countJson, maxRequestValues } from '../../platform/text/count-json.js';
 
 /** The maximum size of a request. */
 export const maxRequestBytes = 1_024 * 1_024;
 /** No valid request has this many. Decoding comes before authentication, and blocks the node meanwhile. */
-const jsonLimits = { values: 100_000, objects: 20_000 };
+const maxRequestObjects = 20_000;
 /** An unknown field of two bytes would take more than a hundred in memory. */
 export const binaryOptions = { readUnknownFields: false };
 
@@ -25,7 +25,7 @@ export function parseJson<D extends DescMessage>(input: D, bytes: Uint8Array): M
   return parse(bytes, () => {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
     const { values, objects } = countJson(text);
-    if (values > jsonLimits.values || objects > jsonLimits.objects) throw new ChatError('REQUEST_TOO_LARGE');
+    if (values > maxRequestValues || objects > maxRequestObjects) throw new ChatError('REQUEST_TOO_LARGE');
     return fromJsonString(input, text, { ignoreUnknownFields: true });
   });
 }

@@ -53,7 +53,7 @@ export class Packer {
   ) {
     this.writer = new PackWriter({ ...context, contents, files, rest: async () => this.rest() });
     this.pace = new PackingThrottle(options.gentleness ?? 9);
-    this.rule = new PackingRule(context.store, context.now, options.keep ?? 2_000);
+    this.rule = new PackingRule(context.store, context.now, options.keep ?? 2_000, options.inBucket ?? false);
     const { interval = hour, poll = Math.min(interval, 20_000) } = options;
     this.job = new Job({
       name: 'packing',

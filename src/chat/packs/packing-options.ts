@@ -11,6 +11,8 @@ export type PackingOptions = {
   readonly poll?: number;
   /** While people send messages, the work rests this many times as long as it takes. Default: 9. */
   readonly gentleness?: number;
+  /** Whether the files of packs are in a bucket. Default: false. */
+  readonly inBucket?: boolean;
   /** Whether this node does the work. It does no harm if two nodes do. Default: always. */
   readonly isMyTurn?: () => boolean;
   /** Whether the store is short of space. Default: never. */

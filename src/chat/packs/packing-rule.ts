@@ -1,7 +1,9 @@
+import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
 import { readMessage } from '../message-log/message-log.js';
+import { urgentKeys } from '../store-keys/urgent-keys.js';
 import { packSize } from './pack-keys.js';
 
 /** Messages of this age are packed even if few have followed them. Most conversations never get long. */
@@ -21,6 +23,7 @@ export class PackingRule {
     private readonly now: () => Time,
     /** Number of a conversation's last messages that stay in the store until they are old. */
     private readonly keep: number,
+    private readonly inBucket: boolean,
   ) {
     this.step = Math.min(packSize, 2 ** Math.ceil(Math.log2(keep)));
   }
@@ -44,6 +47,17 @@ export class PackingRule {
       if (message && this.now() - message.record.createTime >= oldAfter) old = middle;
       else most = middle - 1;
     }
-    return Math.max(many, old * oldStep);
+    const due = Math.max(many, old * oldStep);
+    return this.inBucket && !isShort && due > packed
+      ? Math.max(packed, await this.beforeUrgent(id, due))
+      : due;
+  }
+
+  /** An open urgent message must ring, escalate and be acknowledged while the bucket is down. */
+  private async beforeUrgent(id: string, due: number): Promise<number> {
+    const [[open] = []] = (await this.store.read([{ ...urgentKeys.escalations(id), limit: 1 }])).results;
+    if (!open) return due;
+    const step = Math.min(this.step, oldStep);
+    return Math.min(due, Math.floor((Number(decodeKey(open.key)[3]) - 1) / step) * step);
   }
 }

@@ -16,8 +16,6 @@ export type PacksOptions = PackingOptions & {
   readonly onTotals?: (totals: PackTotals) => void;
   /** For the packer, if the chat's store refuses reads during an import. */
   readonly packerStore?: Store | undefined;
-  /** Whether the files of packs are in a bucket. Default: false. */
-  readonly inBucket?: boolean;
 };
 
 /** Everything that one node does for packs (docs/development/decisions/packs.md). */

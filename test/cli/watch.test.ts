@@ -250,6 +250,16 @@ describe('watch', () => {
     await running.shows('deleted in the conversation with ann: 1\n');
     await stop(running);
   });
+
+  it('says where a message has changed, if it does not print changes', async () => {
+    const { people, watching } = await start();
+    const running = await watching();
+    await people.ann.say('bot', 'to be edited');
+    await running.shows('ann: to be edited');
+    await people.ann.run(['edit', 'bot', '1', 'edited']);
+    await running.shows('something has changed in the conversation with ann: read it again\n');
+    await stop(running);
+  });
 });
 
 describe('watch NAME', () => {

@@ -49,7 +49,9 @@ export class EventLines {
       case 'conversationLeft':
         return `       you are no longer in ${this.nameOf(event.conversationId)}`;
       case 'resync':
-        return '       some changes were missed: read the conversations again';
+        return event.conversationId === undefined
+          ? '       some changes were missed: read the conversations again'
+          : `       something has changed in ${this.nameOf(event.conversationId)}: read it again`;
       default:
         return undefined;
     }

@@ -386,6 +386,7 @@ export class ChatModel {
       readers: true,
       personal: true,
       threads: this.hasThreads,
+      skipUnreadable: true,
     };
     const onCaughtUp = () => this.catchingUp.finish();
     this.#stream = this.session.subscribe({ ...wanted, from: this.from, onState, onCaughtUp });

@@ -67,6 +67,7 @@ function follow(servers: ScriptedServer[], options: StreamOptions = {}) {
 
 function describeEvent(event: ChatEvent): string {
   if (event.type === 'message') return `${event.message.conversationId}${event.message.seq}`;
+  if (event.type === 'resync' && event.skipped) return 'skipped';
   return event.type === 'resync' ? `resync ${event.conversationId ?? 'all'}` : event.type;
 }
 
@@ -155,6 +156,48 @@ describe('EventStream', () => {
       expect(seen).toEqual(['resync all', 'x1']);
     },
   );
+
+  describe('while missed messages cannot be read', () => {
+    const unreadable = () => {
+      throw refusal(Code.Unavailable, 'FILES_UNAVAILABLE');
+    };
+    const failing = (length: number) => Array.from({ length }, () => [alive('old'), unreadable]);
+    const from = { resumeToken: 'old', delivered: {} };
+
+    it('waits for them without leaving its server', async () => {
+      const scripts = [...failing(30), [alive('old'), message('x', 1, 'new'), over]];
+      const { clock, seen, ended, states } = follow([streaming([], scripts), streaming([], [[over]])], {
+        from,
+      });
+      await expect(clock.run(ended)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
+      expect([seen, new Set(states)]).toEqual([['x1'], new Set(['connected a', 'reconnecting a'])]);
+    });
+
+    it('skips them with a resync after ten seconds, if the consumer allows it', async () => {
+      const subscribe = async function* ({ resumeToken }: SubscribeRequest) {
+        yield alive(resumeToken || 'new');
+        if (resumeToken === 'old') unreadable();
+        yield message('x', 9, 'newer');
+        over();
+      };
+      const server = { ...streaming([], []), messages: { subscribe } };
+      const { clock, seen, ended } = follow([server], { from, skipUnreadable: true });
+      await expect(clock.run(ended)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
+      expect(seen).toEqual(['skipped', 'x9']);
+      expect(clock.now()).toBeGreaterThanOrEqual(10_000);
+      expect(clock.now()).toBeLessThan(20_000);
+    });
+
+    it.each([
+      ['has caught up', [alive('old'), message('x', 1, '1'), alive('1'), hang]],
+      ['was cut off', [alive('old'), message('x', 1, '1'), hang]],
+    ])('skips nothing for brief failures between which it %s', async (_, between) => {
+      const scripts = [...failing(2), between, [alive('1'), unreadable], [alive('1'), over]];
+      const { clock, seen, ended } = follow([streaming([], scripts)], { from, skipUnreadable: true });
+      await expect(clock.run(ended)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
+      expect(seen).toEqual(['x1']);
+    });
+  });
 
   it('leaves a server that is silent, also one that never says anything', async () => {
     const asked: Partial<SubscribeRequest>[] = [];

@@ -42,6 +42,11 @@ export type StreamOptions = {
   readonly readers?: boolean | undefined;
   /** Also receives events about threads. Default: false. */
   readonly threads?: boolean | undefined;
+  /**
+   * For consumers that can load what they show again. While missed messages cannot be read from the bucket, the stream
+   * continues from now on, with a `resync`. Default: false; it then waits for the bucket.
+   */
+  readonly skipUnreadable?: boolean | undefined;
   readonly onState?: (state: StreamState) => void;
   /** Called once for each connection, after the events that had happened before it. */
   readonly onCaughtUp?: () => void;
@@ -58,6 +63,8 @@ const firstDeadline = 5_000;
 const pauses = { first: 100, longest: 5_000 };
 /** A connection that lasted this many milliseconds counts as successful. */
 const lasting = 10_000;
+/** Milliseconds for which `skipUnreadable` still waits, because a resync is costly. */
+const bucketPatience = 10_000;
 /** The maximum of cursors in a request. */
 const maxCursors = 10_000;
 /** Number of conversations whose last message number is remembered to detect duplicates. */
@@ -78,8 +85,11 @@ export class EventStream {
   private readonly last: Map<string, number>;
   /** The part of `last` that was delivered since the resume token. Servers send these messages again after a resume. */
   private readonly sinceToken: Map<string, number>;
-  private resync = false;
+  /** The event with which the next connection begins. */
+  private resync: ChatEvent | undefined;
   private generation: number | undefined;
+  /** When the server first could not read missed messages. Undefined after any other outcome. */
+  private unreadableSince: number | undefined;
 
   constructor(
     private readonly failover: Failover,
@@ -129,18 +139,18 @@ export class EventStream {
       }
       if (stopped()) return;
       if (this.failover.rewinds.generation !== generation) continue;
-      if (forgotten.has(error.reason) && this.resumeToken !== '') {
+      if (this.abandonsPosition(error)) {
         this.resumeToken = '';
-        this.restart();
+        this.restart(error.lacksFiles);
         continue;
       }
       if (error.final || error.sessionOver) throw error;
-      // Another server may not have this problem.
-      if (!error.busy) servers.failed(server);
+      // Another server may not have this problem. The bucket is the same for all, and to leave a server ends other streams.
+      if (!error.busy && !error.lacksFiles) servers.failed(server);
       this.options.onState?.({ state: 'reconnecting', server, error });
       if (clock.now() - began >= lasting) failures = 0;
       left -= 1;
-      if (error.retryDelay === undefined && servers.hope && left > 0) continue;
+      if (error.retryDelay === undefined && !error.lacksFiles && servers.hope && left > 0) continue;
       const { retryDelay } = error;
       const pause =
         retryDelay === undefined ? backOff(failures, pauses, random) : askedDelay(retryDelay, random);
@@ -150,10 +160,19 @@ export class EventStream {
     }
   }
 
+  private abandonsPosition({ reason, lacksFiles }: ClientError): boolean {
+    const now = this.failover.parts.clock.now();
+    this.unreadableSince =
+      lacksFiles && this.options.skipUnreadable ? (this.unreadableSince ?? now) : undefined;
+    const isOverdue = now - (this.unreadableSince ?? now) >= bucketPatience;
+    return this.resumeToken !== '' && (isOverdue || forgotten.has(reason));
+  }
+
   /** The next connection begins with a resync. A token from before a rewind still gets what was written after it. */
-  private restart(): void {
+  private restart(skipped = false): void {
     this.forget(undefined);
-    this.resync = true;
+    this.resync = { type: 'resync', conversationId: undefined, ...(skipped && { skipped }) };
+    this.unreadableSince = undefined;
   }
 
   /** The events of one connection, until it ends, breaks, or the client moves to a nearer server. */
@@ -178,7 +197,7 @@ export class EventStream {
       const { messages } = this.failover.on(server);
       const replies = messages.subscribe(this.request(), { headers, signal: stop.signal });
       const iterator = replies[Symbol.asyncIterator]();
-      const isRestart = this.resync;
+      const isRestart = this.resync !== undefined;
       for (let first = true, heartbeats = 0; ; first = false) {
         const limit = first ? patience : (this.options.silence ?? defaultSilence);
         // The limit applies to the server, not to the consumer of the events.
@@ -190,17 +209,19 @@ export class EventStream {
         void this.failover.discovery.ask(server, stop.signal);
         this.heardTime = clock.time();
         const event = this.take(next.value);
-        if (this.resync) {
-          this.resync = false;
-          yield { type: 'resync', conversationId: undefined };
-        }
+        const { resync } = this;
+        this.resync = undefined;
+        if (resync) yield resync;
         // The server answers a token from before a rewind with a resync of its own.
         const isRepeat =
           isRestart && heartbeats === 1 && event?.type === 'resync' && event.conversationId === undefined;
         if (event && !isRepeat) yield event;
         if (first) this.options.onState?.({ state: 'connected', server });
         // What was missed stands between the first two heartbeats.
-        if (next.value.event.case === 'heartbeat' && (heartbeats += 1) === 2) this.options.onCaughtUp?.();
+        if (next.value.event.case === 'heartbeat' && (heartbeats += 1) === 2) {
+          this.unreadableSince = undefined;
+          this.options.onCaughtUp?.();
+        }
       }
     } catch (error) {
       if (stop.signal.reason === moved) return 'moved';

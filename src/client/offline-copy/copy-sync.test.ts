@@ -201,6 +201,17 @@ it('erases everything at once after a resync, and fetches what the servers have 
   expect(await readCopy(store, '1')).toBeUndefined();
 });
 
+it('keeps everything, and catches up by itself, if the model has skipped unreadable events', async () => {
+  const { clock, requests, server, start, all, emit } = setUp(1);
+  start();
+  await clock.pass(10_000);
+  server.missed = [deletion(70)];
+  emit({ type: 'resync', conversationId: undefined, skipped: true });
+  await clock.pass(30_000);
+  expect([all().includes('text 71.'), all().includes('text 70.')]).toEqual([true, false]);
+  expect(requests).toEqual(['list', 'pins 0', 'messages 0']);
+});
+
 it('erases the copy if a deletion cannot be written', async () => {
   const { clock, store, start, all, emit } = setUp(1);
   const { running } = start();

@@ -112,7 +112,11 @@ export class CopySync {
     // In a task of its own, so that the model has reported all events up to its position.
     await clock.wait(0);
     const { position, syncTime: time } = model;
-    for (const event of this.events.splice(0)) {
+    const events = this.events.splice(0);
+    // What a resync would erase cannot be fetched again now. So the copy waits for the events that the model has skipped.
+    if (writer.checkpoint && events.some((event) => event.type === 'resync' && event.skipped))
+      return this.catchUp(writer.checkpoint.position);
+    for (const event of events) {
       if (event.type === 'resync' && event.conversationId === undefined) {
         this.pageToken = '';
         this.spread(pauses.outage);

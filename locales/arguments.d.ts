@@ -319,6 +319,7 @@ export type MessageArguments = {
   'messages.moreReactions': { count: number };
   'messages.andOthers': { count: number; names: string };
   'messages.reactedWith': { emoji: string };
+  'messages.pinnedUnreadable': { count: number };
   'messages.pinnedPlace': { place: number; count: number };
   'messages.savedCopyFrom': { time: string };
   'messages.readBy': { count: number };

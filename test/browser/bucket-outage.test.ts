@@ -1,13 +1,20 @@
 import { expect, it } from 'vitest';
 import { TestBrowser } from '../testkit/browser/browser.js';
-import { connect, join, refusalOf } from '../testkit/client/api-client.js';
+import { onDevice } from '../testkit/browser/on-device.js';
+import { copied } from '../testkit/browser/runbook.js';
+import { CommandLine } from '../testkit/cli/command-line.js';
+import { connect, join, password, refusalOf } from '../testkit/client/api-client.js';
 import { startMinio } from '../testkit/external/minio.js';
 import { HttpProxy } from '../testkit/network/http-proxy.js';
 import { startServer } from '../testkit/server/running-server.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const browser = TestBrowser.use();
+/** Over HTTP, the browser names no reason. */
+const refused = /503 \((FILES_UNAVAILABLE|Service Unavailable)\)/;
 
-it('lets people talk in a group with packed mentions, pins and threads while the bucket is silent', async () => {
+/** A group of Ann and Ben, on a server that packs all but the last 100 messages into a bucket. */
+async function start() {
   const { endpoint, bucket, accessKey, secretKey } = await (await startMinio()).newBucket();
   const proxy = await HttpProxy.start(endpoint);
   const server = await startServer({
@@ -26,18 +33,32 @@ it('lets people talk in a group with packed mentions, pins and threads while the
     return last;
   };
   last = conversation.headSeq;
-  await client.messages.pinMessage({ conversationId: conversation.id, seq: await send('@ben runbook') }, ann);
-  while (last < 270n) await send(`old ${last}`);
-  const threadSeq = await send('a question');
-  while (last < 360n) await send(`reply ${last}`, { threadSeq });
+  const fill = async (until: bigint, more = {}) => {
+    while (last < until) await send(`after ${last}`, more);
+  };
+  const pin = async (seq: bigint) =>
+    client.messages.pinMessage({ conversationId: conversation.id, seq }, ann);
+  const loseBucket = async () => {
+    await expect.poll(async () => (await client.cluster.getStatus({}, ann)).packs?.messages).toBe(256n);
+    proxy.intercept = () => 'hang';
+    const oldPage = client.messages.listMessages({ target, afterSeq: 0n }, ann);
+    expect(await refusalOf(oldPage)).toBe('Unavailable FILES_UNAVAILABLE');
+  };
+  const lastText = async () =>
+    (await client.messages.listMessages({ target, pageSize: 1 }, ann)).messages[0].text;
+  return { server, client, bensLogin, target, send, fill, pin, loseBucket, lastText };
+}
+
+it('lets people talk in a group with packed mentions, pins and threads while the bucket is silent', async () => {
+  const { server, client, bensLogin, target, send, fill, pin, loseBucket, lastText } = await start();
+  await pin(await send('@ben runbook'));
+  await fill(270n);
+  await fill(360n, { threadSeq: await send('a question') });
   await send('the newest');
-  await expect.poll(async () => (await client.cluster.getStatus({}, ann)).packs?.messages).toBe(256n);
-  proxy.intercept = () => 'hang';
-  const oldPage = async () => refusalOf(client.messages.listMessages({ target, afterSeq: 0n }, ann));
-  expect(await oldPage()).toBe('Unavailable FILES_UNAVAILABLE');
+  await loseBucket();
 
   const ben = await browser.person();
-  ben.foreseen = /503 \(FILES_UNAVAILABLE\)/;
+  ben.foreseen = refused;
   const { page } = ben;
   await ben.logIn(server.webAddress, 'ben');
   await page.getByRole('link', { name: /Ops/ }).click();
@@ -46,11 +67,51 @@ it('lets people talk in a group with packed mentions, pins and threads while the
   // The unread messages before them are skipped, not read.
   await page.getByRole('button', { name: /new messages/ }).waitFor();
   await ben.say('Ops', 'I am here');
-  await expect
-    .poll(async () => (await client.messages.listMessages({ target, pageSize: 1 }, ann)).messages[0].text)
-    .toBe('I am here');
+  await expect.poll(lastText).toBe('I am here');
   await send('good to hear');
   await messages.getByText('good to hear').waitFor();
   const listed = await client.conversations.getConversation({ target }, bensLogin);
   expect(listed.conversation).toMatchObject({ readSeq: 0n, mentionCount: 1, estimated: true });
+
+  const bar = page.getByRole('region', { name: 'Pinned messages' });
+  await bar.getByText('1 older pinned message cannot be loaded now.').waitFor();
+  await pin(await send('the bridge is open'));
+  await bar.getByText('the bridge is open').waitFor();
+  await page.getByRole('button', { name: 'All pinned messages' }).click();
+  await page.getByRole('dialog').getByText('1 older pinned message cannot be loaded now.').waitFor();
+
+  const shell = new CommandLine(await temporaryFolder(), server.address);
+  await shell.run(['login', 'ben'], password);
+  expect((await shell.run(['conversations'])).err).toContain('Some counts are estimates');
+  const { status, out, err } = await shell.run(['pin', `id:${target.value}`]);
+  expect([status, out.trimEnd().split('\n')]).toEqual([3, [expect.stringContaining('the bridge is open')]]);
+  expect(err).toContain('cannot read 1 of the pinned messages now');
+});
+
+it('connects a page that has missed packed messages while the bucket is silent, and keeps its offline copy', async () => {
+  const { server, send, fill, pin, loseBucket, lastText } = await start();
+  await pin(await send('the runbook'));
+  const ben = await browser.person({ keepsCopy: true });
+  ben.foreseen = refused;
+  const { page } = ben;
+  await ben.logIn(server.webAddress, 'ben');
+  await page.getByRole('link', { name: /Ops/ }).click();
+  const messages = page.getByRole('list', { name: 'Messages in Ops' });
+  await send('seen');
+  await messages.getByText('seen').waitFor();
+  await onDevice(page, 'seen');
+  await copied(page, ['the runbook', 'seen']);
+  await page.goto('about:blank');
+  await fill(360n);
+  await send('the newest');
+  await loseBucket();
+
+  await page.goBack();
+  await send('are you there');
+  await page.getByRole('link', { name: /Ops/ }).getByText('are you there').waitFor();
+  await ben.say('Ops', 'I am here');
+  await expect.poll(lastText).toBe('I am here');
+  await send('good to hear');
+  await messages.getByText('good to hear').waitFor();
+  await copied(page, ['the runbook']);
 });

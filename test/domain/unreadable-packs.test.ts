@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
 import type { Conversation } from '../../src/chat/context/types.js';
 import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
+import { readPacks } from '../../src/chat/packs/conversation-packs.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import type { Chunk } from '../../src/storage/blobs/blob-store.js';
 import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
 import { Subscriber, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
+import { startUrgent } from '../testkit/domain/urgent-group.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const kinds = ['direct', 'group'] as const;
@@ -184,6 +186,31 @@ it.each([false, true])('shortens the newest page to what needs no pack (threads:
   expect([rest.items[0].seq, rest.items.length]).toEqual([items.at(-1).seq - 1, 200]);
 });
 
+it('lists the readable pins on request, and names the others that the caller may see', async () => {
+  const { chat, join, bucket, ann, ben, coldNode, longGroup } = await start();
+  const group = await longGroup();
+  const conversationId = group.id;
+  const cleo = await join('cleo');
+  await chat.groups.addMembers(ann, { conversationId, usernames: ['cleo'], allHistory: false });
+  const recent = [(await group.send('status page')).seq, (await group.send('bridge')).seq];
+  for (const seq of [10, recent[0], 200, recent[1]])
+    await chat.changes.pin(ann, { conversationId, seq, remove: false });
+  const { cold } = await coldNode();
+  const readable = async (caller: typeof ben) => {
+    const { pinned, unreadableSeqs } = await cold.changes.listReadablePinned(caller, conversationId);
+    return [pinned.map(({ message, pinnedBy }) => `${message.seq} ${pinnedBy}`), unreadableSeqs];
+  };
+  const newest = recent.toReversed().map((seq) => `${seq} ann`);
+  bucket.refuse();
+  await expect(cold.changes.listPinned(ben, conversationId)).rejects.toThrow(BucketFailure);
+  expect([await readable(ben), await readable(cleo)]).toEqual([
+    [newest, [200, 10]],
+    [newest, []],
+  ]);
+  bucket.repairAll();
+  expect(await readable(ben)).toEqual([[...newest, '200 ann', '10 ann'], []]);
+});
+
 /** A group, and the token of a stream that has seen all of it. */
 async function followed({ chat, ben, longGroup }: Awaited<ReturnType<typeof start>>, options = {}) {
   const group = await longGroup();
@@ -225,6 +252,30 @@ it('skips no missed message that is in an unreadable pack', async () => {
   const stream = new Subscriber(cold, ben, { kinds, resumeToken });
   await expect(stream.message('text 39')).rejects.toThrow(BucketFailure);
   expect(stream.texts()).toEqual([]);
+});
+
+it('keeps an open urgent message out of the bucket, until it ends or the store needs space', async () => {
+  const bucket = new Bucket();
+  let isShort = false;
+  const options = packing(bucket, { inBucket: true, isShort: () => Promise.resolve(isShort) });
+  const { chat, store, ann, cat, id, send } = await startUrgent(options);
+  await sendMany(chat, [ann], id, 100);
+  const first = await send('fire');
+  await sendMany(chat, [ann], id, 100);
+  const second = await send('smoke');
+  await sendMany(chat, [ann], id, 400);
+  const packed = async () => {
+    await chat.packer.survey();
+    return (await readPacks(store, id)).packs.at(-1)?.last ?? 0;
+  };
+  expect(await packed()).toSatisfy((last) => last > 0 && last < first.seq);
+  bucket.refuse();
+  expect(await chat.urgent.listPending(cat)).toMatchObject([{ text: 'fire' }, { text: 'smoke' }]);
+  await chat.urgent.acknowledge(cat, first);
+  bucket.repairAll();
+  expect(await packed()).toSatisfy((last) => last >= first.seq && last < second.seq);
+  isShort = true;
+  expect(await packed()).toBeGreaterThan(second.seq);
 });
 
 it('goes on with retention after each conversation whose pack is unreadable', async () => {

@@ -38,13 +38,16 @@ import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';
 import { botButtons } from './bot-buttons.js';
 import type { MentionResolver } from './mention-resolver.js';
-import type { MessageChanges, ListedChanges, PinnedMessage } from './message-changes.js';
+import type { MessageChanges, ListedChanges, PinnedMessage, ReadablePinned } from './message-changes.js';
+import { PinnedList } from './pinned-list.js';
 
 const maxSeqs = 100;
 /** Approximate number of messages in one answer. */
 const listed = 200;
 
 export class MessageChangeStore implements MessageChanges {
+  private readonly pins: PinnedList;
+
   constructor(
     private readonly context: ChatContext,
     private readonly writers: ConversationWriters,
@@ -53,7 +56,9 @@ export class MessageChangeStore implements MessageChanges {
     private readonly views: MessageViews,
     private readonly mentioned: MentionResolver,
     private readonly ignored: IgnoredReactions,
-  ) {}
+  ) {
+    this.pins = new PinnedList(accesses, async (caller, id, seqs) => this.read(caller, id, seqs));
+  }
 
   async edit(caller: Caller, request: Parameters<MessageChanges['edit']>[1]): Promise<Message> {
     assertNotSilenced(caller);
@@ -226,22 +231,11 @@ export class MessageChangeStore implements MessageChanges {
   }
 
   async listPinned(caller: Caller, id: string): Promise<readonly PinnedMessage[]> {
-    checkConversationId(id);
-    const { access, results } = await this.accesses.read(caller, id, [{ key: keys.pins(id) }]);
-    const [[stored] = []] = results;
-    if (!stored) return [];
-    const { seqs, people } = records.pins.decode(stored.value);
-    const pinnedBy = new Map(seqs.map((seq, i) => [seq, people[i] ?? 0]));
-    const names = await this.accesses.membersIn(access, [], people);
-    const messages = await this.read(
-      caller,
-      id,
-      [...seqs].sort((a, b) => b - a),
-    );
-    // Some messages may have been unpinned since the list was read.
-    return messages
-      .filter(({ pinned }) => pinned)
-      .map((message) => ({ message, pinnedBy: names(pinnedBy.get(message.seq) ?? 0).username }));
+    return this.pins.all(caller, id);
+  }
+
+  async listReadablePinned(caller: Caller, id: string): Promise<ReadablePinned> {
+    return this.pins.readable(caller, id);
   }
 
   async list(caller: Caller, request: Parameters<MessageChanges['list']>[1]): Promise<ListedChanges> {

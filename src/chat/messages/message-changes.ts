@@ -60,6 +60,8 @@ export interface MessageChanges {
   pin(caller: Caller, request: MessageRequest & { readonly remove: boolean }): Promise<void>;
   /** Newest message first, each with the username of the person who pinned it. */
   listPinned(caller: Caller, conversationId: string): Promise<readonly PinnedMessage[]>;
+  /** Like `listPinned`, but only names the messages whose pack cannot be read now. */
+  listReadablePinned(caller: Caller, conversationId: string): Promise<ReadablePinned>;
   /**
    * The messages that changed after entry `after` of the change log, as they are now. Without `after`,
    * returns no messages and the number to start from as `next`. Throws CHANGES_NOT_KEPT.
@@ -76,6 +78,11 @@ export interface MessageChanges {
 }
 
 export type PinnedMessage = { readonly message: Message; readonly pinnedBy: string };
+
+export type ReadablePinned = {
+  readonly pinned: readonly PinnedMessage[];
+  readonly unreadableSeqs: readonly number[];
+};
 
 export type ListedChanges = {
   readonly messages: readonly Message[];

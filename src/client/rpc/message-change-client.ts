@@ -14,6 +14,11 @@ import type { Member, Message, MessageVersion, Page, PageRequest } from '../type
 
 type MessageName = { readonly conversationId: string; readonly seq: number };
 
+export type ReadablePinned = {
+  readonly pinned: readonly { readonly message: Message; readonly pinnedBy: string }[];
+  readonly unreadableSeqs: readonly number[];
+};
+
 /**
  * The API's methods for changing messages after they were sent. All are idempotent, so they are repeated on
  * other servers until one answers. They throw the same errors as the methods of `ChatClient`.
@@ -174,18 +179,28 @@ export class MessageChangeClient {
   }
 
   /** The pinned messages, latest message first. `pinnedBy`: a username; empty if that account was deleted. */
-  async listPinned(
-    conversationId: string,
-    options: RequestOptions = {},
-  ): Promise<readonly { readonly message: Message; readonly pinnedBy: string }[]> {
+  async listPinned(conversationId: string, options: RequestOptions = {}): Promise<ReadablePinned['pinned']> {
+    return (await this.#listPinned({ conversationId }, options)).pinned;
+  }
+
+  /** Like `listPinned`, but only names old messages that cannot be read now, as while the bucket is down. */
+  async listReadablePinned(conversationId: string, options: RequestOptions = {}): Promise<ReadablePinned> {
+    return this.#listPinned({ conversationId, skipUnreadable: true }, options);
+  }
+
+  async #listPinned(
+    request: { readonly conversationId: string; readonly skipUnreadable?: true },
+    options: RequestOptions,
+  ): Promise<ReadablePinned> {
     const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.listPinned({ conversationId }, call),
+      ({ messages }, call) => messages.listPinned(request, call),
       options,
     );
-    return reply.messages.map((message, i) => ({
+    const pinned = reply.messages.map((message, i) => ({
       message: decodeMessage(message),
       pinnedBy: reply.pinnedBy[i] ?? '',
     }));
+    return { pinned, unreadableSeqs: reply.unreadableSeqs.map(Number) };
   }
 }
 

@@ -5,6 +5,7 @@ import { ReadReceiptClient } from '../../../client/rpc/read-receipt-client.js';
 import { collect } from '../../arguments/pages.js';
 import { conversationOf, findTarget, shownName, whoHelp } from '../../arguments/target.js';
 import { numberHelp, seqFrom } from '../../arguments/message-number.js';
+import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { messageJson, readersJson } from '../../json/chat-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, messageLine } from '../../output/lines.js';
@@ -103,8 +104,8 @@ export function addChangeCommands(program: Command): void {
         const { client } = await session.loggedIn();
         const conversationId = await conversationOf(client, who);
         if (number === undefined) {
-          const pinned = await client.changes.listPinned(conversationId);
-          if (pinned.length === 0) {
+          const { pinned, unreadableSeqs } = await client.changes.listReadablePinned(conversationId);
+          if (pinned.length + unreadableSeqs.length === 0) {
             const top = session.output.commandLine(`pin-conversation ${shownName(who)}`);
             session.output.note(
               `No message is pinned. To pin the conversation to the top of your list: ${top}`,
@@ -113,7 +114,10 @@ export function addChangeCommands(program: Command): void {
           for (const { message, pinnedBy } of pinned) {
             session.output.print(messageLine(message), { ...messageJson(message), pinned_by: pinnedBy });
           }
-          return;
+          if (unreadableSeqs.length === 0) return;
+          // No script must take a part of the list for all of it.
+          const problem = `the server cannot read ${unreadableSeqs.length} of the pinned messages now`;
+          throw new CliError(exitStatus.unreachable, problem, { reason: 'FILES_UNAVAILABLE' });
         }
         const seq = seqFrom(number);
         await client.changes.pin({ conversationId, seq, remove });

@@ -5,11 +5,16 @@ import { unary } from '../../rpc/route.js';
 
 export const listPinned = unary(MessageService.method.listPinned, 'read', async (call, request) => {
   const caller = await authenticate(call);
-  const pinned = await call.limits.page(caller.accountId, () =>
-    call.chat.changes.listPinned(caller, request.conversationId),
+  const { conversationId, skipUnreadable } = request;
+  const { changes } = call.chat;
+  const { pinned, unreadableSeqs } = await call.limits.page(caller.accountId, async () =>
+    skipUnreadable
+      ? changes.listReadablePinned(caller, conversationId)
+      : { pinned: await changes.listPinned(caller, conversationId), unreadableSeqs: [] },
   );
   return {
     messages: pinned.map(({ message }) => encodeMessage(message)),
     pinnedBy: pinned.map(({ pinnedBy }) => pinnedBy),
+    unreadableSeqs: unreadableSeqs.map(BigInt),
   };
 });

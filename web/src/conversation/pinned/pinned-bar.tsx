@@ -12,8 +12,12 @@ import { whenIdle } from '../../browser/when-idle.js';
 import { t } from '../../i18n/translate.js';
 import styles from './pinned-bar.module.css';
 import { PinnedDialog } from './pinned-dialog.js';
+import { withKnownPins } from './known-pins.js';
 import { PinnedSeqs } from './pinned-seqs.js';
 import { useFolds } from '../../model/messages/use-folds.js';
+
+/** Milliseconds after which pins that could not be read are requested again. */
+const retryDelay = 60_000;
 
 type PinnedBarProps = {
   readonly conversation: ListedConversation;
@@ -26,12 +30,22 @@ type PinnedBarProps = {
  * opens all of them.
  */
 export function PinnedBar({ conversation, offline, onShow }: PinnedBarProps) {
-  const pinned = usePinned(conversation.id, offline.pins);
+  const { pinned, unreadableCount } = usePinned(conversation.id, offline.pins);
   const [at, setAt] = useState(0);
   const [isOpen, setIsOpen] = useState(false);
   const { isFolded } = useFolds(conversation.group !== undefined);
   const place = at % Math.max(1, pinned.length);
   const message = pinned[place];
+  if (!message && unreadableCount > 0) {
+    return (
+      <section className={styles.bar} aria-label={t('messages.pinnedMessages')}>
+        <p className={styles.unreadable}>
+          <PinIcon size={17} />
+          {t('messages.pinnedUnreadable', { count: unreadableCount })}
+        </p>
+      </section>
+    );
+  }
   if (!message) return null;
   const { length } = pinned;
   return (
@@ -67,6 +81,7 @@ export function PinnedBar({ conversation, offline, onShow }: PinnedBarProps) {
         <PinnedDialog
           conversation={conversation}
           messages={pinned}
+          unreadableCount={unreadableCount}
           offline={offline}
           onShow={onShow}
           onClose={() => setIsOpen(false)}
@@ -77,26 +92,35 @@ export function PinnedBar({ conversation, offline, onShow }: PinnedBarProps) {
 }
 
 /** Newest message first. `copied`: those of the offline copy, which stay until a server has answered. */
-function usePinned(conversationId: string, copied: readonly Message[] | undefined): readonly Message[] {
+function usePinned(
+  conversationId: string,
+  copied: readonly Message[] | undefined,
+): { pinned: readonly Message[]; unreadableCount: number } {
   const { session, model } = useSession();
   const { changes } = session.client;
-  const [pinned, setPinned] = useState<readonly Message[]>();
+  const [pins, setPins] = useState<{ messages: readonly Message[]; unreadableSeqs: readonly number[] }>();
   const [fallback, setFallback] = useState(copied);
   if (copied && copied !== fallback) setFallback(copied);
   const isConnected = useChat().connection.state === 'connected';
   useEffect(() => {
     if (!isConnected) return;
     let stop = new AbortController();
+    let retry: ReturnType<typeof setTimeout> | undefined;
     const seqs = new PinnedSeqs(conversationId);
     const load = () => {
+      clearTimeout(retry);
       stop.abort();
       stop = new AbortController();
       const { signal } = stop;
-      changes.listPinned(conversationId, { signal }).then(
-        (all) => {
-          const messages = all.map(({ message }) => message);
-          seqs.set(messages);
-          setPinned(messages);
+      changes.listReadablePinned(conversationId, { signal }).then(
+        ({ pinned, unreadableSeqs }) => {
+          const messages = pinned.map(({ message }) => message);
+          seqs.set([...messages, ...unreadableSeqs.map((seq) => ({ seq }))]);
+          setPins((before) => ({
+            messages: withKnownPins(messages, unreadableSeqs, before?.messages),
+            unreadableSeqs,
+          }));
+          if (unreadableSeqs.length > 0 && !signal.aborted) retry = setTimeout(load, retryDelay);
         },
         (error: unknown) => {
           // Older servers have no pinned messages. After other errors, the next change or connection tries
@@ -113,8 +137,15 @@ function usePinned(conversationId: string, copied: readonly Message[] | undefine
     return () => {
       hold();
       unlisten();
+      clearTimeout(retry);
       stop.abort();
     };
   }, [changes, model, conversationId, isConnected]);
-  return pinned ?? fallback ?? [];
+  if (!pins) return { pinned: fallback ?? [], unreadableCount: 0 };
+  const { messages, unreadableSeqs } = pins;
+  const pinned = withKnownPins(messages, unreadableSeqs, fallback);
+  return {
+    pinned,
+    unreadableCount: unreadableSeqs.filter((seq) => !pinned.some((one) => one.seq === seq)).length,
+  };
 }

@@ -20,13 +20,16 @@ import { useReader } from '../../model/messages/use-reader.js';
 type PinnedDialogProps = {
   readonly conversation: ListedConversation;
   readonly messages: readonly Message[];
+  /** Further pinned messages, which the server cannot read now. */
+  readonly unreadableCount: number;
   readonly offline: OfflineView;
   readonly onShow: (seq: number) => void;
   readonly onClose: () => void;
 };
 
 /** All pinned messages of a conversation. Without a server, they can't be shown in their places, so they are here in full. */
-export function PinnedDialog({ conversation, messages, offline, onShow, onClose }: PinnedDialogProps) {
+export function PinnedDialog(props: PinnedDialogProps) {
+  const { conversation, messages, unreadableCount, offline, onShow, onClose } = props;
   const { changes } = useSession().session.client;
   const { accountId, pins, nameOf } = useReader(conversation);
   const { isFolded } = useFolds(conversation.group !== undefined);
@@ -41,6 +44,9 @@ export function PinnedDialog({ conversation, messages, offline, onShow, onClose 
   return (
     <Dialog title={t('messages.pinnedMessages')} onClose={onClose}>
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
+      {unreadableCount > 0 && (
+        <Notice look="warn">{t('messages.pinnedUnreadable', { count: unreadableCount })}</Notice>
+      )}
       {offline.isOffline && <p className={styles.time}>{savedCopyText(offline.time)}</p>}
       <ul className={styles.places} tabIndex={isWhole ? 0 : undefined}>
         {messages.map((message) =>

@@ -7,7 +7,7 @@ export class PinnedSeqs {
 
   constructor(private readonly conversationId: string) {}
 
-  set(messages: readonly Message[]): void {
+  set(messages: readonly Pick<Message, 'seq'>[]): void {
     this.seqs = new Set(messages.map(({ seq }) => seq));
   }
 

@@ -176,7 +176,7 @@ describe('EventStream', () => {
     it('skips them with a resync after ten seconds, if the consumer allows it', async () => {
       const subscribe = async function* ({ resumeToken }: SubscribeRequest) {
         yield alive(resumeToken || 'new');
-        if (resumeToken === 'old') unreadable();
+        if (resumeToken === 'old') await Promise.reject(refusal(Code.Unavailable, 'FILES_UNAVAILABLE'));
         yield message('x', 9, 'newer');
         over();
       };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ChatEvent, Message } from '../../../../src/client/types.js';
+import type { ChatEvent } from '../../../../src/client/types.js';
 import { PinnedSeqs } from './pinned-seqs.js';
 
 const marked = (seq: number, pinned: boolean, conversationId = 'c'): ChatEvent => ({
@@ -11,7 +11,7 @@ it('notices what is pinned and unpinned while the messages are being loaded, and
   const pinned = new PinnedSeqs('c');
   expect(pinned.apply(marked(1, false))).toBe(true);
   expect(pinned.apply(marked(1, false, 'other'))).toBe(false);
-  pinned.set([{ seq: 1 } as Message]);
+  pinned.set([{ seq: 1 }]);
   expect(pinned.apply(marked(1, true))).toBe(false);
   expect(pinned.apply(marked(2, false))).toBe(false);
   expect(pinned.apply(marked(2, true, 'other'))).toBe(false);

@@ -188,15 +188,21 @@ describe('EventStream', () => {
       expect(clock.now()).toBeLessThan(20_000);
     });
 
-    it.each([
-      ['has caught up', [alive('old'), message('x', 1, '1'), alive('1'), hang]],
-      ['was cut off', [alive('old'), message('x', 1, '1'), hang]],
-    ])('skips nothing for brief failures between which it %s', async (_, between) => {
-      const scripts = [...failing(2), between, [alive('1'), unreadable], [alive('1'), over]];
-      const { clock, seen, ended } = follow([streaming([], scripts)], { from, skipUnreadable: true });
-      await expect(clock.run(ended)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
-      expect(seen).toEqual(['x1']);
-    });
+    it.each([true, false])(
+      'skips nothing for brief failures that are far apart (caught up: %s)',
+      async (caughtUp) => {
+        const later = async (): Promise<void> => clock.wait(30_000);
+        const between = [
+          alive('old'),
+          message('x', 1, '1'),
+          ...(caughtUp ? [alive('1'), later, unreadable] : [hang]),
+        ];
+        const scripts = [...failing(2), between, [alive('1'), unreadable], [alive('1'), over]];
+        const { clock, seen, ended } = follow([streaming([], scripts)], { from, skipUnreadable: true });
+        await expect(clock.run(ended)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
+        expect(seen).toEqual(['x1']);
+      },
+    );
   });
 
   it('leaves a server that is silent, also one that never says anything', async () => {

@@ -195,6 +195,8 @@ it('lists the readable pins on request, and names the others that the caller may
   const recent = [(await group.send('status page')).seq, (await group.send('bridge')).seq];
   for (const seq of [10, recent[0], 200, recent[1]])
     await chat.changes.pin(ann, { conversationId, seq, remove: false });
+  await chat.changes.pin(ann, { conversationId, seq: 20, remove: false });
+  await chat.messages.delete(ben, { conversationId, seqs: [20], forEveryone: false });
   const { cold } = await coldNode();
   const readable = async (caller: typeof ben) => {
     const { pinned, unreadableSeqs } = await cold.changes.listReadablePinned(caller, conversationId);

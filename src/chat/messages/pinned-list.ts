@@ -29,10 +29,22 @@ export class PinnedList {
       const found = await this.read(caller, id, new Map(some));
       return some.map(([seq]) => found.filter(({ message }) => message.seq === seq));
     });
+    const unreadable = pins.flatMap(([seq], i) => (each[i] ? [] : seq));
     return {
       pinned: each.flatMap((one) => one ?? []),
-      unreadableSeqs: pins.flatMap(([seq], i) => (each[i] ? [] : seq)),
+      unreadableSeqs: await this.withoutHidden(caller, id, unreadable),
     };
+  }
+
+  private async withoutHidden(
+    caller: Caller,
+    id: string,
+    seqs: readonly number[],
+  ): Promise<readonly number[]> {
+    if (seqs.length === 0) return [];
+    const marks = seqs.map((seq) => ({ key: keys.hidden(caller.accountId, id, seq) }));
+    const { results } = await this.accesses.read(caller, id, marks);
+    return seqs.filter((_, i) => !results[i]?.[0]);
   }
 
   private async pinsOf(caller: Caller, id: string): Promise<Pins> {

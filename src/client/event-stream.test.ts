@@ -67,7 +67,6 @@ function follow(servers: ScriptedServer[], options: StreamOptions = {}) {
 
 function describeEvent(event: ChatEvent): string {
   if (event.type === 'message') return `${event.message.conversationId}${event.message.seq}`;
-  if (event.type === 'resync' && event.skipped) return 'skipped';
   return event.type === 'resync' ? `resync ${event.conversationId ?? 'all'}` : event.type;
 }
 
@@ -164,16 +163,17 @@ describe('EventStream', () => {
     const failing = (length: number) => Array.from({ length }, () => [alive('old'), unreadable]);
     const from = { resumeToken: 'old', delivered: {} };
 
-    it('waits for them without leaving its server', async () => {
-      const scripts = [...failing(30), [alive('old'), message('x', 1, 'new'), over]];
-      const { clock, seen, ended, states } = follow([streaming([], scripts), streaming([], [[over]])], {
-        from,
-      });
+    it('waits until one of the servers can read them', async () => {
+      const scripts = [...failing(15), [alive('old'), message('x', 1, 'new'), over]];
+      const { clock, seen, ended } = follow(
+        [streaming([], [...failing(100), [over]]), streaming([], scripts)],
+        { from },
+      );
       await expect(clock.run(ended)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
-      expect([seen, new Set(states)]).toEqual([['x1'], new Set(['connected a', 'reconnecting a'])]);
+      expect(seen).toEqual(['x1']);
     });
 
-    it('skips them with a resync after ten seconds, if the consumer allows it', async () => {
+    it('skips them with a resync after ten seconds, on the same server, if the consumer allows it', async () => {
       const subscribe = async function* ({ resumeToken }: SubscribeRequest) {
         yield alive(resumeToken || 'new');
         if (resumeToken === 'old') await Promise.reject(refusal(Code.Unavailable, 'FILES_UNAVAILABLE'));
@@ -181,9 +181,12 @@ describe('EventStream', () => {
         over();
       };
       const server = { ...streaming([], []), messages: { subscribe } };
-      const { clock, seen, ended } = follow([server], { from, skipUnreadable: true });
+      const { clock, seen, ended } = follow([server, streaming([], [[over]])], {
+        from,
+        skipUnreadable: true,
+      });
       await expect(clock.run(ended)).rejects.toMatchObject({ reason: 'SESSION_ENDED' });
-      expect(seen).toEqual(['skipped', 'x9']);
+      expect(seen).toEqual(['resync all', 'x9']);
       expect(clock.now()).toBeGreaterThanOrEqual(10_000);
       expect(clock.now()).toBeLessThan(20_000);
     });

@@ -85,8 +85,7 @@ export class EventStream {
   private readonly last: Map<string, number>;
   /** The part of `last` that was delivered since the resume token. Servers send these messages again after a resume. */
   private readonly sinceToken: Map<string, number>;
-  /** The event with which the next connection begins. */
-  private resync: ChatEvent | undefined;
+  private resync = false;
   private generation: number | undefined;
   /** When the server first could not read missed messages. Undefined after any other outcome. */
   private unreadableSince: number | undefined;
@@ -141,16 +140,17 @@ export class EventStream {
       if (this.failover.rewinds.generation !== generation) continue;
       if (this.abandonsPosition(error)) {
         this.resumeToken = '';
-        this.restart(error.lacksFiles);
+        this.restart();
         continue;
       }
       if (error.final || error.sessionOver) throw error;
-      // Another server may not have this problem. The bucket is the same for all, and to leave a server ends other streams.
-      if (!error.busy && !error.lacksFiles) servers.failed(server);
+      // Another server may not have this problem. But to leave this one ends other streams, and skipping needs no other.
+      const stays = this.unreadableSince !== undefined;
+      if (!error.busy && !stays) servers.failed(server);
       this.options.onState?.({ state: 'reconnecting', server, error });
       if (clock.now() - began >= lasting) failures = 0;
       left -= 1;
-      if (error.retryDelay === undefined && !error.lacksFiles && servers.hope && left > 0) continue;
+      if (error.retryDelay === undefined && !stays && servers.hope && left > 0) continue;
       const { retryDelay } = error;
       const pause =
         retryDelay === undefined ? backOff(failures, pauses, random) : askedDelay(retryDelay, random);
@@ -169,9 +169,9 @@ export class EventStream {
   }
 
   /** The next connection begins with a resync. A token from before a rewind still gets what was written after it. */
-  private restart(skipped = false): void {
+  private restart(): void {
     this.forget(undefined);
-    this.resync = { type: 'resync', conversationId: undefined, ...(skipped && { skipped }) };
+    this.resync = true;
     this.unreadableSince = undefined;
   }
 
@@ -197,7 +197,7 @@ export class EventStream {
       const { messages } = this.failover.on(server);
       const replies = messages.subscribe(this.request(), { headers, signal: stop.signal });
       const iterator = replies[Symbol.asyncIterator]();
-      const isRestart = this.resync !== undefined;
+      const isRestart = this.resync;
       for (let first = true, heartbeats = 0; ; first = false) {
         const limit = first ? patience : (this.options.silence ?? defaultSilence);
         // The limit applies to the server, not to the consumer of the events.
@@ -209,9 +209,10 @@ export class EventStream {
         void this.failover.discovery.ask(server, stop.signal);
         this.heardTime = clock.time();
         const event = this.take(next.value);
-        const { resync } = this;
-        this.resync = undefined;
-        if (resync) yield resync;
+        if (this.resync) {
+          this.resync = false;
+          yield { type: 'resync', conversationId: undefined };
+        }
         // The server answers a token from before a rewind with a resync of its own.
         const isRepeat =
           isRestart && heartbeats === 1 && event?.type === 'resync' && event.conversationId === undefined;

@@ -176,9 +176,9 @@ export type ChatEvent =
   | { readonly type: 'conversationLeft'; readonly conversationId: string }
   /**
    * Earlier events are no longer available. The subscriber has to load the conversation again, or all of them if the id
-   * is undefined. Later events are complete. `skipped`: they still exist, but cannot be read now (`skipUnreadable`).
+   * is undefined. Later events are complete.
    */
-  | { readonly type: 'resync'; readonly conversationId: string | undefined; readonly skipped?: true }
+  | { readonly type: 'resync'; readonly conversationId: string | undefined }
   /** The list of blocked people has changed, and with it the unread counts. */
   | { readonly type: 'blocksChanged' }
   /**

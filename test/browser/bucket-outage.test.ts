@@ -88,7 +88,7 @@ it('lets people talk in a group with packed mentions, pins and threads while the
   expect(err).toContain('cannot read 1 of the pinned messages now');
 });
 
-it('connects a page that has missed packed messages while the bucket is silent, and keeps its offline copy', async () => {
+it('connects a page that has missed packed messages while the bucket is silent, and renews its offline copy', async () => {
   const { server, send, fill, pin, loseBucket, lastText } = await start();
   await pin(await send('the runbook'));
   const ben = await browser.person({ keepsCopy: true });
@@ -113,5 +113,5 @@ it('connects a page that has missed packed messages while the bucket is silent, 
   await expect.poll(lastText).toBe('I am here');
   await send('good to hear');
   await messages.getByText('good to hear').waitFor();
-  await copied(page, ['the runbook']);
+  await copied(page, ['good to hear']);
 });

@@ -98,6 +98,13 @@ function listedAfter(before: ListedConversation, event: ChatEvent, accountId: st
 
 function messageAfter(message: Message, event: ChatEvent, accountId: string): Message | undefined {
   switch (event.type) {
+    case 'message': {
+      // The copy can be ahead of its checkpoint. A catch-up reports no changes to the messages that it sends again.
+      const { seq, deleted, editTime = 0 } = event.message;
+      const isNewer =
+        seq === message.seq && !message.deleted && (deleted || editTime > (message.editTime ?? 0));
+      return isNewer ? event.message : message;
+    }
     case 'messageChanged':
       return event.message.seq === message.seq && !message.deleted ? event.message : message;
     case 'messageMarked':

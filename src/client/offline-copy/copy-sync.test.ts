@@ -1,5 +1,6 @@
+import { Code } from '@connectrpc/connect';
 import { expect, it, onTestFinished } from 'vitest';
-import { plainRandom } from '../../../test/testkit/client/scripted-servers.js';
+import { plainRandom, refusal } from '../../../test/testkit/client/scripted-servers.js';
 import { FakeClock } from '../../../test/testkit/time/fake-clock.js';
 import { Listeners } from '../async/listeners.js';
 import type { ChatClient } from '../chat-client.js';
@@ -201,15 +202,37 @@ it('erases everything at once after a resync, and fetches what the servers have 
   expect(await readCopy(store, '1')).toBeUndefined();
 });
 
-it('keeps everything, and catches up by itself, if the model has skipped unreadable events', async () => {
-  const { clock, requests, server, start, all, emit } = setUp(1);
+it('takes the edit or the deletion from a message that a catch-up sends again', async () => {
+  const { clock, server, start, all } = setUp(1);
+  const first = start();
+  await clock.pass(10_000);
+  first.stop.abort();
+  const again = [
+    message('0', 98, { text: 'edited', editTime: 5 }),
+    message('0', 98),
+    message('0', 99, { text: '', deleted: true }),
+  ];
+  server.missed = again.map((one) => ({ type: 'message', message: one }));
   start();
   await clock.pass(10_000);
-  server.missed = [deletion(70)];
-  emit({ type: 'resync', conversationId: undefined, skipped: true });
-  await clock.pass(30_000);
-  expect([all().includes('text 71.'), all().includes('text 70.')]).toEqual([true, false]);
-  expect(requests).toEqual(['list', 'pins 0', 'messages 0']);
+  expect(all()).toContain('edited');
+  expect(all()).not.toMatch(/text 98|text 99/);
+});
+
+it('fetches the recent messages while a pin cannot be read, and the pins afterwards', async () => {
+  const { clock, store, server, model, start } = setUp(1);
+  const unreadable = ClientError.from(refusal(Code.Unavailable, 'FILES_UNAVAILABLE'));
+  server.onRequest = (request) => request === 'pins 0' && Promise.reject(unreadable);
+  start();
+  await clock.pass(10_000);
+  const copy = await readCopy(store, '0');
+  expect([copy?.messages?.length, copy?.pins]).toEqual([50, undefined]);
+  server.onRequest = () => undefined;
+  for (let heartbeat = 0; heartbeat < 3; heartbeat += 1) {
+    model.syncTime += 1;
+    await clock.pass(25_000);
+  }
+  expect((await readCopy(store, '0'))?.pins).toHaveLength(1);
 });
 
 it('erases the copy if a deletion cannot be written', async () => {

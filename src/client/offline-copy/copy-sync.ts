@@ -94,7 +94,9 @@ export class CopySync {
     signal.throwIfAborted();
     signal.addEventListener('abort', finish, { signal: done.signal });
     const from = { generation: 0, ...position };
-    const stream = client.subscribe({ from, kinds, changes: true, personal: true, onCaughtUp: finish });
+    // A copy that waits for the bucket would follow no deletions meanwhile.
+    const wanted = { kinds, changes: true, personal: true, skipUnreadable: true };
+    const stream = client.subscribe({ ...wanted, from, onCaughtUp: finish });
     let count = 0;
     for await (const event of stream.events(done.signal)) {
       count += 1;
@@ -112,11 +114,7 @@ export class CopySync {
     // In a task of its own, so that the model has reported all events up to its position.
     await clock.wait(0);
     const { position, syncTime: time } = model;
-    const events = this.events.splice(0);
-    // What a resync would erase cannot be fetched again now. So the copy waits for the events that the model has skipped.
-    if (writer.checkpoint && events.some((event) => event.type === 'resync' && event.skipped))
-      return this.catchUp(writer.checkpoint.position);
-    for (const event of events) {
+    for (const event of this.events.splice(0)) {
       if (event.type === 'resync' && event.conversationId === undefined) {
         this.pageToken = '';
         this.spread(pauses.outage);
@@ -186,8 +184,17 @@ export class CopySync {
     if (!copy || part === 'conversation')
       return { conversation: asListed(await client.getConversation(target, options), accountId) };
     // The messages of a short conversation include all its pins.
-    if (part === 'pins' && (copy.messages !== undefined || copy.conversation.headSeq >= copyLimits.messages))
-      return { pins: (await client.changes.listPinned(id, options)).map(({ message }) => message) };
+    if (
+      part === 'pins' &&
+      (copy.messages !== undefined || copy.conversation.headSeq >= copyLimits.messages)
+    ) {
+      try {
+        return { pins: (await client.changes.listPinned(id, options)).map(({ message }) => message) };
+      } catch (error) {
+        // A pin in a failing bucket must not hold up the recent messages.
+        if (copy.messages !== undefined || !(error instanceof ClientError && error.lacksFiles)) throw error;
+      }
+    }
     const page = await client.listMessages({ target, pageSize: copyLimits.messages }, options);
     return {
       messages: page.items.toReversed(),

@@ -9,7 +9,7 @@ import { applied, optimistically, readRecord } from './optimistic.js';
  * newer record versions only once the store's schema permits it, because then every program that uses the
  * store can read them (docs/development/decisions/schema.md).
  */
-export const newestSchema = 6;
+export const newestSchema = 7;
 
 /** The first schema with groups. */
 const groupsSchema = 2;
@@ -47,6 +47,7 @@ export const firstSchemaWith = {
   archivedGroups: 6,
   unreadFrom: 6,
   scheduledBackups: 6,
+  storedTickets: 7,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

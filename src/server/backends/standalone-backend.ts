@@ -225,7 +225,7 @@ async function tryUpgrade(
   } catch (error) {
     logger.warn(
       { err: error, schema },
-      'the upgrade of the data is postponed to the next start: until then, people whom a provider refuses are not suspended',
+      'the upgrade of the data is postponed to the next start: until then, features that need the new schema are off, and a copy of the data folder is enough to sign in',
     );
   }
 }

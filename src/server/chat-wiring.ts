@@ -119,7 +119,6 @@ export class ChatWiring {
       alone,
       mayLackData: () => this.parts.gate()?.mayLackData === true,
       knownRewind: () => this.parts.gate()?.rewind,
-      secretEpoch: () => this.parts.backend.cluster.pki?.authorityRevision,
       jobObserver: this.parts.jobMetrics,
     };
     const files = { contents, pictures, limits: config.files, reconciler: this.reconciler };

@@ -26,8 +26,6 @@ export type ChatContext = {
   readonly logger: ChatLogger;
   /** Default: background jobs have no metrics. */
   readonly jobObserver?: JobObserver;
-  /** Changes when the secret that signs tickets and links may have been replaced. Default: it never is. */
-  readonly secretEpoch?: () => bigint | undefined;
   /** Whether a restore may still bring the tokens that the store does not know. Default: it never does. */
   readonly mayLackData?: () => boolean;
   /** The rewind record, if a read has found it before the feed. */

@@ -15,9 +15,7 @@ const lifetime = 15 * 60_000;
 export class FileLinks {
   private readonly secret: SharedSecret;
 
-  constructor(
-    private readonly context: Pick<ChatContext, 'store' | 'now' | 'random' | 'secretEpoch' | 'mayLackData'>,
-  ) {
+  constructor(private readonly context: Pick<ChatContext, 'store' | 'now' | 'random' | 'mayLackData'>) {
     this.secret = new SharedSecret(context);
   }
 

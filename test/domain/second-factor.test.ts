@@ -4,12 +4,17 @@ import { SecondStepNeeded } from '../../src/chat/auth/second-factor/second-step.
 import type { SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
 import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Store } from '../../src/storage/kv/store.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf } from '../testkit/domain/admin.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import type { TestClock } from '../testkit/domain/test-chat.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { SoftPasskey } from '../testkit/external/soft-passkey.js';
+import { MemoryStore } from '../testkit/store/memory-store.js';
+import { setSchema } from '../testkit/store/set-schema.js';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
@@ -30,8 +35,8 @@ async function withApp(chat: Chat, caller: Caller, clock: TestClock) {
 }
 
 /** Two nodes on one store; ann has an authenticator app. */
-async function world() {
-  const node = await startChat();
+async function world(given?: Store) {
+  const node = await startChat(given && { store: given });
   const { chat, clock, store } = node;
   const other = (await startChat({ store, clock })).chat;
   const ann = await node.join('ann');
@@ -40,6 +45,10 @@ async function world() {
   const attempt = async (second: SecondStepResponse, { on = chat, origin = 'elsewhere' } = {}) =>
     on.sessions.login({ username: 'ann', password, deviceName: '', origin, second });
   return { ...node, ...app, other, ann, attempt };
+}
+
+async function redeem(chat: Chat, ticket: string, code: string) {
+  return chat.sessions.login({ username: '', password: '', deviceName: '', ticket, second: { code } });
 }
 
 /** The step that a login asks for. */
@@ -58,10 +67,59 @@ it('asks for a code after the right password only, and takes it on another node 
   const answer = { username: '', password: '', deviceName: '', ticket, second: { code: code() } };
   const { token } = await other.sessions.login(answer);
   await chat.sessions.authenticate(token);
-  expect(await reasonOf(chat.sessions.login(answer))).toBe('CODE_USED');
+  expect(await reasonOf(attempt({ code: code() }))).toBe('CODE_USED');
+  const late = await stepOf(attempt({}));
+  clock.now += minute;
+  expect(await reasonOf(redeem(chat, `${late.ticket}x`, code()))).toBe('LOGIN_TOO_OLD');
+  clock.now += 9 * minute;
+  expect(await reasonOf(redeem(chat, late.ticket, code()))).toBe('LOGIN_TOO_OLD');
+});
+
+it('a ticket survives wrong codes, and opens one session, also if nodes race with different codes', async () => {
+  const { chat, other, ann, recoveryCodes, attempt } = await world();
+  const { ticket } = await stepOf(attempt({}));
+  expect(await reasonOf(redeem(other, ticket, '000000'))).toBe('CODE_WRONG');
+  expect((await stepOf(redeem(chat, ticket, ''))).ticket).toBe(ticket);
+  const all = [chat, other, chat].map(async (on, i) => reasonOf(redeem(on, ticket, recoveryCodes[i] ?? '')));
+  expect((await Promise.all(all)).sort()).toEqual(['LOGIN_TOO_OLD', 'LOGIN_TOO_OLD', 'done']);
+  expect((await chat.secondFactors.state(ann)).recoveryCodes).toBe(9);
+  expect(await reasonOf(redeem(chat, ticket, ''))).toBe('LOGIN_TOO_OLD');
+});
+
+it('stores at most 20 tickets, only after a right password, and deletes expired ones', async () => {
+  const { chat, store, ann, clock, code, recoveryCodes, attempt } = await world();
+  const stored = async () => store.count(keys.loginTickets(ann.accountId));
+  await reasonOf(chat.sessions.login({ username: 'ann', password: 'wrong password', deviceName: '' }));
+  await chat.secondFactors.startPasskeyLogin(site);
+  expect([await stored(), await store.count(keys.signingKeys())]).toEqual([0, 0]);
+  await attempt({ code: code() }, { origin: 'home' });
+  const flood = async (origin: (i: number) => string) => {
+    for (let i = 0; i < 21; i += 1) {
+      clock.now += 1;
+      await stepOf(attempt({}, { origin: origin(i) }));
+    }
+    expect(await stored()).toBe(20);
+  };
+  const home = await stepOf(attempt({}, { origin: 'home' }));
+  const hotel = await stepOf(attempt({}, { origin: 'hotel' }));
+  await flood(() => 'attacker');
+  expect(await reasonOf(redeem(chat, hotel.ticket, recoveryCodes[0] ?? ''))).toBe('done');
+  await flood((i) => `attacker ${i}`);
+  expect(await reasonOf(redeem(chat, home.ticket, recoveryCodes[1] ?? ''))).toBe('done');
   clock.now += 10 * minute;
-  expect(await reasonOf(chat.sessions.login(answer))).toBe('LOGIN_TOO_OLD');
-  expect(await reasonOf(chat.sessions.login({ ...answer, ticket: `${ticket}x` }))).toBe('LOGIN_TOO_OLD');
+  await attempt({ code: code() });
+  expect(await stored()).toBe(0);
+});
+
+it('stores no ticket before schema 7, and refuses such tickets afterwards', async () => {
+  const store = new MemoryStore();
+  await setSchema(store, 6);
+  const { chat, other, ann, code, recoveryCodes, attempt } = await world(store);
+  const { ticket } = await stepOf(attempt({}));
+  expect(await store.count(keys.loginTickets(ann.accountId))).toBe(0);
+  expect(await reasonOf(redeem(other, ticket, code()))).toBe('done');
+  await raiseSchema(store);
+  expect(await reasonOf(redeem(chat, ticket, recoveryCodes[0] ?? ''))).toBe('LOGIN_TOO_OLD');
 });
 
 it('a ticket ends with the password', async () => {
@@ -195,7 +253,8 @@ it('takes a passkey as second factor and alone, once, on any node', async () => 
   expect((await stepOf(attempt(chat, { site: { host: 'evil.example', others: [] } }))).passkey).toBe('');
   key.unlocked = false;
   const second = { passkey: key.get(step.passkey) };
-  const all = await Promise.all([chat, other, chat].map((on) => reasonOf(attempt(on, second, step.ticket))));
+  const withOwnTicket = async (on: Chat) => attempt(on, second, (await stepOf(attempt(on, {}))).ticket);
+  const all = await Promise.all([chat, other, chat].map((on) => reasonOf(withOwnTicket(on))));
   expect(all.sort()).toEqual(['PASSKEY_REFUSED', 'PASSKEY_REFUSED', 'done']);
 
   // Alone, the device has to check its owner. A counter must grow once it has.

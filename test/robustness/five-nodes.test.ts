@@ -72,12 +72,14 @@ it('lets one of many logins in with a code, whichever of five nodes they reach',
     const request = { username: 'eve', password, knowsSteps: true };
     return (await patient(cluster.node(node).client).sessions.login(request)).step?.ticket ?? '';
   };
-  // Made by one node, valid on all.
-  const ticket = await ticketOf(2);
   let races = 0;
   const race = async (one: string) => {
+    // Each is valid on all nodes. Half of the logins share one, and the others have their own.
+    const tickets = await Promise.all(Array.from({ length: 10 }, async (_, i) => ticketOf(i % 5)));
     const all = Array.from({ length: 20 }, async (_, i) =>
-      refusalOf(cluster.node(i % 5).client.sessions.login({ ticket, code: one })),
+      refusalOf(
+        cluster.node(i % 5).client.sessions.login({ ticket: tickets[i] ?? tickets[0] ?? '', code: one }),
+      ),
     );
     const outcomes = await Promise.all(all);
     const admitted = outcomes.filter((outcome) => outcome === 'not refused');

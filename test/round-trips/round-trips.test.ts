@@ -3,6 +3,8 @@
 import type * as Timers from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { keys } from '../../src/chat/store-keys/keys.js';
+import { tokenIn } from '../../src/server/http/file-paths.js';
+import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { shared } from '../testkit/lifetime.js';
 import { WriterLink } from '../testkit/network/writer-link.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -128,6 +130,17 @@ describe('through a node that forwards, counting both nodes', () => {
       );
     });
   }
+});
+
+it('makes further file links, and opens one on a node that has just started, with one read', async () => {
+  const fixture = await start();
+  const { chat, counter } = fixture.node;
+  const { path } = await fixture.ann.createFileLink(fixture.file);
+  expect(await counter.measure(async () => fixture.ann.createFileLink(fixture.file))).toEqual([['read']]);
+  await chat.close();
+  fixture.node = await startNode(fixture);
+  const open = async () => withReadBarrier(async () => fixture.node.chat.files.openLink(tokenIn(path) ?? ''));
+  expect(await fixture.node.counter.measure(open)).toEqual([['read']]);
 });
 
 it('never makes a steady sender wait for a read of the session', async () => {

@@ -1,6 +1,6 @@
 import { drillLimits } from '../../model/drill.js';
 import type { Time } from '../../model/types.js';
-import { SharedSecret } from '../auth/secrets/shared-secret.js';
+import { SignedTokens } from '../auth/secrets/signed-tokens.js';
 import { encodeSession, lifetime } from '../auth/sessions/session-renewal.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller } from '../context/types.js';
@@ -22,10 +22,10 @@ const minRenewal = 3_600_000;
 
 /** People's answers to drills and to expiry warnings. */
 export class DrillAnswers {
-  private readonly secret: SharedSecret;
+  private readonly tokens: SignedTokens;
 
   constructor(private readonly context: ChatContext) {
-    this.secret = new SharedSecret(context);
+    this.tokens = new SignedTokens(context);
   }
 
   async isPending({ accountId }: Device): Promise<boolean> {
@@ -49,13 +49,13 @@ export class DrillAnswers {
 
   /** Lets a notification call `answer` for its device, and nothing else. */
   async token({ accountId, sessionId }: Device, expireTime: Time): Promise<string> {
-    return this.secret.seal(purpose, [accountId, sessionId, expireTime]);
+    return this.tokens.seal(purpose, [accountId, sessionId, expireTime]);
   }
 
   /** Throws DRILL_NOT_FOUND for a wrong or old token, and SESSION_ENDED or SESSION_EXPIRED. */
   async answerWith(token: string): Promise<boolean> {
     const { store, now } = this.context;
-    const [accountId, sessionId, expireTime] = (await this.secret.open(purpose, token)) ?? [];
+    const [accountId, sessionId, expireTime] = (await this.tokens.open(purpose, token)) ?? [];
     if (typeof accountId !== 'string' || typeof sessionId !== 'string' || now() >= Number(expireTime))
       throw new ChatError('DRILL_NOT_FOUND');
     await callerProfile(store, accountId);

@@ -1,4 +1,4 @@
-import { SharedSecret } from '../auth/secrets/shared-secret.js';
+import { SignedTokens } from '../auth/secrets/signed-tokens.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Message } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
@@ -18,23 +18,23 @@ const refusals = [
 
 /** A token acknowledges one message as one person, on any node. */
 export class AcknowledgeTokens {
-  private readonly secret: SharedSecret;
+  private readonly tokens: SignedTokens;
 
   constructor(
     private readonly context: ChatContext,
     private readonly urgent: UrgentMessages,
   ) {
-    this.secret = new SharedSecret(context);
+    this.tokens = new SignedTokens(context);
   }
 
   async issue(accountId: string, { conversationId, seq, createTime }: Message): Promise<string> {
-    return this.secret.seal(purpose, [accountId, conversationId, seq, createTime]);
+    return this.tokens.seal(purpose, [accountId, conversationId, seq, createTime]);
   }
 
   /** False if the token is wrong or old, or its person has lost access. */
   async redeem(token: string): Promise<boolean> {
     const { store, now } = this.context;
-    const [accountId, conversationId, seq, createTime] = (await this.secret.open(purpose, token)) ?? [];
+    const [accountId, conversationId, seq, createTime] = (await this.tokens.open(purpose, token)) ?? [];
     if (typeof accountId !== 'string' || typeof conversationId !== 'string') return false;
     if (now() >= Number(createTime) + lifetime || (await isSuspended(store, accountId))) return false;
     const caller = { accountId, sessionId: '' };

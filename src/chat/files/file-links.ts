@@ -1,4 +1,4 @@
-import { SharedSecret } from '../auth/secrets/shared-secret.js';
+import { SignedTokens } from '../auth/secrets/signed-tokens.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
@@ -9,14 +9,14 @@ import type { FilePlace, UploadLink } from './files.js';
 const lifetime = 15 * 60_000;
 
 /**
- * Makes and reads the tokens of links. A token names the session for which it was made, and is signed with a
- * secret of the whole service, so every server accepts it and nobody can make one.
+ * Makes and reads the tokens of links. A token names the session for which it was made. Every server
+ * accepts it, and only a running server can make one.
  */
 export class FileLinks {
-  private readonly secret: SharedSecret;
+  private readonly tokens: SignedTokens;
 
-  constructor(private readonly context: Pick<ChatContext, 'store' | 'now' | 'random' | 'mayLackData'>) {
-    this.secret = new SharedSecret(context);
+  constructor(private readonly context: ChatContext) {
+    this.tokens = new SignedTokens(context);
   }
 
   async create(
@@ -26,7 +26,7 @@ export class FileLinks {
     const { accountId, sessionId } = caller;
     const expireTime = this.context.now() + lifetime;
     const { conversationId = '', seq = 0 } = message ?? {};
-    const token = await this.secret.seal('file', [
+    const token = await this.tokens.seal('file', [
       ...[accountId, sessionId, fileId, conversationId, seq, expireTime],
       ...[groupId, personId],
     ]);
@@ -35,7 +35,7 @@ export class FileLinks {
 
   /** Throws FILE_LINK_ENDED. The caller has only its ids: its session tells the rest. */
   async read(token: string): Promise<{ readonly caller: Caller; readonly place: FilePlace }> {
-    const parts = await this.secret.open('file', token);
+    const parts = await this.tokens.open('file', token);
     if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
     const [accountId, sessionId, fileId, conversationId, seq, expireTime, groupId, personId] = parts as [
       string,
@@ -54,12 +54,12 @@ export class FileLinks {
   }
 
   async createUpload({ accountId, sessionId }: Caller, fileId: string): Promise<string> {
-    return this.secret.seal('upload', [accountId, sessionId, fileId, this.context.now() + lifetime]);
+    return this.tokens.seal('upload', [accountId, sessionId, fileId, this.context.now() + lifetime]);
   }
 
   /** Like `read`. */
   async readUpload(token: string): Promise<UploadLink> {
-    const parts = await this.secret.open('upload', token);
+    const parts = await this.tokens.open('upload', token);
     if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
     const [accountId, sessionId, fileId, expireTime] = parts as [string, string, string, Time];
     if (this.context.now() >= expireTime) throw new ChatError('FILE_LINK_ENDED');

@@ -55,6 +55,15 @@ export type FactorsRecord = {
   readonly resetTime: Time;
 };
 
+/** Partition user: a login that waits for its second step. The key has the hash of its ticket. */
+export type TicketRecord = {
+  readonly expireTime: Time;
+  /** Hash of the network that the login comes from. */
+  readonly origin: string;
+  /** The owner has logged in from this network before. */
+  readonly isKnown: boolean;
+};
+
 type Row = readonly unknown[];
 
 const fields = {
@@ -109,6 +118,11 @@ export const noFactors: FactorsRecord = {
 };
 
 export const factorRecords = {
+  loginTicket: defineRecord<TicketRecord>('login ticket', 1, {
+    expireTime: number,
+    origin: text,
+    isKnown: kinds.flag,
+  }),
   factors: {
     encode: (record: FactorsRecord): Uint8Array =>
       stored.encode({

@@ -481,6 +481,11 @@ export const records = {
   ownersProvided: defineRecord<{ readonly time: number }>('search for owners', 1, { time: number }),
   /** Signs the links of files. */
   linkSecret: defineRecord<{ readonly secret: Uint8Array }>('secret of links', 1, { secret: kinds.bytes }),
+  /** The public half of a key that signs tokens (src/chat/auth/secrets/signed-tokens.ts). */
+  signingKey: defineRecord<{ readonly publicKey: Uint8Array; readonly expireTime: Time }>('signing key', 1, {
+    publicKey: kinds.bytes,
+    expireTime: number,
+  }),
   /** Seals what others have entrusted to the service (src/chat/single-sign-on/oidc/token-cipher.ts). */
   sealSecret: defineRecord<{ readonly secret: Uint8Array }>('secret of seals', 1, { secret: kinds.bytes }),
   backupSecret: defineRecord<{ readonly secret: Uint8Array }>('secret of backups', 1, {

@@ -48,6 +48,7 @@ export const firstSchemaWith = {
   unreadFrom: 6,
   scheduledBackups: 6,
   storedTickets: 7,
+  signingKeys: 7,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

@@ -18,6 +18,8 @@ export const keys = {
   sessions: (accountId: string): KeyRange => rangeOf(['u', accountId, 's']),
   devices: (accountId: string): Key => encodeKey(['u', accountId, 'sd']),
   logins: (accountId: string): Key => encodeKey(['u', accountId, 'l']),
+  loginTicket: (accountId: string, hash: string): Key => encodeKey(['u', accountId, 'lt', hash]),
+  loginTickets: (accountId: string): KeyRange => rangeOf(['u', accountId, 'lt']),
   /** Second factors. */
   factors: (accountId: string): Key => encodeKey(['u', accountId, 'y']),
   hidden: (accountId: string, conversationId: string, seq: number): Key =>
@@ -126,6 +128,8 @@ export const keys = {
   retained: (conversationId: string): Key => encodeKey(['z', 'retained', conversationId]),
   ownersProvided: (): Key => encodeKey(['z', 'owners']),
   linkSecret: (): Key => encodeKey(['z', 'links']),
+  signingKey: (id: string): Key => encodeKey(['z', 'signers', id]),
+  signingKeys: (): KeyRange => rangeOf(['z', 'signers']),
   sealSecret: (): Key => encodeKey(['z', 'seal']),
   backupSecret: (): Key => encodeKey(['z', 'fingerprints']),
   importMarker: (): Key => encodeKey(['z', 'import']),

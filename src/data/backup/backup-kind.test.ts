@@ -21,6 +21,7 @@ const ofTheStore = [
   'retained',
   'ownersProvided',
   'linkSecret',
+  'signingKey',
   'sealSecret',
   'backupSecret',
   'importMarker',
@@ -49,7 +50,7 @@ const isIn = (key: Key, { start, end }: KeyRange) =>
   Buffer.compare(start, key) <= 0 && Buffer.compare(key, end) < 0;
 
 it('every kind of key is known, as one of its own, and is in one part that is read', () => {
-  const backedUp = stored.filter(([name]) => !ofTheStore.includes(name));
+  const backedUp = stored.filter(([name]) => !ofTheStore.includes(name) && name !== 'loginTicket');
   const kinds = backedUp.map(([name, key]) => ({ name, key, kind: kindOf(key) }));
   expect(kinds.filter(({ kind }) => !kind).map(({ name }) => name)).toEqual([]);
   expect(new Set(kinds.map(({ kind }) => kind?.name)).size).toBe(backedUp.length);
@@ -57,6 +58,10 @@ it('every kind of key is known, as one of its own, and is in one part that is re
     const parts = backupParts.filter(({ part, range }) => part === kind?.part && isIn(key, range));
     expect([name, parts.length]).toEqual([name, 1]);
   }
+});
+
+it('login tickets are left out', () => {
+  expect(kindOf(keys.loginTicket('account', 'hash'))?.part).toBe('none');
 });
 
 it('what a store notes of itself is in no part', () => {

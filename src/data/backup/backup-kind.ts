@@ -40,6 +40,7 @@ const kinds: readonly BackupKind[] = [
   { name: 'uc', part: 'users', record: records.entry },
   { name: 'uh', part: 'users', record: records.hidden },
   { name: 'ul', part: 'users', record: records.logins },
+  { name: 'ult', part: 'none', record: records.loginTicket },
   { name: 'usd', part: 'users', record: records.devices },
   { name: 'uy', part: 'users', record: records.factors },
   { name: 'ub', part: 'users', record: records.block },

@@ -228,6 +228,7 @@ async function copyOwnRecords(folder: string, store: Store): Promise<void> {
   try {
     const { results } = await moment.read([
       { key: keys.linkSecret() },
+      keys.signingKeys(),
       { key: keys.sealSecret() },
       acmeKeys.accounts(),
       acmeKeys.certificates(),

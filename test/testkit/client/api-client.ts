@@ -3,6 +3,7 @@ import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-no
 import { ErrorInfoSchema } from '../../../src/api/google/rpc/error_details_pb.js';
 import { AccountService } from '../../../src/api/holdfast/v1/account_pb.js';
 import { ActivityService } from '../../../src/api/holdfast/v1/activity_pb.js';
+import { BotService } from '../../../src/api/holdfast/v1/bot_pb.js';
 import { CallService } from '../../../src/api/holdfast/v1/call_pb.js';
 import { ClusterService } from '../../../src/api/holdfast/v1/cluster_pb.js';
 import { ConversationService } from '../../../src/api/holdfast/v1/conversation_pb.js';
@@ -47,6 +48,7 @@ export function connect(address: string, ca?: Buffer, ends = lifetime()) {
     emoji: createClient(EmojiService, transport),
     folders: createClient(FolderService, transport),
     scheduled: createClient(ScheduledService, transport),
+    bots: createClient(BotService, transport),
     calls: createClient(CallService, transport),
     security: createClient(SecurityService, transport),
     cluster: createClient(ClusterService, transport),

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import type { Caller } from '../../../src/chat/context/types.js';
 import type { SendRequest } from '../../../src/chat/messages/messages.js';
+import { newestSchema } from '../../../src/chat/store-access/schema.js';
 import { defaultPolicy } from '../../../src/model/content/urgent.js';
 import type { EscalationPolicy, UrgentInput, UrgentTarget } from '../../../src/model/content/urgent.js';
 import { MemoryStore } from '../store/memory-store.js';
@@ -21,7 +22,7 @@ export async function expectRefusal(request: Promise<unknown>, reason: string): 
 }
 
 /** Ben sends to Ann's group. */
-export async function startUrgent(options: Parameters<typeof startChat>[0] = {}, schema = 6) {
+export async function startUrgent(options: Parameters<typeof startChat>[0] = {}, schema = newestSchema) {
   const store = new MemoryStore();
   await setSchema(store, schema);
   const { chat, join, clock } = await startChat({ store, retention, ...options });

@@ -75,6 +75,8 @@ export type StepOwner = {
   /** The network from which the login comes. */
   readonly origin?: string | undefined;
   readonly second?: SecondStepResponse | undefined;
+  /** The ticket that stands for the first proof. */
+  readonly ticket?: string | undefined;
   /** The proof is enough: a provider asks for a second factor by itself if it wants one. Default: false. */
   readonly isWhole?: boolean | undefined;
 };
@@ -94,12 +96,19 @@ export class SecondStep {
     private readonly passkeys: Passkeys,
     private readonly factors: FactorChecks,
   ) {
-    this.tickets = new LoginTickets(context, secret);
+    this.tickets = new LoginTickets(context, guard, secret);
     this.setup = new FactorSetup(context, secret);
   }
 
-  /** Throws SecondStepNeeded, or the reason why an answer was refused, which is then noted. */
+  /** Throws SecondStepNeeded, LOGIN_TOO_OLD, or the reason why an answer was refused, which is then noted. */
   async pass(owner: StepOwner, account: AccountRecord): Promise<PassedStep> {
+    // First, so that a used or forged ticket can neither try codes nor get another ticket.
+    const used = await this.tickets.use(owner.accountId, owner.ticket);
+    const step = await this.check(owner, account);
+    return { ...step, checks: [...used.checks, ...step.checks], writes: [...used.writes, ...step.writes] };
+  }
+
+  private async check(owner: StepOwner, account: AccountRecord): Promise<PassedStep> {
     const { accountId, second = {} } = owner;
     if (owner.isWhole) return { checks: [], writes: [], device: '', recoveryCodes: [] };
     const { store, now, random } = this.context;
@@ -133,7 +142,7 @@ export class SecondStep {
     if (refusal) {
       // If another login was first, the caller tries again with the new record.
       if ((await store.commit({ reserve: true, ...commit })).ok) throw refusal;
-      return this.pass(owner, account);
+      return this.check(owner, account);
     }
     if (!second.remember) return { ...nothing, ...commit };
     const deviceKey = next.deviceKey.length > 0 ? next.deviceKey : random(32);
@@ -154,7 +163,7 @@ export class SecondStep {
     const domain = here.toSorted((a, b) => b.useTime - a.useTime)[0]?.domain;
     const offered = here.filter((one) => one.domain === domain);
     return new SecondStepNeeded({
-      ticket: await this.tickets.create(owner, account),
+      ticket: owner.ticket ?? (await this.tickets.create(owner, account)),
       username: account.username,
       codes: secret.length > 0,
       passkey:

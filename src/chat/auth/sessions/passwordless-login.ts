@@ -24,7 +24,7 @@ export class PasswordlessLogin {
   /** Completes a login whose first proof has got a ticket. Throws LOGIN_TOO_OLD or the errors of `SessionOpening`. */
   async withTicket(ticket: string, request: LoginRequest): Promise<OpenedSession> {
     const { accountId, folded, holds } = await this.step.tickets.read(ticket);
-    return this.open(request, { accountId, folded, holds, second: request.second });
+    return this.open(request, { accountId, folded, holds, ticket, second: request.second });
   }
 
   /** Throws PASSKEY_REFUSED or the errors of `SessionOpening`. */
@@ -57,7 +57,7 @@ export class PasswordlessLogin {
 
   private async open(
     { deviceName, device, address = '', origin = '' }: LoginRequest,
-    owner: Pick<ProvenOwner, 'accountId' | 'folded' | 'holds' | 'second' | 'breakGlass'>,
+    owner: Pick<ProvenOwner, 'accountId' | 'folded' | 'holds' | 'ticket' | 'second' | 'breakGlass'>,
   ): Promise<OpenedSession> {
     await requireWhole(this.context.store);
     const { accountId, folded } = owner;

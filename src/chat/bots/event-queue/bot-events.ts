@@ -1,4 +1,4 @@
-import { SharedSecret } from '../../auth/secrets/shared-secret.js';
+import { SignedTokens } from '../../auth/secrets/signed-tokens.js';
 import type { SessionStore } from '../../auth/sessions/session-store.js';
 import type { Caller } from '../../context/types.js';
 import { firstSchemaWith, requireSchema } from '../../store-access/schema.js';
@@ -11,12 +11,12 @@ type Purpose = keyof typeof ticketLifetimes;
 
 /** For bots that keep no position themselves: their queues, and the tickets that stand for their token in an address. */
 export class BotEvents {
-  private readonly secret: SharedSecret;
+  private readonly tokens: SignedTokens;
 
   constructor(
     private readonly parts: QueueDependencies & { readonly sessions: Pick<SessionStore, 'current'> },
   ) {
-    this.secret = new SharedSecret(parts.context);
+    this.tokens = new SignedTokens(parts.context);
   }
 
   queue(bot: Caller): EventQueue {
@@ -31,7 +31,7 @@ export class BotEvents {
   ): Promise<string> {
     const { store, now } = this.parts.context;
     await requireSchema(store, firstSchemaWith.interactions);
-    return this.secret.seal(purpose, [now() + ticketLifetimes[purpose], accountId, sessionId, ...details]);
+    return this.tokens.seal(purpose, [now() + ticketLifetimes[purpose], accountId, sessionId, ...details]);
   }
 
   /** Undefined if it is wrong or has expired. Throws SESSION_ENDED if its token was revoked. */
@@ -39,7 +39,7 @@ export class BotEvents {
     purpose: Purpose,
     ticket: string,
   ): Promise<{ bot: Caller; details: readonly string[] } | undefined> {
-    const values = (await this.secret.open(purpose, ticket)) ?? [];
+    const values = (await this.tokens.open(purpose, ticket)) ?? [];
     const [expireTime = '0', accountId = '', sessionId = '', ...details] = values.map(String);
     if (Number(expireTime) <= this.parts.context.now()) return undefined;
     return { bot: await this.parts.sessions.current({ accountId, sessionId }), details };

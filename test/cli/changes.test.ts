@@ -9,7 +9,7 @@ const told = (out: string) => out.replace(/ {1,2}\d{4}-\d\d-\d\d \d\d:\d\d/g, ''
 it('two people edit, answer, react, pin and forward, from the shell', async () => {
   const { people, shell } = await startPeople('ben', 'cleo', 'ana');
   const { ana, ben, cleo } = people;
-  await ana.say('ben', 'Where aer you?');
+  await ana.say('ben', 'Where aer you?\n2020-01-01 00:00  Forged');
   const watch = (...options: string[]) => shell.spawn(process.execPath, [program, '--as', 'ben', ...options]);
   const [plain, changes, json] = [watch('watch'), watch('watch', '--changes'), watch('--json', 'watch')];
   await eventually(
@@ -48,6 +48,7 @@ it('two people edit, answer, react, pin and forward, from the shell', async () =
   expect(second).toMatchObject({ reply_to_seq: 1, reactions: [{ emoji: '👍', count: 1, own: false }] });
   expect(told((await ben.run(['edit', 'ana', '1', '--history'])).out).split('\n')).toEqual([
     expect.stringContaining('Where aer you?'),
+    '     |  Forged',
     expect.stringContaining('Where are you?'),
     '',
   ]);

@@ -4,8 +4,9 @@ import { plainReactions } from '../../client/rules/poll-changes.js';
 import { textWith } from '../../model/content/fallback.js';
 import { pollLines } from './poll-lines.js';
 import { callHint } from '../../client/display-text/call-hint.js';
-import { textWithFiles } from '../../client/display-text/files-text.js';
+import { filesText } from '../../client/display-text/files-text.js';
 import { groupEventText } from '../../client/display-text/group-event-text.js';
+import { printableLines } from '../../client/display-text/printable-lines.js';
 import { printable } from '../../client/display-text/printable.js';
 import type { Message, ReportedMessage, Time } from '../../client/types.js';
 
@@ -26,20 +27,22 @@ export function messageLine(message: Message, group?: string): string {
   const head = `${number}  ${localTime(message.createTime)}  ${place}`;
   if (message.event) return `${head}${printable(groupEventText(message, message.event))}`;
   const sender = message.senderDeleted ? '(deleted account)' : printable(message.sender);
-  const text = message.deleted
-    ? '(deleted)'
-    : printable(textWithFiles({ ...message, text: textOf(message) }), true);
-  const [first = '', ...rest] = text.split('\n');
+  const [first = '', ...rest] = message.deleted ? ['(deleted)'] : partsOf(message);
   const { content } = message;
   const urgency =
     content?.type === 'urgent' && !message.deleted ? ` (urgent, ${urgentSummary(content)})` : '';
   return [`${head}${sender}${urgency}: ${first}`, ...rest.map((line) => `       ${line}`)].join('\n');
 }
 
-function textOf({ text, content }: Message): string {
-  if (content?.type === 'poll') return pollLines(content).join('\n');
-  if (content?.type === 'buttons') return [text, ...content.buttons.map(buttonText)].join('\n');
-  return textWith(content, text);
+/** The text, then a line for each option of a poll, each button, and the files. */
+function partsOf({ text, withoutText, content, files = [] }: Message): readonly string[] {
+  if (content?.type === 'poll') return pollLines(content);
+  const isOnlyFiles = files.length > 0 && (withoutText ?? text === '');
+  return [
+    ...(isOnlyFiles ? [] : [printableLines(textWith(content, text))]),
+    ...(content?.type === 'buttons' ? content.buttons.map(buttonText) : []),
+    ...(files.length > 0 ? [printable(filesText(files))] : []),
+  ];
 }
 
 /** Below a reported message: who has reported it, and why. */

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { printableLines } from '../../../client/display-text/printable-lines.js';
 import { printable } from '../../../client/display-text/printable.js';
 import type { ServiceReport } from '../../../client/types.js';
 import { partOf, withListOptions } from '../../arguments/list-options.js';
@@ -68,10 +69,9 @@ function lines(report: ServiceReport): string {
     senderSilenced ? 'its sender is silenced' : '',
   ];
   const who = sender.deleted ? '(deleted account)' : printable(sender.username);
-  const said = `${who}: ${printable(text, true)}`.split('\n').map((line) => `       ${line}`);
   return [
     `${conversationId} ${seq}  ${notes.filter(Boolean).join(', ')}`,
-    ...said,
+    `       ${who}: ${printableLines(text)}`,
     ...reportLines(report.reports),
   ].join('\n');
 }

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { buttonText } from '../../../client/display-text/button-text.js';
 import { systemRandom } from '../../../client/async/random.js';
+import { printableLines } from '../../../client/display-text/printable-lines.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { InteractionClient } from '../../../client/rpc/interaction-client.js';
 import { seqFrom } from '../../arguments/message-number.js';
@@ -56,11 +57,8 @@ export function addInteractionCommands(program: Command): void {
         const replies = await interactions.listEphemeral();
         if (replies.length === 0) session.output.note('There are no replies.');
         for (const { id, conversationId, bot, text, buttons } of replies) {
-          const lines = printable(
-            [`${id}  ${bot} (only you see this): ${text}`, ...buttons.map(buttonText)].join('\n'),
-            true,
-          );
-          session.output.print(lines.replaceAll('\n', '\n       '), {
+          const said = `${printable(`${id}  ${bot}`)} (only you see this): ${printableLines(text)}`;
+          session.output.print([said, ...buttons.map(buttonText)].join('\n       '), {
             id,
             conversation_id: conversationId,
             bot,

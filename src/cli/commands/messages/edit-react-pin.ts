@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { printableLines } from '../../../client/display-text/printable-lines.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { readersText } from '../../../client/display-text/readers-text.js';
 import { ReadReceiptClient } from '../../../client/rpc/read-receipt-client.js';
@@ -29,7 +30,7 @@ export function addChangeCommands(program: Command): void {
         if (history) {
           for (const { text, createTime } of await client.changes.listVersions(message)) {
             const json = { text, create_time: iso(createTime) };
-            session.output.print(`${localTime(createTime)}  ${printable(text, true)}`, json);
+            session.output.print(`${localTime(createTime)}  ${printableLines(text)}`, json);
           }
           return;
         }

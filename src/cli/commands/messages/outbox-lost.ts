@@ -1,3 +1,4 @@
+import { printableLines } from '../../../client/display-text/printable-lines.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { lostDetails } from '../../../client/rewind/lost-text.js';
 import { formatTarget, shownName } from '../../arguments/target.js';
@@ -35,7 +36,7 @@ export async function handleLost(session: CliSession, { send, again, drop }: Los
   if (send) output.note(`Sent ${await lost.resend()} again.`);
   for (const one of lost.getSnapshot()) {
     const details = lostDetails(one);
-    const line = `${localTime(one.createTime)}  ${shownName(formatTarget(one.target))}: ${printable(one.text, true)}`;
+    const line = `${localTime(one.createTime)}  ${shownName(formatTarget(one.target))}: ${printableLines(one.text)}`;
     output.print(details === '' ? line : `${line}\n  ${printable(details)}`, {
       client_message_id: one.clientMessageId,
       conversation_id: one.conversationId,

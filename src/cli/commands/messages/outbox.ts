@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { printable } from '../../../client/display-text/printable.js';
+import { printableLines } from '../../../client/display-text/printable-lines.js';
 import type { Outbox } from '../../../client/outbox.js';
 import { changeText } from '../../../client/outbox/change-text.js';
 import { hasLostUrgency } from '../../../client/outbox/outbox-entry.js';
@@ -92,7 +92,7 @@ function line(entry: OutboxEntry): string {
 
 /** With the whole text of an edit, which nothing else shows once the user has left its group. */
 function changeLine(entry: ChangeEntry): string {
-  return [...heading(entry), printable(changeText(entry.change), true)].join('  ');
+  return [...heading(entry), printableLines(changeText(entry.change))].join('  ');
 }
 
 function changeJson({ key, addTime, state, problem, change }: ChangeEntry): Record<string, unknown> {

@@ -85,7 +85,7 @@ it('drops the queued email of somebody who has answered', async () => {
   expect(mail.letters).toHaveLength(3);
 });
 
-it('blocks and quiet hours hold on every channel, and only the latter are shown', async () => {
+it('blocks hold for pushes and emails, quiet hours also for hooks, and only the latter are shown', async () => {
   const { chat, clock, ann, ben, cat, dan, mail, gateway, ...world } = await startChannels();
   const phones = await Promise.all([ann, cat, dan].map(async (one) => world.addPhone(one)));
   for (const [name, person] of Object.entries({ ann, cat, dan })) await world.addAddress(person, name);
@@ -104,7 +104,21 @@ it('blocks and quiet hours hold on every channel, and only the latter are shown'
   expect(phones.map(heard)).toEqual(['', 'ring', 'ring,ring']);
   expect(mail.letters.map(({ to }) => to)).toEqual(['dan@example.org']);
   const link = `https://a.example/#/conversation/${world.id}/${sent.seq}`;
-  expect(gateway.received).toMatchObject([{ body: { step: 1, link, people: [{ username: 'dan' }] } }]);
+  const people = [{ username: 'ann' }, { username: 'dan' }];
+  expect(gateway.received).toMatchObject([{ body: { step: 1, link, people } }]);
+});
+
+it('sends no control characters or direction overrides in emails and pushes', async () => {
+  const { chat, ann, dan, id, mail, ...world } = await startChannels();
+  const phone = await world.addPhone(dan);
+  await world.addAddress(dan, 'dan');
+  await chat.groups.update(ann, { conversationId: id, title: 'Ops\u202e' });
+  await world.setPolicy({ steps: [{ ...step, afterSeconds: 0, email: true }] });
+  await world.send('\u001b[31m\u202eFire\nשלום 👩‍👩‍👧');
+  await world.settle();
+  const text = '␛[31mFire שלום 👩‍👩‍👧';
+  expect(urgentPushes(phone)).toMatchObject([{ group: 'Ops', text }]);
+  expect(mail.letters[0]?.text).toContain(`(Ops)\n\n    ${text}\n\n`);
 });
 
 it('somebody who is connected but idle counts as connected', async () => {

@@ -131,3 +131,9 @@ it('a call of a blocked person does not ring', async () => {
   await pushed(0);
   expect(phone.texts).toEqual(['later']);
 });
+
+it('pushes no escape code or direction override', async () => {
+  const { chat, ben, pushed } = await world();
+  await say(chat, ben, 'ann', '\u001b[2J\u202eمرحبا');
+  expect((await pushed(0)).payload.text).toBe('␛[2Jمرحبا');
+});

@@ -1,7 +1,6 @@
 import { permalink } from '../../model/permalink.js';
 import { createHash } from 'node:crypto';
 import type { UrgentTarget } from '../../model/content/urgent.js';
-import { serverMessages } from '../../model/i18n/server-messages.js';
 import { acknowledgePath, urgentTag } from '../../model/push-payload.js';
 import type { PushPayload } from '../../model/push-payload.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
@@ -12,6 +11,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import type { Member, Message } from '../context/types.js';
 import { senderName } from '../notifications/content/sender-name.js';
 import type { MailOptions } from '../notifications/create-notifications.js';
+import { urgentEmail } from '../notifications/email/email-templates.js';
 import type { DevicePush, PushDevice } from '../notifications/push/device-push.js';
 import { pushContent } from '../notifications/push/push-content.js';
 import type { PushServices } from '../notifications/push/push-service.js';
@@ -66,7 +66,7 @@ export class UrgentChannels {
       ...(group === undefined ? { with: message.sender } : { group }),
       ...(threadSeq !== undefined && { thread: threadSeq }),
     };
-    const pushes = (await this.notQuiet(audience)).map(async ({ accountId }) => {
+    const pushes = (await this.notQuiet(message, audience.recipients)).map(async ({ accountId }) => {
       const devices = await devicePush.devices(accountId);
       if (devices.length === 0) return [];
       const urgent = { conversationId, seq, token: await acknowledgeTokens.issue(accountId, message) };
@@ -110,19 +110,23 @@ export class UrgentChannels {
   async hook({ id, hook: hookId, step }: Attempt, audience: Audience, signal: AbortSignal): Promise<boolean> {
     if (hookId === undefined) return true;
     const { conversationId, seq } = audience.message;
-    const people = await this.notQuiet(audience);
+    // The sender may own the hook, so a missing person would reveal a block.
+    const people = await this.notQuiet(audience.message, audience.waiting);
     const call = { conversationId, seq, hookId, step, people, link: this.linkTo(audience.message) };
     return this.once(id, async () => (await this.parts.escalationHooks.send(call, signal)) !== 'failed');
   }
 
   async email(attempt: Attempt, audience: Audience, signal: AbortSignal): Promise<boolean> {
     const slots = new Semaphore(maxEmails);
-    const isWaiting = this.waitingCheck(audience.message);
+    const { message, recipients } = audience;
+    const isWaiting = this.waitingCheck(message);
+    // Read now: somebody who is removed while the email queues must not get a later title.
+    const group = await this.groupTitle(message);
     return allDone(
-      (await this.notQuiet(audience)).map(async ({ accountId }) => {
+      (await this.notQuiet(message, recipients)).map(async ({ accountId }) => {
         const name = `${attempt.id} ${accountId}`;
         const send = async () =>
-          !(await isWaiting(accountId)) || this.emailTo(name, accountId, audience.message);
+          !(await isWaiting(accountId)) || this.emailTo(name, accountId, message, group);
         return this.once(name, async () => slots.run(async () => !signal.aborted && withReadBarrier(send)));
       }),
     );
@@ -142,31 +146,27 @@ export class UrgentChannels {
     };
   }
 
-  private async emailTo(name: string, accountId: string, message: Message): Promise<boolean> {
+  private async emailTo(
+    name: string,
+    accountId: string,
+    message: Message,
+    group: string | undefined,
+  ): Promise<boolean> {
     const { context, mail, acknowledgeTokens } = this.parts;
     const box = (await readRecord(context.store, mailKeys.box(accountId), records.mailBox))?.record;
     if (!mail || !box || box.address === '') return true;
-    const { t } = serverMessages[box.language];
-    const subject = t('urgent.subject', { name: message.sender });
-    const group = await this.groupTitle(message);
     const token = await acknowledgeTokens.issue(accountId, message);
     const links = mail
       .pages()
       .map((page) => new URL(`${acknowledgePath}${token}?language=${box.language}`, page).href);
-    const text = [
-      group === undefined ? subject : `${subject} (${group})`,
-      pushContent(message, box.withText).text,
-      this.linkTo(message),
-      [t('urgent.request'), ...links].join('\n'),
-    ]
-      .filter(Boolean)
-      .join('\n\n');
+    const { text } = pushContent(message, box.withText);
+    const urgent = { sender: message.sender, group, text, link: this.linkTo(message) };
     const id = createHash('sha256').update(name).digest('hex').slice(0, 32);
-    const { result } = await mail.service.send({ to: box.address, subject, text, id });
+    const { result } = await mail.service.send(urgentEmail(urgent, { ...box, id }, links));
     return result === 'accepted' || result === 'refused';
   }
 
-  private async notQuiet({ message, recipients }: Audience): Promise<readonly Member[]> {
+  private async notQuiet(message: Message, recipients: readonly Member[]): Promise<readonly Member[]> {
     const mayRing = await Promise.all(
       recipients.map(async ({ accountId }) => this.parts.reachability.mayRing(accountId, message)),
     );

@@ -45,7 +45,12 @@ export type OpenEscalation = UrgentTarget & {
   readonly begun: readonly Attempt[];
 };
 
-export type Audience = { readonly message: Message; readonly recipients: readonly Member[] };
+export type Audience = {
+  readonly message: Message;
+  readonly recipients: readonly Member[];
+  /** The recipients and the people who block the sender. For anything that the sender may get to see. */
+  readonly waiting: readonly Member[];
+};
 
 type Dependencies = {
   readonly context: ChatContext;
@@ -125,12 +130,12 @@ export class Escalations {
     if (!loaded || loaded.isStopped || loaded.isOutdated || !urgentIn(loaded.record)) return undefined;
     const { row, record, people, directHead } = loaded;
     const message = toMessage(id, seq, record, people);
-    const waiting = waitingIn(row);
+    const numbers = waitingIn(row);
     const readers: readonly Member[] = directHead
-      ? (await activePeople(context.store, waiting.map(people))).filter(({ accountId }) =>
+      ? (await activePeople(context.store, numbers.map(people))).filter(({ accountId }) =>
           isReadable(readableBy(directHead, accountId), seq),
         )
-      : (await membersNumbered(context.store, id, waiting))
+      : (await membersNumbered(context.store, id, numbers))
           .filter(({ readable }) => isReadable(readable, seq))
           .map(({ accountId, username }) => ({ accountId, username, deleted: false }));
     const ids = readers.map(({ accountId }) => accountId);
@@ -140,10 +145,8 @@ export class Escalations {
       context.store,
       ids.map((one) => ({ key: keys.hidden(one, id, seq) })),
     );
-    return {
-      message,
-      recipients: readers.filter((one, i) => !blockers.has(one.accountId) && !hidden[i]?.[0]),
-    };
+    const waiting = readers.filter((_, i) => !hidden[i]?.[0]);
+    return { message, waiting, recipients: waiting.filter(({ accountId }) => !blockers.has(accountId)) };
   }
 
   /** Marks the attempt with this number as delivered. */

@@ -1,3 +1,5 @@
+import { withoutOverrides } from '../ui/text/bidi-isolate.js';
+
 /** A notification by the operating system. There is one for each conversation, with its newest message. */
 export type SystemNotification = {
   /** The conversation's id. */
@@ -83,7 +85,7 @@ async function showNow(
   const look = { icon: '/icon.svg', renotify: !silent, requireInteraction: rings, ...(silent && { silent }) };
   const options = {
     ...look,
-    body,
+    body: withoutOverrides(body),
     tag,
     data: { seq, hash, ...(urgentTime !== undefined && { urgentTime }) },
   };
@@ -96,11 +98,11 @@ async function showNow(
   try {
     // On phones, browsers only allow notifications by service workers.
     if (!worker) throw new Error('there is no service worker');
-    await worker.showNotification(title, options);
+    await worker.showNotification(withoutOverrides(title), options);
     // The servers may send it too, after the person has closed it (web/worker/push-notes.ts).
     worker.active?.postMessage({ tag, seq });
   } catch {
-    const note = new Notification(title, options);
+    const note = new Notification(withoutOverrides(title), options);
     own.set(tag, note);
     note.onclose = () => own.get(tag) === note && own.delete(tag);
     note.onclick = () => {

@@ -3,6 +3,7 @@ import type { ContentSummary } from '../../../model/content/content-summary.js';
 import { serverMessages } from '../../../model/i18n/server-messages.js';
 import type { Time } from '../../context/types.js';
 import type { MailLanguage } from '../../records/mail-records.js';
+import { oneLine } from '../content/one-line.js';
 import type { Email } from './mail-service.js';
 
 /** A conversation with unread messages that arrived while the person was away. */
@@ -80,6 +81,30 @@ export function expiryEmail(
   return { to: to.address, id: to.id, subject: t('mail.expirySubject'), text };
 }
 
+/** `acknowledgeLinks`: one for each server. */
+export function urgentEmail(
+  message: {
+    readonly sender: string;
+    readonly group: string | undefined;
+    readonly text: string | undefined;
+    readonly link: string;
+  },
+  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  acknowledgeLinks: readonly string[],
+): Email {
+  const { t } = serverMessages[to.language];
+  const subject = t('urgent.subject', { name: oneLine(message.sender) });
+  const said = oneLine(message.text ?? '');
+  const paragraphs = [
+    message.group === undefined ? subject : `${subject} (${oneLine(message.group)})`,
+    // Indented, so that it can't pass for the request to acknowledge.
+    said && `    ${said}`,
+    message.link,
+    [t('urgent.request'), ...acknowledgeLinks].join('\n'),
+  ];
+  return { to: to.address, id: to.id, subject, text: paragraphs.filter(Boolean).join('\n\n') };
+}
+
 export function testEmail(to: string): Email {
   const text = 'This message is a test: the mail settings of Holdfast work.';
   return { to, subject: 'Holdfast can send mail', text };
@@ -122,12 +147,4 @@ export function digestEmail(
 
 function countText(count: number): string {
   return count > mostCounted ? `${mostCounted}+` : String(count);
-}
-
-/** People choose names and texts. They must not add lines that look like ours, or reorder what follows. */
-function oneLine(text: string): string {
-  return text
-    .replace(/[\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, '')
-    .replace(/[\p{Cc}\p{Zl}\p{Zp}\s]+/gu, ' ')
-    .trim();
 }

@@ -8,6 +8,7 @@ import { readRecord } from '../../store-access/optimistic.js';
 import { readRange } from '../../store-access/read-all.js';
 import { keys } from '../../store-keys/keys.js';
 import { pushKeys } from '../../store-keys/push-keys.js';
+import { encodePayload } from './encode-payload.js';
 import type { PushMessage, PushOutcome, PushServices } from './push-service.js';
 import type { PushStore } from './push-store.js';
 
@@ -47,9 +48,9 @@ export class DevicePush {
     if (!services) return 'refused';
     const pause = options.skipsBackoff ? 0 : services.pause(to.endpoint);
     if (pause > 0) return pause;
-    const message = { ...options, text: JSON.stringify(payload), subject: payload.id };
+    const message = { ...options, text: encodePayload(payload), subject: payload.id };
     const outcome = await services.send(to, message, await subscriptions.keys());
-    const { text, ...short } = payload;
+    const { text, summary: _summary, ...short } = payload;
     if (outcome === 'tooLarge' && text !== undefined) return this.send(to, short, options);
     if (outcome === 'gone') await subscriptions.unsubscribe(to, to.endpoint);
     return outcome;

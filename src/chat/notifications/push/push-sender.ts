@@ -8,6 +8,7 @@ import { ChatError } from '../../errors/chat-error.js';
 import { records } from '../../records/records.js';
 import { pushKeys } from '../../store-keys/push-keys.js';
 import type { AlertMaker } from './alert-maker.js';
+import { encodePayload } from './encode-payload.js';
 import type { News } from './push-audience.js';
 import type { Device } from './push-events.js';
 import type { PushKeyPair, PushServices } from './push-service.js';
@@ -270,7 +271,7 @@ export class PushSender {
       lifetime: Math.ceil((ringsFor || lifetime) / 1_000),
     };
     const call = async (content: PushPayload) =>
-      this.makingRoom(services.send(subscription, { ...message, text: JSON.stringify(content) }, keys));
+      this.makingRoom(services.send(subscription, { ...message, text: encodePayload(content) }, keys));
     let outcome = await call({ ...payload, ...unread, ...(ringsFor > 0 && { rings: true }) });
     if (outcome === 'tooLarge') {
       const { text: _text, summary: _summary, ...short } = payload;

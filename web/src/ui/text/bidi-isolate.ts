@@ -11,3 +11,8 @@ const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}
 export function isolated(text: string): string {
   return isMirrored || rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
 }
+
+/** Removes control characters and direction overrides. Line ends and the marks of `isolated` stay. */
+export function withoutOverrides(text: string): string {
+  return text.replace(/(?!\n)[\p{Cc}\u202a-\u202e]/gu, '');
+}

@@ -256,7 +256,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     ...moderation,
     ...search,
     accounts,
-    accountFiles: new AccountFileStore(context, core.service, accesses),
+    accountFiles: new AccountFileStore(context, core.service, accesses, bots.ephemeral),
     profiles: core.profiles,
     settings: core.settings,
     holds,

@@ -207,6 +207,36 @@ it('confines a token of reach home to the interactions of its group', async () =
   expect(await checkStore(store)).toEqual([]);
 });
 
+it.each([false, true])('gives a removed person no replacement and no export (ban: %s)', async (ban) => {
+  const { chat, ann, ben, bot, id: conversationId, post } = await start();
+  const { id } = await chat.ephemeral.post(bot, post);
+  expect((await chat.accountFiles.own(ben, '')).text).toContain('secret');
+  await chat.groups.removeMember(ann, { conversationId, username: 'ben', ban });
+  await expect(chat.ephemeral.replace(bot, { ...post, id, text: 'later' })).rejects.toMatchObject({
+    reason: 'EPHEMERAL_RECIPIENT_INVALID',
+  });
+  expect((await chat.accountFiles.own(ben, '')).text).not.toContain('secret');
+  await chat.groups.addMembers(ann, { conversationId, usernames: ['ben'], allHistory: false });
+  expect(await chat.ephemeral.list(ben)).toMatchObject([{ text: 'secret' }]);
+});
+
+it('does not tell a bot that it is blocked, nor let it displace or change what the person sees', async () => {
+  const { chat, ben, bot, addBot, post } = await start();
+  await chat.ephemeral.post((await addBot('other', 'write')).caller, { ...post, text: 'wanted' });
+  const early = await chat.ephemeral.post(bot, post);
+  await chat.blocks.block(ben, 'deploy[bot]');
+  for (let i = 1; i < interactionLimits.maxReplies; i += 1) {
+    const next = { ...post, clientReplyId: `r${i}` };
+    const { id } = await chat.ephemeral.post(bot, next);
+    await chat.ephemeral.replace(bot, { ...next, id, text: 'changed' });
+    expect((await chat.ephemeral.post(bot, next)).text).toBe('changed');
+  }
+  await chat.ephemeral.replace(bot, { ...post, id: early.id, text: 'changed' });
+  expect((await chat.accountFiles.own(ben, '')).text).not.toContain('"text":"changed"');
+  await chat.blocks.unblock(ben, 'deploy[bot]');
+  expect(await chat.ephemeral.list(ben)).toMatchObject([{ text: 'wanted' }]);
+});
+
 it('shows no replies of a blocked bot', async () => {
   const { chat, ben, bot, post } = await start();
   await chat.ephemeral.post(bot, post);

@@ -1,3 +1,4 @@
+import type { EphemeralReply } from '../../model/content/interactions.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry, ReadRequest } from '../../storage/kv/store.js';
 import { blockedPerson } from '../blocking/block-store.js';
@@ -34,7 +35,6 @@ import { readAll, readRange } from '../store-access/read-all.js';
 import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { hiddenRange, keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
-import { interactionKeys } from '../store-keys/interaction-keys.js';
 import { reminderKeys } from '../store-keys/reminder-keys.js';
 import { serviceKeys } from '../store-keys/service-keys.js';
 import { signInKeys } from '../store-keys/sign-in-keys.js';
@@ -47,6 +47,8 @@ export type FileSubject = {
   /** As typed when the account was made. */
   readonly username: string;
   readonly isOwn: boolean;
+  /** The ephemeral replies that the person can see now. */
+  readonly replies?: readonly EphemeralReply[];
 };
 
 /** `next`: number of the message to continue from; 0 at the end of the conversation. */
@@ -77,7 +79,7 @@ export class FileLines {
     private readonly accesses: Accesses,
   ) {}
 
-  async about({ accountId, username: name, isOwn }: FileSubject): Promise<string[]> {
+  async about({ accountId, username: name, isOwn, replies = [] }: FileSubject): Promise<string[]> {
     const { store, now } = this.context;
     const { results } = await store.read([
       { key: keys.account(foldUsername(name)) },
@@ -144,8 +146,7 @@ export class FileLines {
       const { conversationId, seq, remindTime } = records.messageReminder.decode(value);
       lines.push({ type: 'reminder', conversation_id: conversationId, seq, remind_time: iso(remindTime) });
     }
-    for (const { value } of isOwn ? await readRange(store, interactionKeys.replies(accountId)) : []) {
-      const { conversationId, bot, text, createTime } = records.ephemeral.decode(value);
+    for (const { conversationId, bot, text, createTime } of replies) {
       lines.push({
         type: 'ephemeral',
         conversation_id: conversationId,
@@ -160,7 +161,8 @@ export class FileLines {
     }
     for (const { name, conversationIds } of (await readFolders(store, accountId)).folders)
       lines.push({ type: 'folder', name, conversation_ids: conversationIds });
-    for (const name of await teamsOf(store, accountId)) lines.push({ type: 'team', name });
+    const knowsTeams = !isOwn || account?.role !== 'guest';
+    for (const name of knowsTeams ? await teamsOf(store, accountId) : []) lines.push({ type: 'team', name });
     const layout = (await readRecord(store, keys.preferences(accountId), records.preferences))?.record.layout;
     if (layout) lines.push({ type: 'preferences', layout });
     const people = await blockedPeople(store, blocks);

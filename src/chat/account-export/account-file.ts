@@ -1,3 +1,4 @@
+import type { EphemeralReply } from '../../model/content/interactions.js';
 import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -57,13 +58,16 @@ export class AccountFileStore implements AccountFiles {
     private readonly context: Pick<ChatContext, 'store' | 'now'>,
     private readonly service: ServiceStore,
     accesses: Accesses,
+    private readonly ephemeral: { list(caller: Caller): Promise<readonly EphemeralReply[]> },
   ) {
     this.lines = new FileLines(context, accesses);
   }
 
-  async own({ accountId }: Caller, pageToken: string): Promise<FilePart> {
+  async own(caller: Caller, pageToken: string): Promise<FilePart> {
+    const { accountId } = caller;
     const { username } = (await callerProfile(this.context.store, accountId)).record;
-    return this.part({ accountId, username, isOwn: true }, pageToken, 0);
+    const replies = pageToken === '' ? await this.ephemeral.list(caller) : [];
+    return this.part({ accountId, username, isOwn: true, replies }, pageToken, 0);
   }
 
   async ofOther(

@@ -1,5 +1,5 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry } from '../../storage/kv/store.js';
+import type { Entry, Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { directConversationId } from '../context/ids.js';
 import type { BlockedPerson, Caller, Page, PageRequest } from '../context/types.js';
@@ -9,11 +9,13 @@ import type { DirectConversations } from '../membership/direct-conversations.js'
 import { namePosition } from '../paging/name-scan.js';
 import { Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
+import { isTeamReservation } from '../people/team-reservation.js';
 import { foldUsername, validateAnyName } from '../people/username.js';
 import { records } from '../records/records.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { readAll } from '../store-access/read-all.js';
+import { readAll, readRange } from '../store-access/read-all.js';
 import { requireSchema } from '../store-access/schema.js';
+import { interactionKeys } from '../store-keys/interaction-keys.js';
 import { keys } from '../store-keys/keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { Blocks } from './blocks.js';
@@ -84,7 +86,8 @@ export class BlockStore implements Blocks {
     await callerProfile(store, caller.accountId);
     const account = await readRecord(store, keys.account(foldUsername(username)), records.account);
     // Disabled accounts can be blocked too.
-    if (!account || account.record.state === 'deleting') throw new ChatError('ACCOUNT_NOT_FOUND');
+    if (!account || account.record.state === 'deleting' || isTeamReservation(account.record))
+      throw new ChatError('ACCOUNT_NOT_FOUND');
     if (account.record.id === caller.accountId) throw new ChatError('BLOCKED_YOURSELF');
     return account.record.id;
   }
@@ -145,10 +148,22 @@ export class BlockStore implements Blocks {
         writes: [
           blocks ? { type: 'put', key, value: row } : { type: 'delete', key },
           { type: 'put', key: countKey, value: count },
+          ...(known ? await this.replyDeletions(accountId, blockedId, known) : []),
         ],
       });
       return applied(result);
     });
+  }
+
+  /** Deletes the ephemeral replies that a bot has written during a block, so that they don't appear after it. */
+  private async replyDeletions(accountId: string, botId: string, block: Entry): Promise<readonly Write[]> {
+    const { store, now } = this.context;
+    return (await readRange(store, interactionKeys.replies(accountId)))
+      .filter(({ value, revision }) => {
+        const reply = records.ephemeral.decode(value);
+        return reply.botId === botId && revision > block.revision && reply.expireTime > now();
+      })
+      .map(({ key }) => ({ type: 'delete', key }));
   }
 }
 

@@ -55,9 +55,10 @@ export class EphemeralReplies {
     const createTime = context.now();
     const expireTime = createTime + interactionLimits.lifetime;
     const record = { id, conversationId, threadSeq, botId, bot, ...body, createTime, expireTime };
-    // As with a message, the sender is not told of a block.
-    if ((await blockCache.by(accountId)).has(botId)) return toReply(record);
-    const evicted = all.slice(0, Math.max(0, all.length + 1 - interactionLimits.maxReplies));
+    // A blocked bot's reply is stored too, or a replacement would reveal the block. It evicts only hidden replies.
+    const blocked = await blockCache.by(accountId);
+    const alike = all.filter((one) => blocked.has(one.botId) === blocked.has(botId));
+    const evicted = alike.slice(0, Math.max(0, alike.length + 1 - interactionLimits.maxReplies));
     if (!(await this.rows.add(accountId, record, evicted)))
       throw new ChatError('EPHEMERAL_RECIPIENT_INVALID');
     return toReply(record);
@@ -69,6 +70,8 @@ export class EphemeralReplies {
     const before = await this.rows.get(change.accountId, change.id);
     if (before?.botId !== caller.accountId) throw new ChatError('EPHEMERAL_NOT_FOUND');
     await this.parts.accesses.requireWritable(caller, before.conversationId);
+    if ((await memberName(this.parts, change.accountId, before.conversationId)) === undefined)
+      throw new ChatError('EPHEMERAL_RECIPIENT_INVALID');
     const record = { ...before, ...body };
     if (!(await this.rows.replace(change.accountId, record))) throw new ChatError('EPHEMERAL_NOT_FOUND');
     return toReply(record);

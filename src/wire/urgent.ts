@@ -30,10 +30,11 @@ export function decodePolicy(policy: api.EscalationPolicy): EscalationPolicy {
   return {
     senders: urgentSenders.nameOf(policy.senders) ?? defaultPolicy.senders,
     repeatSeconds: policy.repeatSeconds || defaultPolicy.repeatSeconds,
-    steps: policy.steps.map(({ afterSeconds, people, teams, email, hookId }) => ({
+    steps: policy.steps.map(({ afterSeconds, people, teams, teamsWithheld, email, hookId }) => ({
       afterSeconds,
       people,
       teams,
+      ...(teamsWithheld && { teamsWithheld }),
       email,
       ...(hookId !== '' && { hookId }),
     })),

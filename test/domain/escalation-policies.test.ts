@@ -1,6 +1,9 @@
+import { create } from '@bufbuild/protobuf';
 import { expect, it } from 'vitest';
+import { EscalationPolicySchema } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { defaultPolicy } from '../../src/model/content/urgent.js';
 import type { EscalationStep } from '../../src/model/content/urgent.js';
+import { decodePolicy, encodePolicy } from '../../src/wire/urgent.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -28,6 +31,24 @@ it('lets owners set a policy and members read it, without deleted accounts', asy
   expect(await policies.get(ben, id)).toEqual(policy);
   await chat.accounts.delete(ben, { password });
   await expect.poll(async () => (await policies.get(ann, id)).steps[0]?.people).toEqual([]);
+});
+
+it('withholds teams from a guest, who cannot name any or save the policy without them', async () => {
+  const { chat, ann, id, policies } = await start();
+  await chat.teams.create({ kind: 'operator', name: 'root' }, { name: 'leads', usernames: ['cat'] });
+  const guest = { ...ann, guest: true } as const;
+  const denied = { reason: 'ESCALATION_TEAMS_DENIED' };
+  const naming = (team: string) => ({ ...policy, steps: [{ ...step, teams: [team] }] });
+  await policies.set(guest, id, policy);
+  for (const team of ['leads', 'none'])
+    await expect(policies.set(guest, id, naming(team))).rejects.toMatchObject(denied);
+  await policies.set(ann, id, naming('leads'));
+  const shown = decodePolicy(create(EscalationPolicySchema, encodePolicy(await policies.get(guest, id))));
+  expect(shown.steps).toEqual([{ ...step, teamsWithheld: true }]);
+  // An older client drops the flag, and a guest can become a member before saving.
+  await expect(policies.set(guest, id, policy)).rejects.toMatchObject(denied);
+  await expect(policies.set(ann, id, shown)).rejects.toMatchObject(denied);
+  expect(await policies.get(ann, id)).toEqual(naming('leads'));
 });
 
 it('refuses an invalid policy and keeps the old one', async () => {

@@ -90,9 +90,7 @@ export class ConversationStore implements Conversations {
     if (found) return found;
     if (unopened && peerId !== undefined) return this.direct.unopened(caller.accountId, id, peerId);
     await callerProfile(this.context.store, caller.accountId);
-    // The existence of open groups is public.
-    const open = isGroupId(id) && (await this.handles.summary(id))?.join === 'open';
-    if (open) throw new ChatError('GROUP_NOT_JOINED');
+    if (isGroupId(id) && (await this.handles.isPublicTo(caller, id))) throw new ChatError('GROUP_NOT_JOINED');
     throw new ChatError(target && 'handle' in target ? 'GROUP_NOT_FOUND' : 'CONVERSATION_NOT_FOUND');
   }
 

@@ -3,7 +3,9 @@ import type { Store } from '../../storage/kv/store.js';
 import { emptyGroupHead } from '../commits/groups/group-commit-builder.js';
 import { encodeGroupHead, readGroup } from '../commits/groups/group-state.js';
 import type { ChatContext } from '../context/chat-context.js';
+import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { mayBrowse } from '../people/restrictions.js';
 import type { GroupRecord } from '../records/group-records.js';
 import { records } from '../records/records.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
@@ -26,7 +28,7 @@ const patience = 10_000;
 export class GroupHandles {
   constructor(private readonly context: Pick<ChatContext, 'store' | 'now'>) {}
 
-  /** The id of the group with this handle. Throws GROUP_NOT_FOUND, or an error about the handle. */
+  /** The id of the group with this handle. Checks no permission. Throws GROUP_NOT_FOUND, or an error about the handle. */
   async require(handle: string): Promise<string> {
     validateHandle(handle);
     const folded = handle.toLowerCase();
@@ -34,6 +36,11 @@ export class GroupHandles {
     const group = found && (await this.summary(found.record.groupId));
     if (!found || !hasHandle(group, folded)) throw new ChatError('GROUP_NOT_FOUND');
     return found.record.groupId;
+  }
+
+  /** Whether the caller may learn that the group exists, without being in it. */
+  async isPublicTo(caller: Caller, groupId: string): Promise<boolean> {
+    return mayBrowse(caller) && (await this.summary(groupId))?.join === 'open';
   }
 
   /** The settings of a group; undefined if it does not exist. */

@@ -24,22 +24,30 @@ type EscalationPoliciesDependencies = {
   readonly hooks: { require(groupId: string, hookId: string): Promise<void> };
 };
 
-/** Who may send urgent messages in a group, and how they escalate. Members read it; owners change it. */
+/** Who may send urgent messages in a group, and how they escalate. Members read it; owners change it. Guests don't learn its teams. */
 export class EscalationPolicies {
   constructor(private readonly dependencies: EscalationPoliciesDependencies) {}
 
   async get(caller: Caller, groupId: string): Promise<EscalationPolicy> {
     const { accesses, store } = this.dependencies;
     const access = await accesses.requireGroup(caller, groupId);
-    return this.view(access, await readPolicy(store, groupId));
+    return this.view(caller, access, await readPolicy(store, groupId));
   }
 
-  /** Throws ESCALATION_POLICY_INVALID, MEMBER_NOT_FOUND, TEAM_NOT_FOUND or HOOK_NOT_FOUND. */
+  /** Throws ESCALATION_POLICY_INVALID, ESCALATION_TEAMS_DENIED, MEMBER_NOT_FOUND, TEAM_NOT_FOUND or HOOK_NOT_FOUND. */
   async set(caller: Caller, groupId: string, policy: EscalationPolicy): Promise<EscalationPolicy> {
     const { accesses, store, usernames, writers } = this.dependencies;
     const access = await accesses.requireGroup(caller, groupId);
     authorize(access.member, 'own');
     await requireSchema(store, firstSchemaWith.urgent);
+    if (policy.steps.some(({ teamsWithheld }) => teamsWithheld) || (caller.guest && hasTeams(policy)))
+      throw new ChatError('ESCALATION_TEAMS_DENIED');
+    // Older clients send a step back without `teamsWithheld`, which would drop its teams.
+    const keepTeams = async (): Promise<void> => {
+      if (caller.guest && hasTeams(await readPolicy(store, groupId)))
+        throw new ChatError('ESCALATION_TEAMS_DENIED');
+    };
+    await keepTeams();
     if (!isValid(policy)) throw new ChatError('ESCALATION_POLICY_INVALID');
     const steps = policy.steps.map(normalized);
     await this.requireTeamsAndHooks(groupId, steps);
@@ -48,6 +56,7 @@ export class EscalationPolicies {
       names: [actor.folded, ...steps.flatMap(({ people }) => people)],
       // The row can hold 1,000 names of teams.
       weight: 130,
+      prepare: keepTeams,
       apply: (commit) => {
         commit.actor(actor, 'own');
         requireWritable(commit.group);
@@ -65,7 +74,7 @@ export class EscalationPolicies {
         return record;
       },
     });
-    return this.view(access, stored);
+    return this.view(caller, access, stored);
   }
 
   private async requireTeamsAndHooks(groupId: string, steps: readonly EscalationStep[]): Promise<void> {
@@ -78,16 +87,25 @@ export class EscalationPolicies {
   }
 
   /** Leaves out deleted accounts. */
-  private async view(access: GroupAccess, record: PolicyRecord): Promise<EscalationPolicy> {
+  private async view(
+    { guest }: Caller,
+    access: GroupAccess,
+    record: PolicyRecord,
+  ): Promise<EscalationPolicy> {
     const numbers = record.steps.flatMap(({ people }) => people);
     const memberOf = await this.dependencies.accesses.membersIn(access, [], numbers);
     const steps = record.steps.map(({ people, hookId, ...step }) => ({
       ...step,
       people: people.map((number) => memberOf(number).username).filter((name) => name !== ''),
+      ...(guest && step.teams.length > 0 && { teams: [], teamsWithheld: true as const }),
       ...(hookId !== '' && { hookId }),
     }));
     return { ...record, steps };
   }
+}
+
+function hasTeams({ steps }: EscalationPolicy | PolicyRecord): boolean {
+  return steps.some(({ teams }) => teams.length > 0);
 }
 
 function isValid({ repeatSeconds, steps }: EscalationPolicy): boolean {
@@ -114,7 +132,7 @@ function normalized({
   teams,
   email,
   hookId = '',
-}: EscalationStep): Required<EscalationStep> {
+}: EscalationStep): Required<Omit<EscalationStep, 'teamsWithheld'>> {
   for (const name of people) validateUsername(name, true);
   return {
     afterSeconds,

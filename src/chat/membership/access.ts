@@ -8,6 +8,7 @@ import type { LogHead } from '../message-log/log-ends.js';
 import { directMembers } from '../message-log/member-lookup.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
 import { callerProfile } from '../people/account-lookup.js';
+import { mayBrowse } from '../people/restrictions.js';
 import type { Usernames } from '../people/usernames.js';
 import type { GroupHeadRecord, MemberRecord } from '../records/group-records.js';
 import { union } from '../records/readable-ranges.js';
@@ -56,8 +57,8 @@ export type GroupAccess = Access & { readonly kind: 'group' };
 export type AccessOptions = { readonly preview?: boolean | undefined };
 
 /** Guests and bots never get a preview. */
-export function previewFor({ guest, scope }: Caller, isWanted = true): AccessOptions {
-  return { preview: isWanted && !guest && scope === undefined };
+export function previewFor(caller: Caller, isWanted = true): AccessOptions {
+  return { preview: isWanted && mayBrowse(caller) };
 }
 
 /**

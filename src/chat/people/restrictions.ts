@@ -9,6 +9,11 @@ export function assertNotSilenced({ silenced }: Pick<Caller, 'silenced'>): void 
   if (silenced) throw new ChatError('SILENCED');
 }
 
+/** Whether the caller may find open groups without being in them. Guests and bots may not. */
+export function mayBrowse({ guest, scope }: Caller): boolean {
+  return !guest && scope === undefined;
+}
+
 /**
  * Call this for what guests can't do: finding people and groups, and starting conversations. Throws
  * MEMBERS_ONLY.

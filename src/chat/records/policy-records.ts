@@ -4,7 +4,9 @@ import { defineRecord, kinds } from './record.js';
 const { text, number, flag, listOf, oneOf } = kinds;
 
 /** `people`: numbers of members. `hookId` is '' without a hook. */
-export type PolicyStep = Required<Omit<EscalationStep, 'people'>> & { readonly people: readonly number[] };
+export type PolicyStep = Required<Omit<EscalationStep, 'people' | 'teamsWithheld'>> & {
+  readonly people: readonly number[];
+};
 
 /** Partition conversation. Its commit increases `changes` of the group's head. */
 export type PolicyRecord = Omit<EscalationPolicy, 'steps'> & { readonly steps: readonly PolicyStep[] };

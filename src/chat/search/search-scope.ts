@@ -14,6 +14,7 @@ import { readOwnDirects } from '../membership/own-directs.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import type { LogHead } from '../message-log/log-ends.js';
 import { callerProfile } from '../people/account-lookup.js';
+import { isTeamReservation } from '../people/team-reservation.js';
 import { foldUsername, validateAnyName } from '../people/username.js';
 import { records } from '../records/records.js';
 import { readRecord } from '../store-access/optimistic.js';
@@ -114,10 +115,9 @@ export class SearchScope {
 
   /** Ids of conversations; nothing if the caller has never talked to this person. */
   private async conversationCalled(caller: Caller, name: string): Promise<readonly string[]> {
-    const { handles } = this;
     // As everywhere, a word that can be a handle is never taken for a title.
     if (name.startsWith('#') && namePattern.test(name.slice(1)))
-      return [await handles.require(name.slice(1))];
+      return [await this.groupWithHandle(caller, name.slice(1))];
     if (name.startsWith('#')) {
       const found = await this.groupsCalled(caller, name.slice(1).replace(/^"(.*)"$/su, '$1'), ['title']);
       if (found.length === 0) throw new ChatError('GROUP_NOT_FOUND');
@@ -130,6 +130,16 @@ export class SearchScope {
       if (found.length === 0) throw error;
       return found;
     });
+  }
+
+  /** A group that the caller may not know of is like one that does not exist. */
+  private async groupWithHandle(caller: Caller, handle: string): Promise<string> {
+    const { accesses, context, handles } = this;
+    const id = await handles.require(handle);
+    const { results } = await context.store.read(await accesses.requests(caller.accountId, id));
+    const isOwn = reaches(caller, id) && accesses.decode(caller.accountId, id, results) !== undefined;
+    if (!isOwn && !(await handles.isPublicTo(caller, id))) throw new ChatError('GROUP_NOT_FOUND');
+    return id;
   }
 
   private async directWith(caller: Caller, name: string): Promise<readonly string[]> {
@@ -178,7 +188,8 @@ export class SearchScope {
         validateAnyName(name);
         const folded = foldUsername(name);
         const account = await readRecord(store, keys.account(folded), records.account);
-        if (!account) throw new ChatError('ACCOUNT_NOT_FOUND', { about: name });
+        if (!account || isTeamReservation(account.record))
+          throw new ChatError('ACCOUNT_NOT_FOUND', { about: name });
         return { accountId: account.record.id, folded };
       }),
     );

@@ -32,12 +32,14 @@ export function separateTeams(
   return { ...step, people: step.people.filter((name) => !isTeam(name)), teams: step.people.filter(isTeam) };
 }
 
-/** The form that `parseStep` reads. */
-export function formatStep({ afterSeconds, people, teams, email, hookId }: EscalationStep): string {
+/** The form that `parseStep` reads, unless teams are withheld. */
+export function formatStep(step: EscalationStep): string {
+  const { afterSeconds, people, teams, teamsWithheld, email, hookId } = step;
   return [
     secondsText(afterSeconds),
     ...people,
     ...teams.map((name) => `@${name}`),
+    ...(teamsWithheld ? ['(teams hidden from guests)'] : []),
     ...(email ? ['+email'] : []),
     ...(hookId === undefined ? [] : [`hook:${hookId}`]),
   ].join(' ');

@@ -16,7 +16,7 @@ export async function findReadableTarget(client: ChatClient, who: string): Promi
     const handle = who.slice(1).toLowerCase();
     const groups = await allPages((page) => client.groups.list({ pattern: handle, ...page })).catch(
       (cause: unknown) => {
-        // Guests cannot list groups.
+        // Older servers also give this reason to guests, who cannot list groups.
         throw cause instanceof ClientError && cause.final ? error : cause;
       },
     );

@@ -52,6 +52,8 @@ export type EscalationStep = {
   /** Usernames. */
   readonly people: readonly string[];
   readonly teams: readonly string[];
+  /** The step has teams, but `teams` is empty because the reader is a guest. Such a policy can't be saved. */
+  readonly teamsWithheld?: true;
   readonly email: boolean;
   /** An event hook of one of the group's bots. */
   readonly hookId?: string;

@@ -84,10 +84,11 @@ function policyJson({ senders, repeatSeconds, steps }: EscalationPolicy) {
   return {
     senders,
     repeat_seconds: repeatSeconds,
-    steps: steps.map(({ afterSeconds, people, teams, email, hookId = null }) => ({
+    steps: steps.map(({ afterSeconds, people, teams, teamsWithheld, email, hookId = null }) => ({
       after_seconds: afterSeconds,
       people,
       teams,
+      ...(teamsWithheld && { teams_withheld: true }),
       email,
       hook_id: hookId,
     })),

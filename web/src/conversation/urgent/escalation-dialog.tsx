@@ -24,13 +24,17 @@ type EscalationDialogProps = {
 
 const allSenders = ['members', 'admins', 'nobody'] as const;
 
-/** A group's escalation policy. Members read it, and owners change it. */
+/** A group's escalation policy. Members read it, and owners change it, unless its teams are hidden from them. */
 export function EscalationDialog(props: EscalationDialogProps) {
   const { value, problem } = usePolicy(props.groupId);
   return (
     <Dialog title={t('urgent.escalation')} description={t('urgent.explanation')} onClose={props.onClose}>
       {value ? (
-        <PolicyForm {...props} policy={value} />
+        <PolicyForm
+          {...props}
+          mayEdit={props.mayEdit && !value.steps.some(({ teamsWithheld }) => teamsWithheld)}
+          policy={value}
+        />
       ) : (
         <Notice look={problem === '' ? 'plain' : 'bad'}>{problem || t('common.loading')}</Notice>
       )}

@@ -6,6 +6,7 @@ export type StepDraft = {
   readonly minutes: string;
   readonly people: string;
   readonly teams: string;
+  readonly teamsWithheld?: true;
   readonly email: boolean;
   /** Empty: none. */
   readonly hookId: string;
@@ -14,7 +15,7 @@ export type StepDraft = {
 const suggestedGapSeconds = 300;
 
 export function draftOf(
-  { afterSeconds, people, teams, email, hookId = '' }: EscalationStep,
+  { afterSeconds, people, teams, teamsWithheld, email, hookId = '' }: EscalationStep,
   key: number,
 ): StepDraft {
   return {
@@ -22,6 +23,7 @@ export function draftOf(
     minutes: minutesOf(afterSeconds),
     people: people.join(', '),
     teams: teams.join(', '),
+    ...(teamsWithheld && { teamsWithheld }),
     email,
     hookId,
   };

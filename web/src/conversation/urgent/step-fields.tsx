@@ -43,7 +43,7 @@ export function StepFields({ step, bots, onChange }: StepFieldsProps) {
         {...forNames}
         maxLength={undefined}
         label={t('teams.title')}
-        value={step.teams}
+        value={step.teamsWithheld ? t('urgent.hiddenTeams') : step.teams}
         onValue={(teams) => onChange({ teams })}
       />
       <label className={check.check}>

@@ -72,11 +72,14 @@ function Addressed({
     return <p role="alert">{t('urgent.forbidden')}</p>;
   const mentioned = mentionedIn(text);
   const first =
-    policy.steps.map(({ people, teams }) => [...people, ...teams]).find(({ length }) => length > 0) ?? [];
-  const named = mentioned.length > 0 ? [...new Set(mentioned.map(bareName))] : first;
-  const isAll = named.length === 0 || named.includes('');
+    mentioned.length > 0
+      ? undefined
+      : policy.steps.find((step) => step.people.length + step.teams.length > 0 || step.teamsWithheld);
+  const named = first ? [...first.people, ...first.teams] : [...new Set(mentioned.map(bareName))];
+  const hidden = first?.teamsWithheld ? [t('urgent.hiddenTeams')] : [];
+  const isAll = named.length + hidden.length === 0 || named.includes('');
   const names = isAll
     ? t('urgent.senders.members')
-    : named.map((name) => isolated(name === online ? name : `@${name}`)).join(', ');
+    : [...named.map((name) => isolated(name === online ? name : `@${name}`)), ...hidden].join(', ');
   return <p>{t('urgent.addressed', { names })}</p>;
 }

@@ -18,8 +18,6 @@ import type { Push, PushState, PushSubscription } from './push.js';
  * the last one.
  */
 export class PushStore implements Push {
-  private keyPair: PushKeyPair | undefined;
-
   constructor(
     private readonly context: ChatContext,
     /** Undefined: no notifications are sent. */
@@ -34,15 +32,17 @@ export class PushStore implements Push {
     return { publicKey, subscription: stored?.record };
   }
 
-  /** The keys of all nodes. The first call makes them. Throws PUSH_OFF or UPGRADE_UNFINISHED. */
+  /**
+   * The keys of all nodes. The first call makes them. They are not cached, because push services refuse a key that was
+   * replaced. Throws PUSH_OFF or UPGRADE_UNFINISHED.
+   */
   async keys(): Promise<PushKeyPair> {
     const { services } = this;
     if (!services) throw new ChatError('PUSH_OFF');
-    if (this.keyPair) return this.keyPair;
     const { store } = this.context;
     await requireSchema(store, 3);
     const key = pushKeys.keyPair();
-    this.keyPair = await optimistically(async () => {
+    return optimistically(async () => {
       const stored = await readRecord(store, key, records.pushKeys);
       if (stored) return stored.record;
       const made = services.newKeyPair();
@@ -53,7 +53,6 @@ export class PushStore implements Push {
       });
       return applied(result) && made;
     });
-    return this.keyPair;
   }
 
   async subscribe(caller: Caller, subscription: PushSubscription): Promise<void> {

@@ -14,8 +14,8 @@ const tagBytes = 16;
 export class TokenCipher {
   constructor(
     private readonly context: Pick<ChatContext, 'store' | 'random'>,
-    /** Default: the store's. */
-    private key?: Uint8Array,
+    /** Default: the store's, which is read for each use because it can be replaced. */
+    private readonly key?: Uint8Array,
   ) {}
 
   /** Empty for an empty text. */
@@ -41,9 +41,10 @@ export class TokenCipher {
   }
 
   private async secret(): Promise<Uint8Array> {
+    if (this.key) return this.key;
     const { store, random } = this.context;
     const key = keys.sealSecret();
-    this.key ??= await optimistically(async () => {
+    return optimistically(async () => {
       const stored = await readRecord(store, key, records.sealSecret);
       if (stored) return stored.record.secret;
       const secret = random(32);
@@ -55,6 +56,5 @@ export class TokenCipher {
       });
       return applied(result) && secret;
     });
-    return this.key;
   }
 }

@@ -54,6 +54,7 @@ export const layers = {
       'quiet',
       'reminder',
       'scheduled',
+      'secret',
       'security',
       'session',
       'sign-in',

@@ -62,7 +62,9 @@ export const users = {
   bed: ['test/testkit/hosts/test-bed'],
   script: [
     ...['test/testkit/cli/terminal-screen', 'test/cli/lists', 'test/cli/typed-ahead', 'test/cli/completion'],
-    ...['search', 'transfer', 'command-line', 'statuses', 'groups'].map((name) => `test/cli/${name}.test`),
+    ...['search', 'transfer', 'command-line', 'statuses', 'groups', 'rotate-secrets'].map(
+      (name) => `test/cli/${name}.test`,
+    ),
   ],
   nginx: ['test/testkit/external/nginx', 'test/testkit/hosts/guide-site'],
   minio: ['test/testkit/external/minio'],

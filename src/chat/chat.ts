@@ -60,6 +60,7 @@ import type { ScheduledJob } from './scheduled-messages/scheduled-job.js';
 import type { ScheduledStore } from './scheduled-messages/scheduled-store.js';
 import type { IndexResponse, IndexQuery } from './search/search-index.js';
 import type { Search } from './search/search.js';
+import type { SecretRotation } from './secret-rotation/secret-rotation.js';
 import type { SettingsStore } from './service/service-settings.js';
 import type { BreakGlass } from './single-sign-on/break-glass/break-glass.js';
 import type { OutageMonitor } from './single-sign-on/break-glass/outage-monitor.js';
@@ -92,6 +93,7 @@ export interface Chat {
   readonly auditLog: Pick<AuditLog, 'list'>;
   readonly backups: Pick<LastBackup, 'get' | 'note'>;
   readonly joinAuditLog: Pick<JoinAuditLog, 'write' | 'writeRotation'>;
+  readonly secretRotation: Pick<SecretRotation, 'writeAuditLog' | 'run'>;
   readonly holds: Pick<LegalHolds, 'list' | 'begin' | 'end' | 'setRetention'>;
   readonly allGroups: Pick<GroupList, 'list'>;
   readonly groupAdministration: Pick<GroupAdministration, 'setReadOnly' | 'assignOwner'>;

@@ -59,6 +59,7 @@ import { SavedStore } from './saved-messages/saved-store.js';
 import { createScheduledMessages } from './scheduled-messages/create-scheduled-messages.js';
 import { createSearch } from './search/create-search.js';
 import type { SearchOptions } from './search/create-search.js';
+import { SecretRotation } from './secret-rotation/secret-rotation.js';
 import { createService } from './service/create-service.js';
 import type { OutageOptions } from './single-sign-on/break-glass/outage-monitor.js';
 import { createSingleSignOn } from './single-sign-on/create-single-sign-on.js';
@@ -259,6 +260,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     accountFiles: new AccountFileStore(context, core.service, accesses, bots.ephemeral),
     profiles: core.profiles,
     settings: core.settings,
+    secretRotation: new SecretRotation({ ...core, push: notifications.push }),
     holds,
     imports: createImports({ ...core, emoji, decisions }, fileOptions),
     sessions,

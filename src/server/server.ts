@@ -18,6 +18,8 @@ import type { RestoreGate } from './backup/restore-gate.js';
 import { ChatWiring } from './chat-wiring.js';
 import { ClockMonitor } from './clock/clock-monitor.js';
 import type { Config } from './config/config.js';
+import { configuredSecrets } from './config/configured-secrets.js';
+import type { ConfiguredSecrets } from './config/configured-secrets.js';
 import { GrpcServer } from './grpc/grpc-server.js';
 import { PeerListener, isUnspecified } from './grpc/peer-listener.js';
 import { WebFiles } from './http/web-files.js';
@@ -218,6 +220,10 @@ export class HoldfastServer implements ServerContext {
 
   get backupCommand(): string | undefined {
     return this.options.backupCommand;
+  }
+
+  get configuredSecrets(): ConfiguredSecrets {
+    return configuredSecrets(this.options.config);
   }
 
   get correctedDate(): string | undefined {

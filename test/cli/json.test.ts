@@ -316,6 +316,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('admin drill schedule', ['--every', '4w', ...here], ['schedule']);
   await walkHere('admin drill list', here, ['drills']);
   await walkHere('admin drill report', here, ['id', 'create_time', 'people']);
+  await run('rotate-secrets', [], ['replaced', 'remaining']);
   await run('log-level', ['info'], ['log_level']);
   await run('last-backup', [], ['backup_time', 'due', 'command']);
   // This server sends no mail.

@@ -896,9 +896,14 @@ function toText(value: unknown): string {
 /** Only on the operator's socket or the peer port. */
 const unserved = () =>
   services.filter(({ name }) =>
-    ['AuthorityService', 'BackupService', 'CertificateService', 'JoinService', 'JoinTokenService'].includes(
-      name,
-    ),
+    [
+      'AuthorityService',
+      'BackupService',
+      'CertificateService',
+      'JoinService',
+      'JoinTokenService',
+      'SecretService',
+    ].includes(name),
   );
 const served = () => services.filter((service) => !unserved().includes(service));
 

@@ -1,13 +1,16 @@
 // What each kind of client gets from three nodes when one of them fails.
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { FileService } from '../../src/api/holdfast/v1/file_pb.js';
 import { BotClient } from '../../src/client/rpc/bot-client.js';
+import { put } from '../../src/cluster/etcd-client/txn-operations.js';
 import { connect } from '../../src/library/client.js';
+import { openLocalEtcd } from '../../src/server/operator/local-etcd.js';
+import { NodeDirectory, nodePrefix } from '../../src/server/peers/node-directory.js';
 import { getAccount, range, sendMessage } from '../exchange/service.js';
 import { logPeopleIn, objects } from '../testkit/cli/cli-people.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
@@ -18,6 +21,7 @@ import { joinSurely } from '../testkit/client/patient-client.js';
 import { RawExchange, exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
 import { slackClient } from '../testkit/client/slack-workspace.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
+import { rotateWithoutLastNode } from '../testkit/cluster/secret-rotation.js';
 import { sharedCluster } from '../testkit/cluster/shared-cluster.js';
 import { PushService } from '../testkit/external/push-service.js';
 import { program } from '../testkit/server/server-process.js';
@@ -202,3 +206,29 @@ it("notifies of an urgent message while the program of the leader's node stands 
   await eventually('the phone is notified', () => phone.pushed.length > 0, 60_000);
   expect(phone.pushed[0]?.payload).toMatchObject({ text: 'disk full', urgent: { seq: 1 } });
 }, 240_000);
+
+it('admin rotate-secrets works while a node is down, and names that node if it is of an older version', async () => {
+  const cluster = three();
+  const [first, last] = [cluster.node(0), cluster.node(2)];
+  const etcd = await openLocalEtcd(dirname(first.dataFolder), first.id);
+  onTestFinished(etcd.close);
+  const directory = new NodeDirectory(etcd.client);
+  const { current: old } = await directory.secrets.read();
+  const shell = new CommandLine(await temporaryFolder(), first.address);
+  const { remaining } = await rotateWithoutLastNode(cluster.nodes, async () => {
+    await directory.refresh();
+    const older = JSON.stringify({ ...directory.get(last.id), schema: 6 });
+    await etcd.client.txn({ success: [put(nodePrefix + last.id, older)] }, { deadline: 30_000 });
+    const here = ['--config', first.configPath, '--node-id', first.id];
+    const { out, err } = await shell.run(['--json', 'admin', 'rotate-secrets', ...here]);
+    expect(err).toBe('');
+    await directory.secrets.read();
+    expect(directory.secrets.accepted).not.toContainEqual(old);
+    return out;
+  });
+  expect(remaining.slice(0, 2)).toMatchObject([
+    { id: 'older_nodes', names: [last.id] },
+    { id: 'unavailable_nodes', names: [last.id] },
+  ]);
+  await cluster.healthy(await joinSurely(last.client, 'returner'));
+}, 180_000);

@@ -13,16 +13,23 @@ export type Confirmation = {
 
 /** Asks a person before a command does what cannot be undone. Throws CliError unless the answer is yes. */
 export async function confirm(
-  { options }: Pick<CliSession, 'options'>,
+  session: Pick<CliSession, 'options'>,
   { question, effect, yes }: Confirmation,
 ): Promise<void> {
   if (yes) return;
-  const { stdin, stderr } = process;
-  if (options.json || !stdin.isTTY || !stderr.isTTY) {
-    throw new CliError(exitStatus.usage, `${effect}: add --yes if you want that`);
-  }
-  const answer = await ask(`${question} [y/N] `, stdin, stderr);
-  if (!/^y(es)?$/i.test(answer.trim())) throw new CliError(exitStatus.refused, 'nothing was done');
+  if (!canAsk(session)) throw new CliError(exitStatus.usage, `${effect}: add --yes if you want that`);
+  if (!(await askYesOrNo(question))) throw new CliError(exitStatus.refused, 'nothing was done');
+}
+
+/** Whether a person is at the terminal. */
+export function canAsk({ options }: Pick<CliSession, 'options'>): boolean {
+  return !options.json && process.stdin.isTTY && process.stderr.isTTY;
+}
+
+/** The default is no. Throws CliError for Ctrl-C. */
+export async function askYesOrNo(question: string): Promise<boolean> {
+  const answer = await ask(`${question} [y/N] `, process.stdin, process.stderr);
+  return /^y(es)?$/i.test(answer.trim());
 }
 
 async function ask(question: string, input: NodeJS.ReadStream, output: NodeJS.WriteStream): Promise<string> {

@@ -40,6 +40,7 @@ import { PeerMonitor } from '../peers/peer-monitor.js';
 import { searchRemoteIndexes } from '../peers/remote-search.js';
 import { announcedAddresses } from '../public-url/announced-addresses.js';
 import type { Addresses } from '../rpc/route.js';
+import { ClusterSecrets } from '../status/cluster-secrets.js';
 import { collectClusterStatus } from '../status/cluster-status.js';
 import type { Cluster, ClusterStatus, NodeStatus, LocalChunks } from '../status/cluster.js';
 import { NodeStatusReporter, isCorrupt } from '../status/node-status-reporter.js';
@@ -357,6 +358,10 @@ export class ClusterBackend implements Backend, Cluster {
 
   get peerAccess(): ClusterTrust['access'] {
     return this.trust.access;
+  }
+
+  get secrets(): ClusterSecrets {
+    return new ClusterSecrets(this.engine.client, this.directory);
   }
 
   get pki(): Cluster['pki'] {

@@ -20,6 +20,7 @@ const exemptServices: ReadonlySet<string> = new Set([
   'CertificateService',
   'ImportService',
   'JoinTokenService',
+  'SecretService',
   'SessionService',
   'SignInService',
   'CallService',

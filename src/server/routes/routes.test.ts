@@ -34,6 +34,7 @@ it('has exactly one route for each method of every service, but none for joining
         'CertificateService',
         'JoinService',
         'JoinTokenService',
+        'SecretService',
       ].includes(name),
   );
   expect(routed(routes)).toEqual(declared(served));
@@ -44,7 +45,7 @@ it.each(services)('lists the methods of $name, and no others, in its folder', as
   expect((lists as Route[][]).map(routed)).toEqual([declared([service])]);
 });
 
-it('offers only administration, teams, imports, the authority, backups, certificates, join tokens and the status on the operator socket', () => {
+it('offers only administration, teams, imports, the authority, backups, certificates, join tokens, secrets and the status on the operator socket', () => {
   const offered = services.filter(({ name }) =>
     [
       'AdminService',
@@ -53,6 +54,7 @@ it('offers only administration, teams, imports, the authority, backups, certific
       'BackupService',
       'CertificateService',
       'ImportService',
+      'SecretService',
       'TeamService',
       'JoinTokenService',
     ].includes(name),

@@ -32,6 +32,7 @@ import { quietRoutes } from './quiet/routes.js';
 import { interactionRoutes } from './interaction/routes.js';
 import { reminderRoutes } from './reminder/routes.js';
 import { scheduledRoutes } from './scheduled/routes.js';
+import { secretRoutes } from './secret/routes.js';
 import { securityRoutes } from './security/routes.js';
 import { sessionRoutes } from './session/routes.js';
 import { signInRoutes } from './sign-in/routes.js';
@@ -87,6 +88,7 @@ export const operatorRoutes: readonly Route[] = [
   ...joinTokenRoutes,
   ...authorityRoutes,
   ...backupRoutes,
+  ...secretRoutes,
   listBreakGlass,
   setBreakGlass,
   ...certificateRoutes,

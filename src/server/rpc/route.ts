@@ -17,6 +17,7 @@ import type { JobObserver } from '../../platform/jobs/job.js';
 import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { Acme } from '../acme/acme.js';
+import type { ConfiguredSecrets } from '../config/configured-secrets.js';
 import type { Admission } from '../limits/admission.js';
 import { classOf } from '../limits/request-class.js';
 import { RequestDeadline } from '../limits/request-deadline.js';
@@ -54,6 +55,7 @@ export interface ServerContext {
   readonly setLogLevel?: (level: string) => boolean;
   /** A shell command that backs up the data, to be run on this machine. */
   readonly backupCommand?: string | undefined;
+  readonly configuredSecrets?: ConfiguredSecrets | undefined;
   /** The date for responses, if the machine's clock shows another one. */
   readonly correctedDate?: string | undefined;
 }
@@ -105,6 +107,10 @@ export class RequestContext implements ServerContext {
 
   get backupCommand(): string | undefined {
     return this.base.backupCommand;
+  }
+
+  get configuredSecrets(): ConfiguredSecrets | undefined {
+    return this.base.configuredSecrets;
   }
 
   get scheduledBackups(): BackupScheduler | undefined {

@@ -12,6 +12,7 @@ import type { NodeIdentity } from '../peers/peer-headers.js';
 import type { NodePki } from '../pki/node-pki.js';
 import type { Witnesses } from '../repair/witnesses.js';
 import type { OwnCopy } from '../survivor/own-copy.js';
+import type { ClusterSecrets } from './cluster-secrets.js';
 import type { SettingDigests } from './settings-comparison.js';
 import type { SiteStatus } from './site-status.js';
 import type { Joining } from '../enrolment/joining.js';
@@ -50,6 +51,8 @@ export interface Cluster {
   readonly leaderChanges: number;
   /** Undefined for a single server. */
   readonly peerAccess?: PeerAccess;
+  /** Undefined for a single server. */
+  readonly secrets?: Pick<ClusterSecrets, 'isOlder' | 'rotate'>;
   /** Undefined for a single server. */
   readonly ownCopy?: Pick<OwnCopy, 'logEnd'>;
   /** Undefined for a single server. */

@@ -25,6 +25,7 @@ import { addGroupsCommand } from './admin-groups.js';
 import { addMailCommand } from './admin-mail.js';
 import { addModerationCommands } from './admin-moderation.js';
 import { addServiceReportsCommands } from './admin-reports.js';
+import { addRotateSecretsCommand } from './admin-secrets.js';
 import { addSetupCommands } from './admin-setup.js';
 import { noteBotsOf } from './leaver-bots.js';
 
@@ -183,6 +184,7 @@ export function addAdminCommand(program: Command): void {
   addBreakGlassCommand(admin);
   addDrillCommands(admin);
   addBotAdminCommands(admin);
+  addRotateSecretsCommand(admin);
 }
 
 function articleOf(role: ServiceRole): string {

@@ -1,0 +1,95 @@
+import { Code, ConnectError, createClient } from '@connectrpc/connect';
+import type { Transport } from '@connectrpc/connect';
+import type { Command } from 'commander';
+import { SecretService } from '../../../api/holdfast/internal/v1/secret_pb.js';
+import type { RotateSecretsResponse, SecretItem } from '../../../api/holdfast/internal/v1/secret_pb.js';
+import { printable } from '../../../client/display-text/printable.js';
+import { CliError, exitStatus } from '../../errors/cli-error.js';
+import type { Output } from '../../output/output.js';
+import { commandsOf, openSocket } from '../../session/admin-session.js';
+import type { ServerOptions } from '../../session/admin-session.js';
+import { act } from '../../session/command.js';
+import { askYesOrNo, canAsk } from '../../session/confirmation.js';
+import type { CliSession } from '../../session/session.js';
+import { remainingText, replacedText } from './rotation-texts.js';
+
+type Choices = { readonly endSessions: boolean; readonly resetTwoFactor: boolean };
+
+const questions = {
+  endSessions: `A thief may have signed in already. Ending all sessions also lets the push key be replaced,
+but nobody gets notifications or pages on a device until they sign in there again.
+Sign everybody out?`,
+  resetTwoFactor: `A stolen disk has the secrets of authenticator apps. After a reset, people sign in with
+a passkey or a recovery code and set up their app again. Anybody who has neither needs an admin.
+Reset all authenticator apps?`,
+};
+
+export function addRotateSecretsCommand(admin: Command): void {
+  commandsOf(admin)(
+    'rotate-secrets',
+    'replace the secrets that a stolen disk or backup gives away',
+    'rotate-secrets',
+    'rotate-secrets --end-sessions --reset-two-factor',
+  )
+    .option('--end-sessions', 'sign everybody out, and replace the push key')
+    .option('--no-end-sessions', 'keep all sessions without asking')
+    .option('--reset-two-factor', 'make everybody set up their authenticator app again')
+    .option('--no-reset-two-factor', 'keep all authenticator apps without asking')
+    .action(
+      act<ServerOptions & Partial<Choices>>(async (session, _, options) => {
+        const { as, server = [] } = session.options;
+        if (as !== undefined || server.length > 0)
+          throw new CliError(
+            exitStatus.usage,
+            "Only an operator can rotate the secrets: run this on a server's machine, without --as and --server.",
+          );
+        const { transport, close } = await openSocket(options);
+        try {
+          const choices = await choose(session, options);
+          session.output.note('Replacing the secrets…');
+          print(session.output, await rotate(transport, choices));
+        } finally {
+          await close();
+        }
+      }),
+    );
+}
+
+async function choose(session: CliSession, given: Partial<Choices>): Promise<Choices> {
+  const decide = async (name: keyof Choices) =>
+    given[name] ?? (canAsk(session) && (await askYesOrNo(`\n${questions[name]}`)));
+  return { endSessions: await decide('endSessions'), resetTwoFactor: await decide('resetTwoFactor') };
+}
+
+async function rotate(transport: Transport, choices: Choices): Promise<RotateSecretsResponse> {
+  const stop = new AbortController();
+  const interrupt = () => stop.abort();
+  process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
+  try {
+    return await createClient(SecretService, transport).rotateSecrets(choices, { signal: stop.signal });
+  } catch (error) {
+    const cause = ConnectError.from(error);
+    if (cause.code === Code.Unimplemented)
+      throw new CliError(exitStatus.refused, 'The server runs an older version: upgrade it first.', {
+        cause,
+      });
+    const paging = choices.endSessions ? ', and some devices may get no pages already' : '';
+    const advice = `The rotation is not complete${paging}. Run the same command again.`;
+    if (stop.signal.aborted) throw new CliError(exitStatus.interrupted, `Interrupted. ${advice}`, { cause });
+    const status = cause.code === Code.FailedPrecondition ? exitStatus.refused : exitStatus.unreachable;
+    throw new CliError(status, `${advice} Cause: ${printable(cause.rawMessage)}`, { cause });
+  } finally {
+    process.off('SIGINT', interrupt).off('SIGTERM', interrupt);
+  }
+}
+
+function print(output: Output, response: RotateSecretsResponse): void {
+  const described = (items: readonly SecretItem[], textOf: typeof replacedText) =>
+    items.map((item) => ({ id: item.id, count: item.count, names: item.names, message: textOf(item) }));
+  const replaced = described(response.replaced, replacedText);
+  const remaining = described(response.remaining, remainingText);
+  const section = (title: string, items: typeof replaced) =>
+    items.length === 0 ? [] : [[title, ...items.map(({ message }) => `- ${message}`)].join('\n')];
+  const text = [...section('Done:', replaced), ...section('Left for you to do:', remaining)].join('\n\n');
+  output.print(text, { replaced, remaining });
+}

@@ -1,0 +1,56 @@
+import type { SecretItem } from '../../../api/holdfast/internal/v1/secret_pb.js';
+import { printable } from '../../../client/display-text/printable.js';
+import { programName } from '../../../platform/text/program-name.js';
+
+/** Names that a sentence lists. `--json` has all. */
+const shownNames = 20;
+
+type Item = Pick<SecretItem, 'id' | 'count' | 'names'>;
+
+/** What `admin rotate-secrets` has done, and what people will notice. */
+export function replacedText({ id, count }: Item): string {
+  const texts: Readonly<Record<string, string>> = {
+    node_secrets: 'Replaced the secrets for requests between nodes.',
+    link_secret:
+      'Replaced the secret that signs links. Acknowledge buttons in notifications and emails already sent no longer work: people acknowledge those messages in the app.',
+    backup_secret:
+      "Replaced the secret of the backups' fingerprints. The next scheduled backup is a full one, so its target needs room.",
+    push_key: 'Replaced the push key. Browsers subscribe again when people sign in.',
+    refresh_token_key: 'Replaced the key that encrypts refresh tokens from sign-in providers.',
+    unsubscribe_links: `Replaced the unsubscribe links for ${amount(count, 'email address', 'email addresses')}. Links in earlier emails no longer work.`,
+    remembered_devices: `Forgot the remembered devices of ${amount(count, 'account')}. The next sign-in asks for two-factor authentication.`,
+    authenticator_apps: `Reset the authenticator apps of ${amount(count, 'account')}. Tell people to sign in with a passkey or a recovery code, and to set up their app again. For anybody who has lost both: ${programName()} admin reset-second-factor NAME`,
+    sessions: `Ended ${amount(count, 'session')}. Nobody gets notifications or pages on a device until they sign in there again: tell the people on call now.`,
+  };
+  return texts[id] ?? printable(id);
+}
+
+/** What it has left, and what the operator must do about it. */
+export function remainingText({ id, count, names }: Item): string {
+  const more = names.length > shownNames ? ` and ${names.length - shownNames} more` : '';
+  const list = `${printable(names.slice(0, shownNames).join(', '))}${more}`;
+  const program = programName();
+  const texts: Readonly<Record<string, string>> = {
+    older_nodes: `Upgrade ${list} now, then run this command again. Until it restarts, a node of 0.4.0 or older accepts whatever the old link secret signs, including sign-ins, and other nodes refuse its links.`,
+    unavailable_nodes: `Not available: ${list}. A node gets the new secrets when it returns, so if one was stolen, remove it with ${program} node remove and run this command again.`,
+    node_secrets: `The secrets for requests between nodes are not replaced yet. Check ${program} status, and run this command again.`,
+    authority_rotation: `The cluster's certificate authority is still being replaced, and until then a thief who reaches a Raft port can read the new secrets. Wait for it with ${program} node rotate-authority, then run this command again.`,
+    authority: `This command does not replace the cluster's certificate authority. If it has not been replaced since the theft, run ${program} node rotate-authority, then this command again.`,
+    locked_out: `No passkey and no recovery code left: ${list}. Confirm who is asking, then run ${program} admin reset-second-factor NAME.`,
+    authenticator_apps: `The authenticator apps of ${amount(count, 'account')} keep their secrets, so a thief can compute their codes. To reset them, run this command with --reset-two-factor.`,
+    passwords: `A thief can try to crack the password hashes of ${amount(count, 'account')}. Have people change their passwords and create new recovery codes, admins first.`,
+    push_key: `The push key is unchanged, so a thief can send fake notifications to ${amount(count, 'device')}. To replace it, run this command with --end-sessions while all nodes run the current version.`,
+    hooks: `The signing secrets of ${amount(count, 'outgoing hook')} are unchanged, because receivers would refuse a new one. Have channel owners create the hooks again and update the receivers. ${program} admin bots lists them.`,
+    bot_tokens: `Bots keep their ${amount(count, 'token')}, so alerts still arrive. The disk has only hashes of them: replace them if the machine was taken over while it ran.`,
+    certificates: `Replace the keys and certificates in ${list}, and revoke the old ones. If nodes trust each other through them, use a new certificate authority, then run this command again.`,
+    acme: `Replace the ACME account and the public certificates with ${program} certs renew --new-account. First read "After a key is stolen" in docs/admin/tls.md.`,
+    configuration: `Change the credentials in ${list} at each provider, then in the configuration of every server.`,
+    refresh_tokens:
+      "Revoke people's refresh tokens at your sign-in provider. Do that after everybody is signed out: a refused token of an open session can suspend its owner.",
+  };
+  return texts[id] ?? printable(id);
+}
+
+function amount(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
+}

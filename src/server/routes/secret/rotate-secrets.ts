@@ -1,0 +1,55 @@
+import { SecretService } from '../../../api/holdfast/internal/v1/secret_pb.js';
+import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import { named } from '../../../chat/secret-rotation/secret-items.js';
+import type { RemainingId, RotationReport, SecretItem } from '../../../chat/secret-rotation/secret-items.js';
+import { unary } from '../../rpc/route.js';
+import type { RequestContext } from '../../rpc/route.js';
+
+/** No login may call this: a thief may have an owner's session, and could lock everybody else out with it. */
+export const rotateSecrets = unary(SecretService.method.rotateSecrets, 'long', async (call, request) => {
+  const { operator, signal } = call;
+  if (operator === undefined) throw new ChatError('METHOD_UNKNOWN');
+  const { secretRotation } = call.chat;
+  const choices = { endSessions: request.endSessions, resetTwoFactor: request.resetTwoFactor };
+  await secretRotation.writeAuditLog(operator, choices);
+  // The nodes' secrets go first, because they permit writes to the store.
+  const nodes = await rotateNodeSecrets(call);
+  const hasOlderNodes = nodes.remaining.some(({ id }) => id === 'older_nodes');
+  const store = await secretRotation.run({ ...choices, hasOlderNodes, signal });
+  return {
+    replaced: [...nodes.replaced, ...store.replaced].map(encodeItem),
+    remaining: [...nodes.remaining, ...store.remaining, ...outsideSecrets(call)].map(encodeItem),
+  };
+});
+
+async function rotateNodeSecrets({ cluster, signal }: RequestContext): Promise<RotationReport> {
+  const { secrets, pki } = cluster;
+  if (!secrets) return { replaced: [], remaining: [] };
+  const authority = await pki?.progress();
+  const isReplaced = await secrets.rotate(signal);
+  const { nodes } = await cluster.status();
+  const older = nodes.map(({ id }) => id).filter((id) => secrets.isOlder(id));
+  const unavailable = nodes.filter(({ health }) => health !== NodeHealth.HEALTHY).map(({ id }) => id);
+  const remaining: SecretItem<RemainingId>[] = [
+    ...named('older_nodes', older),
+    ...named('unavailable_nodes', unavailable),
+  ];
+  if (!isReplaced) remaining.push({ id: 'node_secrets' });
+  if (authority) remaining.push({ id: authority.step ? 'authority_rotation' : 'authority' });
+  return { replaced: isReplaced ? [{ id: 'node_secrets' }] : [], remaining };
+}
+
+function outsideSecrets({ acme, configuredSecrets }: RequestContext): SecretItem<RemainingId>[] {
+  const { certificates = [], credentials = [], hasProviders = false } = configuredSecrets ?? {};
+  return [
+    ...named('certificates', certificates),
+    ...(acme ? [{ id: 'acme' } as const] : []),
+    ...named('configuration', credentials),
+    ...(hasProviders ? [{ id: 'refresh_tokens' } as const] : []),
+  ];
+}
+
+function encodeItem({ id, count = 0, names = [] }: SecretItem<string>) {
+  return { id, count, names: [...names] };
+}

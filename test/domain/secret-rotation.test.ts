@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
+import type { SecondStepNeeded, SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
 import { SharedSecret } from '../../src/chat/auth/secrets/shared-secret.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { records } from '../../src/chat/records/records.js';
@@ -77,7 +77,13 @@ it('by default, ends what a thief could use, keeps all that pages people, and na
   const cipher = new TokenCipher({ store, random });
   const old = { link: await stopLink(), fingerprint: await fingerprint(), token: await cipher.close('t') };
 
+  const { step } = (await cy.signIn({}).catch((error: unknown) => error)) as SecondStepNeeded;
+
   const { replaced, remaining } = await chat.secretRotation.run(plain);
+  const withTicket = { username: '', password: '', deviceName: '', ticket: step.ticket };
+  expect(await reasonOf(chat.sessions.login({ ...withTicket, second: { code: cy.code() } }))).toBe(
+    'LOGIN_TOO_OLD',
+  );
   expect(counts(replaced)).toEqual({
     ...{ link_secret: 0, backup_secret: 0 },
     ...{ unsubscribe_links: 1, remembered_devices: 1 },
@@ -139,6 +145,16 @@ it("ends people's sessions, but not the tokens of bots", async () => {
   expect(await reasonOf(chat.sessions.authenticate(token))).toBe('SESSION_ENDED');
   await chat.sessions.authenticate(bot.token);
   await login(chat, 'ann');
+});
+
+it('revokes the invitation links of channels', async () => {
+  const { chat, ann, id, join } = await startBotWorld();
+  const cy = await join('cyrus');
+  const request = { conversationId: id, expireTime: undefined, maxUses: 0, allHistory: true };
+  const { code } = await chat.groups.createInvitation(ann, request);
+  expect(counts((await chat.secretRotation.run(plain)).replaced).channel_invitations).toBe(1);
+  expect(await reasonOf(chat.groups.join(cy, { invitation: code }))).toBe('INVITATION_ENDED');
+  await chat.groups.join(cy, { invitation: (await chat.groups.createInvitation(ann, request)).code });
 });
 
 it('after a reset, neither the old app nor the password alone signs in, also in an export', async () => {

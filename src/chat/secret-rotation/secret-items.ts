@@ -3,6 +3,7 @@ export type ReplacedId =
   | 'node_secrets'
   | 'link_secret'
   | 'unsubscribe_links'
+  | 'channel_invitations'
   | 'backup_secret'
   | 'push_key'
   | 'refresh_token_key'

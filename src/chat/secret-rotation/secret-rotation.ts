@@ -12,6 +12,8 @@ import { readPages } from '../store-access/read-pages.js';
 import { botKeys } from '../store-keys/bot-keys.js';
 import { keys } from '../store-keys/keys.js';
 import { pushKeys } from '../store-keys/push-keys.js';
+import type { ConversationWriters } from '../writer/conversation-writers.js';
+import { revokeGroupInvitations } from './revoke-group-invitations.js';
 import { rotateFactors } from './rotate-factors.js';
 import { rotateMailSecrets } from './rotate-mail-secrets.js';
 import { counted, named } from './secret-items.js';
@@ -33,6 +35,7 @@ type SecretRotationDependencies = {
   readonly service: ServiceStore;
   readonly sessions: Pick<SessionStore, 'endAll'>;
   readonly push: Pick<PushStore, 'unsubscribe'>;
+  readonly writers: Pick<ConversationWriters, 'group'>;
 };
 
 export class SecretRotation {
@@ -52,7 +55,7 @@ export class SecretRotation {
 
   /** Throws StoreError or the signal's reason, and is partly done then. */
   async run(options: RotationOptions): Promise<RotationReport> {
-    const { context } = this.dependencies;
+    const { context, writers } = this.dependencies;
     const { store } = context;
     const { endSessions, resetTwoFactor, hasOlderNodes = false, signal } = options;
     signal?.throwIfAborted();
@@ -68,11 +71,14 @@ export class SecretRotation {
       if (await this.remove(keys.sealSecret())) replaced.push({ id: 'refresh_token_key' });
     }
     const found = await this.rotateAccounts(options);
+    // Last, so that no session that has ended can have made another one.
+    const invitations = await revokeGroupInvitations(context, writers, signal);
     return {
       replaced: [
         ...replaced,
         ...counted<ReplacedId>({
           unsubscribe_links: addresses,
+          channel_invitations: invitations,
           remembered_devices: found.remembering,
           authenticator_apps: resetTwoFactor ? found.apps : 0,
           sessions: found.sessions,

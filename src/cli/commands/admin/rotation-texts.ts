@@ -18,6 +18,7 @@ export function replacedText({ id, count }: Item): string {
     push_key: 'Replaced the push key. Browsers subscribe again when people sign in.',
     refresh_token_key: 'Replaced the key that encrypts refresh tokens from sign-in providers.',
     unsubscribe_links: `Replaced the unsubscribe links for ${amount(count, 'email address', 'email addresses')}. Links in earlier emails no longer work.`,
+    channel_invitations: `Revoked ${amount(count, 'invitation link')} to channels. Members can create new ones.`,
     remembered_devices: `Forgot the remembered devices of ${amount(count, 'account')}. The next sign-in asks for two-factor authentication.`,
     authenticator_apps: `Reset the authenticator apps of ${amount(count, 'account')}. Tell people to sign in with a passkey or a recovery code, and to set up their app again. For anybody who has lost both: ${programName()} admin reset-second-factor NAME`,
     sessions: `Ended ${amount(count, 'session')}. Nobody gets notifications or pages on a device until they sign in there again: tell the people on call now.`,

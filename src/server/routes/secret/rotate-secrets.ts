@@ -3,25 +3,31 @@ import { NodeHealth } from '../../../api/holdfast/v1/cluster_pb.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { named } from '../../../chat/secret-rotation/secret-items.js';
 import type { RemainingId, RotationReport, SecretItem } from '../../../chat/secret-rotation/secret-items.js';
+import type { RotationChoices } from '../../../chat/secret-rotation/secret-rotation.js';
 import { unary } from '../../rpc/route.js';
 import type { RequestContext } from '../../rpc/route.js';
 
 /** No login may call this: a thief may have an owner's session, and could lock everybody else out with it. */
 export const rotateSecrets = unary(SecretService.method.rotateSecrets, 'long', async (call, request) => {
-  const { operator, signal } = call;
-  if (operator === undefined) throw new ChatError('METHOD_UNKNOWN');
-  const { secretRotation } = call.chat;
+  if (call.operator === undefined) throw new ChatError('METHOD_UNKNOWN');
   const choices = { endSessions: request.endSessions, resetTwoFactor: request.resetTwoFactor };
-  await secretRotation.writeAuditLog(operator, choices);
+  await call.chat.secretRotation.writeAuditLog(call.operator, choices);
+  const { replaced, remaining } = await rotate(call, choices).catch((cause: unknown) => {
+    throw call.signal?.aborted ? new ChatError('REQUEST_CANCELLED', { cause }) : cause;
+  });
+  return { replaced: replaced.map(encodeItem), remaining: remaining.map(encodeItem) };
+});
+
+async function rotate(call: RequestContext, choices: RotationChoices): Promise<RotationReport> {
   // The nodes' secrets go first, because they permit writes to the store.
   const nodes = await rotateNodeSecrets(call);
   const hasOlderNodes = nodes.remaining.some(({ id }) => id === 'older_nodes');
-  const store = await secretRotation.run({ ...choices, hasOlderNodes, signal });
+  const store = await call.chat.secretRotation.run({ ...choices, hasOlderNodes, signal: call.signal });
   return {
-    replaced: [...nodes.replaced, ...store.replaced].map(encodeItem),
-    remaining: [...nodes.remaining, ...store.remaining, ...outsideSecrets(call)].map(encodeItem),
+    replaced: [...nodes.replaced, ...store.replaced],
+    remaining: [...nodes.remaining, ...store.remaining, ...outsideSecrets(call)],
   };
-});
+}
 
 async function rotateNodeSecrets({ cluster, signal }: RequestContext): Promise<RotationReport> {
   const { secrets, pki } = cluster;

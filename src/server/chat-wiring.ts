@@ -78,7 +78,10 @@ export class ChatWiring {
       this.webPictures = await WebPictures.open(join(this.parts.folder, 'previews', 'web'), path);
     const directory = await openLdap(this.parts.config.signIn?.ldap);
     if (directory) void reportLdap(directory, logger);
-    return this.createChat(store, contents, this.pictures, directory);
+    const chat = this.createChat(store, contents, this.pictures, directory);
+    const { pki } = this.parts.backend.cluster;
+    if (pki) pki.audit = async (strays) => chat.joinAuditLog.writeRotation(undefined, strays);
+    return chat;
   }
 
   /** For a node that has no chat yet, because it was started during a large import. */

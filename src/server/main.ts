@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { format } from 'node:util';
 import type { Logger } from 'pino';
 import { ChatError } from '../chat/errors/chat-error.js';
+import { PkiFolder } from '../cluster/certs/pki-folder.js';
 import { checkDataLayout, refuseInterruptedRecovery } from '../cluster/etcd-supervisor/data-layout.js';
 import type { DataLayout } from '../cluster/etcd-supervisor/data-layout.js';
 import { EngineError } from '../cluster/etcd-supervisor/engine-error.js';
@@ -33,6 +34,12 @@ const lastWords = 500;
 const offerPause = 1_000;
 /** Returned instead of a link while a new cluster can't create one yet. */
 const later = Symbol('later');
+/** The failures after which the server starts again by itself. */
+const restartPurposes: Partial<Record<EngineError['code'], string>> = {
+  DAMAGED: "repair this node's data",
+  DIVERGED: "repair this node's data",
+  REISSUED: "use this node's new certificates",
+};
 
 export type ServeOptions = {
   readonly configPath: string | undefined;
@@ -46,9 +53,21 @@ export type ServeOptions = {
 
 /** Runs a server until SIGTERM or SIGINT. `serveExitStatus` knows every expected error. */
 export async function serve(options: ServeOptions): Promise<void> {
-  const { configPath, nodeId, env, json = false, ownerLink = false } = options;
   goOnWithoutReaders();
-  const config = readConfig(configPath, env, nodeId);
+  const config = readConfig(options.configPath, options.env, options.nodeId);
+  try {
+    await serveWith(config, options);
+  } catch (error) {
+    if (error instanceof EngineError && error.code === 'REMOVED' && config.cluster?.managed)
+      await new PkiFolder(join(config.serverData, config.cluster.nodeId))
+        .removeAuthorities()
+        .catch(() => undefined);
+    throw error;
+  }
+}
+
+async function serveWith(config: Config, options: ServeOptions): Promise<void> {
+  const { configPath, nodeId, env, json = false, ownerLink = false } = options;
   const logger = createLogger(env);
   // lmdb writes errors here that it also throws. Standard error may only have log lines.
   console.error = (...words: unknown[]) => logger.info(format(...words));
@@ -74,8 +93,9 @@ export async function serve(options: ServeOptions): Promise<void> {
         signal = await run(server, config, logger, output, stop);
         break;
       } catch (error) {
-        if (!needsRepair(error)) throw error;
-        logger.warn({}, "restarting to repair this node's data");
+        const purpose = error instanceof EngineError ? restartPurposes[error.code] : undefined;
+        if (purpose === undefined) throw error;
+        logger.warn({}, `restarting to ${purpose}`);
       } finally {
         await closeInTime(server, signal, config.cluster ? clusterStopTime : stopTime, logger);
       }
@@ -87,10 +107,6 @@ export async function serve(options: ServeOptions): Promise<void> {
   }
   // Node.js cannot exit cleanly once its terminal has gone.
   if (signal === 'SIGHUP') process.kill(process.pid, signal);
-}
-
-function needsRepair(error: unknown): boolean {
-  return error instanceof EngineError && (error.code === 'DAMAGED' || error.code === 'DIVERGED');
 }
 
 function requireSetUp({ cluster, raftTls, serverData }: Config): void {

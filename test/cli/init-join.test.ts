@@ -91,7 +91,7 @@ it('a refused join leaves no member, and repeating it costs no further use', { t
   const policy = async () => (await fetch(first.webAddress)).headers.get('content-security-policy');
   await expect.poll(policy).toContain(node.webAddress);
   expect(succeeded(await first.run('node', 'remove', 'node2'))).toBe('node2 is no longer a member.\n');
-  expect(await node.ended()).toBe(1);
+  expect(await node.ended()).toBe(2);
   await expect.poll(policy).not.toContain(node.webAddress);
   expectRefusal(await node.join(token), 'has been removed');
 });

@@ -45,7 +45,7 @@ it('a token is made, used up, listed, revoked and audited', { timeout: 300_000 }
     { id: info.id, pending_nodes: ['gamma'] },
   ]);
   const start = await gamma.command('serve', gamma.configPath);
-  expect([start.status, start.stderr]).toEqual([1, expect.stringContaining('expired or been revoked')]);
+  expect([start.status, start.stderr]).toEqual([2, expect.stringContaining('expired or been revoked')]);
   expect(await alpha.members()).toEqual(['alpha']);
 
   const log = await json('admin', 'audit');

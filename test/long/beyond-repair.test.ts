@@ -30,6 +30,6 @@ it('neither a second copy nor a removed node is repaired (G15)', { timeout: 400_
   deleteFile(c.folder, 'database');
   await c.launch();
   await logged(c, 'NODE_DAMAGED');
-  expect([await c.ended(), c.log]).toEqual([1, expect.stringContaining('was removed from its cluster')]);
+  expect([await c.ended(), c.log]).toEqual([2, expect.stringContaining('was removed from its cluster')]);
   expect(await a.members()).toEqual([a.id, b.id]);
 });

@@ -1,5 +1,6 @@
 import { assert, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { isIssuedBy } from '../../src/cluster/certs/node-certificate.js';
 import { PkiFolder } from '../../src/cluster/certs/pki-folder.js';
 import { connect, join as joinAs } from '../testkit/client/api-client.js';
 import { untilAvailable } from '../testkit/client/until-available.js';
@@ -44,6 +45,8 @@ it('locks out the first machine while people write, survives a crash in the rota
   await writeUntil('another node leads', () => true);
   const refused = await beta.run('node', 'rotate-authority');
   expect([refused.status, refused.stderr]).toEqual([1, expect.stringContaining(stolen.id)]);
+  // A new token holds back the rotation that the removal causes.
+  await cluster.token();
   succeeded(await beta.run('node', 'remove', stolen.id));
   await writeUntil(
     'other secrets are used',
@@ -52,9 +55,11 @@ it('locks out the first machine while people write, survives a crash in the rota
   expect(await portsAccepting(beta, old, stolen)).toEqual(['raft']);
 
   const folder = new PkiFolder(gamma.folder);
-  const before = await folder.readCertificate();
   const rotating = beta.run('node', 'rotate-authority');
-  await writeUntil('certificates are issued', async () => (await folder.readCertificate()) !== before);
+  await writeUntil(
+    'certificates are issued',
+    async () => !isIssuedBy((await folder.readCertificate()) ?? '', old.certificate),
+  );
   await beta.kill();
   await beta.start();
   await writeUntil('all have the new key', async () => {

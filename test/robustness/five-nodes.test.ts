@@ -309,7 +309,7 @@ itLong(
     expect([await lost.ended(), lost.log]).toEqual([1, expect.stringContaining('or replace node5')]);
 
     const replaced = await node('replace', 'node5');
-    expect([replaced.status, replaced.err]).toEqual([0, '']);
+    expect([replaced.status, replaced.err]).toEqual([0, expect.stringContaining('can still pose as a node')]);
     await load.progress();
     const tooEarly = await node('replace', 'node4');
     expect([tooEarly.status, tooEarly.err]).toEqual([
@@ -324,7 +324,7 @@ itLong(
     await lost.start();
     await eventually('it has caught up and votes', () => votes('node5'));
     const second = await node('replace', 'node4');
-    expect([second.status, second.err]).toEqual([0, '']);
+    expect([second.status, second.err]).toEqual([0, replaced.err]);
     await lostToo.start();
     await eventually('the other one votes, too', () => votes('node4'));
     await load.progress();

@@ -26,10 +26,11 @@ export class JoinAuditLog {
     });
   }
 
-  /** A rotation of the cluster's authority, which revokes all tokens. */
-  async writeRotation(operator: string): Promise<void> {
+  /** A rotation of the cluster's authority, which revokes all tokens. `strays`: the machines that have caused it. */
+  async writeRotation(operator: string | undefined, strays: readonly string[] = []): Promise<void> {
+    const actor = operator === undefined ? undefined : ({ kind: 'operator', name: operator } as const);
     await this.service.change({
-      apply: (draft) => draft.log({ kind: 'operator', name: operator }, { action: 'authority.rotate' }),
+      apply: (draft) => draft.log(actor, { action: 'authority.rotate', after: strays.join(', ') }),
     });
   }
 }

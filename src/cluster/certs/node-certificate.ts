@@ -19,11 +19,18 @@ export type NodeSubject = {
   readonly publicKey: string;
 };
 
-export async function makeClusterAuthority(): Promise<Credentials> {
+/** `predecessor`: the certificate of the authority that it replaces. */
+export async function makeClusterAuthority(predecessor?: string): Promise<Credentials> {
   const { makeAuthority } = await import('./certificate-maker.js');
   // Verifiers find an issuer by its name, and trust two during a rotation.
   const name = `Holdfast cluster ${randomBytes(8).toString('hex')}`;
-  return makeAuthority(name, { from: validFrom, days: authorityEnd / day });
+  const generation = predecessor === undefined ? '' : ` generation ${generationOf(predecessor) + 1}`;
+  return makeAuthority(name + generation, { from: validFrom, days: authorityEnd / day });
+}
+
+/** How many authorities came before this one. Its dates do not tell. */
+export function generationOf(authority: string): number {
+  return Number(/ generation (\d+)$/.exec(new X509Certificate(authority).subject)?.[1] ?? 0);
 }
 
 /** Returns a certificate as PEM, with the node's id as its common name. Throws unless `isNodePublicKey`. */

@@ -12,6 +12,7 @@ import {
   signNodeKey,
 } from './node-certificate.js';
 import type { NodeSubject } from './node-certificate.js';
+import { isTrusted } from './node-credentials.js';
 import { pkiFiles } from './pki-files.js';
 
 type NodeName = Omit<NodeSubject, 'publicKey'>;
@@ -67,6 +68,21 @@ export class PkiFolder {
     await this.writeCertificate(certificate);
   }
 
+  /** Changes the certificate, if one is given, and the authorities, in an order that keeps the certificate trusted. */
+  async adopt(credentials: {
+    readonly certificate: string | undefined;
+    readonly trusted: string;
+  }): Promise<void> {
+    const before = (await this.readCertificate()) ?? '';
+    const { certificate = before, trusted } = credentials;
+    if (!isTrusted(certificate, trusted))
+      throw new Error('none of the new authorities has issued the certificate');
+    const current = await this.readTrusted();
+    if (!isTrusted(certificate, current)) await this.writeTrusted(current + trusted);
+    await this.writeCertificate(certificate);
+    await this.writeTrusted(trusted);
+  }
+
   /** Renews the certificate if that is due or the host is new, and its issuer's key is here. Returns whether it has. */
   async renew(node: NodeName, now: number): Promise<boolean> {
     const certificate = await this.readCertificate();
@@ -113,6 +129,10 @@ export class PkiFolder {
 
   async removeNextAuthority(): Promise<void> {
     await rm(join(this.path, authorityFiles.next), { force: true });
+  }
+
+  async removeAuthorities(): Promise<void> {
+    for (const name of Object.values(authorityFiles)) await rm(join(this.path, name), { force: true });
   }
 }
 

@@ -17,8 +17,10 @@ export type EngineErrorCode =
   | 'EARLIER_CLUSTER'
   /** Two copies of a folder would run as one member. */
   | 'DUPLICATE'
-  /** The cluster has removed this node. */
+  /** The cluster has removed this node, or will never admit it. */
   | 'REMOVED'
+  /** This node has got the certificates of a rotation that it missed. The next start uses them. */
+  | 'REISSUED'
   /** This node's data differs from that of a majority of the members. */
   | 'DIVERGED'
   /** This node's data can't be trusted. The next start repairs it: see `DataGuard`. */

@@ -282,7 +282,7 @@ export class Member {
 export function removed(folder: string): EngineError {
   return new EngineError(
     'REMOVED',
-    `this node was removed from its cluster: to have it back, delete ${folder} and add it as a new member`,
+    `this node was removed from its cluster: delete ${folder}, which still has a copy of the data; to use this machine again, add it as a new node`,
   );
 }
 

@@ -131,6 +131,8 @@ export class ClusterBackend implements Backend, Cluster {
       ...{ settings, engine, certificates, clock, logger, jobObserver },
       nodeFolder: join(config.serverData, settings.nodeId),
       status: async () => this.status(),
+      hasLeader: () => this.member?.hasLeader === true,
+      healthOf: (id) => this.peers.statuses.get(id)?.health,
     });
     this.directory = this.trust.directory;
     this.nodeClient = this.trust.nodeClient;
@@ -263,7 +265,9 @@ export class ClusterBackend implements Backend, Cluster {
   }
 
   async start(beforeAnnouncing?: (store: Store) => Promise<void>): Promise<Store> {
-    await this.trust.pki?.start();
+    await this.trust.prepare();
+    if (this.end.signal.aborted) throw new StoreError('CLOSED', 'the node was stopped while it started');
+    this.conditions.watch(() => this.trust.conditions);
     this.conditions.watch(() => nameConditions(this.settings.nodeId, this.engine.names.fallingBack));
     await this.repair.startEngine();
     this.ownCopy.start();

@@ -5,8 +5,10 @@ import type { Logger } from 'pino';
 import { pkiFiles } from '../../cluster/certs/pki-files.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import type { RequestAdmission } from '../../cluster/etcd-supervisor/admission-plan.js';
+import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ServiceClock } from '../clock/service-clock.js';
+import { JoinError } from '../enrolment/join-error.js';
 
 /** Milliseconds between attempts while the store does not answer. */
 const retryInterval = 500;
@@ -18,7 +20,11 @@ export function admissionClient(nodeFolder: string, logger: Pick<Logger, 'warn'>
   return async (nodes, signal) => {
     const { requestAdmission } = await import('../enrolment/request-admission.js');
     const onWait = (reason: string): void => logger.warn({}, `this node waits to join: ${reason}`);
-    return requestAdmission({ files: pkiFiles(nodeFolder), nodes, signal, onWait });
+    return requestAdmission({ files: pkiFiles(nodeFolder), nodes, signal, onWait }).catch(
+      (cause: unknown) => {
+        throw cause instanceof JoinError ? new EngineError('REMOVED', cause.message, { cause }) : cause;
+      },
+    );
   };
 }
 

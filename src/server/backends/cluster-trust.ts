@@ -1,3 +1,4 @@
+import { createPublicKey } from 'node:crypto';
 import type { Logger } from 'pino';
 import { NodeHealth, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
@@ -8,15 +9,21 @@ import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import type { ClusterConfig } from '../config/config.js';
+import type { AuthorityCatchUp } from '../enrolment/authority-catch-up.js';
+import { readJoinOutlook } from '../enrolment/join-outlook.js';
+import { JoinStore } from '../enrolment/join-store.js';
+import type { Condition } from '../health/conditions.js';
 import { hostOf } from '../network/bind-address.js';
 import type { PortCertificates } from '../network/certificates.js';
 import { NodeClient } from '../peers/node-client.js';
 import { NodeDirectory } from '../peers/node-directory.js';
 import { PeerAccess } from '../peers/peer-access.js';
 import { SecretReconciler } from '../peers/secret-reconciler.js';
+import { NodeKeys } from '../pki/node-keys.js';
 import { NodePki } from '../pki/node-pki.js';
 import type { ClusterStatus } from '../status/cluster.js';
 import type { StoredCluster } from '../survivor/stored-cluster.js';
+import { createCatchUp } from './cluster-catch-up.js';
 
 /** Milliseconds between reads of the members and the secrets: usually, and at least. */
 const interval = 1_000;
@@ -29,6 +36,9 @@ export type ClusterTrustDependencies = {
   readonly certificates: PortCertificates;
   readonly clock: ServiceClock;
   readonly status: () => Promise<ClusterStatus>;
+  /** Both at the last check. */
+  readonly hasLeader: () => boolean;
+  readonly healthOf: (nodeId: string) => NodeHealth | undefined;
   readonly logger: Logger;
   readonly jobObserver: JobObserver;
 };
@@ -40,6 +50,7 @@ export class ClusterTrust {
   readonly access: PeerAccess;
   /** Undefined unless the node is managed. */
   readonly pki: NodePki | undefined;
+  private readonly catchUp: AuthorityCatchUp | undefined;
   private readonly reconciler: SecretReconciler;
   private readonly job: Job;
   private members: readonly ClusterMember[] = [];
@@ -77,18 +88,40 @@ export class ClusterTrust {
     this.pki =
       own &&
       new NodePki({
-        ...{ nodeId, engine, logger, jobObserver, certificates: own },
+        ...{ nodeId, engine, directory, logger, jobObserver, certificates: own },
+        keys: new NodeKeys({
+          ...{ directory, client: engine.client, membership: engine.membership },
+          readJoins: async (serializable) =>
+            readJoinOutlook(new JoinStore(engine.client), clock.now(), serializable),
+          ownPublicKey: createPublicKey(own.current.cert).export({ type: 'spki', format: 'pem' }).toString(),
+        }),
+        members: () => this.members,
+        stateOf: (name) => {
+          const health = dependencies.healthOf(name);
+          return health === undefined ? 'silent' : health === NodeHealth.HEALTHY ? 'healthy' : 'down';
+        },
         host: hostOf(settings.peers[nodeId] ?? ''),
         folder: new PkiFolder(nodeFolder),
         findUnavailable: async () => this.findUnavailable(),
         // Renewing too early does no harm.
         now: () => Math.max(clock.machine.wall(), clock.known ? clock.now() : 0),
       });
+    this.catchUp = own && createCatchUp({ engine, hasLeader: dependencies.hasLeader, logger, jobObserver });
     this.job = new Job({
       ...{ name: 'peer_access', observer: jobObserver, interval, cooldown, firstDelay: 0 },
       run: async () => this.check(),
       onError: (err) => logger.debug({ err }, "the members or the nodes' secrets cannot be read now"),
     });
+  }
+
+  get conditions(): Condition[] {
+    return [...(this.pki?.conditions ?? []), ...(this.catchUp?.conditions ?? [])];
+  }
+
+  /** Call this before the member starts. Throws EngineError REMOVED. */
+  async prepare(): Promise<void> {
+    await this.catchUp?.start();
+    await this.pki?.start();
   }
 
   /** Trusts the nodes that the member's files name, until the member serves. */
@@ -112,7 +145,7 @@ export class ClusterTrust {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.job.close(), this.pki?.close()]);
+    await Promise.all([this.job.close(), this.pki?.close(), this.catchUp?.close()]);
   }
 
   private async check(): Promise<void> {

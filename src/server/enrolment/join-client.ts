@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
+import type { LookupFunction } from 'node:net';
 import { connect } from 'node:tls';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
@@ -79,6 +80,19 @@ export async function askCluster<T>(
   throw summarise(failures);
 }
 
+/** Runs `request` with the node that has the key with this fingerprint, whoever has signed its certificate. */
+export async function askByKey<T>(
+  { address, key }: { readonly address: string; readonly key: string },
+  { lookup, signal }: { readonly lookup: LookupFunction; readonly signal: AbortSignal },
+  request: (client: JoinClient) => Promise<T>,
+): Promise<T> {
+  const socket = await handshake(address, { ca: [], rejectUnauthorized: false, lookup }, signal);
+  const certificate = socket.getPeerX509Certificate();
+  if (certificate && keyFingerprint(certificate.publicKey) === key) return askOver(socket, address, request);
+  socket.destroy();
+  throw new Error(`${address} has another key`);
+}
+
 /** Takes the pinned authority from a server's chain. Anybody can show it, so this connection carries nothing. */
 async function fetchAuthority(node: string, pin: string, signal: AbortSignal): Promise<string> {
   const socket = await handshake(node, { ca: [], rejectUnauthorized: false }, signal);
@@ -97,7 +111,14 @@ async function askNode<T>(
   request: (client: JoinClient) => Promise<T>,
 ): Promise<T> {
   // `ca` replaces the public authorities, and `rejectUnauthorized` overrides NODE_TLS_REJECT_UNAUTHORIZED.
-  const socket = await handshake(node, { ...trust, rejectUnauthorized: true }, signal);
+  return askOver(await handshake(node, { ...trust, rejectUnauthorized: true }, signal), node, request);
+}
+
+async function askOver<T>(
+  socket: TLSSocket,
+  node: string,
+  request: (client: JoinClient) => Promise<T>,
+): Promise<T> {
   const baseUrl = `https://${node}`;
   const sessionManager = new Http2SessionManager(baseUrl, {}, { createConnection: () => socket });
   const limits = { defaultTimeoutMs: requestTimeout, readMaxBytes: maxResponseBytes };
@@ -119,7 +140,7 @@ async function handshake(node: string, options: ConnectionOptions, cancel: Abort
   try {
     socket = connect({
       ...options,
-      socket: await dial(node, signal),
+      socket: await dial(node, signal, options.lookup),
       host: hostOf(node),
       ALPNProtocols: ['h2'],
     });

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { put, unchanged } from '../../cluster/etcd-client/txn-operations.js';
+import type { TxnCompare } from '../../cluster/etcd-client/txn-operations.js';
 import { AuthorityStore, joinPrefix } from '../pki/authority-store.js';
 import type { Issuer } from '../pki/authority-store.js';
 import { JoinError } from './join-error.js';
@@ -19,6 +20,8 @@ const tokenSchema = z.looseObject({
   uses: z.int(),
   maxUses: z.int(),
   revoked: z.boolean(),
+  /** It was revoked after a non-member received a certificate with it. */
+  hasStrays: z.boolean().optional(),
 });
 
 const enrolmentSchema = z.looseObject({
@@ -64,24 +67,28 @@ export class JoinStore {
     for (let attempt = 0; attempt < maxAttempts; attempt += 1) {
       const issuer = await new AuthorityStore(this.client).issuer();
       if (!issuer)
-        throw new JoinError("the cluster's authority is being rotated: make a new token when that is done");
-      const { state, revision } = await this.load();
+        throw new JoinError(
+          'the cluster is rotating its certificate authority (CA), which revokes all tokens: create a new one with "holdfast node token"',
+        );
+      const { state, guard } = await this.load();
       const before = JSON.stringify(state);
       const result = await apply(state, issuer);
       const after = JSON.stringify(state);
       if (after === before) return result;
-      const txn = { compare: [issuer.guard, unchanged(stateKey, revision)], success: [put(stateKey, after)] };
+      const txn = { compare: [issuer.guard, guard], success: [put(stateKey, after)] };
       if ((await this.client.txn(txn, { deadline })).succeeded) return result;
     }
     throw new JoinError('too many machines are joining at once: try again');
   }
 
-  private async load(): Promise<{ state: JoinState; revision: bigint }> {
-    const [entry] = (await this.client.range({ key: Buffer.from(stateKey) }, { deadline })).kvs;
-    if (!entry) return { state: { tokens: [], enrolments: [] }, revision: 0n };
+  /** `guard`: fails a transaction if the state has changed. `serializable`: asks no other member, and may be behind. */
+  async load(serializable = false): Promise<{ state: JoinState; guard: TxnCompare }> {
+    const [entry] = (await this.client.range({ key: Buffer.from(stateKey), serializable }, { deadline })).kvs;
     return {
-      state: stateSchema.parse(JSON.parse(Buffer.from(entry.value).toString())),
-      revision: entry.modRevision,
+      state: entry
+        ? stateSchema.parse(JSON.parse(Buffer.from(entry.value).toString()))
+        : { tokens: [], enrolments: [] },
+      guard: unchanged(stateKey, entry?.modRevision ?? 0n),
     };
   }
 }

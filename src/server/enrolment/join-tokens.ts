@@ -69,7 +69,7 @@ export class JoinTokens {
     return this.active(state).map((token) => this.describe(token, state));
   }
 
-  /** Also ends the token's pending enrolments. Returns the token as it was before. Idempotent. */
+  /** Also ends the token's pending enrolments, and a rotation then ends their certificates. Returns the token as it was before. Idempotent. */
   async revoke(id: string, audit: JoinAudit): Promise<TokenInfo> {
     const { store, now } = this.context;
     const find = ({ tokens }: JoinState): TokenRecord => {
@@ -84,6 +84,8 @@ export class JoinTokens {
       const info = this.describe(token, state);
       token.revoked = true;
       state.enrolments = state.enrolments.filter((one) => one.tokenId !== id || !isPending(one, now()));
+      const admitted = state.enrolments.filter((one) => one.tokenId === id && one.memberId !== undefined);
+      if (token.uses > admitted.length) token.hasStrays = true;
       return info;
     });
   }

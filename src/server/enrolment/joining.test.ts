@@ -11,6 +11,7 @@ import { keyFingerprint, makeClusterAuthority } from '../../cluster/certs/node-c
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import { AuthorityStore } from '../pki/authority-store.js';
 import type { JoinContext } from './join-context.js';
+import { readJoinOutlook } from './join-outlook.js';
 import { JoinStore } from './join-store.js';
 import { parseJoinToken } from './join-token.js';
 import { Joining } from './joining.js';
@@ -295,4 +296,36 @@ describe('admission', () => {
     await pass(fate === 'dies' ? 60_000 : hour / 2);
     expect([...members.keys()]).toEqual(['alpha', 'old']);
   });
+});
+
+describe('what joins mean for a rotation', () => {
+  const outlookOf = async ({ store, now }: JoinContext) => {
+    const { freshToken, pending, lapsed } = await readJoinOutlook(store, now(), false);
+    return [freshToken !== undefined, ...[pending, lapsed].map((all) => all.map(({ name }) => name))];
+  };
+
+  it('holds it back for a new token and a pending machine, until they are too old', async () => {
+    const { beta, context, pass } = await setUp();
+    expect(await outlookOf(context)).toEqual([true, [], []]);
+    await pass(hour / 6);
+    expect(await outlookOf(context)).toEqual([false, [], []]);
+    await beta.enrol();
+    expect(await outlookOf(context)).toEqual([false, ['beta'], []]);
+    await pass(7 * 24 * hour);
+    expect(await outlookOf(context)).toEqual([false, [], ['beta']]);
+  });
+
+  it.each([
+    [true, []],
+    [false, [expect.stringContaining('has used the join token')]],
+  ])(
+    'after a revocation, if the machine is admitted (%s), asks for it because of %j',
+    async (isAdmitted, lapsed) => {
+      const { beta, context, revoke } = await setUp();
+      await beta.enrol();
+      if (isAdmitted) await beta.admit();
+      await revoke();
+      expect(await outlookOf(context)).toEqual([false, [], lapsed]);
+    },
+  );
 });

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import { BlockList, connect, isIPv6 } from 'node:net';
-import type { Socket } from 'node:net';
+import type { LookupFunction, Socket } from 'node:net';
 import { parseAddress } from '../../cluster/etcd-supervisor/peers.js';
 
 /** Milliseconds for resolving a name, connecting and a first response. */
@@ -28,10 +28,10 @@ export function describeFailure(error: unknown): string {
 }
 
 /** Connects to HOST:PORT. `signal` limits only the attempt. Throws errors of the operating system. */
-export async function dial(address: string, signal: AbortSignal): Promise<Socket> {
+export async function dial(address: string, signal: AbortSignal, resolver?: LookupFunction): Promise<Socket> {
   const target = parseAddress(address);
   if (!target) throw new Error('the address is malformed');
-  const socket = connect(target).on('error', () => undefined);
+  const socket = connect({ ...target, lookup: resolver }).on('error', () => undefined);
   try {
     await once(socket, 'connect', { signal });
     return socket;

@@ -7,6 +7,7 @@ import type {
   MembershipOptions,
 } from '../../cluster/etcd-supervisor/membership.js';
 import { PeerClient, openTransport } from '../../cluster/etcd-supervisor/peer-client.js';
+import type { PeerTls } from '../../cluster/etcd-supervisor/peer-client.js';
 import { AddressBook } from '../../cluster/names/address-book.js';
 import { RepairStore } from '../../cluster/repair/repair-store.js';
 import { programName } from '../../platform/text/program-name.js';
@@ -19,7 +20,10 @@ import { openLocalEtcd } from './local-etcd.js';
 export type { ClusterMember, MemberHealth };
 
 /** The changes that commands can make. */
-export type MembershipChanges = Pick<Membership, 'health' | 'add' | 'remove' | 'replace'>;
+export type MembershipChanges = Pick<Membership, 'list' | 'health' | 'add' | 'remove' | 'replace'>;
+
+/** `tls`: this node's files for the Raft port. */
+export type ClusterSetup = { readonly managed: boolean; readonly tls: PeerTls | undefined };
 
 /** A removal also ends the node's repair, which would add it again. */
 class OperatorMembership extends Membership {
@@ -31,8 +35,11 @@ class OperatorMembership extends Membership {
   }
 
   override async remove(which: string): Promise<boolean> {
-    // Without a majority, the removal fails too, and says why.
-    const repair = await this.repairs.cancel(which).catch(() => undefined);
+    // Waits out an election, and says why if there is no majority.
+    await this.current();
+    const repair = await this.repairs.cancel(which).catch((cause: unknown) => {
+      throw new EngineError('UNAVAILABLE', 'the repairs cannot be read', { cause });
+    });
     return (await super.remove(repair?.address ?? which)) || repair !== undefined;
   }
 }
@@ -43,7 +50,7 @@ class OperatorMembership extends Membership {
  */
 export async function withMembership<T>(
   request: LocalConfigRequest,
-  act: (membership: MembershipChanges, managed: boolean) => Promise<T>,
+  act: (membership: MembershipChanges, setup: ClusterSetup) => Promise<T>,
 ): Promise<T> {
   const config = readLocalConfig(request);
   const { serverData, cluster } = config;
@@ -57,10 +64,10 @@ export async function withMembership<T>(
   const peers = new PeerClient({ ...transport, lookup });
   const { client, close } = await openLocalEtcd(serverData, cluster.nodeId);
   try {
-    return await act(
-      new OperatorMembership(new RepairStore(client), { client, peers }),
-      cluster.managed === true,
-    );
+    return await act(new OperatorMembership(new RepairStore(client), { client, peers }), {
+      managed: cluster.managed === true,
+      tls: peerTlsOf(config),
+    });
   } catch (cause) {
     if (!(cause instanceof EngineError) || cause.code !== 'UNAVAILABLE') throw cause;
     const message =

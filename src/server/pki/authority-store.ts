@@ -19,11 +19,13 @@ const rotationSchema = z.object({
   previous: z.array(z.string()),
   /** The member id of the only node that has the new key. */
   coordinator: z.string(),
+  /** No operator has asked for it, so it must never pause the chat. */
+  automatic: z.boolean().optional(),
   /** The ids of the members that have done this step. */
   done: z.array(z.string()),
   /** The id of the one member that may restart. */
   restarting: z.string().optional(),
-  /** By member id: the public key, and the certificate from the new authority. */
+  /** By member id: the public key, and a certificate that this step accepts. */
   publicKeys: z.record(z.string(), z.string()),
   issued: z.record(z.string(), z.string()),
 });
@@ -66,10 +68,15 @@ export class AuthorityStore {
     };
   }
 
-  /** Returns false, and changes nothing, if the state has changed since `revision`. */
-  async write(revision: bigint, state: AuthorityState, also: readonly TxnOperation[] = []): Promise<boolean> {
+  /** Returns false, and changes nothing, if the state has changed since `revision`, or a guard fails. */
+  async write(
+    revision: bigint,
+    state: AuthorityState,
+    also: readonly TxnOperation[] = [],
+    guards: readonly TxnCompare[] = [],
+  ): Promise<boolean> {
+    const compare = [unchanged(authorityKey, revision), ...guards];
     const success = [put(authorityKey, JSON.stringify(state)), ...also];
-    return (await this.client.txn({ compare: [unchanged(authorityKey, revision)], success }, { deadline }))
-      .succeeded;
+    return (await this.client.txn({ compare, success }, { deadline })).succeeded;
   }
 }

@@ -13,6 +13,6 @@ it.each([0, 1])('keeps the member running if another one is down after %i checks
   let checks = 0;
   const findUnavailable = () => Promise.resolve(checks++ < healthyChecks ? [] : ['beta']);
   const restarter = new MemberRestarter(engine, folder, findUnavailable, new AbortController().signal);
-  await restarter.restartIfSafe();
+  await restarter.restartIf((down) => Promise.resolve(down.length === 0));
   expect([restartMember.mock.calls.length, restarter.trusted, restarter.restarting]).toEqual([0, '', false]);
 });

@@ -21,15 +21,15 @@ export class MemberRestarter implements RestartableMember {
     private readonly signal: AbortSignal,
   ) {}
 
-  async restartIfSafe(): Promise<void> {
+  async restartIf(isSafe: (down: readonly string[]) => Promise<boolean>): Promise<void> {
     const { engine, signal } = this;
-    if ((await this.findUnavailable()).length > 0) return;
+    if (!(await isSafe(await this.findUnavailable()))) return;
     const trusted = await this.folder.readTrusted();
     this.restarting = true;
     try {
       await handOver(engine.client, engine.peers, handOverTimeout, signal);
       await sleep(drainTime, undefined, { signal });
-      if ((await this.findUnavailable()).length > 0) return;
+      if (!(await isSafe(await this.findUnavailable()))) return;
       const before = engine.state;
       if (before.name !== 'running') return;
       engine.restartMember("the cluster's authority is being replaced");

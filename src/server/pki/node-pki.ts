@@ -1,20 +1,30 @@
 import type { Logger } from 'pino';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { isRenewalDue, keyFingerprint, namesHost } from '../../cluster/certs/node-certificate.js';
+import type { NodeCredentials } from '../../cluster/certs/node-credentials.js';
 import type { PkiFolder } from '../../cluster/certs/pki-folder.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
+import type { Condition } from '../health/conditions.js';
 import type { Certificates } from '../network/certificates.js';
+import type { NodeDirectory } from '../peers/node-directory.js';
 import { AuthorityRotation } from './authority-rotation.js';
 import { AuthorityStore } from './authority-store.js';
 import type { Rotation } from './authority-store.js';
+import { MemberOutages } from './member-outages.js';
+import type { NodeState } from './member-outages.js';
 import { MemberRestarter } from './member-restarter.js';
+import type { Census, KeyedMember, NodeKeys } from './node-keys.js';
+import { reissue } from './reissue.js';
+import { findRestartObstacle, rotationWaiting } from './rotation-obstacles.js';
 
 /** Milliseconds between runs. */
 const intervals = { steady: 2_000, rotating: 250, failing: 1_000 };
+/** Milliseconds after which a wait is reported. A restart of a member is usually shorter. */
+const reportAfter = 10_000;
 
 export type NodePkiDependencies = {
   readonly nodeId: string;
@@ -23,7 +33,13 @@ export type NodePkiDependencies = {
   readonly folder: PkiFolder;
   readonly certificates: Pick<Certificates, 'current' | 'reload'>;
   readonly engine: Engine;
-  /** The names of the members that are down, cut off, or still joining. */
+  readonly keys: NodeKeys;
+  readonly directory: Pick<NodeDirectory, 'get'>;
+  /** As last listed, or as the member's files name them. */
+  readonly members: () => readonly KeyedMember[];
+  /** Of another node, at its last probe. */
+  readonly stateOf: (name: string) => NodeState;
+  /** Asks all nodes. Returns the names of the members that are down, cut off, or still joining. */
   readonly findUnavailable: () => Promise<readonly string[]>;
   readonly now: () => number;
   readonly logger: Logger;
@@ -38,6 +54,10 @@ export type RotationProgress = {
   readonly members: readonly string[];
   /** The members for which a rotation would have to wait. */
   readonly unavailable: readonly string[];
+  /** A rotation is due, and can do without those members. */
+  readonly canLeaveOut: boolean;
+  /** Why the rotation has been waiting for some time, and what to do. Otherwise empty. */
+  readonly waiting: string;
 };
 
 /** Keeps the pki folder of a managed node current: renews its certificate, and follows the cluster's authority. */
@@ -46,20 +66,32 @@ export class NodePki {
   private readonly member: MemberRestarter;
   private readonly rotation: AuthorityRotation;
   private readonly job: Job;
-  /** The revision of the last authority that this node has read, and of the one in its folder. */
-  authorityRevision: bigint | undefined;
+  /** The revision of the authority in this node's folder. */
   private copied: bigint | undefined;
-  private rotating = false;
+  /** Records a rotation that has begun by itself. */
+  audit: (strays: readonly string[]) => Promise<void> = async () => Promise.resolve();
+  /** As last read. */
+  private current: Rotation | undefined;
+  /** Never older than the authority in the folder, unlike the members that the node's files name. */
+  private listed: readonly KeyedMember[] | undefined;
+  private wait:
+    | { readonly since: number; readonly condition: Condition; readonly isOwn: boolean }
+    | undefined;
   private lastWarning = '';
   private beginning: Promise<void> | undefined;
 
   constructor(private readonly dependencies: NodePkiDependencies) {
-    const { engine, folder, findUnavailable, jobObserver } = dependencies;
+    const { engine, folder, findUnavailable, jobObserver, nodeId, stateOf } = dependencies;
+    const elapsed = (): number => performance.now();
     this.job = new Job({
       name: 'node_certificate',
       observer: jobObserver,
       interval: (failures) =>
-        failures > 0 ? intervals.failing : this.rotating ? intervals.rotating : intervals.steady,
+        failures > 0
+          ? intervals.failing
+          : this.current && !this.lastingWait
+            ? intervals.rotating
+            : intervals.steady,
       run: async () => {
         await this.renew();
         if (engine.state.name === 'running') await this.follow();
@@ -72,7 +104,8 @@ export class NodePki {
       ...dependencies,
       store: this.store,
       member: this.member,
-      listMembers: async () => engine.membership.list(),
+      outages: new MemberOutages((name) => (name === nodeId ? 'healthy' : stateOf(name)), elapsed),
+      elapsed,
       reload: async () => this.reload(),
     });
   }
@@ -81,9 +114,14 @@ export class NodePki {
     return this.member.restarting;
   }
 
+  get conditions(): Condition[] {
+    return this.lastingWait?.isOwn ? [this.lastingWait.condition] : [];
+  }
+
   /** Call this before the member starts, because the other members refuse a certificate that has expired or names another host. */
   async start(): Promise<void> {
     const { folder, certificates, nodeId, host, now, logger } = this.dependencies;
+    await this.reload();
     this.member.trusted = await folder.readTrusted();
     await this.renew().catch((error: unknown) => this.report(error));
     if (certificates.current.until.getTime() <= now()) {
@@ -109,34 +147,74 @@ export class NodePki {
     this.job.wake();
   }
 
-  /** Begins a rotation unless one is under way. Throws STORE_UNAVAILABLE. */
+  /** Begins a rotation unless one is under way, and allows it to pause a small cluster. Throws STORE_UNAVAILABLE. */
   async rotate(): Promise<void> {
-    this.beginning ??= this.begin().finally(() => (this.beginning = undefined));
+    while (this.beginning) await this.beginning.catch(() => undefined);
+    this.beginning = this.begin().finally(() => (this.beginning = undefined));
     await this.beginning.catch(rethrow);
   }
 
   /** Throws STORE_UNAVAILABLE. */
   async progress(): Promise<RotationProgress> {
-    const { engine, findUnavailable } = this.dependencies;
+    const { keys, findUnavailable } = this.dependencies;
     const { authority, rotation } = await this.store.read().catch(rethrow);
     const certificate = (rotation ?? authority)?.certificate;
-    const members = await engine.membership.list().catch(rethrow);
+    const census = await keys.census(true).catch(rethrow);
+    const unavailable = await findUnavailable();
+    const { message, remedy } = this.lastingWait?.condition ?? {};
     return {
       step: rotation?.step,
       fingerprint: certificate === undefined ? '' : keyFingerprint(certificate),
-      members: members.map(({ name, address }) => name || address),
-      unavailable: await findUnavailable(),
+      members: census.members.map(({ name, address }) => name || address),
+      unavailable,
+      canLeaveOut: census.strays.length > 0 && !findRestartObstacle(census, unavailable, false),
+      waiting: message === undefined ? '' : `${message} ${remedy}`,
     };
+  }
+
+  /** See `reissue`. */
+  async reissue(nodeId: string, shown: string): Promise<NodeCredentials | undefined> {
+    const { folder, members, directory, now } = this.dependencies;
+    return reissue(nodeId, shown, {
+      folder,
+      members: this.listed ?? members(),
+      directory,
+      rotation: this.current,
+      now: now(),
+    });
   }
 
   async close(): Promise<void> {
     await this.job.close();
   }
 
+  private get lastingWait(): NodePki['wait'] {
+    return this.wait && performance.now() - this.wait.since >= reportAfter ? this.wait : undefined;
+  }
+
   private async begin(): Promise<void> {
-    const stored = await this.store.read();
-    if (!stored.rotation) await this.rotation.begin(stored);
+    for (let isDone = false; !isDone;) {
+      const stored = await this.store.read();
+      const { rotation, revision } = stored;
+      isDone = rotation
+        ? !rotation.automatic ||
+          (await this.store.write(revision, { rotation: { ...rotation, automatic: false } }))
+        : await this.rotation.begin(stored, await this.dependencies.keys.census(), false);
+    }
+    this.wait = undefined;
     this.job.wake();
+  }
+
+  private async beginIfDue(): Promise<void> {
+    const { keys, logger } = this.dependencies;
+    const stored = await this.store.read();
+    const census = await keys.census();
+    if (stored.rotation || !this.rotation.isDue(census)) return;
+    if (!(await this.rotation.begin(stored, census, true))) return;
+    this.job.wake();
+    await this.audit(census.strays).catch((err: unknown) =>
+      logger.warn({ err }, 'the rotation of the CA is missing in the audit log'),
+    );
   }
 
   private async renew(): Promise<void> {
@@ -147,16 +225,37 @@ export class NodePki {
   }
 
   private async follow(): Promise<void> {
-    const { folder } = this.dependencies;
-    if ((await this.store.read(true)).revision === this.copied) return;
+    const { folder, keys } = this.dependencies;
+    if ((await this.store.read(true)).revision === this.copied) {
+      const census = await keys.census(true);
+      this.note(census);
+      if (!this.rotation.isDue(census)) return;
+      this.beginning ??= this.beginIfDue().finally(() => (this.beginning = undefined));
+      return this.beginning;
+    }
     const { authority, rotation, revision } = await this.store.read();
-    this.rotating = rotation !== undefined;
-    if (rotation) await this.rotation.advance(rotation, revision);
+    const isNews = !rotation || rotation.certificate !== this.current?.certificate;
+    const census = await keys.census(!isNews);
+    [this.current, this.listed] = [rotation, census.members];
+    try {
+      if (rotation) await this.rotation.advance(rotation, revision, census);
+    } finally {
+      this.note(census);
+    }
     if (!authority) return;
-    this.authorityRevision = revision;
-    await folder.writeAuthority(authority);
     if (!this.beginning) await folder.removeNextAuthority();
-    this.copied = revision;
+    if (await this.rotation.complete(authority, census)) this.copied = revision;
+  }
+
+  private note(census: Census): void {
+    this.listed = census.members;
+    const obstacle =
+      this.rotation.findObstacle(this.current, census) ?? this.rotation.findStall(this.current, census);
+    this.wait = obstacle && {
+      since: this.wait?.since ?? performance.now(),
+      condition: rotationWaiting(this.dependencies.nodeId, this.current ? [] : census.strays, obstacle),
+      isOwn: this.rotation.isInCharge(census),
+    };
   }
 
   private async reload(): Promise<void> {

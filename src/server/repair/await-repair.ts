@@ -81,7 +81,7 @@ export async function askOtherMembers(
 
 /**
  * Waits, without a time limit, until the cluster has a learner for this node. Throws EngineError REMOVED, DUPLICATE,
- * PEERS_DIFFER, PORT_TAKEN, CLOSED.
+ * START_FAILED, PEERS_DIFFER, PORT_TAKEN, CLOSED.
  */
 export async function awaitRepair(wait: RepairWait): Promise<{ learnerId: string; plan: StartPlan }> {
   const { engine, configured, logger, signal, describe } = wait;
@@ -121,14 +121,23 @@ export async function awaitRepair(wait: RepairWait): Promise<{ learnerId: string
           memberId === undefined ? address === configured[nodeId] : id === memberId,
         ),
       );
-      const limit = wait.wasAccepted || notice ? silence.accepted : silence.usual;
+      const isAccepted = wait.wasAccepted || notice !== undefined;
       if (isListed || missing) lastWord = performance.now();
-      else if (performance.now() - lastWord > limit) throw removed(folder.path);
+      else if (performance.now() - lastWord > (isAccepted ? silence.accepted : silence.usual))
+        throw isAccepted ? abandoned(folder.path) : removed(folder.path);
     }
     throw new EngineError('CLOSED', 'the engine was closed while it started');
   } finally {
     await stopListening();
   }
+}
+
+/** Not REMOVED, because the next start may be repaired after all. */
+function abandoned(folder: string): EngineError {
+  return new EngineError(
+    'START_FAILED',
+    `no node goes on with this node's repair: check that the others can reach its Raft port, or if it was removed from its cluster, delete ${folder}`,
+  );
 }
 
 function explainStall(notice: RepairNotice | undefined): string {

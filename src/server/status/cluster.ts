@@ -58,7 +58,7 @@ export interface Cluster {
   /** Undefined for a single server. */
   readonly witnesses?: Pick<Witnesses, 'respond'>;
   /** Undefined unless this is a managed node. */
-  readonly pki?: Pick<NodePki, 'rotate' | 'progress'> | undefined;
+  readonly pki?: Pick<NodePki, 'rotate' | 'progress' | 'reissue' | 'audit'> | undefined;
   /** Undefined unless this is a managed node. */
   readonly joining?: Joining | undefined;
   /** What all packs contain, as this node has last heard. Undefined until there is something to pack. */

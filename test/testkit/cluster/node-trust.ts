@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { assert } from 'vitest';
+import { eventually } from '../../../harness/deadline.js';
 import type { Credentials } from '../../../src/cluster/certs/certificate-maker.js';
 import { keyFingerprint, signNodeKey } from '../../../src/cluster/certs/node-certificate.js';
 import { PkiFolder } from '../../../src/cluster/certs/pki-folder.js';
@@ -37,6 +38,15 @@ export async function authorityOf(node: ManagedNode): Promise<Credentials> {
   const { authority } = await readEtcd(node, async (client) => new AuthorityStore(client).read());
   assert(authority);
   return authority;
+}
+
+/** Resolves once all these nodes have the key of another authority. */
+export async function awaitRotation(nodes: readonly ManagedNode[], old: Credentials): Promise<void> {
+  const isDone = async () => {
+    const copies = await Promise.all(nodes.map(async ({ folder }) => new PkiFolder(folder).readAuthority()));
+    return copies.every((copy) => copy && copy.key !== old.key);
+  };
+  await eventually('the authority is replaced', isDone, 240_000, 250);
 }
 
 export async function secretsOf(node: ManagedNode): Promise<StoredSecrets> {

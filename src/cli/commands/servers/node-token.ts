@@ -1,10 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Code, ConnectError, createClient } from '@connectrpc/connect';
-import type { Client } from '@connectrpc/connect';
+import type { Client, Transport } from '@connectrpc/connect';
 import { Option } from 'commander';
 import type { Command } from 'commander';
+import { AuthorityService, RotationStep } from '../../../api/holdfast/internal/v1/authority_pb.js';
 import { JoinTokenService } from '../../../api/holdfast/internal/v1/join_token_pb.js';
 import type { JoinTokenInfo } from '../../../api/holdfast/internal/v1/join_token_pb.js';
+import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { duration } from '../../arguments/duration.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
@@ -14,6 +16,7 @@ import type { Output } from '../../output/output.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
 import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
+import { followRotation } from './rotate-authority.js';
 
 type TokenClient = Client<typeof JoinTokenService>;
 type TokenOptions = ServerOptions & {
@@ -56,13 +59,36 @@ export function addTokenCommand(node: Command): void {
         const client = createClient(JoinTokenService, transport);
         try {
           if (options.list) await list(client, output);
-          else if (options.revoke === undefined) await create(client, output, options);
+          else if (options.revoke === undefined)
+            await aroundRotation(transport, output, async () => create(client, output, options));
           else await revoke(client, output, options.revoke);
         } finally {
           await close();
         }
       }),
     );
+}
+
+/** A cluster makes no token while it rotates its authority, which a removal may just have caused. */
+async function aroundRotation(
+  transport: Transport,
+  output: Output,
+  work: () => Promise<void>,
+): Promise<void> {
+  const client = createClient(AuthorityService, transport);
+  try {
+    await work();
+  } catch (error) {
+    if (!(error instanceof CliError) || error.status !== exitStatus.refused) throw error;
+    const { step = RotationStep.UNSPECIFIED } =
+      (await client.getAuthority({}, { timeoutMs }).catch(() => undefined)) ?? {};
+    if (step === RotationStep.UNSPECIFIED) throw error;
+    output.note('Waiting for the cluster to rotate its certificate authority (CA).');
+    const { waiting } = await followRotation(client, output, (state) => state.waiting !== '');
+    if (waiting !== '')
+      throw new CliError(exitStatus.refused, `No machine can join during a rotation. ${printable(waiting)}`);
+    await work();
+  }
 }
 
 async function create(
@@ -104,7 +130,7 @@ async function revoke(client: TokenClient, output: Output, typed: string): Promi
   output.print(`The token ${id} is revoked${ended}.`, tokenJson(info));
   if (info.uses > 0)
     output.note(
-      `Machines that have used it keep their certificates. If one is not yours: ${programName()} node rotate-authority`,
+      `Nodes that have joined with it stay: check them with "${programName()} node list". If another machine has used it, the cluster now rotates its certificate authority (CA) to lock that machine out.`,
     );
 }
 

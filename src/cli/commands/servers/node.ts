@@ -3,7 +3,11 @@ import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { programName } from '../../../platform/text/program-name.js';
 import type { LocalConfigRequest } from '../../../server/config/local-config.js';
-import type { MembershipChanges, MemberHealth } from '../../../server/operator/membership-command.js';
+import type {
+  ClusterSetup,
+  MembershipChanges,
+  MemberHealth,
+} from '../../../server/operator/membership-command.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import { jsonLine } from '../../errors/json-line.js';
 import { table } from '../../output/lines.js';
@@ -12,6 +16,7 @@ import type { ServerOptions } from '../../session/admin-session.js';
 import { examples } from '../../session/command.js';
 import { addLostMessages } from './node-lost-messages.js';
 import { addTokenCommand } from './node-token.js';
+import { removalAdvice } from './removal-advice.js';
 import { addRotateAuthority } from './rotate-authority.js';
 
 type Options = ServerOptions & { readonly json?: boolean };
@@ -67,7 +72,8 @@ function useJoin(option: string): CliError {
   );
 }
 
-type Outcome = { readonly line: string; readonly json: object };
+/** `note`: for standard error. */
+type Outcome = { readonly line: string; readonly json: object; readonly note?: string | undefined };
 
 /** Runs an action for the node on this machine, and prints its outcome. */
 function locally(act: (request: LocalConfigRequest, args: readonly string[]) => Promise<Outcome>) {
@@ -80,6 +86,7 @@ function locally(act: (request: LocalConfigRequest, args: readonly string[]) => 
     try {
       const outcome = await act({ configPath, nodeId, env: process.env }, args);
       process.stdout.write(`${json ? jsonLine(outcome.json) : outcome.line}\n`);
+      if (outcome.note !== undefined && !json) process.stderr.write(`${outcome.note}\n`);
     } catch (error) {
       if (error instanceof ConfigError) throw new CliError(exitStatus.usage, error.message, { cause: error });
       if (isExpectedFailure(error)) throw new CliError(exitStatus.refused, error.message, { cause: error });
@@ -90,11 +97,11 @@ function locally(act: (request: LocalConfigRequest, args: readonly string[]) => 
 
 /** Runs an action on the members through the node on this machine. */
 function through(
-  act: (membership: MembershipChanges, args: readonly string[], managed: boolean) => Promise<Outcome>,
+  act: (membership: MembershipChanges, args: readonly string[], setup: ClusterSetup) => Promise<Outcome>,
 ) {
   return locally(async (request, args) => {
     const { withMembership } = await import('../../../server/operator/membership-command.js');
-    return withMembership(request, (membership, managed) => act(membership, args, managed));
+    return withMembership(request, (membership, setup) => act(membership, args, setup));
   });
 }
 
@@ -134,7 +141,7 @@ export function addNodeCommands(program: Command): void {
     .argument('<new-node>', "the new node's id")
     .argument('<raft-address>', 'HOST:PORT of its Raft port')
     .action(
-      through(async (membership, [id = '', address = ''], managed) => {
+      through(async (membership, [id = '', address = ''], { managed }) => {
         if (managed) throw useJoin('');
         const member = await membership.add(id, address);
         const line =
@@ -147,12 +154,17 @@ export function addNodeCommands(program: Command): void {
   command('remove', 'remove a node from the cluster', 'remove beta')
     .argument('<node>', 'its id, its Raft address or its member id')
     .action(
-      through(async (membership, [which = ''], managed) => {
+      through(async (membership, [which = ''], setup) => {
+        // Listed first, because the member that this command uses may be the one that it removes.
+        const rest = (await membership.list()).filter(
+          ({ id, name, address }) => ![id, name, address].includes(which),
+        );
         const removed = await membership.remove(which);
         const line = removed
-          ? `${which} is no longer a member.${managed ? '' : ' Remove it from "peers" in the configuration of every node.'}`
+          ? `${which} is no longer a member.${setup.managed ? '' : ' Remove it from "peers" in the configuration of every node.'}`
           : `${which} is not a member.${await unstarted(membership)}`;
-        return { line, json: { removed } };
+        const note = removed ? removalAdvice(rest, setup) : undefined;
+        return { line, json: { removed, ...(note && { advice: note }) }, note };
       }),
     );
 
@@ -164,13 +176,14 @@ export function addNodeCommands(program: Command): void {
     .argument('<node>', "the dead node's id")
     .argument('[raft-address]', 'HOST:PORT of the new node, if it differs')
     .action(
-      through(async (membership, [which = '', address], managed) => {
-        if (managed) throw useJoin(` --replace ${which}`);
+      through(async (membership, [which = '', address], setup) => {
+        if (setup.managed) throw useJoin(` --replace ${which}`);
         const member = await membership.replace(which, address);
         const line =
           `${which} can now be replaced. Start the new node with an empty folder; it votes once it has caught up:\n` +
           `  ${programName()} serve CONFIG.json --node-id ${which}`;
-        return { line, json: { member } };
+        const note = removalAdvice(await membership.list(), setup);
+        return { line, json: { member, advice: note }, note };
       }),
     );
 }

@@ -5,6 +5,7 @@ import type { Command } from 'commander';
 import { AuthorityService, RotationStep } from '../../../api/holdfast/internal/v1/authority_pb.js';
 import type { GetAuthorityResponse } from '../../../api/holdfast/internal/v1/authority_pb.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { programName } from '../../../platform/text/program-name.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
 import type { Output } from '../../output/output.js';
 import { openSocket, withServerOptions } from '../../session/admin-session.js';
@@ -12,7 +13,7 @@ import type { ServerOptions } from '../../session/admin-session.js';
 import { act, examples } from '../../session/command.js';
 
 const request = { timeoutMs: 30_000 };
-/** Milliseconds between polls, and for which a member may be away before it is named. A restart is usually shorter. */
+/** Milliseconds between polls, and for which this node may be silent before that is said. A restart is usually shorter. */
 const pollInterval = 1_000;
 const reportAfter = 15_000;
 /** Milliseconds without a response after which the command ends. A large member takes minutes to restart. */
@@ -26,7 +27,7 @@ const stepLines = {
 
 export function addRotateAuthority(node: Command): void {
   withServerOptions(node.command('rotate-authority'))
-    .description("replace the cluster's authority and secrets, after a stolen machine was removed")
+    .description("replace the cluster's certificate authority (CA) now, and wait until that is done")
     .addHelpText('after', examples('holdfast node rotate-authority'))
     .action(
       act<ServerOptions>(async ({ options: { as, server = [] }, output }, _, options) => {
@@ -40,10 +41,12 @@ export function addRotateAuthority(node: Command): void {
           const client = createClient(AuthorityService, transport);
           const { refusal } = await client.rotateAuthority({}, request);
           if (refusal !== '') throw new CliError(exitStatus.refused, printable(refusal));
-          const { fingerprint, members } = await follow(client, output);
-          const line = `The authority is replaced on ${printable(members.join(', '))}, and all join tokens are revoked.`;
+          const { fingerprint, members } = await followRotation(client, output, () => false);
+          const line = `The certificate authority (CA) is replaced on ${printable(members.join(', '))}, and all join tokens are revoked.`;
           output.print(line, { fingerprint, members });
-          output.note('After a theft, also change the secrets that docs/admin/security.md lists.');
+          output.note(
+            `After a theft, also run "${programName()} admin rotate-secrets" (docs/admin/security.md).`,
+          );
         } catch (cause) {
           if (!(cause instanceof ConnectError)) throw cause;
           const status =
@@ -60,10 +63,11 @@ export function addRotateAuthority(node: Command): void {
     );
 }
 
-/** Reports the progress, and resolves when the rotation has ended. */
-async function follow(
+/** Reports the progress, and resolves when the rotation has ended or `shouldStop` holds. */
+export async function followRotation(
   client: Client<typeof AuthorityService>,
   output: Output,
+  shouldStop: (state: GetAuthorityResponse) => boolean,
 ): Promise<GetAuthorityResponse> {
   const said = new Set<string>();
   const say = (line: string): void => {
@@ -71,7 +75,6 @@ async function follow(
     said.add(line);
   };
   let lastResponse = performance.now();
-  let lastWhole = lastResponse;
   for (; ; await sleep(pollInterval)) {
     const state = await client.getAuthority({}, request).catch((error: unknown) => {
       const silence = performance.now() - lastResponse;
@@ -79,13 +82,11 @@ async function follow(
       if (silence > reportAfter) say('Waiting for this node to reach a majority again.');
     });
     if (!state) continue;
-    if (state.step === RotationStep.UNSPECIFIED) return state;
+    if (state.step === RotationStep.UNSPECIFIED || shouldStop(state)) return state;
     lastResponse = performance.now();
     if (state.members.length < 3)
       say('With fewer than three nodes, the chat pauses at each restart of etcd.');
     say(stepLines[state.step]);
-    if (state.unavailable.length === 0) lastWhole = lastResponse;
-    if (lastResponse - lastWhole > reportAfter)
-      say(`Waiting until ${printable(state.unavailable.join(', '))} is back or removed.`);
+    if (state.waiting !== '') say(printable(state.waiting));
   }
 }

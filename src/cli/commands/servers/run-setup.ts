@@ -62,6 +62,10 @@ export async function runJoin(
     await startService(setup, 'serving');
     const { lines, json } = await describe(setup, config);
     session.output.print(lines.join('\n'), json);
+    if (flags.replace !== undefined)
+      session.output.note(
+        'Once this node votes, the cluster rotates its certificate authority (CA), which locks the old machine out and revokes all join tokens.',
+      );
   });
 }
 

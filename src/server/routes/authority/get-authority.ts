@@ -10,10 +10,11 @@ export const getAuthority = unary(
   async ({ operator, cluster }) => {
     if (operator === undefined) throw new ChatError('METHOD_UNKNOWN');
     if (!cluster.pki) return {};
-    const { step, fingerprint, members, unavailable } = await cluster.pki.progress();
+    const { step, fingerprint, members, unavailable, waiting } = await cluster.pki.progress();
     return {
       ...(step && { step: steps[step] }),
       fingerprint,
+      waiting,
       members: [...members],
       unavailable: [...unavailable],
     };

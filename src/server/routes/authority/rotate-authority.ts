@@ -7,14 +7,14 @@ export const rotateAuthority = unary(AuthorityService.method.rotateAuthority, 'l
   const { pki } = call.cluster;
   if (!pki)
     return { refusal: 'This server was not set up by init or join: replace its certificate files yourself.' };
-  const { step, unavailable } = await pki.progress();
-  if (step) return {};
-  if (unavailable.length > 0) {
+  const { step, unavailable, canLeaveOut } = await pki.progress();
+  // A stolen machine that is still a member could return by its key.
+  if (!step && unavailable.length > 0 && !canLeaveOut) {
     return {
       refusal: `A rotation needs all members: first start ${unavailable.join(', ')}, or remove what is stolen or lost with holdfast node remove.`,
     };
   }
-  await call.chat.joinAuditLog.writeRotation(call.operator);
+  if (!step) await call.chat.joinAuditLog.writeRotation(call.operator);
   await pki.rotate();
   return {};
 });

@@ -10,7 +10,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/internal/v1/join.proto.
  */
 export const file_holdfast_internal_v1_join: GenFile = /*@__PURE__*/
-  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9qb2luLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSKuAQoMRW5yb2xSZXF1ZXN0Eg4KBnNlY3JldBgBIAEoDBIPCgdub2RlX2lkGAIgASgJEg8KB2FkZHJlc3MYAyABKAkSEQoJcGVlcl9wb3J0GAQgASgNEhIKCnB1YmxpY19rZXkYBSABKAkSDwoHcmVwbGFjZRgGIAEoCRINCgVwcm9iZRgHIAEoDBIVCg12YWxpZGF0ZV9vbmx5GAggASgIEg4KBnNjaGVtYRgJIAEoDSJhCg1FbnJvbFJlc3BvbnNlEjIKCGVucm9sbGVkGAEgASgLMh4uaG9sZGZhc3QuaW50ZXJuYWwudjEuRW5yb2xsZWRIABIRCgdyZWZ1c2FsGAIgASgJSABCCQoHb3V0Y29tZSK9AQoIRW5yb2xsZWQSEwoLY2VydGlmaWNhdGUYASABKAkSEQoJYXV0aG9yaXR5GAIgASgJEjEKB21lbWJlcnMYAyADKAsyIC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Kb2luTWVtYmVyEhAKCHNldHRpbmdzGAQgASgJEg8KB25vZGVfaWQYBSABKAkSDwoHdmVyc2lvbhgGIAEoCRIUCgxldGNkX3ZlcnNpb24YByABKAkSDAoEdGltZRgIIAEoASJQCgpKb2luTWVtYmVyEg8KB25vZGVfaWQYASABKAkSDwoHYWRkcmVzcxgCIAEoCRIUCgxwZWVyX2FkZHJlc3MYAyABKAkSCgoCdXAYBCABKAgiDgoMQWRtaXRSZXF1ZXN0InEKDUFkbWl0UmVzcG9uc2USMgoIYWRtaXR0ZWQYASABKAsyHi5ob2xkZmFzdC5pbnRlcm5hbC52MS5BZG1pdHRlZEgAEhEKB3JlZnVzYWwYAiABKAlIABIOCgR3YWl0GAMgASgJSABCCQoHb3V0Y29tZSJyCghBZG1pdHRlZBI4CgVwZWVycxgBIAMoCzIpLmhvbGRmYXN0LmludGVybmFsLnYxLkFkbWl0dGVkLlBlZXJzRW50cnkaLAoKUGVlcnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBMrEBCgtKb2luU2VydmljZRJQCgVFbnJvbBIiLmhvbGRmYXN0LmludGVybmFsLnYxLkVucm9sUmVxdWVzdBojLmhvbGRmYXN0LmludGVybmFsLnYxLkVucm9sUmVzcG9uc2USUAoFQWRtaXQSIi5ob2xkZmFzdC5pbnRlcm5hbC52MS5BZG1pdFJlcXVlc3QaIy5ob2xkZmFzdC5pbnRlcm5hbC52MS5BZG1pdFJlc3BvbnNlYgZwcm90bzM");
+  fileDesc("Ch9ob2xkZmFzdC9pbnRlcm5hbC92MS9qb2luLnByb3RvEhRob2xkZmFzdC5pbnRlcm5hbC52MSKuAQoMRW5yb2xSZXF1ZXN0Eg4KBnNlY3JldBgBIAEoDBIPCgdub2RlX2lkGAIgASgJEg8KB2FkZHJlc3MYAyABKAkSEQoJcGVlcl9wb3J0GAQgASgNEhIKCnB1YmxpY19rZXkYBSABKAkSDwoHcmVwbGFjZRgGIAEoCRINCgVwcm9iZRgHIAEoDBIVCg12YWxpZGF0ZV9vbmx5GAggASgIEg4KBnNjaGVtYRgJIAEoDSJhCg1FbnJvbFJlc3BvbnNlEjIKCGVucm9sbGVkGAEgASgLMh4uaG9sZGZhc3QuaW50ZXJuYWwudjEuRW5yb2xsZWRIABIRCgdyZWZ1c2FsGAIgASgJSABCCQoHb3V0Y29tZSK9AQoIRW5yb2xsZWQSEwoLY2VydGlmaWNhdGUYASABKAkSEQoJYXV0aG9yaXR5GAIgASgJEjEKB21lbWJlcnMYAyADKAsyIC5ob2xkZmFzdC5pbnRlcm5hbC52MS5Kb2luTWVtYmVyEhAKCHNldHRpbmdzGAQgASgJEg8KB25vZGVfaWQYBSABKAkSDwoHdmVyc2lvbhgGIAEoCRIUCgxldGNkX3ZlcnNpb24YByABKAkSDAoEdGltZRgIIAEoASJQCgpKb2luTWVtYmVyEg8KB25vZGVfaWQYASABKAkSDwoHYWRkcmVzcxgCIAEoCRIUCgxwZWVyX2FkZHJlc3MYAyABKAkSCgoCdXAYBCABKAgiDgoMQWRtaXRSZXF1ZXN0InEKDUFkbWl0UmVzcG9uc2USMgoIYWRtaXR0ZWQYASABKAsyHi5ob2xkZmFzdC5pbnRlcm5hbC52MS5BZG1pdHRlZEgAEhEKB3JlZnVzYWwYAiABKAlIABIOCgR3YWl0GAMgASgJSABCCQoHb3V0Y29tZSJyCghBZG1pdHRlZBI4CgVwZWVycxgBIAMoCzIpLmhvbGRmYXN0LmludGVybmFsLnYxLkFkbWl0dGVkLlBlZXJzRW50cnkaLAoKUGVlcnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIjYKDlJlaXNzdWVSZXF1ZXN0Eg8KB25vZGVfaWQYASABKAkSEwoLY2VydGlmaWNhdGUYAiABKAkiNwoPUmVpc3N1ZVJlc3BvbnNlEhMKC2NlcnRpZmljYXRlGAEgASgJEg8KB3RydXN0ZWQYAiABKAkyiQIKC0pvaW5TZXJ2aWNlElAKBUVucm9sEiIuaG9sZGZhc3QuaW50ZXJuYWwudjEuRW5yb2xSZXF1ZXN0GiMuaG9sZGZhc3QuaW50ZXJuYWwudjEuRW5yb2xSZXNwb25zZRJQCgVBZG1pdBIiLmhvbGRmYXN0LmludGVybmFsLnYxLkFkbWl0UmVxdWVzdBojLmhvbGRmYXN0LmludGVybmFsLnYxLkFkbWl0UmVzcG9uc2USVgoHUmVpc3N1ZRIkLmhvbGRmYXN0LmludGVybmFsLnYxLlJlaXNzdWVSZXF1ZXN0GiUuaG9sZGZhc3QuaW50ZXJuYWwudjEuUmVpc3N1ZVJlc3BvbnNlYgZwcm90bzM");
 
 /**
  * @generated from message holdfast.internal.v1.EnrolRequest
@@ -284,7 +284,57 @@ export const AdmittedSchema: GenMessage<Admitted> = /*@__PURE__*/
   messageDesc(file_holdfast_internal_v1_join, 6);
 
 /**
- * What a new machine asks a managed cluster, on the peer port. Both methods can be repeated, on any node.
+ * @generated from message holdfast.internal.v1.ReissueRequest
+ */
+export type ReissueRequest = Message<"holdfast.internal.v1.ReissueRequest"> & {
+  /**
+   * @generated from field: string node_id = 1;
+   */
+  nodeId: string;
+
+  /**
+   * The caller's certificate, as PEM. Only its key counts.
+   *
+   * @generated from field: string certificate = 2;
+   */
+  certificate: string;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.ReissueRequest.
+ * Use `create(ReissueRequestSchema)` to create a new message.
+ */
+export const ReissueRequestSchema: GenMessage<ReissueRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_join, 7);
+
+/**
+ * @generated from message holdfast.internal.v1.ReissueResponse
+ */
+export type ReissueResponse = Message<"holdfast.internal.v1.ReissueResponse"> & {
+  /**
+   * As PEM. Empty if that key is not the member's.
+   *
+   * @generated from field: string certificate = 1;
+   */
+  certificate: string;
+
+  /**
+   * The authorities that the cluster accepts, as PEM, the newest last.
+   *
+   * @generated from field: string trusted = 2;
+   */
+  trusted: string;
+};
+
+/**
+ * Describes the message holdfast.internal.v1.ReissueResponse.
+ * Use `create(ReissueResponseSchema)` to create a new message.
+ */
+export const ReissueResponseSchema: GenMessage<ReissueResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_internal_v1_join, 8);
+
+/**
+ * What a new machine asks a managed cluster, on the peer port. All methods can be repeated, on any node.
  *
  * @generated from service holdfast.internal.v1.JoinService
  */
@@ -308,6 +358,16 @@ export const JoinService: GenService<{
     methodKind: "unary";
     input: typeof AdmitRequestSchema;
     output: typeof AdmitResponseSchema;
+  },
+  /**
+   * Certifies the recorded key of a member that has missed a rotation of the authority. Needs no majority.
+   *
+   * @generated from rpc holdfast.internal.v1.JoinService.Reissue
+   */
+  reissue: {
+    methodKind: "unary";
+    input: typeof ReissueRequestSchema;
+    output: typeof ReissueResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_holdfast_internal_v1_join, 0);

@@ -1,0 +1,18 @@
+import { programName } from '../../../platform/text/program-name.js';
+import type { ClusterMember, ClusterSetup } from '../../../server/operator/membership-command.js';
+
+/** What still has to happen until a removed machine has no access. `members`: those that remain. */
+export function removalAdvice(members: readonly ClusterMember[], { managed, tls }: ClusterSetup): string {
+  const program = programName();
+  if (managed)
+    return members.length < 3
+      ? `Its certificate works until the cluster rotates its certificate authority (CA). With fewer than three nodes, that pauses the chat, so add a node or run "${program} node rotate-authority".`
+      : `The cluster will now rotate its certificate authority (CA), which locks that machine out and revokes all join tokens. "${program} status" warns if the rotation has to wait.`;
+  if (!tls)
+    return 'The Raft ports ask for no certificate, so the old machine can still pose as a node. Block it in the firewall, and set "raft_tls" (docs/admin/tls.md).';
+  const names = members.map(({ name, address }) => name || address).join(', ');
+  return (
+    `The old machine's certificate still works on the Raft ports. To lock it out, create a new certificate authority (CA), and replace these files on ${names} (docs/admin/tls.md#change-the-ca):\n` +
+    [tls.caFile, tls.certFile, tls.keyFile].map((file) => `  ${file}`).join('\n')
+  );
+}

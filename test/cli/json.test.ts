@@ -440,7 +440,7 @@ it('every command prints one object a line with --json, and nothing else', async
   expect((await shell.run(['node', 'add', ...own, 'no de', 'localhost:3'])).err).toContain(
     'is not a node id',
   );
-  await walk('node remove', [...own, 'localhost:1'], ['removed']);
+  await walk('node remove', [...own, 'localhost:1'], ['removed', 'advice']);
   const tree = processTree(cluster.child.pid ?? 0);
   cluster.signal('SIGTERM');
   expect((await cluster.ended()).status).toBe(0);

@@ -164,7 +164,7 @@ export function addNodeCommands(program: Command): void {
           ? `${which} is no longer a member.${setup.managed ? '' : ' Remove it from "peers" in the configuration of every node.'}`
           : `${which} is not a member.${await unstarted(membership)}`;
         const note = removed ? removalAdvice(rest, setup) : undefined;
-        return { line, json: { removed, ...(note && { advice: note }) }, note };
+        return { line, json: { removed, advice: note ?? null }, note };
       }),
     );
 

@@ -1,8 +1,10 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
 import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
+import type { IndexerOptions } from '../../src/chat/search/indexer.js';
 import { SearchIndexError } from '../../src/chat/search/search-index.js';
 import type { SearchIndex } from '../../src/chat/search/search-index.js';
 import type { SearchRequest } from '../../src/chat/search/search.js';
@@ -242,26 +244,63 @@ describe('the index', () => {
     expect(await texts(asking.chat, ann, 'needle')).toEqual(['needle']);
   });
 
-  it('loses deleted words from its disk', async () => {
+  /** The index is so large that one deletion causes no merge. `isOnDisk`: whether it has the words of `secret`. */
+  async function indexWithSecret(options: IndexerOptions) {
     const folder = await temporaryFolder();
     const index = directIndex(folder);
-    const { chat, join } = await startChat({ search: { index } });
+    const merge = vi.spyOn(index, 'merge');
+    const { chat, store, clock, join } = await startChat({ search: { index, delay: 1, ...options } });
     const ann = await join('ann');
-    await join('ben');
-    await say(chat, ann, 'ben', 'something else');
-    const { conversationId, seq } = await say(chat, ann, 'ben', 'ωψχ');
+    for (let i = 0; i < 20; i += 1) await say(chat, ann, 'ann', `something else ${i}`);
+    const { conversationId, seq } = await say(chat, ann, 'ann', 'ωψχ');
     expect(await texts(chat, ann, 'ωψχ')).toEqual(['ωψχ']);
-    const onDisk = async () => {
-      const files = await Promise.all(
-        (await readdir(folder)).map(async (name) => readFile(joinPath(folder, name))),
-      );
+    await index.merge(new AbortController().signal);
+    const isOnDisk = async () => {
+      const names = await readdir(folder);
+      const files = await Promise.all(names.map(async (name) => readFile(joinPath(folder, name))));
       return files.some((bytes) => bytes.includes('ωψχ'));
     };
-    expect(await onDisk()).toBe(true);
-    await chat.messages.delete(ann, { conversationId, seqs: [seq], forEveryone: true });
-    expect(await texts(chat, ann, 'ωψχ')).toEqual([]);
-    await index.merge(new AbortController().signal);
-    expect(await onDisk()).toBe(false);
+    expect(await isOnDisk()).toBe(true);
+    const deleteSecret = async () => {
+      await chat.messages.delete(ann, { conversationId, seqs: [seq], forEveryone: true });
+      expect(await texts(chat, ann, 'ωψχ')).toEqual([]);
+    };
+    return { index, merge, store, clock, isOnDisk, deleteSecret };
+  }
+
+  it('loses deleted words from its disk, though nothing else happens (G8)', async () => {
+    const { merge, isOnDisk, deleteSecret } = await indexWithSecret({ first: 1, mergeInterval: 500 });
+    const merges = merge.mock.calls.length;
+    await deleteSecret();
+    await eventually('it has merged', () => merge.mock.calls.length > merges);
+    await eventually('the words are gone', async () => !(await isOnDisk()));
+  });
+
+  it('loses them after a restart, without waiting again (G8)', async () => {
+    const { index, store, clock, isOnDisk, deleteSecret } = await indexWithSecret({ first: 3_600_000 });
+    await deleteSecret();
+    expect(await isOnDisk()).toBe(true);
+    await startChat({
+      store,
+      clock,
+      search: { index: { ...index, close: async () => Promise.resolve() }, first: 1 },
+    });
+    await eventually('the words are gone', async () => !(await isOnDisk()));
+  });
+
+  it('tries a failed merge again, and reports an hour of failures', async () => {
+    const index = directIndex();
+    const merge = vi.spyOn(index, 'merge').mockRejectedValue(new SearchIndexError('full disk'));
+    const onStuck = vi.fn<(isStuck: boolean) => void>();
+    await startChat({ search: { index, first: 1, delay: 1, onStuck } });
+    await eventually('it has tried again', () => merge.mock.calls.length >= 3);
+    expect(onStuck).not.toHaveBeenCalledWith(true);
+    const real = performance.now.bind(performance);
+    const later = vi.spyOn(performance, 'now').mockImplementation(() => real() + 3_600_000);
+    onTestFinished(() => later.mockRestore());
+    await eventually('it is stuck', () => onStuck.mock.lastCall?.[0] === true);
+    merge.mockResolvedValue();
+    await eventually('it works again', () => onStuck.mock.lastCall?.[0] === false);
   });
 });
 

@@ -17,16 +17,20 @@ const patience = 800;
 const gentleness = 2;
 /** The index is merged when one message in this many is new. */
 const newShare = 5;
+/** Milliseconds of failures after which the index counts as stuck. */
+const stuckAfter = 3_600_000;
 
 export type IndexerOptions = {
   /** Milliseconds before the index looks for what it misses, unless somebody searches. Default: 30 s. */
   readonly first?: number;
   /** Milliseconds between a change and its entry in the index, unless somebody searches. Default: 5 s. */
   readonly delay?: number;
-  /** Milliseconds after which deleted words leave the disk at the latest, while the server runs. Default: 6 hours. */
+  /** Milliseconds after which a changed index is merged, which erases deleted words. Default: 5 hours. */
   readonly mergeInterval?: number;
   /** Called with the number of messages that the index still misses, when it changes. */
   readonly onMissing?: (messages: number) => void;
+  /** Called after each run with whether the runs have been failing for an hour. Deleted words stay on the disk then. */
+  readonly onStuck?: (isStuck: boolean) => void;
 };
 
 /**
@@ -46,9 +50,11 @@ export class Indexer {
   private seen: Revision | undefined;
   /** Number of messages that were written since the index was last merged. */
   private written = 1;
-  private merged = performance.now();
+  /** The first run merges, because words may have been deleted before the start. */
+  private merged = -Infinity;
+  private failingSince = 0;
   private isStarted = false;
-  /** No run is planned until something changes. */
+  /** No run is planned until something changes, or a merge is due. */
   private isIdle = false;
   /** One step at a time, so that two steps never write the same conversation. */
   private step: Promise<unknown> = Promise.resolve();
@@ -67,10 +73,13 @@ export class Indexer {
       run: async () => {
         await this.catchUp();
         await this.mergeIfDue();
+        options.onStuck?.(false);
       },
       onError: (err, failures) => {
         this.needsSurvey = true;
         if (failures === 1) context.logger.warn({ err }, 'the search index could not be completed yet');
+        if (failures === 1) this.failingSince = performance.now();
+        options.onStuck?.(performance.now() - this.failingSince >= stuckAfter);
       },
     });
   }
@@ -145,10 +154,14 @@ export class Indexer {
     return this.options.delay ?? 5_000;
   }
 
+  private get untilMerge(): number {
+    return this.merged + (this.options.mergeInterval ?? 5 * 3_600_000) - performance.now();
+  }
+
   private nextDelay(failures: number): number {
     const { delay } = this;
     this.isIdle = this.changed.size === 0 && !this.needsSurvey;
-    if (this.isIdle) return Infinity;
+    if (this.isIdle) return this.written === 0 ? Infinity : Math.max(delay, this.untilMerge);
     return failures > 0 ? 2 * delay : delay;
   }
 
@@ -182,13 +195,15 @@ export class Indexer {
 
   /** The work grows with the index, so that it has to wait until a part of the index has changed. */
   private async mergeIfDue(): Promise<void> {
-    const { mergeInterval = 6 * 3_600_000 } = this.options;
-    if (this.job.closed) return;
-    const isLate = performance.now() - this.merged >= mergeInterval;
-    if (this.written === 0 || (!isLate && this.written < (await this.index.size()) / newShare)) return;
-    this.written = 0;
-    this.merged = performance.now();
+    const { written } = this;
+    if (this.job.closed || written === 0) return;
+    if (this.untilMerge > 0 && written < (await this.index.size()) / newShare) return;
+    const began = performance.now();
+    // A search may have begun a write.
+    await this.step;
     await this.index.merge(this.job.signal);
+    this.written -= written;
+    this.merged = began;
   }
 
   /** Finds all conversations of which the index misses something, and those that are gone. */

@@ -53,6 +53,18 @@ export class DamageWatch {
     this.isSuspected = true;
   }
 
+  /** Checks all pages now. Returns whether they are intact. */
+  async verify(): Promise<boolean> {
+    const damage = (await this.look()) ?? (await this.check());
+    if (damage) this.events.onDamage(damage);
+    return !damage;
+  }
+
+  /** A watch with the same listeners for the database that has replaced this one. */
+  successor(root: RootDatabase): DamageWatch {
+    return new DamageWatch(this.path, root, this.events);
+  }
+
   async close(): Promise<void> {
     await this.job.close();
   }

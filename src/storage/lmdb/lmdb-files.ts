@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { chmod, open as openFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { open } from 'lmdb';
 import type { Database, RootDatabase, Transaction } from 'lmdb';
 import type { FolderLock } from '../../platform/folder/folder-lock.js';
@@ -12,7 +13,9 @@ import type { Checksum } from './checksum.js';
 const deletedKey = Buffer.from('deleted');
 const revisionKey = Buffer.from('revision');
 const checksumKey = Buffer.from('checksum');
-const copyChunk = 5_000;
+const copyChunk = 500;
+/** A copy is synced after this many bytes, so that the sync of a commit never waits for more. */
+const syncBytes = 8 * 1_024 * 1_024;
 /** Number of bytes that must remain free after a copy. */
 const copyMargin = 8 * 1_024 * 1_024;
 
@@ -58,30 +61,29 @@ export function openToRead(path: string): Databases {
  * Opens the database. If data was deleted since the last start, first copies the database, so that nothing
  * deleted remains in the file. A lock keeps others from reading meanwhile: they would use the same lock file
  * for the new database, with information about the old one. If there is no space for a copy, or somebody is
- * reading, this is tried again at the next start.
+ * reading, the database stays as it is.
  */
 export async function openFiles(
   path: string,
   lockOut: () => Promise<Pick<FolderLock, 'release'> | undefined>,
 ): Promise<LmdbFiles> {
-  await removeDatabase(`${path}.new`);
+  await removeCopy(path);
   let files = openDatabase(path);
   const erases = files.meta.getBinary(deletedKey) !== undefined;
   const lock = erases && (await hasRoomForCopy(path)) ? await lockOut() : undefined;
   if (lock) {
     try {
-      await rewrite(files, `${path}.new`);
-      await files.root.close();
-      await rename(`${path}.new`, path);
-      await syncFolder(dirname(path));
-      await removeDatabase(`${path}.new`);
-      files = openDatabase(path);
+      const copy = new DatabaseCopy(files, path);
+      await copy.fill();
+      await copy.complete();
+      files = await copy.replace();
+      await copy.discard();
     } finally {
       await lock.release();
     }
   }
   const erasureWaits = erases && !lock;
-  for (const file of [path, `${path}-lock`]) if (existsSync(file)) await chmod(file, 0o600);
+  for (const file of filesOf(path)) if (existsSync(file)) await chmod(file, 0o600);
   return { ...files, erasureWaits };
 }
 
@@ -146,40 +148,103 @@ export function encodeRevision(revision: number): Buffer {
 }
 
 /**
- * Copies every entry to a new database. This is the only way to erase deleted data: LMDB reuses pages without
- * erasing them, and its compacting copy keeps the contents of gaps in pages.
+ * Copies every entry to a new database, while the old one may be written. This is the only way to erase deleted data:
+ * LMDB reuses pages without erasing them, and its compacting copy keeps the contents of gaps in pages.
  */
-async function rewrite(from: Databases, path: string): Promise<void> {
-  const to = openDatabase(path, { noSync: true });
-  let start: Buffer | undefined;
-  for (;;) {
-    const range = start ? { start, exclusiveStart: true } : {};
-    const entries = [...from.data.getRange({ ...range, limit: copyChunk })];
-    if (entries.length === 0) break;
-    to.root.transactionSync(() => {
-      for (const { key, value } of entries) to.data.putSync(key, value);
-    });
-    start = entries.at(-1)?.key;
+export class DatabaseCopy {
+  private readonly to: Databases;
+  private readonly changed = new Map<string, Buffer>();
+  /** Data was deleted during the copy, and may be in the new file too. */
+  erases = false;
+
+  /** `path`: of `from`. Call `discard` in the end. */
+  constructor(
+    private readonly from: Databases,
+    private readonly path: string,
+  ) {
+    this.to = openDatabase(copyPath(path), { noSync: true });
   }
-  const checksum = readChecksum(from);
-  to.root.transactionSync(() => {
-    to.meta.putSync(revisionKey, encodeRevision(readRevision(from)));
-    if (checksum) to.meta.putSync(checksumKey, encodeChecksum(checksum));
-  });
-  await to.root.flushed;
-  await to.root.close();
-  await sync(path);
+
+  /** Call this with each batch that may have been written since the copy was created. */
+  note({ writes, erases }: BatchOutcome): void {
+    for (const { key } of writes) this.changed.set(key.toString('latin1'), key);
+    this.erases ||= erases;
+  }
+
+  /** Works in short steps. */
+  async fill(signal?: AbortSignal): Promise<void> {
+    const { from, to } = this;
+    for (const file of filesOf(copyPath(this.path))) await chmod(file, 0o600);
+    let unsynced = 0;
+    for (let start: Buffer | undefined; ; await nextTurn()) {
+      signal?.throwIfAborted();
+      const range = start ? { start, exclusiveStart: true } : {};
+      const entries = [...from.data.getRange({ ...range, limit: copyChunk })];
+      if (entries.length === 0) break;
+      to.root.transactionSync(() => {
+        for (const { key, value } of entries) to.data.putSync(key, value);
+      });
+      start = entries.at(-1)?.key;
+      for (const { key, value } of entries) unsynced += key.length + value.length;
+      if (unsynced < syncBytes) continue;
+      unsynced = 0;
+      await sync(copyPath(this.path));
+    }
+    await sync(copyPath(this.path));
+  }
+
+  /** Adds the noted changes, and makes the copy durable. From now on, nothing may write to the old database. */
+  async complete(): Promise<void> {
+    const { from, to } = this;
+    from.root.resetReadTxn();
+    const checksum = readChecksum(from);
+    to.root.transactionSync(() => {
+      for (const key of this.changed.values()) {
+        const value = from.data.getBinary(key);
+        if (value) to.data.putSync(key, value);
+        else to.data.removeSync(key);
+      }
+      to.meta.putSync(revisionKey, encodeRevision(readRevision(from)));
+      if (checksum) to.meta.putSync(checksumKey, encodeChecksum(checksum));
+      if (this.erases) to.meta.putSync(deletedKey, Buffer.of(1));
+    });
+    await to.root.flushed;
+    await to.root.close();
+    await sync(copyPath(this.path));
+  }
+
+  /** After `complete`: closes the old database, and returns the new one in its place. Nobody else may have it open. */
+  async replace(): Promise<Databases> {
+    await this.from.root.close();
+    await rename(copyPath(this.path), this.path);
+    await syncFolder(dirname(this.path));
+    return openDatabase(this.path);
+  }
+
+  /** Removes what is left of the copy. */
+  async discard(): Promise<void> {
+    await this.to.root.close();
+    await removeCopy(this.path);
+  }
 }
 
 /** Checks the space first, because a memory-mapped file on a full disk crashes the program (SIGBUS). */
-async function hasRoomForCopy(path: string): Promise<boolean> {
+export async function hasRoomForCopy(path: string): Promise<boolean> {
   const { bavail, bsize } = await statfs(dirname(path));
   return bavail * bsize > (await stat(path)).size + copyMargin;
 }
 
-async function removeDatabase(path: string): Promise<void> {
-  await rm(path, { force: true });
-  await rm(`${path}-lock`, { force: true });
+/** Of the database at `path`. */
+export async function removeCopy(path: string): Promise<void> {
+  for (const file of filesOf(copyPath(path))) await rm(file, { force: true });
+}
+
+function copyPath(path: string): string {
+  return `${path}.new`;
+}
+
+function filesOf(path: string): string[] {
+  return [path, `${path}-lock`];
 }
 
 async function sync(path: string): Promise<void> {

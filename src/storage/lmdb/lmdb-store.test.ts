@@ -2,12 +2,14 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, readFile, readdir, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
-import { list, put, remove, take, write } from '../kv/contract/fixture.js';
+import { list, put, range, remove, take, write } from '../kv/contract/fixture.js';
 import { storeContract } from '../kv/contract/store-contract.js';
 import { DataFolder } from './data-folder.js';
 import type { LmdbFiles } from './lmdb-files.js';
+import { LmdbMoment } from './lmdb-moment.js';
 import { LmdbStore } from './lmdb-store.js';
 
 storeContract({
@@ -138,6 +140,64 @@ describe('lmdb: its folder', () => {
     store = await LmdbStore.open({ folder });
     expect((await stored()).includes('SECRET')).toBe(false);
     expect(await store.count({ start: Buffer.from('k'), end: Buffer.from('l') })).toBe(150);
+    await store.close();
+  });
+
+  it('erases deleted data while it is read and written, and loses no commit', async () => {
+    let store = await LmdbStore.open({ folder });
+    await store.holdReserve();
+    await store.watchForDamage(() => undefined);
+    const expected = new Map(Array.from({ length: 3_000 }, (_, i) => [`k${i}`, `value ${i}`]));
+    await Promise.all([...expected].map(async ([key, value]) => write(store, put(key, value))));
+    await write(store, put('secret', 'SECRET'));
+    expect(store.deletedSince).toBeUndefined();
+    await write(store, remove('secret'));
+    const isStored = async () => (await readFile(join(folder, 'data.mdb'))).includes('SECRET');
+    expect(await isStored()).toBe(true);
+    const { signal } = new AbortController();
+    const state = { isErasing: true };
+    const erasing = store.erase(signal).finally(() => (state.isErasing = false));
+    const reading = (async () => {
+      for (; state.isErasing; await nextTurn())
+        expect(await list(store, 'k2999', 'k3')).toHaveProperty('k2999');
+    })();
+    for (let i = 0; state.isErasing; i += 2) {
+      await write(store, put(`k${i}`, 'changed'), remove(`k${i + 1}`), put(`a${i}`, 'new'));
+      expected
+        .set(`k${i}`, 'changed')
+        .set(`a${i}`, 'new')
+        .delete(`k${i + 1}`);
+    }
+    await Promise.all([erasing, reading]);
+    expect(await isStored()).toBe(false);
+    // What was deleted during the copy is left for the next one.
+    expect(store.deletedSince).toBeDefined();
+    await store.erase(signal);
+    expect(store.deletedSince).toBeUndefined();
+    const revision = await write(store, put('z', 'after'));
+    await store.close();
+    expect((await readdir(folder)).filter((name) => name.includes('.new'))).toEqual([]);
+    // Opening also compares the checksum.
+    store = await LmdbStore.open({ folder });
+    expect((await store.read([])).revision).toBe(revision);
+    expect(await store.count(range('a', 'l'))).toBe(expected.size);
+    for (const [key, value] of expected) expect(await list(store, key, `${key}\0`)).toEqual({ [key]: value });
+    await store.close();
+  });
+
+  it('does not replace the database under a backup', async () => {
+    const store = await LmdbStore.open({ folder });
+    await write(store, put('a', 'kept'), put('b', 'deleted'));
+    await write(store, remove('b'));
+    const moment = await LmdbMoment.open(folder);
+    const { signal } = new AbortController();
+    await expect(store.erase(signal)).rejects.toThrow('a backup or an export is reading');
+    expect(store.deletedSince).toBeDefined();
+    await moment.close();
+    await store.erase(signal);
+    const later = await LmdbMoment.open(folder);
+    expect(await later.count(range('a', 'c'))).toBe(1);
+    await later.close();
     await store.close();
   });
 

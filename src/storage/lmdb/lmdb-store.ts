@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { ChangeRing } from '../kv/change-ring.js';
 import { StoreError } from '../kv/store-error.js';
@@ -24,7 +25,7 @@ import { DiskSpace, writableBytes } from './disk-space.js';
 import type { StoreSize } from './disk-space.js';
 import { DurableView } from './durable-view.js';
 import { isUnusable, orDamaged, toCommitError, toStoreError } from './lmdb-errors.js';
-import { openFiles, writeBatch } from './lmdb-files.js';
+import { DatabaseCopy, hasRoomForCopy, openFiles, removeCopy, writeBatch } from './lmdb-files.js';
 import type { LmdbFiles } from './lmdb-files.js';
 import { LmdbMoment } from './lmdb-moment.js';
 import { preallocate } from './preallocate.js';
@@ -76,18 +77,25 @@ export class LmdbStore implements Store {
   private tellFailure: (error: StoreError) => void = () => undefined;
   /** Resolves if nothing can be written until another process opens the data. */
   readonly failure = new Promise<StoreError>((resolve) => (this.tellFailure = resolve));
-  private readonly durable: DurableView;
+  private durable: DurableView;
+  private deleted: number | undefined;
+  private copy: DatabaseCopy | undefined;
+  /** Set while the database is closed, to be replaced by its copy. */
+  private replacing: Promise<void> | undefined;
+  /** Runs before the next batch of commits. */
+  private interlude: (() => Promise<void>) | undefined;
   private readonly ring: ChangeRing;
 
   private constructor(
     private readonly folder: DataFolder,
-    private readonly files: LmdbFiles,
+    private files: LmdbFiles,
     private readonly onFault: (error: StoreError) => void,
     feedBytes: number,
     private readonly observe: NonNullable<LmdbStoreOptions['observe']>,
     watchInterval: number,
   ) {
     this.durable = new DurableView(files, folder.sum);
+    if (files.erasureWaits) this.deleted = -Infinity;
     this.ring = new ChangeRing(this.durable.revision, feedBytes);
     this.watch = new WriteWatch(watchInterval, {
       silent: () => this.fallSilent(),
@@ -123,14 +131,22 @@ export class LmdbStore implements Store {
     return this.files.erasureWaits;
   }
 
+  /**
+   * When the oldest data that is still on the disk was deleted (`performance.now`). -Infinity: before this start.
+   * Undefined if there is none.
+   */
+  get deletedSince(): number | undefined {
+    return this.deleted;
+  }
+
   /** Whether writes work, as far as is known. Stays true on a full disk. */
   get writable(): boolean {
     const faulty = this.fault !== undefined && this.fault.error.code !== 'OUT_OF_SPACE';
     return !faulty && !this.failed && !this.watch.silent;
   }
 
-  // oxlint-disable-next-line typescript/require-await -- the port is asynchronous, LMDB is not
   async read(requests: readonly ReadRequest[], options: RequestOptions = {}): Promise<Snapshot> {
+    if (this.replacing) await this.replacing;
     this.requireOpen(options);
     validateRead(requests);
     try {
@@ -145,8 +161,8 @@ export class LmdbStore implements Store {
     }
   }
 
-  // oxlint-disable-next-line typescript/require-await -- as above
   async count(range: KeyRange, options: RequestOptions = {}): Promise<number> {
+    if (this.replacing) await this.replacing;
     this.requireOpen(options);
     validateRange(range);
     try {
@@ -195,8 +211,71 @@ export class LmdbStore implements Store {
     await this.damageWatch.start();
   }
 
+  /**
+   * Replaces the database by a copy without the deleted data. Calls wait only while the files are exchanged. Throws an
+   * error that says what prevents it. Wait for it before `close`, and before calling it again.
+   */
+  async erase(signal: AbortSignal): Promise<void> {
+    this.requireOpen({ signal });
+    const { database } = this.folder;
+    await removeCopy(database);
+    if (!(await hasRoomForCopy(database)))
+      throw new Error('the disk has no space for a second copy of the database');
+    // The copy of a damaged database could look intact.
+    if ((await this.damageWatch?.verify()) === false) throw new Error('the database is damaged');
+    const began = performance.now();
+    const copy = new DatabaseCopy(this.files, database);
+    let lock: Awaited<ReturnType<typeof lockReadersOut>>;
+    try {
+      await this.betweenBatches(() => void (this.copy = copy));
+      await copy.fill(signal);
+      lock = await lockReadersOut(dirname(database));
+      if (!lock) throw new Error('a backup or an export is reading the database');
+      await this.betweenBatches(async () => this.switchTo(copy, began));
+    } finally {
+      this.copy = undefined;
+      await lock?.release();
+      await copy.discard();
+    }
+  }
+
+  /** Keeps commits waiting during `work`. Throws if the store fails first. */
+  private async betweenBatches(work: () => Promise<void> | undefined): Promise<void> {
+    const done = new Promise<void>((resolve, reject) => {
+      this.interlude = async () => Promise.resolve().then(work).then(resolve, reject);
+    });
+    this.flushing ??= this.flush();
+    const failure = await Promise.race([done, this.failure]);
+    if (failure) throw failure;
+  }
+
+  private async switchTo(copy: DatabaseCopy, began: number): Promise<void> {
+    this.requireOpen({});
+    if (!this.durable.current) this.recover();
+    await copy.complete();
+    await this.damageWatch?.close();
+    this.replacing = this.reopen(copy).catch((cause: unknown) =>
+      this.fail(toStoreError(cause, 'UNAVAILABLE')),
+    );
+    await this.replacing;
+    this.replacing = undefined;
+    if (this.failed) throw this.failed;
+    this.deleted = copy.erases ? began : undefined;
+    if (this.holdsReserve) await preallocate(this.folder.database, this.files);
+    await giveToOwner(dirname(this.folder.database));
+  }
+
+  private async reopen(copy: DatabaseCopy): Promise<void> {
+    this.durable.close();
+    this.files = { ...(await copy.replace()), erasureWaits: false };
+    this.durable = new DurableView(this.files, this.durable.sum);
+    this.damageWatch = this.damageWatch?.successor(this.files.root);
+    await this.damageWatch?.start();
+  }
+
   /** Size of the database, and free space on its disk. */
   async size(): Promise<StoreSize & { readonly full: boolean }> {
+    if (this.replacing) await this.replacing;
     this.requireOpen({});
     if (this.watch.silent) throw unanswered();
     const size = await this.measure();
@@ -274,8 +353,15 @@ export class LmdbStore implements Store {
   private async flush(): Promise<void> {
     // Lets commits from the same turn of the event loop join the first transaction.
     await Promise.resolve();
-    while (this.queue.length > 0) {
+    while (this.queue.length > 0 || this.interlude) {
       this.watch.begin();
+      const { interlude } = this;
+      this.interlude = undefined;
+      if (interlude) {
+        await interlude();
+        this.watch.end();
+        continue;
+      }
       this.underWay = this.queue.takeBatch();
       const pending = await this.withRoom(this.underWay);
       let written = false;
@@ -287,6 +373,8 @@ export class LmdbStore implements Store {
           written = true;
           this.durable.current = false;
           const began = performance.now();
+          this.copy?.note(outcome);
+          if (outcome.erases) this.deleted ??= began;
           await writeBatch(this.files, outcome, (key) => this.durable.get(key), this.durable.sum);
           this.durable.renew();
           this.observe({ commits: pending.length, milliseconds: performance.now() - began });

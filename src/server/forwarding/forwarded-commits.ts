@@ -70,7 +70,7 @@ function encodeRevision(revision: number | null): bigint {
 function encodeWrite(write: Write): MessageInitShape<typeof KeyWriteSchema> {
   switch (write.type) {
     case 'put':
-      return { key: write.key, change: { case: 'value', value: write.value } };
+      return { key: write.key, change: { case: 'value', value: write.value }, erase: write.erase === true };
     case 'delete':
       return { key: write.key };
     case 'deleteRange':
@@ -78,8 +78,8 @@ function encodeWrite(write: Write): MessageInitShape<typeof KeyWriteSchema> {
   }
 }
 
-function decodeWrite({ key, change }: KeyWrite): Write {
-  if (change.case === 'value') return { type: 'put', key, value: change.value };
+function decodeWrite({ key, change, erase }: KeyWrite): Write {
+  if (change.case === 'value') return { type: 'put', key, value: change.value, ...(erase && { erase }) };
   if (change.case === 'end') return { type: 'deleteRange', start: key, end: change.value };
   return { type: 'delete', key };
 }

@@ -61,7 +61,7 @@ describe('batches as transactions of etcd', () => {
     expect(nested(request)).toEqual([
       [
         ['d/absent at 0', `d/c at ${2 ** 40}`, 'd/none at -1'],
-        ['delete d/g-', 'delete d/r-d/s', `put d/a: ${long}`, 'put d/b: short'],
+        ['delete d/g-', 'delete d/r-d/s', 'delete e/nothing-deleted-', `put d/a: ${long}`, 'put d/b: short'],
       ],
       [[], ['put d/z: ']],
     ]);

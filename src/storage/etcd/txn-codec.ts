@@ -12,7 +12,7 @@ import type {
 import { toHeader } from '../../cluster/etcd-client/response-header.js';
 import type { ResponseHeader } from '../../cluster/etcd-client/response-header.js';
 import { decodeBinary, encodeBinary } from '../../platform/protobuf/binary.js';
-import type { Check, Commit, CommitResult } from '../kv/store.js';
+import type { Check, Commit, CommitResult, Write } from '../kv/store.js';
 import { finalWrites } from './final-writes.js';
 import type { Keyspace } from './keyspace.js';
 
@@ -20,6 +20,14 @@ type Operation = MessageInitShape<typeof RequestOpSchema>;
 
 /** No key has this revision. */
 const neverHeld = -1;
+
+/**
+ * Every commit that deletes data also deletes this key of etcd, so that each node learns of it, even after a crash or
+ * an absence (src/server/erasure). It is a deletion because etcd refuses puts at its quota.
+ */
+export const nothingDeletedKey = Buffer.from('e/nothing-deleted', 'ascii');
+/** A commit that deletes more keys is assumed to find some of them. */
+const maxLookups = 8;
 
 /**
  * Encodes several commits as one etcd transaction. Each commit is a nested transaction with its own checks
@@ -30,6 +38,15 @@ export function encodeBatch(commits: readonly Commit[], keyspace: Keyspace, time
   if (time !== undefined) failure.push(timeMark(keyspace, time));
   const success = commits.map((commit) => nestedTxn(commit, keyspace));
   return encodeBinary(TxnRequestSchema, { success, failure });
+}
+
+/** A batch that takes this many bytes in the Raft log, and changes no key and no revision. `time`: as for `encodeBatch`. */
+export function encodePadding(bytes: number, keyspace: Keyspace, time: number): Buffer {
+  // Not zeros, which look like a torn write.
+  const targetUnion = { case: 'value' as const, value: Buffer.alloc(bytes, '.') };
+  const compare = [{ target: Compare_CompareTarget.VALUE, key: keyspace.all.key, targetUnion }];
+  const success: Operation[] = [{ request: { case: 'requestTxn', value: { compare } } }];
+  return encodeBinary(TxnRequestSchema, { success, failure: [timeMark(keyspace, time)] });
 }
 
 /** Returns one result for each commit, in the same order. */
@@ -85,8 +102,21 @@ function nestedTxn({ checks, writes }: Commit, keyspace: Keyspace): Operation {
     success.push({ request: { case: 'requestDeleteRange', value: { key: keyspace.toEtcd(key) } } });
   for (const range of deleteRanges)
     success.push({ request: { case: 'requestDeleteRange', value: keyspace.rangeToEtcd(range) } });
+  success.push(...deletionNotice(writes, keyspace));
   const compare = checks.map((check) => comparison(check, keyspace));
   return { request: { case: 'requestTxn', value: { compare, success } } };
+}
+
+/** Deletes `nothingDeletedKey`, unless the writes find nothing to delete or erase. */
+function deletionNotice(writes: readonly Write[], keyspace: Keyspace): Operation[] {
+  const erasing = writes.filter((write) => write.type !== 'put' || write.erase === true);
+  if (erasing.length === 0) return [];
+  const notice: Operation = { request: { case: 'requestDeleteRange', value: { key: nothingDeletedKey } } };
+  const keys = erasing.flatMap((write) => (write.type === 'deleteRange' ? [] : [write.key]));
+  if (keys.length < erasing.length || keys.length > maxLookups) return [notice];
+  // etcd makes all comparisons before the first write.
+  const compare = keys.map((key) => comparison({ key, revision: null }, keyspace));
+  return [{ request: { case: 'requestTxn', value: { compare, failure: [notice] } } }];
 }
 
 function comparison({ key, revision }: Check, keyspace: Keyspace): MessageInitShape<typeof CompareSchema> {

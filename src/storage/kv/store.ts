@@ -45,10 +45,7 @@ export type Put = {
   readonly type: 'put';
   readonly key: Key;
   readonly value: Uint8Array;
-  /**
-   * Also erases the key's old value from the disk, as deletions do. Adapters that erase all old values anyway
-   * ignore it. Default: false.
-   */
+  /** Also erases the key's old value from the disk, as deletions do. Default: false. */
   readonly erase?: boolean;
 };
 

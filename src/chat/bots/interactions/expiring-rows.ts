@@ -133,7 +133,12 @@ export class ExpiringRows<T extends Row> {
 
   private puts(accountId: string, row: T): Write[] {
     return [
-      { type: 'put', key: this.kind.key(accountId, row.id), value: this.kind.record.encode(row) },
+      {
+        type: 'put',
+        key: this.kind.key(accountId, row.id),
+        value: this.kind.record.encode(row),
+        erase: true,
+      },
       this.headWrite(accountId),
     ];
   }

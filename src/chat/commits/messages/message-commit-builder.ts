@@ -149,7 +149,7 @@ export class MessageCommitBuilder {
     this.messages.set(seq, edited);
     if ('content' in change)
       this.setAnnotation(seq, { optionIds: change.content && optionIdsOf(change.content) });
-    this.set(putMessage(this.id, seq, edited.record));
+    this.set({ ...putMessage(this.id, seq, edited.record), ...('text' in change && { erase: true }) });
     return edited;
   }
 

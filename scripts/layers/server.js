@@ -5,7 +5,7 @@ export const layers = {
     ['limits', 'process'],
     ['network'],
     ['peers'],
-    ['acme', 'blobs', 'forwarding', 'leadership', 'pki'],
+    ['acme', 'blobs', 'erasure', 'forwarding', 'leadership', 'pki'],
     ['enrolment', 'survivor'],
     ['repair'],
     ['status'],

@@ -32,9 +32,12 @@ import type { RestoreGate } from './backup/restore-gate.js';
 import { damageConditions } from './blobs/damage-condition.js';
 import { ScrubFile } from './blobs/scrub-file.js';
 import type { Config } from './config/config.js';
+import { indexNotErased } from './erasure/erasure-conditions.js';
+import { OldCopies } from './erasure/old-copies.js';
 import { linkOrigins } from './http/page-link.js';
 import type { JobMetrics } from './metrics/job-metrics.js';
 import type { StoreMetrics } from './metrics/store-metrics.js';
+import { clearSearchIndex } from './repair/repair-files.js';
 import type { Addresses } from './rpc/route.js';
 
 /** Maximum number of milliseconds between the surveys of a packer that has no feed. */
@@ -62,6 +65,8 @@ export class ChatWiring {
   private pictures: FilePictures | undefined;
   private webPictures: WebPictures | undefined;
   private unrepairable = nothingMissing;
+  private isIndexStuck = false;
+  private readonly oldCopies: OldCopies;
 
   constructor(private readonly parts: ChatParts) {
     const { config, logger, backend } = parts;
@@ -69,10 +74,22 @@ export class ChatWiring {
       (one) => new OidcProvider(one, logger, backend.cluster.clock.now),
     );
     backend.cluster.conditions.watch(() => damageConditions(this.unrepairable, config.cluster?.nodeId));
+    const nodeId = config.cluster?.nodeId ?? 'standalone';
+    backend.cluster.conditions.watch(() => (this.isIndexStuck ? [indexNotErased(nodeId)] : []));
+    this.oldCopies = new OldCopies(nodeId, config.serverData, backend.cluster.clock.now, logger);
+    backend.cluster.conditions.watch(() => this.oldCopies.conditions);
   }
 
   async open(store: Store, contents: BlobStore): Promise<Chat> {
     const { logger, path } = this.parts;
+    this.oldCopies.start();
+    if (!this.parts.config.search) {
+      // Nothing would erase the words of messages that are deleted from now on.
+      await clearSearchIndex(this.parts.folder).catch((err: unknown) => {
+        logger.warn({ err }, 'the old search index could not be removed');
+        this.isIndexStuck = true;
+      });
+    }
     this.pictures = await FilePictures.open({ folder: join(this.parts.folder, 'previews'), path, logger });
     if (this.parts.config.linkPreviews)
       this.webPictures = await WebPictures.open(join(this.parts.folder, 'previews', 'web'), path);
@@ -94,6 +111,7 @@ export class ChatWiring {
   }
 
   close(): void {
+    void this.oldCopies.close();
     this.pictures?.close();
     this.webPictures?.close();
   }
@@ -199,6 +217,9 @@ export class ChatWiring {
     return {
       ...(this.parts.config.search && {
         index: new ProcessIndex({ folder: join(this.parts.folder, 'search') }),
+        onStuck: (isStuck: boolean) => {
+          this.isIndexStuck = isStuck;
+        },
       }),
       askOthers: async (query) => this.parts.backend.searchRemoteIndexes(query),
       onMissing: (messages) => {

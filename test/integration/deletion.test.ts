@@ -50,6 +50,21 @@ it('takes what was deleted off the disk (G8)', async () => {
   ]);
 });
 
+it('removes the search index once search is turned off (G8)', async () => {
+  const folder = await temporaryFolder();
+  const index = joinPath(folder, 'data', 'search');
+  const first = await ServerProcess.start(folder);
+  const client = connect(first.address);
+  const ann = await join(client, 'ann');
+  const target = { case: 'username' as const, value: 'ann' };
+  await client.messages.sendMessage({ target, text: 'needle', clientMessageId: 'a' }, ann);
+  await client.messages.searchMessages({ query: 'needle' }, ann);
+  expect(await first.stop()).toBe(0);
+  expect(await readdir(index)).not.toEqual([]);
+  await ServerProcess.start(folder, { config: { search: false } });
+  expect(await readdir(index)).toEqual([]);
+});
+
 it('says that deleted text stays while the disk has no room for a second copy (G8)', async () => {
   const folder = await temporaryFolder();
   const data = joinPath(folder, 'data');

@@ -29,10 +29,7 @@ export type MaintenanceTiming = {
   readonly holdWhileFull: number;
   /** Minimum time between defragmentations, unless space is short. */
   readonly defragmentation: number;
-  /**
-   * After this time, a defragmentation runs even if it frees little space, because it also erases deleted
-   * texts.
-   */
+  /** After this time, a defragmentation runs even if it frees little space. */
   readonly longTime: number;
   /**
    * Maximum duration of a defragmentation. An interrupted one keeps other members from defragmenting for this
@@ -99,6 +96,7 @@ export class Maintenance {
   private repeated = 0;
   private alarmedSince: number | undefined;
   private corrupt = false;
+  private request: ((failure?: unknown) => void) | undefined;
   private readonly job: Job;
 
   constructor(private readonly options: MaintenanceOptions) {
@@ -140,6 +138,11 @@ export class Maintenance {
     this.written += bytes;
     this.writtenSinceCompaction += bytes;
     if (this.written >= unseen * this.options.quotaBytes) this.job.wake();
+  }
+
+  /** Defragments at the member's next turn, even if that frees no space. `onEnd` is called once, after that attempt. */
+  requestDefragmentation(onEnd: (failure?: unknown) => void): void {
+    this.request = onEnd;
   }
 
   start(): void {
@@ -216,7 +219,8 @@ export class Maintenance {
     const now = performance.now();
     this.history.push({ revision, at: now });
     const kept = this.timing.history + 2 * this.timing.poll;
-    this.history = this.history.filter(({ at }) => now - at <= kept);
+    // The newest of the older ones stays, because checks can be further apart than that.
+    this.history = this.history.filter((_, i, all) => now - (all[i + 1]?.at ?? now) <= kept);
   }
 
   /** Only the leader's node compacts, for the whole cluster. */
@@ -264,6 +268,7 @@ export class Maintenance {
     const since = performance.now() - ended;
     const full = space.level === 'full';
     if (since < Math.max(5 * took, full ? 0 : this.timing.defragmentation)) return false;
+    if (this.request) return true;
     return defragmentationPays(space, since, this.timing.longTime) || (full && this.mayHaveFreed(since));
   }
 
@@ -285,17 +290,23 @@ export class Maintenance {
   private async defragment(revision: number, urgent: boolean): Promise<void> {
     const { client, peers, logger } = this.options;
     const { signal } = this.job;
+    let onEnd: typeof this.request;
     try {
       // A leader that does not answer stops the whole cluster.
       const follows = await handOver(client, peers, 3_000, signal);
       if (!follows && !urgent && !(await this.isAlone())) return;
       this.busy = true;
+      [onEnd, this.request] = [this.request, undefined];
       const began = performance.now();
       await client.defragment({ deadline: this.timing.longestDefragmentation, signal });
       const ended = performance.now();
       this.repeated = revision === this.lastDefragmentation.revision ? this.repeated + 1 : 0;
       this.lastDefragmentation = { ended, took: ended - began, revision };
       logger.info({ milliseconds: Math.round(ended - began) }, 'the database was defragmented');
+      onEnd?.();
+    } catch (error) {
+      onEnd?.(error);
+      throw error;
     } finally {
       this.busy = false;
       await this.lock.release(signal);

@@ -66,7 +66,7 @@ export function isTight({ sizeBytes, quotaBytes }: SpaceStatus): boolean {
 /**
  * Whether a defragmentation is worthwhile. It rewrites the database and returns its free pages to the disk.
  * Since the member does not answer during it, it must free a lot of space, unless space is short. After a
- * long time, less is enough, because free pages still contain deleted texts.
+ * long time, less is enough.
  */
 export function defragmentationPays(space: SpaceStatus, sinceLast: number, longTime: number): boolean {
   const { sizeBytes, inUseBytes, quotaBytes, level } = space;

@@ -22,6 +22,7 @@ import { machineClock } from '../clock/machine-clock.js';
 import { ServiceClock } from '../clock/service-clock.js';
 import { peerTlsOf } from '../config/config.js';
 import type { ClusterConfig, Config } from '../config/config.js';
+import { MemberErasure } from '../erasure/member-erasure.js';
 import type { ForwardingTarget } from '../forwarding/forwarding-target.js';
 import { LeaderLink } from '../forwarding/leader-link.js';
 import type { LeaderAddress } from '../forwarding/leader-link.js';
@@ -90,6 +91,7 @@ export class ClusterBackend implements Backend, Cluster {
   readonly ownCopy: OwnCopy;
   readonly conditions: Conditions;
   private readonly repair: ClusterRepair;
+  private readonly erasure: MemberErasure;
   private readonly reporter: NodeStatusReporter;
   /** The members as this node's member has last listed them. */
   private members: readonly ClusterMember[] = [];
@@ -213,6 +215,10 @@ export class ClusterBackend implements Backend, Cluster {
       fail: (failure) => this.fail(failure),
     });
     this.conditions = this.repair.conditions;
+    this.erasure = new MemberErasure({
+      ...{ nodeId, engine, now: clock.now, logger, jobObserver },
+      others: () => this.peers.statuses.values(),
+    });
     this.reporter = new NodeStatusReporter({
       conditions: this.conditions,
       ...{ config, settings, engine, peers: this.peers, ownCopy: this.ownCopy, clock, logger },
@@ -270,6 +276,8 @@ export class ClusterBackend implements Backend, Cluster {
     this.conditions.watch(() => this.trust.conditions);
     this.conditions.watch(() => nameConditions(this.settings.nodeId, this.engine.names.fallingBack));
     await this.repair.startEngine();
+    this.conditions.watch(() => this.erasure.conditions);
+    this.erasure.start();
     this.ownCopy.start();
     this.member = await this.engine.whenServing();
     this.store = await this.openStore();
@@ -430,6 +438,7 @@ export class ClusterBackend implements Backend, Cluster {
     this.end.abort();
     await Promise.all([
       this.statusJob.close(),
+      this.erasure.close(),
       this.ownCopy.close(),
       this.repair.close(),
       this.peers.close(),

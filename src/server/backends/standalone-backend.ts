@@ -23,6 +23,7 @@ import type { StoredTime } from '../clock/jump-detector.js';
 import { machineClock } from '../clock/machine-clock.js';
 import { ServiceClock } from '../clock/service-clock.js';
 import type { Config } from '../config/config.js';
+import { DatabaseErasure } from '../erasure/database-erasure.js';
 import { Conditions, encodeCondition } from '../health/conditions.js';
 import type { StoreMetrics } from '../metrics/store-metrics.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
@@ -57,6 +58,7 @@ export class StandaloneBackend implements Backend, Cluster {
   packs: Cluster['packs'];
   readonly failure: Promise<Error>;
   readonly conditions: Conditions;
+  private readonly erasure: DatabaseErasure;
   addresses: Addresses = { servers: [], webServers: [] };
   private own: OwnAddresses = { server: '', web: '' };
 
@@ -67,6 +69,7 @@ export class StandaloneBackend implements Backend, Cluster {
     readonly clock: ServiceClock,
   ) {
     this.conditions = new Conditions(logger);
+    this.erasure = new DatabaseErasure(nodeId, store, logger);
     this.failure = store.failure.then(
       ({ message, cause }) =>
         explainDamage(config, cause) ??
@@ -109,7 +112,7 @@ export class StandaloneBackend implements Backend, Cluster {
         const { bytes, bytesAvailable } = await store.size();
         logger.warn(
           { bytes, bytesAvailable },
-          'deleted data is still on the disk: the next start removes it if there is space for a second copy of the data',
+          'deleted data is still on the disk: it is erased once there is space for a second copy of the data',
         );
       }
       return new StandaloneBackend(config, store, logger, new ServiceClock(machineClock(), true, stored));
@@ -120,6 +123,8 @@ export class StandaloneBackend implements Backend, Cluster {
   }
 
   async start(): Promise<Store> {
+    this.conditions.watch(() => this.erasure.conditions);
+    this.erasure.start();
     return Promise.resolve(this.store);
   }
 
@@ -194,6 +199,7 @@ export class StandaloneBackend implements Backend, Cluster {
 
   async close(): Promise<void> {
     await this.conditions.close();
+    await this.erasure.close();
     await this.store.close();
   }
 }

@@ -125,6 +125,13 @@ export async function readMemberLog(dataFolder: string): Promise<RaftLog> {
   return RaftLog.read(dataFolder, await readAppliedIndex(dataFolder));
 }
 
+/** The revision of the last compaction that the database file has completed. Throws like `readMemberFiles`. */
+export async function readCompactedRevision(dataFolder: string): Promise<number> {
+  return withDatabase(databasePath(dataFolder, 'db'), async (database) =>
+    readNumber(database, 'finishedCompactRev'),
+  );
+}
+
 async function readAppliedIndex(dataFolder: string): Promise<number> {
   return withDatabase(databasePath(dataFolder, 'db'), async (database) =>
     readNumber(database, 'consistent_index'),

@@ -1,11 +1,11 @@
-import { Paging, maxPageSize } from '../../chat/paging/paging.js';
 import { isBot, unmarked } from '../../model/bots.js';
 import type { Profile } from '../../model/types.js';
+import { contactPage } from './contact-list.js';
 import { appId, idOf, slackId, team, teamId } from './ids.js';
-import { contactsOf, userOf } from './lookup.js';
+import { userOf } from './lookup.js';
 import { SlackError } from './method.js';
 import type { SlackCall } from './method.js';
-import { nextCursor, pageOf } from './paging.js';
+import { nextCursor } from './paging.js';
 
 export async function testAuth({ call, caller: { accountId }, origin }: SlackCall): Promise<object> {
   const [profile] = await call.chat.profiles.get([accountId]);
@@ -50,19 +50,9 @@ export async function userInfo(request: SlackCall): Promise<object> {
 
 /** Bots have no access to the directory, so this lists the people who share a conversation. */
 export async function listUsers(request: SlackCall): Promise<object> {
-  const { call, caller } = request;
-  const paging = new Paging(['slack users'], pageOf(request, maxPageSize), ['text']);
-  const after = paging.position?.[0] ?? '';
-  const left = new Set<string>();
-  await call.limits.list(caller.accountId, async () => {
-    for await (const { accountId, deleted } of contactsOf(request))
-      if (!deleted && accountId > after) left.add(accountId);
-  });
-  const ids = [...left].sort().slice(0, paging.size);
-  return {
-    members: (await call.chat.profiles.get(ids)).map(userJson),
-    ...nextCursor(left.size > ids.length ? paging.tokenAt([ids.at(-1) ?? '']) : ''),
-  };
+  const { items, nextPageToken } = await contactPage(request);
+  const profiles = await request.call.chat.profiles.get(items);
+  return { members: profiles.filter(({ deleted }) => !deleted).map(userJson), ...nextCursor(nextPageToken) };
 }
 
 function userJson(profile: Profile): object {

@@ -245,21 +245,26 @@ export class Timeline {
   /** Shows the messages around the read cursor if it is far back, otherwise the latest ones. */
   async showUnread(): Promise<void> {
     await this.queue.load('start', async () => {
-      if (!this.conversation()) {
+      const isListed = this.conversation() !== undefined;
+      let readSeq = isListed ? this.farBack() : undefined;
+      if (readSeq === undefined) {
         const page = await this.read({});
         this.learnId(page.items[0]?.conversationId);
-        await this.parts.listed();
-        if (this.farBack() === undefined) {
+        if (!isListed) {
+          await this.parts.listed();
+          readSeq = this.farBack();
+        }
+        readSeq ??= this.cursorBefore(page);
+        if (readSeq === undefined) {
           this.window.showLatest([...page.items].reverse(), page.nextPageToken !== '');
           return;
         }
       }
-      const readSeq = this.farBack();
       try {
-        await (readSeq === undefined ? this.readLatest() : this.readFrom(readSeq));
+        await this.readFrom(readSeq);
       } catch (error) {
         // People can still talk while old messages cannot be read.
-        if (readSeq === undefined || !(error instanceof ClientError && error.lacksFiles)) throw error;
+        if (!(error instanceof ClientError && error.lacksFiles)) throw error;
         this.skips += 1;
         await this.readLatest();
       }
@@ -671,7 +676,13 @@ export class Timeline {
       return;
     }
     const afterSeq = Math.max(0, seq - this.before);
-    const page = await this.readHere({ afterSeq });
+    let page = await this.readHere({ afterSeq });
+    // A page of large messages can end before the wanted one.
+    while (page?.nextPageToken && (page.items.at(-1)?.seq ?? Infinity) <= seq) {
+      const { items } = page;
+      const next = await this.readHere({ afterSeq: items.at(-1)?.seq ?? seq });
+      page = next && { ...next, items: [...items, ...next.items] };
+    }
     if (!page) return;
     this.window.show(page.items, page.nextPageToken !== '', afterSeq > 0);
     this.learnId(page.items[0]?.conversationId);
@@ -688,6 +699,13 @@ export class Timeline {
     if (!conversation || conversation.unreadCount === 0) return undefined;
     const { headSeq, readSeq } = conversation;
     return headSeq - readSeq > this.parts.pageSize - this.before ? readSeq : undefined;
+  }
+
+  /** Number of the last read message, if the latest page is short and ends before it reaches the first unread one. */
+  private cursorBefore({ items, nextPageToken }: Page<Message>): number | undefined {
+    const { readSeq = 0, unreadCount = 0 } = this.conversation() ?? {};
+    const isShort = nextPageToken !== '' && items.length < this.parts.pageSize;
+    return isShort && unreadCount > 0 && (items.at(-1)?.seq ?? 0) > readSeq + 1 ? readSeq : undefined;
   }
 
   /** Undefined if the latest messages have replaced what was shown: the page does not fit any more. */

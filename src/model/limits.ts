@@ -47,5 +47,8 @@ export const maxServiceName = 100;
 /** Default groups of a service, and groups in one invitation to it. */
 export const maxSelectedGroups = 20;
 
+/** A page of a list ends before it has more bytes. gRPC clients read up to 4 MiB by default. */
+export const maxPageBytes = 3 * 1_024 * 1_024;
+
 /** Replies that a list of threads shows of each thread. */
 export const maxLatestReplies = 3;

@@ -30,6 +30,8 @@ export type TeamMention = {
   readonly name: string;
   /** The members who were notified. They are in the message's `mentions`, too. */
   readonly accountIds: readonly string[];
+  /** Notified members who are missing in `accountIds` and the message's `mentions`, to keep a response small. */
+  readonly omittedCount?: number;
   /** Members in the group who were not notified because of `maxTeamMentions` or, in a thread, `maxMentionRows`. */
   readonly skippedCount: number;
 };

@@ -110,7 +110,7 @@ export class AccountFileStore implements AccountFiles {
     const [id, from, before, entry] = paging.position ?? ['', 0, 0, logged];
     if (actor && paging.position) await this.requireLogged(actor, accountId, entry);
     const lines: string[] = paging.position ? [] : await this.lines.about(subject);
-    let size = 0;
+    let size = lines.reduce((sum, line) => sum + line.length, 0);
     let position: { readonly id: string; readonly from: number } | undefined = { id, from };
     for (let looks = 0; position && looks < most && size < enough; looks += 1) {
       let found: readonly string[];

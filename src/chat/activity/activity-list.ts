@@ -43,18 +43,16 @@ export class ActivityList {
     const scan = cached && (await cached.catchUp(reader)) ? cached : new ActivityScan(reader, this.suggest);
     const { position, size } = paging;
     let after: Place | undefined = position && { time: position[0], id: position[1], seq: position[2] };
-    const items: ActivityItem[] = [];
+    const page = paging.begin<ActivityItem>();
     do {
-      const count = Math.max(size + 1 - items.length, minPlaces);
+      const count = Math.max(size + 1 - page.items.length, minPlaces);
       const places: readonly Place[] = await scan.next(reader, after, count);
-      items.push(...(await reader.show(places)));
+      await page.fill(places, async (some) => reader.show(some));
       after = places[count - 1];
-    } while (after && items.length <= size);
+    } while (after && !page.isFull);
     this.scans.set(accountId, scan);
-    const last = items.length > size ? items[size - 1]?.message : undefined;
     return {
-      items: items.slice(0, size),
-      nextPageToken: last ? paging.tokenAt([last.createTime, last.conversationId, last.seq]) : '',
+      ...paging.finish(page, ({ message }) => [message.createTime, message.conversationId, message.seq]),
       incomplete: scan.incomplete && reader.keywords.words.length > 0,
     };
   }

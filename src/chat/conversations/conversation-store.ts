@@ -62,7 +62,7 @@ export class ConversationStore implements Conversations {
     const paging = new Paging(query, request, ['number', 'text']);
     const [time, id] = paging.position ?? [];
     const after = time === undefined || id === undefined ? undefined : { time, id };
-    const [, { conversations, next, moreArchived }] = await Promise.all([
+    const [, { conversations, ranks, next, moreArchived }] = await Promise.all([
       callerProfile(this.context.store, caller.accountId),
       this.orders.page(
         { accountId: caller.accountId, kinds, pinnedFirst, onlyGroup: onlyGroupOf(caller) },
@@ -70,10 +70,16 @@ export class ConversationStore implements Conversations {
         paging.size,
       ),
     ]);
+    const page = paging.begin<Conversation>();
+    await page.fill(conversations, async (some) => this.show(caller.accountId, some));
+    const count = page.isFull
+      ? ranks.findIndex((rank) => rank.id === page.items.at(-1)?.id) + 1
+      : ranks.length;
+    const end = page.isFull ? ranks[count - 1] : next;
     return {
-      items: await this.show(caller.accountId, conversations),
-      nextPageToken: next ? paging.tokenAt([next.time, next.id]) : '',
-      ...(moreArchived && { moreArchived }),
+      items: page.items,
+      nextPageToken: end ? paging.tokenAt([end.time, end.id]) : '',
+      ...((moreArchived || ranks.slice(count).some(({ archived }) => archived)) && { moreArchived: true }),
     };
   }
 

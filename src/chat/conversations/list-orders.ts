@@ -22,6 +22,8 @@ export type ListPosition = Pick<Rank, 'id' | 'time'>;
 
 export type ListPage = {
   readonly conversations: readonly OwnConversation[];
+  /** Those of `conversations`, in the same order. */
+  readonly ranks: readonly Rank[];
   /** The end of the page. Undefined if nothing follows. */
   readonly next: ListPosition | undefined;
   readonly moreArchived: boolean;
@@ -75,6 +77,7 @@ export class ListOrders {
       else this.orders.delete(name);
       return {
         conversations: page.flatMap(({ id }) => reader.loaded.get(id) ?? []),
+        ranks: page.filter(({ id }) => reader.loaded.get(id)),
         next: following.length > 0 ? page.at(-1) : undefined,
         moreArchived: following.some(({ archived }) => archived),
       };

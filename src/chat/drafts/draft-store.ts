@@ -80,10 +80,12 @@ export class DraftStore implements Drafts {
       { key: keys.drafting(accountId) },
     ]);
     const [entries = [], drafting = []] = results;
-    const items = entries.slice(0, paging.size).map(toDraft);
-    const more = entries.length > paging.size;
-    const nextPageToken = more ? paging.tokenAt([items.at(-1)?.conversationId ?? '']) : '';
-    return { items, nextPageToken, lastVersion: lastVersionIn(drafting[0]) };
+    const page = await paging.page(
+      entries.map(toDraft),
+      ({ conversationId }) => [conversationId],
+      (some) => some,
+    );
+    return { ...page, lastVersion: lastVersionIn(drafting[0]) };
   }
 }
 

@@ -25,6 +25,7 @@ import { checkContent, pollIn } from '../message-log/message-content.js';
 import { checkText } from '../message-log/message-text.js';
 import { emojiOfKey, isVoteKey, keyOfEmoji, optionIdsOf, voteKey } from '../message-log/votes.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { PageBuilder } from '../paging/page-builder.js';
 import { Paging } from '../paging/paging.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames, Writer } from '../people/usernames.js';
@@ -244,19 +245,29 @@ export class MessageChangeStore implements MessageChanges {
     const last = head.deletions;
     if (after === undefined) return { messages: [], next: last, more: false };
     if (after > last || !isLogged(after, last)) throw new ChatError('CHANGES_NOT_KEPT');
-    const seqs = new Set<number>();
     // Without the upper bound `last`: if a message changes again meanwhile, its entry moves to a higher number.
     const entries = await readLog(this.context.store, id, after);
     const end = Math.max(last, entries.at(-1)?.number ?? 0);
-    let next = end;
-    for (const entry of entries) {
-      for (const seq of entry.seqs) seqs.add(seq);
-      next = entry.number;
-      if (seqs.size >= listed) break;
+    const seen = new Set<number>();
+    const parts: { readonly number: number; readonly seqs: readonly number[] }[] = [];
+    for (const { number, seqs } of entries) {
+      if (seen.size >= listed) break;
+      parts.push({ number, seqs: seqs.filter((seq) => !seen.has(seq) && seen.add(seq)) });
     }
+    // `next` cannot point into an entry, so an entry's messages are one item.
+    const page = new PageBuilder<readonly Message[]>(Infinity);
+    await page.fill(parts, async (some) => {
+      const messages = await this.read(
+        caller,
+        id,
+        some.flatMap(({ seqs }) => seqs),
+      );
+      const bySeq = new Map(messages.map((message) => [message.seq, message]));
+      return some.map(({ seqs }) => seqs.flatMap((seq) => bySeq.get(seq) ?? []));
+    });
     // The log has gaps, also at its end, so the last entry read may have a lower number than `end`.
-    if (seqs.size < listed) next = end;
-    return { messages: await this.read(caller, id, [...seqs]), next, more: next < end };
+    const next = page.isFull || seen.size >= listed ? (parts[page.items.length - 1]?.number ?? end) : end;
+    return { messages: page.items.flat(), next, more: next < end };
   }
 
   async get(

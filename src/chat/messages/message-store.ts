@@ -242,16 +242,15 @@ export class MessageStore implements Messages {
     const bound = forward ? afterSeq : (beforeSeq ?? endOfLog);
     const query = ['messages', caller.accountId, conversationId, forward ? 1 : 0, bound];
     const paging = new Paging(query, request, ['number']);
-    const items: Message[] = [];
+    const page = paging.begin<Message>();
     // The last message that was examined. The next page starts beyond it.
     let position = Math.min(paging.position?.[0] ?? bound, endOfLog);
     const options = previewFor(caller, request.preview === true);
     const withoutAnswers = async (): Promise<MessagePage> => {
       this.withThreads.set(conversationId, 1);
       const wanted = { forward, position: paging.position?.[0] ?? bound, most: paging.size };
-      const { more, ...page } = await this.threaded.read(caller, conversationId, wanted, options);
-      const last = more ? page.items.at(-1) : undefined;
-      return { ...page, nextPageToken: last ? paging.tokenAt([last.seq]) : '' };
+      const { found, threads } = await this.threaded.read(caller, conversationId, wanted, options);
+      return { ...paging.finish(found, ({ seq }) => [seq]), threads };
     };
     if (request.threads && this.withThreads.has(conversationId)) return withoutAnswers();
     const about = await this.accesses.requests(caller.accountId, conversationId, options);
@@ -284,14 +283,11 @@ export class MessageStore implements Messages {
       if (!forward) found.reverse();
       const shown = found.filter(({ seq }) => !hidden.has(seq) && isReadable(access.readable, seq));
       const annotations = await decodeAnnotations(this.context.store, requests, changes);
-      for (const message of await this.views.show(access, shown, annotations)) {
-        if (items.length === paging.size) return { items, nextPageToken: paging.tokenAt([position]) };
-        items.push(message);
-        position = message.seq;
-      }
+      await page.fill(shown, async (some) => this.views.show(access, some, annotations));
       // Skip to the next message that the caller may read.
       const next = forward ? readableFrom(access.readable, to) : readableUpTo(access.readable, from - 1);
-      if (next === undefined || next < 1 || next > last) return { items, nextPageToken: '' };
+      if (page.isFull || next === undefined || next < 1 || next > last)
+        return paging.finish(page, ({ seq }) => [seq]);
       position = forward ? next - 1 : next + 1;
       await yieldToEventLoop();
     }

@@ -71,13 +71,14 @@ export class ReportStore implements Reports {
     const reported = stored?.[0] ? records.reported.decode(stored[0].value).seqs : [];
     const before = paging.position?.[0] ?? Infinity;
     const rest = reported.filter((seq) => seq < before && isReadable(access.member.readable, seq)).reverse();
-    const seqs = rest.slice(0, paging.size);
-    const items = await this.read(caller, access, seqs);
-    const last = seqs.at(-1);
-    return {
-      items,
-      nextPageToken: last === undefined || rest.length === seqs.length ? '' : paging.tokenAt([last]),
-    };
+    return paging.page(
+      rest,
+      (seq) => [seq],
+      async (seqs) => {
+        const found = await this.read(caller, access, seqs);
+        return seqs.map((seq) => found.find(({ message }) => message.seq === seq));
+      },
+    );
   }
 
   async dismiss(

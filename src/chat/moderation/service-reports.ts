@@ -16,7 +16,7 @@ import type { Actor } from '../service/staff.js';
 import { serviceKeys } from '../store-keys/service-keys.js';
 import { readAuthors } from './message-authors.js';
 import { isThere, readReported, readReporters, showReported } from './reported-messages.js';
-import type { Reported, StoredReport } from './reported-messages.js';
+import type { Reported } from './reported-messages.js';
 
 /** Maximum number of messages with open reports. */
 const mostMessages = 500;
@@ -112,21 +112,23 @@ export class ServiceReports {
     const store = adminReader(this.context.store, actor);
     const before = paging.position?.[0] ?? Infinity;
     const open = (await readOpen(store)).filter(({ number }) => number < before).reverse();
-    const found: StoredReport[] = [];
-    let last = 0;
+    const page = paging.begin<{ readonly number: number; readonly report: ServiceReport }>();
     const width = Math.min(together, paging.size + 1);
-    for (let at = 0; at < open.length; at += width) {
+    for (let at = 0; at < open.length && !page.isFull; at += width) {
       const part = open.slice(at, at + width);
-      for (const [i, message] of (await readReported(store, this.people, part)).entries()) {
-        if (!isThere(message)) continue;
-        if (found.length === paging.size) {
-          return { items: await showReported(store, found), nextPageToken: paging.tokenAt([last]) };
-        }
-        found.push(message);
-        last = part[i]?.number ?? 0;
-      }
+      const found = (await readReported(store, this.people, part)).flatMap((stored, i) =>
+        isThere(stored) ? [{ number: part[i]?.number ?? 0, stored }] : [],
+      );
+      await page.fill(found, async (some) => {
+        const reports = await showReported(
+          store,
+          some.map(({ stored }) => stored),
+        );
+        return reports.map((report, i) => ({ number: some[i]?.number ?? 0, report }));
+      });
     }
-    return { items: await showReported(store, found), nextPageToken: '' };
+    const { items, nextPageToken } = paging.finish(page, ({ number }) => [number]);
+    return { items: items.map(({ report }) => report), nextPageToken };
   }
 
   /** Number of messages that `list` would return, at most 100. Checks no permission. */

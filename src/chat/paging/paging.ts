@@ -1,6 +1,7 @@
-import type { PageRequest } from '../context/types.js';
+import type { Page, PageRequest } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { makeToken, readToken } from './checked-token.js';
+import { PageBuilder } from './page-builder.js';
 
 /** A part of a position: a username, a handle or an id as text, or a number from 0. */
 type Part = 'text' | 'number';
@@ -45,6 +46,35 @@ export class Paging<const Shape extends readonly Part[] = readonly Part[]> {
 
   tokenAt(position: PositionOf<Shape>): string {
     return makeToken('page', [this.owner(), position]);
+  }
+
+  /** For a list whose items can be large. */
+  begin<T>(): PageBuilder<T> {
+    return new PageBuilder(this.size);
+  }
+
+  /** The page with its token. `positionOf`: where the next page continues after an item. */
+  finish<T>({ items, isFull }: PageBuilder<T>, positionOf: (item: T) => PositionOf<Shape>): Page<T> {
+    const last = isFull ? items.at(-1) : undefined;
+    return { items, nextPageToken: last === undefined ? '' : this.tokenAt(positionOf(last)) };
+  }
+
+  /**
+   * The page of a list whose rows are known. `rows`: all after the position, or more than `size`. `show` returns an item
+   * for each row, or undefined to leave it out.
+   */
+  async page<Row, T>(
+    rows: readonly Row[],
+    positionOf: (row: Row) => PositionOf<Shape>,
+    show: (some: readonly Row[]) => Promise<readonly (T | undefined)[]> | readonly (T | undefined)[],
+  ): Promise<Page<T>> {
+    const page = this.begin<T | undefined>();
+    await page.fill(rows.slice(0, this.size), async (some) => show(some));
+    const last = page.items.length < rows.length ? rows[page.items.length - 1] : undefined;
+    return {
+      items: page.items.filter((item) => item !== undefined),
+      nextPageToken: last === undefined ? '' : this.tokenAt(positionOf(last)),
+    };
   }
 
   private owner(): string {

@@ -70,13 +70,11 @@ export class SavedStore implements SavedMessages {
       .map(toRow)
       .filter(({ order }) => order < before)
       .sort((a, b) => b.order - a.order);
-    const page = rest.slice(0, paging.size);
-    const last = page.at(-1);
-    const more = last !== undefined && rest.length > page.length;
-    return {
-      items: await this.show(accountId, page),
-      nextPageToken: more ? paging.tokenAt([last.order]) : '',
-    };
+    return paging.page(
+      rest,
+      ({ order }) => [order],
+      async (some) => this.show(accountId, some),
+    );
   }
 
   private async show(accountId: string, page: readonly SavedRow[]): Promise<SavedMessage[]> {

@@ -9,6 +9,7 @@ import { ChatError } from '../errors/chat-error.js';
 import { previewFor } from '../membership/access.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { PageBuilder } from '../paging/page-builder.js';
 import { Paging } from '../paging/paging.js';
 import { exactnessOf } from './exactness.js';
 import { excerptOf } from './excerpt.js';
@@ -41,12 +42,6 @@ const unknownName: readonly ChatError['reason'][] = [
 ];
 
 type Found = { readonly place: Place; readonly message: Message };
-
-type Batch = Omit<IndexResponse, 'places' | 'behind'> & {
-  readonly found: readonly Found[];
-  /** Where to continue; undefined: there is nothing more. */
-  readonly last: Place | undefined;
-};
 
 export type SearchDependencies = {
   readonly store: Pick<Store, 'read'>;
@@ -109,16 +104,10 @@ export class SearchStore implements Search {
   ): Promise<SearchResults> {
     const [time, id, seq] = paging.position ?? [];
     const after = time === undefined || id === undefined || seq === undefined ? undefined : { time, id, seq };
-    const { found, isCut, missingBefore } = await this.collect(caller, wanted, paging.size + 1, after);
-    const page = found.slice(0, paging.size);
-    const last = page.at(-1)?.place;
-    const hasMore = found.length > page.length && last;
-    return {
-      hits: toHits(page, wanted),
-      nextPageToken: hasMore ? paging.tokenAt([last.time, last.id, last.seq]) : '',
-      isCut,
-      missingBefore,
-    };
+    const page = paging.begin<Found>();
+    const { isCut, missingBefore } = await this.collect(caller, wanted, page, paging.size + 1, after);
+    const { items, nextPageToken } = paging.finish(page, ({ place }) => [place.time, place.id, place.seq]);
+    return { hits: toHits(items, wanted), nextPageToken, isCut, missingBefore };
   }
 
   /** Chooses the best among the latest matches. */
@@ -127,54 +116,42 @@ export class SearchStore implements Search {
     wanted: Wanted,
     paging: Paging<['number', 'text', 'number']>,
   ): Promise<SearchResults> {
-    const { found, isCut, missingBefore } = await this.collect(caller, wanted, ranked);
+    const found = new PageBuilder<Found>(Infinity, Infinity);
+    const { isCut, missingBefore } = await this.collect(caller, wanted, found, ranked);
     const terms = wanted.text.included.map(({ typed }) => typed);
-    const scored = found.map((one) => ({ one, score: exactnessOf(textsOf(one.message), terms) }));
+    const scored = found.items.map((one) => ({ one, score: exactnessOf(textsOf(one.message), terms) }));
     const sorted = scored.sort((a, b) => b.score - a.score).map(({ one }) => one);
     const start = paging.position?.[0] ?? 0;
-    const end = start + paging.size;
-    return {
-      hits: toHits(sorted.slice(start, end), wanted),
-      nextPageToken: end < sorted.length ? paging.tokenAt([end, '', 0]) : '',
-      isCut,
-      missingBefore,
-    };
+    const { items, nextPageToken } = await paging.page(
+      sorted.slice(start),
+      (last) => [sorted.indexOf(last) + 1, '', 0],
+      (some) => toHits(some, wanted),
+    );
+    return { hits: items, nextPageToken, isCut, missingBefore };
   }
 
-  /** The latest matches after a place, at most `count`. */
+  /** Adds the latest matches after a place to `found`, until it is full or has at least `count`. */
   private async collect(
     caller: Caller,
     wanted: Wanted,
+    found: PageBuilder<Found>,
     count: number,
     after?: Place,
-  ): Promise<Omit<Batch, 'last'>> {
+  ): Promise<Pick<IndexResponse, 'isCut' | 'missingBefore'>> {
     const end = performance.now() + patience;
-    const found: Found[] = [];
     let missingBefore = 0;
     // Some of the messages that the index suggests don't match. If many don't, look at more of them at once.
     let limit = Math.min(mostAtOnce, count + 10);
     for (let position = after; ; limit = mostAtOnce) {
-      const batch = await this.next(caller, wanted, limit, position);
-      found.push(...batch.found);
+      const batch = await this.ask({ ...wanted.query, after: position, limit });
+      const places = await this.withTerms(batch.places, wanted.text, wanted.query.revision);
+      await found.fill(places, async (some) => this.read(caller, wanted, some));
       missingBefore = Math.max(missingBefore, batch.missingBefore);
-      const isLate = performance.now() > end;
-      if (batch.isCut || !batch.last || found.length >= count || isLate) {
-        const isCut = batch.isCut || (isLate && batch.last !== undefined && found.length < count);
-        return { found, isCut, missingBefore };
-      }
-      position = batch.last;
+      position = batch.places.length < limit ? undefined : batch.places.at(-1);
+      const isDone = !position || found.isFull || found.items.length >= count;
+      if (batch.isCut || isDone || performance.now() > end)
+        return { isCut: batch.isCut || !isDone, missingBefore };
     }
-  }
-
-  private async next(
-    caller: Caller,
-    wanted: Wanted,
-    limit: number,
-    after: Place | undefined,
-  ): Promise<Batch> {
-    const { places, isCut, missingBefore } = await this.ask({ ...wanted.query, after, limit });
-    const found = await this.read(caller, wanted, places);
-    return { found, isCut, missingBefore, last: places.length < limit ? undefined : places.at(-1) };
   }
 
   /** The suggestions of this node's index, or of another one while it is behind. Throws SearchIndexError. */
@@ -214,8 +191,7 @@ export class SearchStore implements Search {
     const { views, blocks } = this.parts;
     const { accountId } = caller;
     const byId = new Map<string, number[]>();
-    for (const { id, seq } of await this.withTerms(places, wanted.text, wanted.query.revision))
-      byId.set(id, [...(byId.get(id) ?? []), seq]);
+    for (const { id, seq } of places) byId.set(id, [...(byId.get(id) ?? []), seq]);
     const blocked = await blocks.by(accountId);
     const messages = new Map<string, Message>();
     await Promise.all(

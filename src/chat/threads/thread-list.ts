@@ -35,12 +35,11 @@ export class ThreadList {
       this.firstOf(reader, kind, paging.position, paging.size + 1),
     );
     const sorted = found.flat().sort((a, b) => compare(a.at, b.at));
-    const page = sorted.slice(0, paging.size);
-    const last = sorted.length > page.length ? page.at(-1) : undefined;
-    return {
-      items: await this.show(caller, page, request.latestReplies),
-      nextPageToken: last ? paging.tokenAt(last.at) : '',
-    };
+    return paging.page(
+      sorted,
+      ({ at }) => at,
+      async (some) => this.show(caller, some, request.latestReplies),
+    );
   }
 
   /** At least the first `most` threads of a group after a position, if it has so many. */
@@ -79,8 +78,7 @@ export class ThreadList {
     { accountId }: Caller,
     page: readonly Found[],
     withReplies = false,
-  ): Promise<ListedThread[]> {
-    if (page.length === 0) return [];
+  ): Promise<(ListedThread | undefined)[]> {
     const marked = page.filter(({ reader, thread }) => reader.own.entry.lastHidden >= thread.root);
     const { messages, beside } = await readMessages(
       this.store,
@@ -115,7 +113,7 @@ export class ThreadList {
         };
       });
     });
-    return shown.filter((one) => one !== undefined);
+    return shown;
   }
 }
 

@@ -12,6 +12,7 @@ import { readMessage } from '../message-log/message-log.js';
 import { firstReplies, lastReplies } from '../message-log/reply-rows.js';
 import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { PageBuilder } from '../paging/page-builder.js';
 import { maxPageSize, Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
 import { assertNotSilenced } from '../people/restrictions.js';
@@ -68,13 +69,11 @@ export class ThreadStore implements Threads {
           this.answers(reader, own, {
             forward,
             position: paging.position?.[0] ?? bound,
-            most: paging.size + 1,
+            most: paging.size,
           }),
           this.messages(caller, id, [own.root], options),
         ]);
-        const items = found.slice(0, paging.size);
-        const last = found.length > items.length ? items.at(-1) : undefined;
-        return { items, nextPageToken: last ? paging.tokenAt([last.seq]) : '', thread, root };
+        return { ...paging.finish(found, ({ seq }) => [seq]), thread, root };
       },
       options,
     );
@@ -178,19 +177,20 @@ export class ThreadStore implements Threads {
     { store, own: { id, access } }: ThreadReader,
     { root, row }: OwnThread,
     wanted: { readonly forward: boolean; readonly position: number; readonly most: number },
-  ): Promise<Message[]> {
+  ): Promise<PageBuilder<Message>> {
     const { readable, member } = access;
     const end = (row.tail.at(-1) ?? root) + 1;
-    const found: Message[] = [];
-    for (let position = Math.min(wanted.position, end); found.length < wanted.most;) {
-      const most = wanted.most - found.length;
+    const found = new PageBuilder<Message>(wanted.most);
+    for (let position = Math.min(wanted.position, end); !found.isFull;) {
+      // One more shows whether there is a further page.
+      const most = Math.min(wanted.most + 1 - found.items.length, found.batch);
       const from = wanted.forward ? (readableFrom(readable, position + 1) ?? end) : root;
       const to = wanted.forward ? end : readableUpTo(readable, position - 1) + 1;
       const rows = await (wanted.forward ? firstReplies : lastReplies)(store, { id, root, from, to }, most);
       const seqs = rows.map(({ seq }) => seq);
       const messages = await this.messages(member, id, seqs, { preview: access.isPreview });
       // Some may have been deleted or moved since their rows were read.
-      found.push(...messages.filter(({ threadSeq, deleted }) => threadSeq === root && !deleted));
+      for (const message of messages) if (message.threadSeq === root && !message.deleted) found.add(message);
       if (rows.length < most) break;
       position = seqs.at(-1) ?? position;
     }

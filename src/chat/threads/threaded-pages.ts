@@ -12,6 +12,7 @@ import { readMessages } from '../message-log/message-log.js';
 import type { Stretch } from '../message-log/message-log.js';
 import { decodePositions, positionRanges } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
+import { PageBuilder } from '../paging/page-builder.js';
 import { isReadable, readableFrom, readableUpTo } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
 import { blockOf, firstOf, isAside, isAsideAt, noSenders, senderBlock } from '../records/sender-blocks.js';
@@ -39,30 +40,29 @@ export class ThreadedPages {
     private readonly readers: ThreadReaders,
   ) {}
 
-  /** `more`: there are further messages. `threads`: those that the messages begin. */
+  /** `threads`: those that the messages begin. */
   async read(caller: Caller, id: string, { forward, position, most }: Wanted, options?: AccessOptions) {
     return this.readers.using(
       caller,
       id,
       async (reader) => {
-        const found: Message[] = [];
+        const found = new PageBuilder<Message>(most);
         const begun: OwnThread[] = [];
         // One more shows whether there is a further page.
-        for (let from = position; found.length <= most;) {
-          const wanted = most + 1 - found.length;
+        for (let from = position; !found.isFull;) {
+          const wanted = Math.min(most + 1 - found.items.length, found.batch);
           const seqs = await this.numbers(reader, { forward, position: from, most: wanted });
           const parts = await Promise.all(spans(seqs).map(async (span) => this.readSpan(reader, span)));
           for (const { messages, threads } of parts) {
-            found.push(...(forward ? messages : messages.reverse()));
+            for (const message of forward ? messages : messages.reverse()) found.add(message);
             begun.push(...threads);
           }
           if (seqs.length < wanted) break;
           from = seqs.at(-1) ?? from;
         }
-        const items = found.slice(0, most);
-        const shown = new Set(items.map(({ seq }) => seq));
+        const shown = new Set(found.items.map(({ seq }) => seq));
         const threads = await reader.show(begun.filter(({ root }) => shown.has(root)));
-        return { items, more: found.length > most, threads: threads.filter((one): one is Thread => !!one) };
+        return { found, threads: threads.filter((one): one is Thread => !!one) };
       },
       options,
     );

@@ -72,8 +72,8 @@ export class UnreadList {
     const sources: Source[] = [...direct, ...groups].filter(({ id }) => reaches(caller, id));
     const after = paging.position && position(paging.position);
     if (after) await this.skip(sources, after);
-    const items: Message[] = [];
-    while (items.length <= paging.size) {
+    const page = paging.begin<Message>();
+    for (;;) {
       await this.fill(accountId, direct);
       await Promise.all(groups.map(async (source) => this.fillGroup(accountId, source, blocked)));
       const first = sources.reduce<Source | undefined>(
@@ -81,13 +81,13 @@ export class UnreadList {
         undefined,
       );
       const message = first?.ready.shift();
-      if (!message) return { items, nextPageToken: '' };
-      items.push(message);
+      if (!message || !page.add(message))
+        return paging.finish(page, ({ createTime, conversationId, seq }) => [
+          createTime,
+          conversationId,
+          seq,
+        ]);
     }
-    items.pop();
-    const last = items.at(-1);
-    const token = last && paging.tokenAt([last.createTime, last.conversationId, last.seq]);
-    return { items, nextPageToken: token ?? '' };
   }
 
   private async directSources(accountId: string): Promise<DirectSource[]> {

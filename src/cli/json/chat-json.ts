@@ -123,10 +123,11 @@ export function messageJson(message: Message) {
     client_message_id: message.clientMessageId,
     deleted: message.deleted,
     ...(message.teams && {
-      teams: message.teams.map(({ name, accountIds, skippedCount }) => ({
+      teams: message.teams.map(({ name, accountIds, skippedCount, omittedCount }) => ({
         name,
         account_ids: accountIds,
         skipped_count: skippedCount,
+        ...(omittedCount && { omitted_count: omittedCount }),
       })),
     }),
     ...(message.mentions && { mentions: message.mentions.map(mentionJson) }),

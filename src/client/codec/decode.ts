@@ -192,7 +192,12 @@ export function decodeMessage(message: conversation.Message): Message {
     clientMessageId: message.clientMessageId,
     deleted: message.deleted,
     ...(message.teams.length > 0 && {
-      teams: message.teams.map(({ name, accountIds, skippedCount }) => ({ name, accountIds, skippedCount })),
+      teams: message.teams.map(({ name, accountIds, skippedCount, omittedCount }) => ({
+        name,
+        accountIds,
+        skippedCount,
+        ...(omittedCount > 0 && { omittedCount }),
+      })),
     }),
     ...(mentions.length > 0 && { mentions: mentions.map(decodeMention) }),
     ...(event && { event: decodeGroupEvent(event) }),

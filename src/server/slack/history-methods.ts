@@ -74,16 +74,16 @@ async function take(
   paging: Paging<readonly ['number']>,
   threads: readonly Thread[],
 ): Promise<{ items: Message[]; more: object }> {
-  const items: Message[] = [];
+  const page = paging.begin<Message>();
+  const { items } = page;
   let [last, skipped] = [0, 0];
   for await (const message of messages) {
     const { seq, deleted } = message;
     if (seq <= after || seq >= before) break;
     const isSkipped = deleted && !threads.some((one) => one.seq === seq && one.answerCount > 0);
-    if (isSkipped ? skipped === maxSkipped : items.length === paging.size)
+    if (isSkipped ? skipped === maxSkipped : !page.add(message))
       return { items, more: { has_more: true, ...nextCursor(paging.tokenAt([last])) } };
     if (isSkipped) skipped += 1;
-    else items.push(message);
     last = seq;
   }
   return { items, more: { has_more: false, ...nextCursor('') } };

@@ -1,4 +1,5 @@
 import { MessageService } from '../../../api/holdfast/v1/message_pb.js';
+import { abridgerFor } from '../../../chat/message-views/abridged-teams.js';
 import { authenticate } from '../../auth/authenticate.js';
 import { decodeOptionalSeq } from '../../codec/decode.js';
 import { encodeMessage } from '../../codec/encode.js';
@@ -11,5 +12,7 @@ export const listChanges = unary(MessageService.method.listChanges, 'read', asyn
   const { messages, next, more } = await call.limits.page(caller.accountId, () =>
     call.chat.changes.list(caller, { conversationId, after }),
   );
-  return { messages: messages.map(encodeMessage), next: BigInt(next), more };
+  // One commit can change more messages than fit on a page.
+  const abridged = messages.map(abridgerFor(caller, messages));
+  return { messages: abridged.map(encodeMessage), next: BigInt(next), more };
 });

@@ -19,25 +19,34 @@ it('keeps no unknown fields of a request, also over Connect', async () => {
     kept.push($unknown);
     return Promise.resolve({});
   });
-  const { open, webAddress } = await startService('websocket', { routes: [route] });
+  const { open, webAddress, authorization } = await startService('websocket', { routes: [route] });
   const exchange = await open();
   const frame = { ...frameOf(1, getAccount, {}), body: Buffer.of(0x78, 0) };
   exchange.send(frame);
   await exchange.next(1);
-  const headers = { 'content-type': 'application/proto' };
+  const headers = { 'content-type': 'application/proto', authorization };
   await fetch(`${webAddress}/${frame.method}`, { method: 'POST', headers, body: frame.body });
   expect(kept).toEqual([undefined, undefined]);
 });
 
 it('refuses long lists while others take the memory, and serves short ones', async () => {
   const { released, release } = gate();
-  const route = unary(getMessages, 'read', () => released.then(() => ({})));
+  const started = gate();
+  const route = unary(getMessages, 'read', () => {
+    started.release();
+    return released.then(() => ({}));
+  });
   const exchange = await (await startService('websocket', { routes: [route] })).open();
   const send = (id: number, seqs: number) => {
     const head = Buffer.of(0x12, seqs | 0x80, (seqs >> 7) | 0x80, seqs >> 14);
     exchange.send({ ...frameOf(id, getMessages, {}), body: Buffer.concat([head, Buffer.alloc(seqs)]) });
   };
-  for (const [id, seqs] of [1_000_001, 999_900, 1_000, 200].entries()) send(id, seqs);
+  send(0, 1_000_001);
+  send(1, 999_900);
+  // Large requests wait for the check of their session.
+  await started.released;
+  send(2, 1_000);
+  send(3, 200);
   await exchange.ping();
   release();
   const outcomes = await Promise.all([0, 1, 2, 3].map((id) => exchange.outcome(id)));

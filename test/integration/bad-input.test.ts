@@ -229,6 +229,7 @@ it('answers bytes that are no request with a reason, on the web port too', async
   const named = Buffer.from('{"username": "a b", "password": "12345678"}');
   const padded = (item: unknown, length: number) =>
     JSON.stringify({ username: 'a b', password: '12345678', more: Array.from({ length }, () => item) });
+  const signedIn = (await join(connect(server.address), 'ann')).headers;
   const asked: [reason: string, path: string, type: string, body: Buffer | string, headers?: object][] = [
     ['REQUEST_MALFORMED', create, 'json', '{"username": 5}'],
     ['REQUEST_MALFORMED', create, 'json', 'not json'],
@@ -241,10 +242,11 @@ it('answers bytes that are no request with a reason, on the web port too', async
     ['REQUEST_COMPRESSION_UNKNOWN', create, 'json', named, { 'content-encoding': 'br' }],
     ['REQUEST_TOO_LARGE', create, 'json', bomb, { 'content-encoding': 'gzip' }],
     ['REQUEST_TOO_LARGE', create, 'json', Buffer.alloc(2_000_000, ' ')],
-    ['USERNAME_INVALID', create, 'json', padded({}, 19_999)],
-    ['REQUEST_TOO_LARGE', create, 'json', padded({}, 20_000)],
-    ['USERNAME_INVALID', create, 'json', padded('"{,', 99_000)],
-    ['REQUEST_TOO_LARGE', create, 'json', padded(0, 100_000)],
+    ['REQUEST_TOO_LARGE', create, 'json', padded(0, 40_000)],
+    ['USERNAME_INVALID', create, 'json', padded({}, 19_999), signedIn],
+    ['REQUEST_TOO_LARGE', create, 'json', padded({}, 20_000), signedIn],
+    ['USERNAME_INVALID', create, 'json', padded('"{,', 99_000), signedIn],
+    ['REQUEST_TOO_LARGE', create, 'json', padded(0, 100_000), signedIn],
     ['REQUEST_MALFORMED', create, 'proto', cutOff],
     ['REQUEST_TEXT_MALFORMED', create, 'proto', badText],
     ['REQUEST_MALFORMED', create, 'grpc-web+proto', envelope(cutOff)],
@@ -253,8 +255,14 @@ it('answers bytes that are no request with a reason, on the web port too', async
     ['REQUEST_MALFORMED', create, 'grpc-web', Buffer.concat([envelope(badText), envelope(badText)])],
     ['REQUEST_COMPRESSION_UNKNOWN', create, 'grpc-web', envelope(badText, 1), { 'grpc-encoding': 'br' }],
     ['REQUEST_MALFORMED', create, 'grpc-web', envelope(badText), { 'grpc-timeout': 'soon' }],
-    ['REQUEST_MALFORMED', subscribe, 'connect+json', envelope(Buffer.from('xx'))],
-    ['REQUEST_TEXT_MALFORMED', subscribe, 'connect+json', envelope(Buffer.from('"\xe9"', 'latin1'))],
+    ['REQUEST_MALFORMED', subscribe, 'connect+json', envelope(Buffer.from('xx')), signedIn],
+    [
+      'REQUEST_TEXT_MALFORMED',
+      subscribe,
+      'connect+json',
+      envelope(Buffer.from('"\xe9"', 'latin1')),
+      signedIn,
+    ],
     ['REQUEST_MALFORMED', subscribe, 'connect+json', Buffer.from([0, 0])],
     ['REQUEST_TOO_LARGE', subscribe, 'connect+json', Buffer.from([0, 255, 255, 255, 255, 1])],
     ['TOKEN_MISSING', subscribe, 'connect+json', envelope(Buffer.from('{}'))],

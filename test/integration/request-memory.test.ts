@@ -7,7 +7,8 @@ import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-no
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { AccountService } from '../../src/api/holdfast/v1/account_pb.js';
+import { AccountService, GetAccountRequestSchema } from '../../src/api/holdfast/v1/account_pb.js';
+import { encodeBinary } from '../../src/platform/protobuf/binary.js';
 import { defaultLimits } from '../../src/server/config/limits-config.js';
 import { GrpcServer } from '../../src/server/grpc/grpc-server.js';
 import { WebFiles } from '../../src/server/http/web-files.js';
@@ -21,16 +22,20 @@ import type { ServerContext } from '../../src/server/rpc/route.js';
 const mebibyte = 1_024 * 1_024;
 const limit = 8 * mebibyte;
 const method = '/holdfast.v1.AccountService/GetAccount';
+const authorization = `Bearer hf1_${'a'.repeat(65)}`;
 const reflection = '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo';
 
 /** Both ports, with little memory for calls and answers of a mebibyte. */
 async function start() {
   const memory = new RequestMemory(limit);
   const limits = new RequestLimits(defaultLimits, Date.now, memory);
-  const base = { limits, addresses: { servers: [], webServers: [] } } as unknown as ServerContext;
+  const chat = { sessions: { authenticate: () => Promise.resolve({}) } };
+  const base = { limits, chat, addresses: { servers: [], webServers: [] } } as unknown as ServerContext;
   const seen = { calls: 0 };
-  const route = unary(AccountService.method.getAccount, 'read', () => {
+  const route = unary(AccountService.method.getAccount, 'read', (_, { username }) => {
     seen.calls += 1;
+    // A request with a long name keeps running.
+    if (username.length > 100) return new Promise<never>(() => undefined);
     return Promise.resolve({ account: { username: 'x'.repeat(mebibyte) } });
   });
   const logger = pino({ level: 'silent' });
@@ -46,7 +51,7 @@ async function start() {
   const client = createClient(AccountService, createGrpcTransport({ baseUrl: address, sessionManager }));
   // A caller who reads is served, before and after.
   const serve = async () => {
-    const { account } = await client.getAccount({ username: 'ann' });
+    const { account } = await client.getAccount({ username: 'ann' }, { headers: { authorization } });
     expect(account?.username).toHaveLength(mebibyte);
   };
   await serve();
@@ -68,6 +73,7 @@ function begin(session: ClientHttp2Session, path = method, headers: object = {})
     [constants.HTTP2_HEADER_PATH]: path,
     'content-type': 'application/grpc',
     te: 'trailers',
+    authorization,
     ...headers,
   });
   return stream.on('error', () => undefined);
@@ -97,8 +103,11 @@ it.each([
   [
     'requests that are small until they are decompressed',
     (session: ClientHttp2Session) => {
-      const bomb = envelope(gzipSync(Buffer.alloc(mebibyte - 10)), { flags: 1 });
-      for (let i = 0; i < 12; i += 1) begin(session, method, { 'grpc-encoding': 'gzip' }).write(bomb);
+      const bomb = envelope(
+        gzipSync(encodeBinary(GetAccountRequestSchema, { username: 'x'.repeat(mebibyte - 10) })),
+        { flags: 1 },
+      );
+      for (let i = 0; i < 12; i += 1) begin(session, method, { 'grpc-encoding': 'gzip' }).end(bomb);
     },
   ],
   [

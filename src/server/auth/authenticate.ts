@@ -19,9 +19,10 @@ export async function authenticate(
     current = call.needsCurrentLogin && !patient,
   }: { patient?: boolean; current?: boolean } = {},
 ): Promise<Caller> {
-  const { chat, limits } = call;
-  const token = tokenOf(call);
-  const caller = await chat.sessions.authenticate(token, { patient, current, address: () => call.address });
+  const { chat, limits, screening } = call;
+  call.screening = undefined;
+  const isScreened = screening && (screening.current || !current);
+  const caller = isScreened ? screening.caller : await callerOf(call, { patient, current });
   call.needsCurrentLogin = false;
   limits.call(caller.sessionId);
   requireScope(chat, caller, call.method);
@@ -32,13 +33,25 @@ export async function authenticate(
   return caller;
 }
 
+/** Checks only the session. Throws TOKEN_MISSING, TOKEN_MALFORMED, SESSION_ENDED, SESSION_EXPIRED or IMPORT_UNFINISHED. */
+export function callerOf(
+  call: RequestContext,
+  { patient = false, current }: { readonly patient?: boolean; readonly current: boolean },
+): Promise<Caller> {
+  return call.chat.sessions.authenticate(tokenOf(call), { patient, current, address: () => call.address });
+}
+
 /** Throws TOKEN_MISSING, TOKEN_MALFORMED or SESSION_ENDED. */
 export function tokenOf({ authorization, generation }: RequestContext): string {
   if (authorization === undefined || authorization === '') throw new ChatError('TOKEN_MISSING');
-  // Hubot and others insist on Slack's prefixes. They use the same token for downloads.
-  const [, token] = /^(?:bearer|holdfast) +(?:xoxb-|xapp-)?(\S+) *$/i.exec(authorization) ?? [];
+  const token = tokenIn(authorization);
   if (token === undefined) throw new ChatError('TOKEN_MALFORMED');
   // To a client that has seen a rewind, TOKEN_MALFORMED means that the server does not know its scheme.
   if (generation && !parseSessionToken(token)) throw new ChatError('SESSION_ENDED');
   return token;
+}
+
+export function tokenIn(authorization: string): string | undefined {
+  // Hubot and others insist on Slack's prefixes. They use the same token for downloads.
+  return /^(?:bearer|holdfast) +(?:xoxb-|xapp-)?(\S+) *$/i.exec(authorization)?.[1];
 }

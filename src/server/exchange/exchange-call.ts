@@ -1,6 +1,8 @@
 import type { Taker } from '../../chat/delivery/delivery.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import { asBuffer } from '../../platform/as-buffer.js';
 import { encodeBinary } from '../../platform/protobuf/binary.js';
+import { needsScreening, screenRequest } from '../auth/screen-request.js';
 import { parseBinary } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
 import type { RunningRequest } from '../rpc/request-log.js';
@@ -43,7 +45,7 @@ export class ExchangeCall implements Taker<unknown> {
     this.timer = setTimeout(() => this.abort(new ChatError('REQUEST_TIMED_OUT')), milliseconds);
   }
 
-  /** Enters the route before it returns. A send takes its turn there, so sends keep the order in which they start. */
+  /** Unless the request is large, enters the route before it returns. A send takes its turn there, so sends keep the order in which they start. */
   start(context: RequestContext, body: Uint8Array, running: RunningRequest): void {
     this.running = running;
     void this.run(context, body);
@@ -86,6 +88,8 @@ export class ExchangeCall implements Taker<unknown> {
   private async run(context: RequestContext, body: Uint8Array): Promise<void> {
     const { route } = this;
     try {
+      if (needsScreening(context, route.method, body.length))
+        await screenRequest(context, route.method, asBuffer(body));
       const request = parseBinary(route.method.input, body);
       if (route.kind === 'unary') {
         this.succeed(encodeBinary(route.method.output, await route.handle(context, request)));

@@ -1,10 +1,6 @@
 import type { ServerHttp2Stream } from 'node:http2';
-import { ChatError } from '../../chat/errors/chat-error.js';
 import { InputMeter } from '../exchange/input-meter.js';
 import type { MemoryHold, RequestMemory } from '../limits/request-memory.js';
-import { decompress } from '../rpc/decompress.js';
-import { Refusal } from '../rpc/refusal.js';
-import { toStatus } from './grpc-status.js';
 
 const holds = new WeakMap<ServerHttp2Stream, MemoryHold>();
 const meters = new WeakMap<ServerHttp2Stream, InputMeter>();
@@ -40,21 +36,9 @@ function endHold(this: ServerHttp2Stream): void {
   holdOf(this)?.end();
 }
 
-/** Decompresses a message within the server's limits, and counts its memory. grpc-js would decompress all at once. */
-export async function decompressCounted(
-  message: Buffer,
-  encoding: string,
-  stream: ServerHttp2Stream,
-): Promise<Buffer> {
-  try {
-    const bytes = await decompress(message, encoding);
-    const meter = meters.get(stream);
-    if (meter) meter.add(bytes.length - message.length);
-    else holdOf(stream)?.add(bytes.length);
-    return bytes;
-  } catch (error) {
-    if (!(error instanceof ChatError)) throw error;
-    // The form in which grpc-js expects the status.
-    throw Object.assign(new Error(error.message), toStatus(new Refusal(error)));
-  }
+/** Counts the memory of a message that was decompressed. */
+export function countDecompressed(stream: ServerHttp2Stream, message: Buffer, decompressed: Buffer): void {
+  const meter = meters.get(stream);
+  if (meter) meter.add(decompressed.length - message.length);
+  else holdOf(stream)?.add(decompressed.length);
 }

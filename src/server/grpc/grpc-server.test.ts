@@ -37,6 +37,7 @@ const many = 50_000;
 // The tested route uses no other part of the server.
 const limits = new RequestLimits(defaultLimits, Date.now);
 const noBase = { limits } as unknown as ServerContext;
+const headers = { authorization: `Bearer hf1_${'a'.repeat(65)}` };
 
 async function serve(route: StreamRoute) {
   const server = new GrpcServer([route], noBase, new RequestLog(pino({ level: 'silent' })));
@@ -68,7 +69,7 @@ it('pulls no more of a stream once its caller is gone', async () => {
   );
   const { client } = await serve(route);
   const leaving = new AbortController();
-  const events = client.subscribe({}, { signal: leaving.signal })[Symbol.asyncIterator]();
+  const events = client.subscribe({}, { headers, signal: leaving.signal })[Symbol.asyncIterator]();
   expect((await events.next()).done).toBe(false);
   leaving.abort();
   await eventually('the stream has ended', () => seen.ended);
@@ -99,7 +100,7 @@ it('ends a stream that waits for its next message once its caller is gone', asyn
   );
   const { client } = await serve(route);
   const leaving = new AbortController();
-  const events = client.subscribe({}, { signal: leaving.signal })[Symbol.asyncIterator]();
+  const events = client.subscribe({}, { headers, signal: leaving.signal })[Symbol.asyncIterator]();
   const waiting = events.next();
   await eventually('the stream is asked for a message', () => seen.asked > 0);
   leaving.abort();
@@ -129,7 +130,7 @@ it('ends a stream whose caller has gone while it was opened', async () => {
   );
   const { client } = await serve(route);
   const leaving = new AbortController();
-  const waiting = client.subscribe({}, { signal: leaving.signal })[Symbol.asyncIterator]().next();
+  const waiting = client.subscribe({}, { headers, signal: leaving.signal })[Symbol.asyncIterator]().next();
   await eventually('the stream is being opened', () => seen.opening);
   leaving.abort();
   await expect(waiting).rejects.toThrow();

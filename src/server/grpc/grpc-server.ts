@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import type { Socket } from 'node:net';
 import { toBinary } from '@bufbuild/protobuf';
-import type { DescFile } from '@bufbuild/protobuf';
+import type { DescFile, DescMethod, Message } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { Metadata, ServerCredentials, logVerbosity, setLogVerbosity } from '@grpc/grpc-js';
 import type {
@@ -48,7 +48,8 @@ import { GrpcDuplex } from './grpc-duplex.js';
 import { serveExchange } from './grpc-exchange.js';
 import { createHookedServer, streamOf } from './grpc-internals.js';
 import type { GrpcRequest } from './grpc-internals.js';
-import { countRequest, decompressCounted, holdOf } from './grpc-memory.js';
+import { countRequest, holdOf } from './grpc-memory.js';
+import { deferDecompression, screenMessages, screenSingle, takeCompressed } from './grpc-requests.js';
 import { statusOf, toStatus, withReason } from './grpc-status.js';
 import { GrpcStream } from './grpc-stream.js';
 import { trackWatches } from './health-watches.js';
@@ -113,14 +114,17 @@ export class GrpcServer {
     private readonly mutualTls = false,
   ) {
     this.exchanges = new Exchanges(routes, base, log, 'grpc');
+    const singles = routes.filter(({ kind }) => kind === 'unary' || kind === 'stream');
+    const singlePaths = new Set(singles.map((route) => define(route).path));
     this.server = createHookedServer(serverOptions, {
       initialWindowSize: baseWindow,
       onStream: (stream, headers) => {
         if (exceedsMaxTimer(String(headers['grpc-timeout'] ?? ''))) delete headers['grpc-timeout'];
         base.limits.windows.watch(stream);
         countRequest(stream, base.limits.memory);
+        if (headers['grpc-encoding'] && singlePaths.has(headers[':path'] ?? '')) deferDecompression(stream);
       },
-      decompress: decompressCounted,
+      decompress: takeCompressed,
       mapStatus: withReason,
       unknownMethod: () => statusOf('METHOD_UNKNOWN'),
     });
@@ -206,7 +210,7 @@ export class GrpcServer {
 
   private handlerOf(route: Route): UntypedHandleCall {
     if (route.kind === 'unary') return this.unary(route);
-    if (route.kind === 'exchange') return this.exchange();
+    if (route.kind === 'exchange') return this.exchange(route.method);
     if (route.kind === 'upload') return this.upload(route);
     return route.kind === 'stream' ? this.stream(route) : this.duplex(route);
   }
@@ -218,6 +222,7 @@ export class GrpcServer {
       holdOf(streamOf(call))?.end();
       // grpc-js would keep 16 messages of any size beside the window.
       setHighWaterMark(call, 2);
+      this.screenStream(method, call);
       const { windows } = this.base.limits;
       const uploaded = windows.upload(streamOf(call), call, (requests) => handle(this.call(call), requests));
       uploaded.then(
@@ -234,8 +239,9 @@ export class GrpcServer {
     };
   }
 
-  private exchange() {
+  private exchange(method: DescMethod) {
     return (call: ServerDuplexStream<Bytes, Bytes>) => {
+      this.screenStream(method, call);
       const { address, userAgent, generation } = this.call(call);
       serveExchange(this.exchanges, call, { address, userAgent, generation });
     };
@@ -247,6 +253,7 @@ export class GrpcServer {
         this.duplexes.delete(duplex),
       );
       this.duplexes.add(duplex);
+      this.screenStream(route.method, call);
       duplex.begin((answer) => {
         const opened = route.open(this.streamCall(route, call), answer);
         this.base.limits.windows.trustNode(streamOf(call));
@@ -256,11 +263,11 @@ export class GrpcServer {
   }
 
   private unary(route: UnaryRoute) {
-    const { name, input, output } = route.method;
+    const { name, output } = route.method;
     return (call: ServerUnaryCall<Bytes, Bytes>, reply: sendUnaryData<Bytes>) => {
       const running = this.log.begin(name);
       const act = async () =>
-        encodeBinary(output, await route.handle(this.call(call), parseBinary(input, call.request)));
+        encodeBinary(output, await withRequest(this.call(call), route.method, call, route.handle));
       act().then(
         (bytes) => {
           running.succeed();
@@ -275,13 +282,18 @@ export class GrpcServer {
   }
 
   private stream(route: StreamRoute) {
-    const { name, input } = route.method;
+    const { name } = route.method;
     return (call: ServerWritableStream<Bytes, Bytes>) => {
       const stream = new GrpcStream(route, call, this.log.begin(name), this.base.limits.slowReader);
       void stream.follow(async () =>
-        route.open(this.streamCall(route, call), parseBinary(input, call.request)),
+        withRequest(this.streamCall(route, call), route.method, call, route.open),
       );
     };
+  }
+
+  /** The check of compressed messages gets a context of its own, because it runs beside the route. */
+  private screenStream(method: DescMethod, call: GrpcRequest): void {
+    screenMessages(streamOf(call), () => ({ call: this.call(call), method }));
   }
 
   /** A node's stream ends with its membership. */
@@ -325,6 +337,18 @@ export class GrpcServer {
     const peer = call.getPeer().replace(/:\d+$/, '');
     return this.addresses.of(peer, call.metadata.get('x-forwarded-for').join(','));
   }
+}
+
+/** Decodes the single request of a call for its route. */
+function withRequest<T>(
+  call: RequestContext,
+  method: DescMethod,
+  given: GrpcRequest & { readonly request: Bytes },
+  handle: (call: RequestContext, request: Message) => Promise<T>,
+): Promise<T> {
+  const act = (bytes: Bytes) => handle(call, parseBinary(method.input, bytes));
+  const screened = screenSingle({ call, method }, streamOf(given), given.request);
+  return screened instanceof Promise ? screened.then(act) : act(screened);
 }
 
 /** Undefined for a single server. */

@@ -10,7 +10,6 @@ export async function handleAcknowledgeLink(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  request.resume();
   const [path = '', query] = (request.url ?? '').split('?', 2);
   const language = new URLSearchParams(query).get('language') === 'de' ? 'de' : 'en';
   const { t } = serverMessages[language];

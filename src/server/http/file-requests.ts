@@ -12,7 +12,7 @@ import type { RequestLog } from '../rpc/request-log.js';
 import type { RequestContext } from '../rpc/route.js';
 import { fileHeaders } from './file-headers.js';
 import { filesPath, tokenIn } from './file-paths.js';
-import { chunksOf, discardBody, http2StreamOf, isDisconnected } from './request-stream.js';
+import { chunksOf, http2StreamOf, isDisconnected } from './request-stream.js';
 
 /** Seconds for which browsers cache the answer to a preflight request. */
 const maxAge = 7_200;
@@ -69,10 +69,10 @@ export class FileRequests {
       }
       const answer = refusal.toConnectError();
       if (method === 'PUT') {
-        // Strangers and stalled clients are not worth waiting for.
+        // Tells strangers and stalled clients to stop sending.
         const { code, reason } = refusal.error;
-        if (code !== 'UNAUTHENTICATED' && reason !== 'UPLOAD_SLOW') discardBody(request);
-        else if (!('stream' in response)) response.setHeader('connection', 'close');
+        const isUnwanted = code === 'UNAUTHENTICATED' || reason === 'UPLOAD_SLOW';
+        if (isUnwanted && !('stream' in response)) response.setHeader('connection', 'close');
       }
       response.writeHead(codeToHttpStatus(answer.code), { 'content-type': 'application/json' });
       response.end(errorToJsonBytes(answer, undefined));

@@ -16,7 +16,6 @@ export async function handleMailLink(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  request.resume();
   const [path = ''] = (request.url ?? '').split('?', 1);
   const [, typed, link = ''] = /^\/mail\/(en|de)\/([\w.-]+)$/.exec(path) ?? [];
   const language: MailLanguage = typed === 'de' ? 'de' : 'en';

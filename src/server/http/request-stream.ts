@@ -1,5 +1,6 @@
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServerHttp2Stream } from 'node:http2';
+import { Socket } from 'node:net';
 
 /** Milliseconds for which the rest of a refused body is read, like `lingering_time` of nginx. */
 const lingerTime = 30_000;
@@ -21,16 +22,57 @@ export function chunksOf(request: IncomingMessage): AsyncIterable<Buffer> {
 }
 
 /**
- * Reads and drops the rest of a refused body, for a limited time. Many clients read the response only after their last
- * byte, and would take a closed connection for a fault of the network.
+ * After the response, reads and drops what is left of the body, for a limited time. Many clients read the response only
+ * after their last byte, and would take a closed connection for a fault of the network.
  */
-export function discardBody(request: IncomingMessage): void {
-  if (request.readableEnded || isDisconnected(request)) return;
+export function discardUnreadBody(request: IncomingMessage, response: ServerResponse): void {
+  const stream = http2StreamOf(request);
+  if (stream ? stream.endAfterHeaders : !announcesBody(request)) return;
+  const { socket } = request;
+  (stream ?? response).once('finish', () =>
+    discardBody(request, (isLate) => isLate && (stream ?? socket).destroy()),
+  );
+  if (stream) return;
+  // Node.js calls this after a response with `connection: close`. A socket that is closed with unread bytes is reset.
+  socket.destroySoon = () => {
+    const close = () => Socket.prototype.destroySoon.call(socket);
+    if (request.complete) close();
+    else {
+      socket.end();
+      request.once('end', close);
+    }
+  };
+}
+
+/** For Connect, which closes the connection soon after its response: leaving the loop early waits for the rest. */
+export async function* chunksToEnd(request: IncomingMessage): AsyncGenerator<Buffer> {
+  try {
+    yield* chunksOf(request);
+  } finally {
+    await new Promise((resolve) => discardBody(request, resolve));
+  }
+}
+
+function discardBody(request: IncomingMessage, done: (isLate: boolean) => unknown): void {
+  if (request.readableEnded || request.destroyed || isDisconnected(request)) return void done(false);
   const connection = http2StreamOf(request) ?? request.socket;
-  const timer = setTimeout(() => connection.destroy(), lingerTime).unref();
-  request.once('end', () => clearTimeout(timer));
+  const finish = (isLate: boolean): void => {
+    clearTimeout(timer);
+    connection.off('close', onEnd);
+    done(isLate);
+  };
+  const onEnd = () => finish(false);
+  const timer = setTimeout(finish, lingerTime, true).unref();
+  connection.once('close', onEnd);
   // Unlike `resume` alone, a listener also takes over from an iterator that has not ended yet.
-  request.on('data', () => undefined).resume();
+  request
+    .once('end', onEnd)
+    .on('data', () => undefined)
+    .resume();
+}
+
+function announcesBody({ headers }: IncomingMessage): boolean {
+  return headers['transfer-encoding'] !== undefined || Number(headers['content-length']) > 0;
 }
 
 /** Undefined for HTTP/1.1. */

@@ -7,7 +7,7 @@ import { ownOrigin } from '../auth/service-origin.js';
 import { Refusal } from '../rpc/refusal.js';
 import type { ServerContext } from '../rpc/route.js';
 import { escapeHtml, sendPlainPage } from './plain-page.js';
-import { chunksOf, discardBody } from './request-stream.js';
+import { chunksOf } from './request-stream.js';
 import { detourParameter, signInDetour } from './sign-in-detour.js';
 import { securityHeaders } from './web-page.js';
 
@@ -45,7 +45,6 @@ export async function handleSignIn(
     else if (path === signInPath) await ask(base, new URLSearchParams(query), request, response, language);
     else response.writeHead(path === signInPath || step ? 405 : 404).end();
   } catch (error) {
-    discardBody(request);
     const refusal = Refusal.from(error).error;
     const content = `<p>${escapeHtml(t('signIn.failed', { reason: refusal.reason, message: refusal.message }))}</p><p><a href="/">${t('signIn.home')}</a></p>`;
     const { url, webServers } = base.addresses;

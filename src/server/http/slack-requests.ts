@@ -12,7 +12,6 @@ import { SlackError } from '../slack/method.js';
 import { slackMethods } from '../slack/methods.js';
 import { originOf } from '../slack/origin.js';
 import { scopeNames } from '../slack/scope-names.js';
-import { discardBody } from './request-stream.js';
 import { takeUpload } from './slack-upload.js';
 import { bodyOf } from './webhook-requests.js';
 
@@ -71,7 +70,6 @@ export async function answerSlack(
     send(200, { ok: true, ...(await work()) });
     running.succeed();
   } catch (cause) {
-    discardBody(request);
     const isOwn = cause instanceof SlackError;
     const refusal = running.fail(isOwn ? new ChatError('REQUEST_MALFORMED') : cause, () => call.address);
     const { code, retryDelay } = refusal.error;

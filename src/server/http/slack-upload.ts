@@ -3,7 +3,7 @@ import { PassThrough, Readable } from 'node:stream';
 import { Busboy } from '@fastify/busboy';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { RequestContext } from '../rpc/route.js';
-import { chunksOf, discardBody, http2StreamOf } from './request-stream.js';
+import { chunksOf, http2StreamOf } from './request-stream.js';
 
 /** Stores the content that is sent to an `upload_url`. Its token is all the login that some of Slack's clients send. */
 export async function takeUpload(
@@ -18,8 +18,6 @@ export async function takeUpload(
     files.upload(caller, { fileId, offset: 0 }, chunks),
   );
   if (!file.complete) throw new ChatError('FILE_LENGTH_WRONG');
-  // A repeated upload is not read at all.
-  discardBody(request);
   return {};
 }
 

@@ -3,7 +3,6 @@ import type { UniversalServerRequest } from '@connectrpc/connect/protocol';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import { exceedsMaxTimer } from '../limits/timeout-header.js';
-import { decompress } from '../rpc/decompress.js';
 import { maxRequestBytes, parseBinary, parseJson } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
 
@@ -15,12 +14,11 @@ type Format = {
   readonly encoding: string;
 };
 
+/** Returns the bytes to decode, like `screenRequest`. Throws ConnectError. */
+export type Screen = (bytes: Buffer, encoding: string | undefined) => Promise<Buffer>;
+
 const envelopeBytes = 5;
 const maxMessageBytes = envelopeBytes + maxRequestBytes;
-/**
- * Reads this much of a request that is too large. A client that is disconnected while it sends would not see the error.
- */
-const maxReadBytes = 4 * maxRequestBytes;
 const timeouts = [
   ['connect-timeout-ms', /^\d{1,10}$/],
   ['grpc-timeout', /^\d{1,8}[HMSmun]$/],
@@ -34,6 +32,7 @@ export function explainable(
   request: UniversalServerRequest,
   { input }: DescMethod,
   hold: MemoryHold,
+  screen: Screen,
 ): UniversalServerRequest {
   const format = formatOf(request.header.get('content-type') ?? '');
   // Connect refuses this request with an HTTP status.
@@ -45,7 +44,7 @@ export function explainable(
     const timeout = header.get(name) ?? '';
     if (!form.test(timeout) || exceedsMaxTimer(timeout)) header.delete(name);
   }
-  return { ...request, header, body: checked(request, format, input, hold) };
+  return { ...request, header, body: checked(request, format, input, hold, screen) };
 }
 
 function formatOf(contentType: string): Format | undefined {
@@ -64,6 +63,7 @@ async function* checked(
   format: Format,
   input: DescMethod['input'],
   hold: MemoryHold,
+  screen: Screen,
 ) {
   try {
     // The body is read first, because a client gets no answer if nothing of its request is read.
@@ -73,9 +73,11 @@ async function* checked(
       if (timeout !== null && !form.test(timeout)) throw new ChatError('REQUEST_MALFORMED');
     }
     const encoding = request.header.get(format.encoding) ?? 'identity';
-    const message = format.enveloped
-      ? await open(body, encoding)
-      : await plain(body, encoding === 'identity' ? undefined : encoding);
+    const { bytes, isCompressed } = format.enveloped
+      ? open(body)
+      : { bytes: body, isCompressed: encoding !== 'identity' };
+    if (isCompressed && encoding === 'identity') throw new ChatError('REQUEST_MALFORMED');
+    const message = await screen(bytes, isCompressed ? encoding : undefined);
     if (message !== body) hold.add(message.length);
     if (format.json) parseJson(input, message);
     else parseBinary(input, message);
@@ -92,34 +94,25 @@ async function read(body: AsyncIterable<Uint8Array>, hold: MemoryHold): Promise<
   let length = 0;
   for await (const chunk of body) {
     length += chunk.length;
-    if (length <= maxMessageBytes) {
-      chunks.push(chunk);
-      hold.add(chunk.length);
-    }
-    if (length > maxReadBytes) break;
+    if (length > maxMessageBytes) throw new ChatError('REQUEST_TOO_LARGE');
+    chunks.push(chunk);
+    hold.add(chunk.length);
   }
-  if (length > maxMessageBytes) throw new ChatError('REQUEST_TOO_LARGE');
   return Buffer.concat(chunks);
 }
 
-async function open(body: Buffer, encoding: string): Promise<Buffer> {
+function open(body: Buffer): { readonly bytes: Buffer; readonly isCompressed: boolean } {
   if (body.length < envelopeBytes) throw new ChatError('REQUEST_MALFORMED');
   const flags = body.readUInt8(0);
   const length = body.readUInt32BE(1);
   if (length > maxRequestBytes) throw new ChatError('REQUEST_TOO_LARGE');
   // Other flags do not belong to messages, and every method takes exactly one message.
   if (flags > 1 || body.length !== envelopeBytes + length) throw new ChatError('REQUEST_MALFORMED');
-  return plain(body.subarray(envelopeBytes), flags === 1 ? encoding : undefined);
+  return { bytes: body.subarray(envelopeBytes), isCompressed: flags === 1 };
 }
 
 function envelopeHead(length: number): Buffer {
   const head = Buffer.alloc(envelopeBytes);
   head.writeUInt32BE(length, 1);
   return head;
-}
-
-async function plain(bytes: Buffer, encoding: string | undefined): Promise<Buffer> {
-  if (encoding === undefined) return bytes;
-  if (encoding === 'identity') throw new ChatError('REQUEST_MALFORMED');
-  return decompress(bytes, encoding);
 }

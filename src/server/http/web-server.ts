@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import { constants } from 'node:http2';
 import type { Http2SecureServer, ServerHttp2Session, ServerHttp2Stream } from 'node:http2';
-import type { Message } from '@bufbuild/protobuf';
+import type { DescMethod, Message } from '@bufbuild/protobuf';
 import { createConnectRouter, createContextKey, createContextValues } from '@connectrpc/connect';
 import type { ConnectRouter, HandlerContext } from '@connectrpc/connect';
 import { universalRequestFromNodeRequest, universalResponseToNodeResponse } from '@connectrpc/connect-node';
@@ -13,6 +13,7 @@ import type { Logger } from 'pino';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
+import { screenRequest } from '../auth/screen-request.js';
 import { ownOrigin } from '../auth/service-origin.js';
 import { Exchanges } from '../exchange/exchanges.js';
 import { ClientAddresses, networkOf } from '../limits/client-address.js';
@@ -25,7 +26,7 @@ import { binaryOptions, maxRequestBytes } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
 import type { RequestLog } from '../rpc/request-log.js';
 import { RequestContext } from '../rpc/route.js';
-import type { ServerContext, Route } from '../rpc/route.js';
+import type { ServerContext, Route, Screening } from '../rpc/route.js';
 import { acceptSocketMode } from '../slack/socket-mode/open-connection.js';
 import { responsePath, socketPath } from '../slack/socket-mode/paths.js';
 import { handlePreflight, allowEveryOrigin } from './cors.js';
@@ -34,13 +35,14 @@ import { FileRequests } from './file-requests.js';
 import { acknowledgePath } from '../../model/push-payload.js';
 import { handleAcknowledgeLink } from './acknowledge-links.js';
 import { handleMailLink, mailPath } from './mail-links.js';
-import { isDisconnected } from './request-stream.js';
+import { chunksToEnd, discardUnreadBody, isDisconnected } from './request-stream.js';
 import { handleSignIn, isSignInPath } from './sign-in-requests.js';
 import { cutOffSlowReader } from './slow-reader.js';
 import { UpgradeRequest } from './upgrade-request.js';
 import type { WebFiles } from './web-files.js';
 import { WebPage, securityHeaders, redirectForGuess } from './web-page.js';
 import { explainable } from './web-request.js';
+import type { Screen } from './web-request.js';
 import { handleSlackApi, slackApiPath } from './slack-requests.js';
 import { handleSlackResponse } from './slack-responses.js';
 import { WebhookRelay } from './webhook-relay.js';
@@ -55,7 +57,10 @@ const longestSilence = 120_000;
 /** Matches /PACKAGE.SERVICE/METHOD. */
 const methodPath = /^\/\w+(\.\w+)+\/\w+$/;
 
+type CallContext = Pick<HandlerContext, 'requestHeader' | 'signal' | 'values'>;
+
 const callerAddress = createContextKey('');
+const screening = createContextKey<Screening | undefined>(undefined);
 /** Aborts when the caller does not read. */
 const slowReader = createContextKey(new AbortController().signal);
 
@@ -158,6 +163,7 @@ export class WebServer {
     const slow = new AbortController();
     const hold = this.base.limits.memory.begin(connectionOf(request));
     response.once('close', () => hold.end());
+    discardUnreadBody(request, response);
     try {
       if (this.shouldLeave) endConnectionAfter(response);
       if (path.startsWith(filesPath)) {
@@ -224,7 +230,10 @@ export class WebServer {
         .set(callerAddress, this.addressOf(request))
         .set(slowReader, slow.signal);
       const call = universalRequestFromNodeRequest(request, response, undefined, values);
-      const { body, ...answer } = await method(explainable(call, method.method, hold));
+      const screen = this.screen(method.method, { requestHeader: call.header, signal: call.signal, values });
+      const { body, ...answer } = await method(
+        explainable({ ...call, body: chunksToEnd(request) }, method.method, hold, screen),
+      );
       const cutOff = () => {
         slow.abort();
         endResponse(response);
@@ -303,12 +312,30 @@ export class WebServer {
     }
   }
 
-  private call({ requestHeader, signal, values }: HandlerContext): RequestContext {
+  /** Connect decodes a request before it calls the route, so this runs while the body is read. */
+  private screen(method: DescMethod, context: CallContext): Screen {
+    return async (bytes, encoding) => {
+      const call = this.call(context);
+      try {
+        const screened = await screenRequest(call, method, bytes, encoding);
+        context.values.set(screening, call.screening);
+        return screened;
+      } catch (error) {
+        throw this.log
+          .begin(method.name)
+          .fail(error, () => call.address)
+          .toConnectError();
+      }
+    };
+  }
+
+  private call({ requestHeader, signal, values }: CallContext): RequestContext {
     const authorization = requestHeader.get('authorization') ?? undefined;
     const userAgent = requestHeader.get('user-agent') ?? '';
     const address = () => values.get(callerAddress);
     const call = new RequestContext(this.base, authorization, signal, address, undefined, userAgent);
     call.generation = generationIn(requestHeader.get('accept'));
+    call.screening = values.get(screening);
     return call;
   }
 

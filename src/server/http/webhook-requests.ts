@@ -54,7 +54,6 @@ export async function handleWebhook(
   const [, token = '', seq] = /^\/hooks\/([\w-]+)(?:\/(\d{1,15}))?\/?$/.exec(path) ?? [];
   const methods = seq === undefined ? ['POST'] : ['PUT', 'PATCH', 'DELETE'];
   if (!methods.includes(request.method ?? '')) {
-    request.resume();
     send(response, 405, `invalid_method: use ${methods.join(' or ')}`, { allow: methods.join(', ') });
     return;
   }
@@ -86,7 +85,6 @@ export async function handleWebhook(
     else
       send(response, 200, JSON.stringify({ ok: true, seq: number }), { 'content-type': 'application/json' });
   } catch (cause) {
-    request.resume();
     const isPayload = cause instanceof PayloadError;
     const { error } = running.fail(
       isPayload ? new ChatError('REQUEST_MALFORMED') : cause,

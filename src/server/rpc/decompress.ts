@@ -15,11 +15,15 @@ const decompressors = new Map([
 const gate = new Semaphore(2);
 
 /** Throws REQUEST_TOO_LARGE, REQUEST_MALFORMED or REQUEST_COMPRESSION_UNKNOWN. */
-export async function decompress(bytes: Uint8Array, encoding: string): Promise<Buffer> {
+export async function decompress(
+  bytes: Uint8Array,
+  encoding: string,
+  maxBytes = maxRequestBytes,
+): Promise<Buffer> {
   const act = decompressors.get(encoding);
   if (!act) throw new ChatError('REQUEST_COMPRESSION_UNKNOWN');
   try {
-    return await gate.run(async () => act(bytes, { maxOutputLength: maxRequestBytes }));
+    return await gate.run(async () => act(bytes, { maxOutputLength: maxBytes }));
   } catch (cause) {
     const tooLarge = (cause as { code?: unknown }).code === 'ERR_BUFFER_TOO_LARGE';
     throw new ChatError(tooLarge ? 'REQUEST_TOO_LARGE' : 'REQUEST_MALFORMED', { cause });

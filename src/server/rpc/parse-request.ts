@@ -6,7 +6,9 @@ import { countJson, maxRequestValues } from '../../platform/text/count-json.js';
 
 /** The maximum size of a request. */
 export const maxRequestBytes = 1_024 * 1_024;
-/** No valid request has this many. Decoding comes before authentication, and blocks the node meanwhile. */
+/** The maximum that is decoded for an unknown caller. A sign-in with the largest passkey response takes a third of it. */
+export const maxAnonymousBytes = 64 * 1_024;
+/** No valid request has this many, and decoding blocks the node. */
 const maxRequestObjects = 20_000;
 /** An unknown field of two bytes would take more than a hundred in memory. */
 export const binaryOptions = { readUnknownFields: false };

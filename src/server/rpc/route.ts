@@ -1,3 +1,4 @@
+import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { encodeRewind } from '../../wire/generation.js';
 import { create } from '@bufbuild/protobuf';
@@ -16,6 +17,7 @@ import type { TakenStream } from '../../chat/delivery/delivery.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
+import type { ScopeRunner } from '../../storage/kv/read-barrier.js';
 import type { Acme } from '../acme/acme.js';
 import type { ConfiguredSecrets } from '../config/configured-secrets.js';
 import type { Admission } from '../limits/admission.js';
@@ -60,6 +62,15 @@ export interface ServerContext {
   readonly correctedDate?: string | undefined;
 }
 
+/** The authentication of a large request before it was decoded. */
+export type Screening = {
+  readonly caller: Caller;
+  /** The session was read from the store, not from a cache. */
+  readonly current: boolean;
+  /** Continues with the read barrier of that check. */
+  readonly inScope: ScopeRunner;
+};
+
 /** A call in any protocol. */
 export class RequestContext implements ServerContext {
   readonly time: RequestDeadline;
@@ -69,6 +80,8 @@ export class RequestContext implements ServerContext {
   uncheckedRequest: Message | undefined;
   /** The call has yet to read its login, and that read is its barrier. */
   needsCurrentLogin = false;
+  /** Until `authenticate` has used it. */
+  screening: Screening | undefined;
   /** Another node has sent the call, and has named a recipient that is not this node. */
   misdirected = false;
   /** The newest generation that the caller has seen. Undefined: it accepts any. */
@@ -201,6 +214,10 @@ type ExchangeRoute = { readonly kind: 'exchange'; readonly method: DescMethodBiD
 
 export type Route = ExchangeRoute | UnaryRoute | StreamRoute | DuplexRoute | UploadRoute;
 
+function scopeOf({ screening }: RequestContext): ScopeRunner {
+  return screening?.inScope ?? withReadBarrier;
+}
+
 export function unary<I extends DescMessage, O extends DescMessage>(
   method: DescMethodUnary<I, O>,
   kind: RequestKind,
@@ -214,7 +231,7 @@ export function unary<I extends DescMessage, O extends DescMessage>(
       call.method = method.name;
       call.needsCurrentLogin = true;
       call.uncheckedRequest = request;
-      const work = () => withReadBarrier(() => handle(call, request as MessageShape<I>));
+      const work = () => scopeOf(call)(() => handle(call, request as MessageShape<I>));
       const began = call.admission?.admit(requestClass, call, request);
       let response;
       try {
@@ -262,7 +279,7 @@ export function stream<I extends DescMessage, O extends DescMessage, T>(
       call.method = method.name;
       call.uncheckedRequest = request;
       return call.limits.decoded.run(request, () =>
-        withReadBarrier(() => open(call, request as MessageShape<I>)),
+        scopeOf(call)(() => open(call, request as MessageShape<I>)),
       );
     },
     encode: toMessage,

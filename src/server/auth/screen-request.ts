@@ -1,0 +1,79 @@
+// Decoding blocks the node, and can take a hundred times the request's bytes in memory. So every protocol asks here first.
+// A small request with a well-formed token is decoded at once and authenticated by its route: its sender could have as
+// much decoded by `Login`, and sends take their turn in the order of their arrival.
+import type { DescMethod } from '@bufbuild/protobuf';
+import { parseSessionToken } from '../../chat/auth/sessions/session-token.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { continueRequest, withReadBarrier } from '../../storage/kv/read-barrier.js';
+import { decompress } from '../rpc/decompress.js';
+import { maxAnonymousBytes } from '../rpc/parse-request.js';
+import type { RequestContext } from '../rpc/route.js';
+import { callerOf, tokenIn } from './authenticate.js';
+import { requireNode } from './require-node.js';
+
+/** The methods that need no session, beside those with which machines join. */
+const anonymousMethods: ReadonlySet<string> = new Set([
+  'AccountService/CreateAccount',
+  'AccountService/GetRegistration',
+  'AccountService/ResetPassword',
+  'ClusterService/Ping',
+  'SecurityService/StartPasskeyLogin',
+  'SessionService/Login',
+  'SignInService/BeginSignIn',
+  'SignInService/FinishSignIn',
+  'SignInService/ListSignInWays',
+]);
+
+/** Whether a request with this many uncompressed bytes has to pass `screenRequest` before it is decoded. */
+export function needsScreening(call: RequestContext, method: DescMethod, length: number): boolean {
+  return length > maxAnonymousBytes || !(hasToken(call) || isForNodes(method) || isAnonymous(method));
+}
+
+/**
+ * Returns the bytes to decode. `encoding`: their compression, if any. Throws the errors of `callerOf`, `requireNode` and
+ * `decompress`.
+ */
+export async function screenRequest(
+  call: RequestContext,
+  method: DescMethod,
+  bytes: Buffer,
+  encoding?: string,
+): Promise<Buffer> {
+  if (!needsScreening(call, method, bytes.length)) {
+    if (encoding === undefined) return bytes;
+    try {
+      return await decompress(bytes, encoding, maxAnonymousBytes);
+    } catch (error) {
+      if (!(error instanceof ChatError) || error.reason !== 'REQUEST_TOO_LARGE') throw error;
+    }
+  }
+  await identify(call, method);
+  return encoding === undefined ? bytes : decompress(bytes, encoding);
+}
+
+/** The route continues with this session and this read barrier, so the call reads neither twice. */
+async function identify(call: RequestContext, method: DescMethod): Promise<void> {
+  if (isForNodes(method)) return void requireNode(call);
+  if (isAnonymous(method) && !hasToken(call))
+    throw new ChatError('REQUEST_TOO_LARGE', {
+      about: `More than ${maxAnonymousBytes / 1_024} KiB without a session`,
+    });
+  const current = method.methodKind === 'unary';
+  call.screening = await withReadBarrier(async () => ({
+    caller: await call.time.apply('read', async () => callerOf(call, { current })),
+    current,
+    inScope: continueRequest(),
+  }));
+}
+
+function hasToken({ authorization = '' }: RequestContext): boolean {
+  return parseSessionToken(tokenIn(authorization) ?? '') !== undefined;
+}
+
+function isForNodes({ parent }: DescMethod): boolean {
+  return parent.name === 'NodeService';
+}
+
+function isAnonymous({ parent, name }: DescMethod): boolean {
+  return parent.name === 'JoinService' || anonymousMethods.has(`${parent.name}/${name}`);
+}

@@ -1,0 +1,86 @@
+import { once } from 'node:events';
+import { connect as connectHttp2 } from 'node:http2';
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { startBotWorld } from '../testkit/domain/bots.js';
+import { makeCertificate, readCertificate } from '../testkit/server/certificates.js';
+import { openPorts } from '../testkit/server/chat-ports.js';
+import type { PortOptions } from '../testkit/server/chat-ports.js';
+
+/** More than the buffers of a connection hold. */
+const body = Buffer.alloc(16 * 1_024 * 1_024, ' ');
+
+async function start(options: PortOptions = {}) {
+  const world = await startBotWorld();
+  const { webAddress } = await openPorts(() => world.chat, options);
+  const { token } = await world.addBot('app');
+  const refusals = [
+    ['POST', `/hooks/${token}`, 413, 'invalid_payload'],
+    ['POST', '/hooks/gone', 404, 'no_service'],
+    ['PUT', `/hooks/${token}`, 405, 'invalid_method'],
+    ['POST', '/slack/api/chat.postMessage', 200, '"ok":false'],
+    ['PUT', '/files/a', 401, 'unauthenticated'],
+    ['POST', '/holdfast.v1.SessionService/Login', 429, 'resource_exhausted'],
+    ['POST', '/holdfast.v1.SessionService/Nothing', 404, 'unimplemented'],
+  ] as const;
+  return { webAddress, refusals, token };
+}
+
+function open(webAddress: string, method: string, path: string, headers: string) {
+  const socket = connect({ port: Number(new URL(webAddress).port), host: '127.0.0.1', allowHalfOpen: true });
+  onTestFinished(() => void socket.destroy());
+  socket.write(
+    `${method} ${path} HTTP/1.1\r\nhost: a\r\ncontent-type: application/json\r\n${headers}\r\n\r\n`,
+  );
+  return socket;
+}
+
+describe('a client that reads only after its last byte learns why its body was refused', () => {
+  // Python's urllib sends `close`, and most others keep the connection.
+  it.each(['close', 'keep-alive'])('with connection: %s', async (connection) => {
+    const { webAddress, refusals } = await start();
+    for (const [method, path, status, word] of refusals) {
+      const socket = open(
+        webAddress,
+        method,
+        path,
+        `connection: ${connection}\r\ncontent-length: ${body.length}`,
+      );
+      await once(socket.end(body), 'finish');
+      expect(await text(socket)).toMatch(new RegExp(`^HTTP/1.1 ${status} .*${word}`, 's'));
+    }
+  });
+
+  it('over HTTP/2', async () => {
+    const current = await readCertificate(await makeCertificate());
+    const { webAddress, refusals } = await start({ certificates: { current, onChange: () => undefined } });
+    const session = connectHttp2(webAddress, { ca: current.ca, maxSessionMemory: 100 });
+    onTestFinished(() => session.destroy());
+    for (const [method, path, status, word] of refusals) {
+      const stream = session.request({
+        ':method': method,
+        ':path': path,
+        'content-type': 'application/json',
+      });
+      const [[headers]] = await Promise.all([
+        once(stream, 'response') as Promise<[{ ':status': number }]>,
+        once(stream.end(body), 'finish'),
+      ]);
+      expect([headers[':status'], stream.aborted]).toEqual([status, false]);
+      expect(await text(stream)).toContain(word);
+    }
+  });
+});
+
+it('closes the connection of a body that does not end', async () => {
+  const { webAddress, token } = await start();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const socket = open(webAddress, 'POST', `/hooks/${token}`, 'content-length: 1000000000000');
+  await new Promise((resolve) => socket.write(body, resolve));
+  expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1.1 413 /);
+  const ended = new Promise((resolve) => socket.resume().once('end', resolve).once('error', resolve));
+  vi.advanceTimersByTime(30_000);
+  await ended;
+});

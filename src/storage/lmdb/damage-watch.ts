@@ -54,8 +54,8 @@ export class DamageWatch {
   }
 
   /** Checks all pages now. Returns whether they are intact. */
-  async verify(): Promise<boolean> {
-    const damage = (await this.look()) ?? (await this.check());
+  async verify(signal: AbortSignal): Promise<boolean> {
+    const damage = (await this.look()) ?? (await this.check(signal));
     if (damage) this.events.onDamage(damage);
     return !damage;
   }
@@ -70,7 +70,7 @@ export class DamageWatch {
   }
 
   private async run(): Promise<void> {
-    const damage = (await this.look()) ?? (this.isDue ? await this.check() : undefined);
+    const damage = (await this.look()) ?? (this.isDue ? await this.check(this.job.signal) : undefined);
     if (damage) this.events.onDamage(damage);
   }
 
@@ -94,14 +94,14 @@ export class DamageWatch {
     );
   }
 
-  private async check(): Promise<DamagedDatabase | undefined> {
+  private async check(signal: AbortSignal): Promise<DamagedDatabase | undefined> {
     const began = performance.now();
     this.isSuspected = false;
     const reader = this.root.useReadTransaction();
     try {
       // Once is no proof: a commit may be writing a meta page while it is read.
-      if ((await checkFile(this.path, this.job.signal)).damage === undefined) return undefined;
-      const { damage, sum } = await checkFile(this.path, this.job.signal);
+      if ((await checkFile(this.path, signal)).damage === undefined) return undefined;
+      const { damage, sum } = await checkFile(this.path, signal);
       return damage === undefined ? undefined : new DamagedDatabase(this.path, damage, sum !== undefined);
     } finally {
       reader.done();

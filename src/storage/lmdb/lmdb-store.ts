@@ -222,7 +222,7 @@ export class LmdbStore implements Store {
     if (!(await hasRoomForCopy(database)))
       throw new Error('the disk has no space for a second copy of the database');
     // The copy of a damaged database could look intact.
-    if ((await this.damageWatch?.verify()) === false) throw new Error('the database is damaged');
+    if ((await this.damageWatch?.verify(signal)) === false) throw new Error('the database is damaged');
     const began = performance.now();
     const copy = new DatabaseCopy(this.files, database);
     let lock: Awaited<ReturnType<typeof lockReadersOut>>;
@@ -237,6 +237,8 @@ export class LmdbStore implements Store {
       await lock?.release();
       await copy.discard();
     }
+    // It visits every file in the folder, so commits must not wait for it.
+    await giveToOwner(dirname(database));
   }
 
   /** Keeps commits waiting during `work`. Throws if the store fails first. */
@@ -262,7 +264,6 @@ export class LmdbStore implements Store {
     if (this.failed) throw this.failed;
     this.deleted = copy.erases ? began : undefined;
     if (this.holdsReserve) await preallocate(this.folder.database, this.files);
-    await giveToOwner(dirname(this.folder.database));
   }
 
   private async reopen(copy: DatabaseCopy): Promise<void> {

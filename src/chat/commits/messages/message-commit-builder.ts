@@ -214,8 +214,10 @@ export class MessageCommitBuilder {
   private set(write: Write): void {
     const key = write.type === 'deleteRange' ? write.start : write.key;
     const name = Buffer.from(key).toString('latin1');
+    const earlier = this.rows.get(name);
+    const keepsErase = write.type === 'put' && earlier?.type === 'put' && earlier.erase === true;
     // Move a repeated write to the end: a range deletion may have come after the first one.
     this.rows.delete(name);
-    this.rows.set(name, write);
+    this.rows.set(name, keepsErase ? { ...write, erase: true } : write);
   }
 }

@@ -17,6 +17,8 @@ const patience = 800;
 const gentleness = 2;
 /** The index is merged when one message in this many is new. */
 const newShare = 5;
+/** After failed merges, the delay between runs grows to at most this multiple. */
+const maxBackoff = 128;
 /** Milliseconds of failures after which the index counts as stuck. */
 const stuckAfter = 3_600_000;
 
@@ -53,6 +55,7 @@ export class Indexer {
   /** The first run merges, because words may have been deleted before the start. */
   private merged = -Infinity;
   private failingSince = 0;
+  private failedMerges = 0;
   private isStarted = false;
   /** No run is planned until something changes, or a merge is due. */
   private isIdle = false;
@@ -162,7 +165,8 @@ export class Indexer {
     const { delay } = this;
     this.isIdle = this.changed.size === 0 && !this.needsSurvey;
     if (this.isIdle) return this.written === 0 ? Infinity : Math.max(delay, this.untilMerge);
-    return failures > 0 ? 2 * delay : delay;
+    // Each attempt to merge may fill the disk again.
+    return failures > 0 ? delay * Math.min(2 * 2 ** this.failedMerges, maxBackoff) : delay;
   }
 
   private async catchUp(): Promise<void> {
@@ -201,7 +205,11 @@ export class Indexer {
     const began = performance.now();
     // A search may have begun a write.
     await this.step;
-    await this.index.merge(this.job.signal);
+    await this.index.merge(this.job.signal).catch((error: unknown) => {
+      this.failedMerges += 1;
+      throw error;
+    });
+    this.failedMerges = 0;
     this.written -= written;
     this.merged = began;
   }

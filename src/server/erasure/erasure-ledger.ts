@@ -72,6 +72,11 @@ export class ErasureLedger {
     for (const entry of [...this.record.database, ...this.record.log]) entry.time = Math.min(entry.time, now);
   }
 
+  /** A log that was replaced may have lower numbers. Padding up to the old ones could take gigabytes. */
+  limitLog(newest: number): void {
+    for (const entry of this.record.log) entry.upTo = Math.min(entry.upTo, newest);
+  }
+
   /** Writes only if something has changed. Throws errors of the file system. */
   async save(): Promise<void> {
     const text = JSON.stringify(this.record);

@@ -88,7 +88,7 @@ export class MemberErasure {
       onError: (err) => {
         const obstacle = 'its etcd member has no majority, refuses writes, or is failing';
         this.obstacles = { database: obstacle, log: obstacle };
-        options.logger.debug({ err }, 'the erasure of deleted data could not go on');
+        options.logger.debug({ err }, 'the erasure of deleted data was interrupted');
       },
     });
   }
@@ -207,6 +207,7 @@ export class MemberErasure {
   private async eraseLog(ledger: ErasureLedger): Promise<string | undefined> {
     const { engine, now, logger } = this.options;
     const files = await this.folder.logFiles();
+    ledger.limitLog(files.newest);
     if (ledger.settle('log', files.oldest - 1)) {
       logger.info({ paddedBytes: this.paddedBytes }, "deleted data was erased from etcd's log");
       this.paddedBytes = 0;

@@ -8,6 +8,7 @@ import { FilePictures } from '../adapters/pictures/file-pictures.js';
 import { WebPictures } from '../adapters/pictures/web-pictures.js';
 import { ThreadedPost } from '../adapters/push/threaded-post.js';
 import { WebPush } from '../adapters/push/web-push.js';
+import { removeIndexes } from '../adapters/search-index/index-files.js';
 import { ProcessIndex } from '../adapters/search-index/process-index.js';
 import { SmtpMail } from '../adapters/smtp/smtp-mail.js';
 import { SpaceLevel } from '../api/holdfast/v1/cluster_pb.js';
@@ -32,12 +33,12 @@ import type { RestoreGate } from './backup/restore-gate.js';
 import { damageConditions } from './blobs/damage-condition.js';
 import { ScrubFile } from './blobs/scrub-file.js';
 import type { Config } from './config/config.js';
+import { ErasingJobs } from './erasure/erasing-jobs.js';
 import { indexNotErased } from './erasure/erasure-conditions.js';
 import { OldCopies } from './erasure/old-copies.js';
 import { linkOrigins } from './http/page-link.js';
 import type { JobMetrics } from './metrics/job-metrics.js';
 import type { StoreMetrics } from './metrics/store-metrics.js';
-import { clearSearchIndex } from './repair/repair-files.js';
 import type { Addresses } from './rpc/route.js';
 
 /** Maximum number of milliseconds between the surveys of a packer that has no feed. */
@@ -67,6 +68,7 @@ export class ChatWiring {
   private unrepairable = nothingMissing;
   private isIndexStuck = false;
   private readonly oldCopies: OldCopies;
+  private readonly erasingJobs: ErasingJobs;
 
   constructor(private readonly parts: ChatParts) {
     const { config, logger, backend } = parts;
@@ -78,6 +80,8 @@ export class ChatWiring {
     backend.cluster.conditions.watch(() => (this.isIndexStuck ? [indexNotErased(nodeId)] : []));
     this.oldCopies = new OldCopies(nodeId, config.serverData, backend.cluster.clock.now, logger);
     backend.cluster.conditions.watch(() => this.oldCopies.conditions);
+    this.erasingJobs = new ErasingJobs(nodeId, parts.jobMetrics, () => Boolean(backend.missing?.bytes));
+    backend.cluster.conditions.watch(() => this.erasingJobs.conditions);
   }
 
   async open(store: Store, contents: BlobStore): Promise<Chat> {
@@ -85,10 +89,12 @@ export class ChatWiring {
     this.oldCopies.start();
     if (!this.parts.config.search) {
       // Nothing would erase the words of messages that are deleted from now on.
-      await clearSearchIndex(this.parts.folder).catch((err: unknown) => {
+      try {
+        removeIndexes(join(this.parts.folder, 'search'));
+      } catch (err) {
         logger.warn({ err }, 'the old search index could not be removed');
         this.isIndexStuck = true;
-      });
+      }
     }
     this.pictures = await FilePictures.open({ folder: join(this.parts.folder, 'previews'), path, logger });
     if (this.parts.config.linkPreviews)
@@ -140,7 +146,7 @@ export class ChatWiring {
       alone,
       mayLackData: () => this.parts.gate()?.mayLackData === true,
       knownRewind: () => this.parts.gate()?.rewind,
-      jobObserver: this.parts.jobMetrics,
+      jobObserver: this.erasingJobs,
     };
     const files = { contents, pictures, limits: config.files, reconciler: this.reconciler };
     const push =

@@ -1,4 +1,4 @@
-import { readFile, readdir } from 'node:fs/promises';
+import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
@@ -61,8 +61,9 @@ it('removes the search index once search is turned off (G8)', async () => {
   await client.messages.searchMessages({ query: 'needle' }, ann);
   expect(await first.stop()).toBe(0);
   expect(await readdir(index)).not.toEqual([]);
+  await writeFile(joinPath(index, 'notes.txt'), '');
   await ServerProcess.start(folder, { config: { search: false } });
-  expect(await readdir(index)).toEqual([]);
+  expect(await readdir(index)).toEqual(['notes.txt']);
 });
 
 it('says that deleted text stays while the disk has no room for a second copy (G8)', async () => {

@@ -1,7 +1,8 @@
 // The process that has the search index. It may die: src/adapters/search-index/process-index.ts then starts another one.
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { IndexDatabase } from './index-database.js';
+import { removeIndexes } from './index-files.js';
 import type { IndexJob, IndexJobResponse, IndexJobs, NumberedIndexJob } from './index-job.js';
 
 const [folder = '', incarnation = ''] = process.argv.slice(2);
@@ -12,8 +13,7 @@ const file = join(folder, name);
 function open(): IndexDatabase {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   // Those of other stores.
-  for (const other of readdirSync(folder))
-    if (/\.db(-\w+)?$/.test(other) && !other.startsWith(name)) rmSync(join(folder, other), { force: true });
+  removeIndexes(folder, name);
   try {
     return new IndexDatabase(file);
   } catch {

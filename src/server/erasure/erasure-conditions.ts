@@ -19,6 +19,14 @@ export function indexNotErased(nodeId: string): Condition {
   };
 }
 
+export function filesNotErased(nodeId: string, jobs: readonly string[]): Condition {
+  return {
+    ...{ id: 'FILES_NOT_ERASED', severity: 'warning', nodeId },
+    message: `Packs and uploaded files may still contain deleted data, because these background jobs keep failing: ${jobs.join(', ')}.`,
+    remedy: `The log names the cause. Erasure continues by itself once it is fixed. ${manual}`,
+  };
+}
+
 /** `names`: in `server_data`. */
 export function oldCopyKept(nodeId: string, names: readonly string[]): Condition {
   return {

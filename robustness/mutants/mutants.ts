@@ -287,8 +287,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: 'chat/messages/message-store.js',
-        find: 'return { items, nextPageToken: paging.tokenAt([position]) };',
-        replace: 'return { items, nextPageToken: paging.tokenAt([forward ? position + 1 : position - 1]) };',
+        find: 'return paging.finish(page, ({ seq }) => [seq]);',
+        replace: 'return paging.finish(page, ({ seq }) => [forward ? seq + 1 : seq - 1]);',
       },
     ],
   },

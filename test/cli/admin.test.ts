@@ -98,7 +98,7 @@ describe('holdfast admin', () => {
        reported by gil
 ID 1  TIME, between two people
        hal: I know where
-       you live
+     | you live
        reported by gil: This scares me.
 `,
     );

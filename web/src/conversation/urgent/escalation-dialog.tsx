@@ -27,14 +27,12 @@ const allSenders = ['members', 'admins', 'nobody'] as const;
 /** A group's escalation policy. Members read it, and owners change it, unless its teams are hidden from them. */
 export function EscalationDialog(props: EscalationDialogProps) {
   const { value, problem } = usePolicy(props.groupId);
+  const hasHiddenTeams = value?.steps.some(({ teamsWithheld }) => teamsWithheld) ?? false;
   return (
     <Dialog title={t('urgent.escalation')} description={t('urgent.explanation')} onClose={props.onClose}>
+      {props.mayEdit && hasHiddenTeams && <Notice look="plain">{t('urgent.guestCannotEdit')}</Notice>}
       {value ? (
-        <PolicyForm
-          {...props}
-          mayEdit={props.mayEdit && !value.steps.some(({ teamsWithheld }) => teamsWithheld)}
-          policy={value}
-        />
+        <PolicyForm {...props} mayEdit={props.mayEdit && !hasHiddenTeams} policy={value} />
       ) : (
         <Notice look={problem === '' ? 'plain' : 'bad'}>{problem || t('common.loading')}</Notice>
       )}

@@ -43,7 +43,8 @@ export function StepFields({ step, bots, onChange }: StepFieldsProps) {
         {...forNames}
         maxLength={undefined}
         label={t('teams.title')}
-        value={step.teamsWithheld ? t('urgent.hiddenTeams') : step.teams}
+        placeholder={step.teamsWithheld && t('urgent.hiddenTeams')}
+        value={step.teams}
         onValue={(teams) => onChange({ teams })}
       />
       <label className={check.check}>

@@ -17,6 +17,7 @@ export type RemainingId =
   | 'unavailable_nodes'
   | 'node_secrets'
   | 'authority_rotation'
+  | 'authority_due'
   | 'authority'
   | 'certificates'
   | 'acme'

@@ -49,6 +49,8 @@ export type NodePkiDependencies = {
 export type RotationProgress = {
   /** Undefined if no rotation is under way. */
   readonly step: Rotation['step'] | undefined;
+  /** A former node or a stranger has a certificate, so a rotation begins by itself as soon as it can. */
+  readonly due: boolean;
   /** Of the newest authority's key. */
   readonly fingerprint: string;
   readonly members: readonly string[];
@@ -157,17 +159,20 @@ export class NodePki {
   /** Throws STORE_UNAVAILABLE. */
   async progress(): Promise<RotationProgress> {
     const { keys, findUnavailable } = this.dependencies;
+    // In this order, a rotation that begins meanwhile counts as due or as under way.
+    const census = await keys.census(true).catch(rethrow);
     const { authority, rotation } = await this.store.read().catch(rethrow);
     const certificate = (rotation ?? authority)?.certificate;
-    const census = await keys.census(true).catch(rethrow);
+    const due = census.strays.length > 0;
     const unavailable = await findUnavailable();
     const { message, remedy } = this.lastingWait?.condition ?? {};
     return {
       step: rotation?.step,
+      due,
       fingerprint: certificate === undefined ? '' : keyFingerprint(certificate),
       members: census.members.map(({ name, address }) => name || address),
       unavailable,
-      canLeaveOut: census.strays.length > 0 && !findRestartObstacle(census, unavailable, false),
+      canLeaveOut: due && !findRestartObstacle(census, unavailable, false),
       waiting: message === undefined ? '' : `${message} ${remedy}`,
     };
   }

@@ -42,7 +42,8 @@ async function rotateNodeSecrets({ cluster, signal }: RequestContext): Promise<R
     ...named('unavailable_nodes', unavailable),
   ];
   if (!isReplaced) remaining.push({ id: 'node_secrets' });
-  if (authority) remaining.push({ id: authority.step ? 'authority_rotation' : 'authority' });
+  if (authority?.step) remaining.push({ id: 'authority_rotation' });
+  else if (authority) remaining.push({ id: authority.due ? 'authority_due' : 'authority' });
   return { replaced: isReplaced ? [{ id: 'node_secrets' }] : [], remaining };
 }
 

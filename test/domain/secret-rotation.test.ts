@@ -175,9 +175,26 @@ it('after a reset, neither the old app nor the password alone signs in, also in 
     codesTime: 0,
     resetTime: clock.now - 2 * minute,
   });
+  await expect(ann.signIn({})).rejects.toMatchObject({ step: { codes: false } });
+  expect(await chat.secondFactors.startProof(caller, site)).toMatchObject({ password: false, codes: false });
+  expect(counts((await chat.secretRotation.run(plain)).remaining).authenticator_apps).toBeUndefined();
+
   const { secret, setup } = await chat.secondFactors.startCodes(caller, '');
   await chat.secondFactors.confirmCodes(caller, { setup, code: appCode(secret, clock.now) });
+  expect((await chat.secondFactors.state(caller)).resetTime).toBe(0);
+  await expect(ann.signIn({})).rejects.toMatchObject({ step: { codes: true } });
   await ann.signIn({ code: appCode(secret, (clock.now += minute)) });
+});
+
+it('a passkey takes the place of an app that was reset', async () => {
+  const node = await startChat();
+  const { secondFactors, secretRotation } = node.chat;
+  const { caller } = await joinWithApp(node, 'ann');
+  await secretRotation.run({ ...plain, resetTwoFactor: true });
+  const passkey = new SoftPasskey().create(await secondFactors.startPasskey(caller, site));
+  const { id } = await secondFactors.addPasskey(caller, { passkey, name: 'key' });
+  await secondFactors.removePasskey(caller, id);
+  expect(await secondFactors.startProof(caller, site)).toMatchObject({ password: true });
 });
 
 it('a reset keeps passkeys, and names the people who have no way in', async () => {

@@ -22,6 +22,7 @@ import { namesOf } from '../notifications/quiet-hours/quiet-store.js';
 import { teamsOf } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import { toFile } from '../records/attached-file.js';
+import { hasApp } from '../records/factor-records.js';
 import type { FactorsRecord } from '../records/factor-records.js';
 import type { QuietRecord } from '../records/quiet-records.js';
 import { isReadable, readableFrom } from '../records/readable-ranges.js';
@@ -55,9 +56,10 @@ export type FileSubject = {
 type Stretch = { readonly lines: readonly string[]; readonly next: number };
 
 /** What the person has set up for logging in, without what proves anything. */
-function factorLines({ secret, secretTime, passkeys, recoveryCodes }: FactorsRecord): readonly object[] {
+function factorLines(record: FactorsRecord): readonly object[] {
+  const { secretTime, passkeys, recoveryCodes } = record;
   return [
-    ...(secret.length > 0 ? [{ type: 'authenticator_app', create_time: iso(secretTime) }] : []),
+    ...(hasApp(record) ? [{ type: 'authenticator_app', create_time: iso(secretTime) }] : []),
     ...passkeys.map(({ name, domain, createTime, useTime }) => {
       return { type: 'passkey', name, domain, create_time: iso(createTime), use_time: iso(useTime) };
     }),

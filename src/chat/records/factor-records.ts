@@ -35,6 +35,7 @@ export type PasskeyRecord = {
 export type FactorsRecord = {
   /** Secret of the authenticator app; empty: none. */
   readonly secret: Uint8Array;
+  /** 0 beside a secret: the app was reset, and the secret only keeps two-factor authentication on. */
   readonly secretTime: Time;
   /** The last step of which a code was used (totp.ts). */
   readonly lastStep: number;
@@ -167,4 +168,9 @@ export const factorRecords = {
 /** Whether a login needs more than the password. */
 export function hasFactor({ secret, passkeys }: FactorsRecord): boolean {
   return secret.length > 0 || passkeys.length > 0;
+}
+
+/** Whether the account has an authenticator app that was not reset. */
+export function hasApp({ secret, secretTime }: FactorsRecord): boolean {
+  return secret.length > 0 && secretTime > 0;
 }

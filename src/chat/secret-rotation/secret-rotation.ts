@@ -6,6 +6,7 @@ import type { Entry, Key, KeyRange } from '../../storage/kv/store.js';
 import type { SessionStore } from '../auth/sessions/session-store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { PushStore } from '../notifications/push/push-store.js';
+import { hasApp } from '../records/factor-records.js';
 import { records } from '../records/records.js';
 import type { ServiceStore } from '../service/service-store.js';
 import { readPages } from '../store-access/read-pages.js';
@@ -127,10 +128,11 @@ export class SecretRotation {
     await this.forEach(keys.accounts(), signal, async ({ value }) => {
       const { id, username, passwordHash, state } = records.account.decode(value);
       if (state === 'reserved' || state === 'deleting') return;
-      const { secret, deviceKey, passkeys, recoveryCodes } = await rotateFactors(context, id, resetTwoFactor);
+      const factors = await rotateFactors(context, id, resetTwoFactor);
+      const { secret, deviceKey, passkeys, recoveryCodes } = factors;
       if (passwordHash !== '') found.passwords += 1;
       if (deviceKey.length > 0) found.remembering += 1;
-      if (secret.length > 0) found.apps += 1;
+      if (hasApp(factors)) found.apps += 1;
       if (secret.length > 0 && passkeys.length + recoveryCodes.length === 0) found.onlyApp.push(username);
       if (!endSessions) return;
       const count = await context.store.count(keys.sessions(id));

@@ -259,12 +259,13 @@ export class CliSession {
 
   /** Completes a login with a code. */
   private async answer(
-    { ticket, setup }: LoginStep,
+    { ticket, setup, codes }: LoginStep,
     attempt: (more: Omit<LoginAttempt, keyof DeviceInfo>) => Promise<Login | LoginStep>,
   ): Promise<Login> {
     const { showCodeSetup, showRecoveryCodes } = await import('./second-factor.js');
     if (setup) showCodeSetup(this.output, setup);
-    const prompt = setup ? 'The code that the app shows: ' : 'Code of your app, or a recovery code: ';
+    const usual = codes ? 'Code from your app, or a recovery code: ' : 'Recovery code: ';
+    const prompt = setup ? 'The code that the app shows: ' : usual;
     const login = await this.passwords.readKnown(prompt, async (code) =>
       attempt({ ticket, code, ...(setup && { setup: setup.setup }) }),
     );
@@ -277,9 +278,10 @@ export class CliSession {
   private async prove(): Promise<boolean> {
     if (!this.client || !(await this.passwords.canRead())) return false;
     const calls = SecurityClient.of(this.client);
-    const { password, loginOnly } = await calls.startProof('');
+    const { password, loginOnly, codes } = await calls.startProof('');
     if (loginOnly) return false;
-    const prompt = password ? 'Your password, to confirm this: ' : 'A code of your app, to confirm this: ';
+    const code = codes ? 'A code from your app' : 'A recovery code';
+    const prompt = `${password ? 'Your password' : code}, to confirm this: `;
     await this.passwords.readKnown(prompt, async (text) =>
       calls.prove(password ? { password: text } : { code: text }),
     );

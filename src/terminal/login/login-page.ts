@@ -110,9 +110,10 @@ export class LoginPage {
     const rules = 'A username has 1 to 32 of letters, digits, . _ -; a password at least 8 characters.';
     const help = this.isNew ? wrap(rules, columns - 2).map((line) => row(` ${line}`, { dim: true })) : [];
     const servers = wrap(`Server: ${printable(this.parts.client.servers.join(', '))}`, columns - 2);
-    const hint = this.step
-      ? ' Your app shows it. Without your phone, give one of your recovery codes.'
-      : ' No account yet? Ctrl-T creates one.';
+    const codeHint = this.step?.codes
+      ? ' Your app shows it. Without your phone, enter one of your recovery codes.'
+      : ' Enter one of your recovery codes.';
+    const hint = this.step ? codeHint : ' No account yet? Ctrl-T creates one.';
     const offers = this.step ? [] : this.outside.offers.map((line) => row(cut(line, columns)));
     const way = this.isNew ? [] : [...wrap(hint, columns - 2).map((line) => row(line)), ...offers, row('')];
     rows.push(...fields, row(''), ...way, ...help, ...servers.map((line) => row(` ${line}`, { dim: true })));

@@ -1,5 +1,6 @@
 import type { ChatContext } from '../../context/chat-context.js';
 import { ChatError } from '../../errors/chat-error.js';
+import { hasApp } from '../../records/factor-records.js';
 import type { FactorsRecord } from '../../records/factor-records.js';
 import { afterRightCode, afterWrongCode, codeDelay } from './code-delays.js';
 import type { PasskeyUse, Passkeys } from './passkeys.js';
@@ -61,7 +62,7 @@ export class FactorChecks {
     const retryDelay = codeDelay(wrongCodes, place, now);
     if (retryDelay > 0) throw new ChatError('CODES_PAUSED', { retryDelay });
     const code = typed.replace(/\D/g, '');
-    const found = record.secret.length > 0 ? findStep(record.secret, code, now) : undefined;
+    const found = hasApp(record) ? findStep(record.secret, code, now) : undefined;
     const noted = { ...record, wrongCodes: afterWrongCode(wrongCodes, place, now) };
     if (!found) return { record: noted, refusal: new ChatError('CODE_WRONG') };
     const { step, isNow } = found;

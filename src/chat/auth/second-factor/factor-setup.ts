@@ -55,10 +55,10 @@ export class FactorSetup {
     return this.withRecoveryCodes(accountId, next);
   }
 
-  /** Adds recovery codes if there are none. */
+  /** For a new factor: adds recovery codes if there are none, and ends the notice of a reset. */
   withRecoveryCodes(accountId: string, record: FactorsRecord) {
     return record.recoveryCodes.length > 0
-      ? { record, recoveryCodes: [] }
+      ? { record: { ...record, resetTime: 0 }, recoveryCodes: [] }
       : this.newRecoveryCodes(accountId, record);
   }
 

@@ -2,7 +2,7 @@ import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { callerAccount, callerProfile, profileCheck } from '../../people/account-lookup.js';
-import { hasFactor, noFactors } from '../../records/factor-records.js';
+import { hasApp, hasFactor, noFactors } from '../../records/factor-records.js';
 import type { FactorsRecord } from '../../records/factor-records.js';
 import { records } from '../../records/records.js';
 import { optimistically, storedRecord } from '../../store-access/optimistic.js';
@@ -39,7 +39,7 @@ export class Reauthentication {
     return {
       password: !hasFactor(record) && hasPassword,
       loginOnly: !hasFactor(record) && !hasPassword,
-      codes: record.secret.length > 0,
+      codes: hasApp(record),
       passkey: latest ? await this.passkeys.request('prove', accountId, latest.domain, offered) : '',
     };
   }

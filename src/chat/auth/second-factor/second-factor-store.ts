@@ -3,7 +3,7 @@ import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { callerAccount, callerProfile, profileCheck } from '../../people/account-lookup.js';
 import { cleanLabel } from '../../people/profile-text.js';
-import { hasFactor, noFactors } from '../../records/factor-records.js';
+import { hasApp, hasFactor, noFactors } from '../../records/factor-records.js';
 import type { FactorsRecord } from '../../records/factor-records.js';
 import { records } from '../../records/records.js';
 import { applied, optimistically, readRecord, storedRecord } from '../../store-access/optimistic.js';
@@ -56,7 +56,7 @@ export class SecondFactorStore implements SecondFactors {
     const record = storedRecord(results[0]?.[0], records.factors)?.record ?? noFactors;
     const { isRequired, until } = requirementFor({ ...profile, id: accountId }, results.slice(1));
     return {
-      codesTime: record.secret.length > 0 ? record.secretTime : 0,
+      codesTime: hasApp(record) ? record.secretTime : 0,
       passkeys: record.passkeys.map(({ id, name, domain, createTime, useTime, synced }) => {
         return { id, name, domain, createTime, useTime, synced };
       }),
@@ -114,7 +114,8 @@ export class SecondFactorStore implements SecondFactors {
       if (record.passkeys.length >= maxPasskeys) throw new ChatError('PASSKEYS_TOO_MANY');
       if (record.passkeys.some(({ id }) => id === passkey.id)) throw new ChatError('PASSKEY_REFUSED');
       const added = { ...passkey, name, createTime: now, useTime: now };
-      const next = { ...record, passkeys: [...record.passkeys, added] };
+      const secret = hasApp(record) ? record.secret : noFactors.secret;
+      const next = { ...record, secret, passkeys: [...record.passkeys, added] };
       return this.setup.withRecoveryCodes(accountId, this.checks.withChallenge(next, used));
     });
     return { id: passkey.id, recoveryCodes };

@@ -4,7 +4,7 @@ import type { ChatContext } from '../../context/chat-context.js';
 import type { RandomBytes } from '../../context/ids.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { hasFactor, noFactors } from '../../records/factor-records.js';
+import { hasApp, hasFactor, noFactors } from '../../records/factor-records.js';
 import type { FactorsRecord } from '../../records/factor-records.js';
 import type { AccountRecord } from '../../records/records.js';
 import { records } from '../../records/records.js';
@@ -153,19 +153,19 @@ export class SecondStep {
   private async needed(
     owner: StepOwner,
     account: AccountRecord,
-    { secret, passkeys }: FactorsRecord,
+    record: FactorsRecord,
     isNew: boolean,
   ): Promise<SecondStepNeeded> {
     const { accountId, second } = owner;
     const host = second?.site?.host ?? '';
-    const here = passkeys.filter(({ domain }) => fitsHost(domain, host));
+    const here = record.passkeys.filter(({ domain }) => fitsHost(domain, host));
     // Browsers ask for the passkeys of one domain at a time.
     const domain = here.toSorted((a, b) => b.useTime - a.useTime)[0]?.domain;
     const offered = here.filter((one) => one.domain === domain);
     return new SecondStepNeeded({
       ticket: owner.ticket ?? (await this.tickets.create(owner, account)),
       username: account.username,
-      codes: secret.length > 0,
+      codes: hasApp(record),
       passkey:
         domain === undefined ? '' : await this.passkeys.request('second step', accountId, domain, offered),
       ...(isNew && { setup: await this.setup.create(accountId, account.username, host) }),

@@ -80,7 +80,10 @@ it('closes the connection of a body that does not end', async () => {
   const socket = open(webAddress, 'POST', `/hooks/${token}`, 'content-length: 1000000000000');
   await new Promise((resolve) => socket.write(body, resolve));
   expect(String(await once(socket, 'data'))).toMatch(/^HTTP\/1.1 413 /);
-  const ended = new Promise((resolve) => socket.resume().once('end', resolve).once('error', resolve));
+  const ended = new Promise((resolve) => socket.resume().on('error', resolve));
+  // A silent connection would be closed anyway.
+  const sending = setInterval(() => socket.write(' '), 10);
+  onTestFinished(() => clearInterval(sending));
   vi.advanceTimersByTime(30_000);
   await ended;
 });

@@ -139,10 +139,11 @@ export class HoldfastServer implements ServerContext {
     addSignInMetrics(log.registry, this.wiring.providers);
     const addresses = new ClientAddresses(config.trustedProxies);
     const managed = config.cluster?.managed ?? false;
-    const clientRoutes = managed ? routes.filter((route) => !nodeRoutes.includes(route)) : routes;
+    // With `peers`, the gRPC port doubles as the port between nodes.
+    const grpcRoutes = managed ? routes : [...routes, ...nodeRoutes];
     const forClients = acme?.certificates ?? certificates.grpc;
-    this.grpc = new GrpcServer(clientRoutes, this, log, addresses, forClients);
-    this.web = new WebServer(clientRoutes, files, this, log, logger, addresses, forClients);
+    this.grpc = new GrpcServer(grpcRoutes, this, log, addresses, forClients);
+    this.web = new WebServer(routes, files, this, log, logger, addresses, forClients);
     const { grpc, raft = grpc } = certificates;
     this.peers = new PeerListener(
       () =>

@@ -4,21 +4,20 @@ import { routes } from '../../src/server/routes/routes.js';
 import { openApi, operationOf, violations } from '../testkit/client/openapi.js';
 import { pages } from './project-files.js';
 
-const served = routes.filter(({ method }) => method.parent.typeName.startsWith('holdfast.v1.'));
 const sections = pages
   .filter((page) => page.startsWith('docs/api/reference/'))
   .flatMap((page) => readFileSync(page, 'utf8').split(/^### /m));
 const sectionOf = (title: string) => sections.find((section) => section.startsWith(`${title}\n`));
 
 it('OpenAPI has exactly the public unary routes', () => {
-  const unary = served.filter(({ kind }) => kind === 'unary');
+  const unary = routes.filter(({ kind }) => kind === 'unary');
   expect(Object.keys(openApi.paths).sort()).toEqual(
     unary.map(({ method }) => `/${method.parent.typeName}/${method.name}`).sort(),
   );
 });
 
 it('the reference has every public method, and names the streams', () => {
-  for (const { kind, method } of served) {
+  for (const { kind, method } of routes) {
     const title = `${method.parent.name}.${method.name}`;
     expect(sectionOf(title)?.search(/^Request:/m), title).toBeGreaterThan(0);
     expect(/^\*\*\w+ stream/m.test(sectionOf(title) ?? ''), title).toBe(kind !== 'unary');

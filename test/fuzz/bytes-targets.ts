@@ -26,6 +26,7 @@ import { TransferError } from '../../src/data/store-io/transfer-error.js';
 import { ConfigError, readConfig } from '../../src/server/config/config.js';
 import { payloadIn } from '../../src/server/http/webhook-body.js';
 import { networkOf } from '../../src/server/limits/client-address.js';
+import { nodeRoutes } from '../../src/server/routes/node/routes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { parseBinary, parseJson } from '../../src/server/rpc/parse-request.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
@@ -82,7 +83,7 @@ export function requestOf(input: DescMessage): Buffer[] {
 
 function messages(): Target[] {
   const parse = (random: Random, act: typeof parseBinary, at: number) => {
-    const { input } = random.pick(routes).method;
+    const { input } = random.pick([...routes, ...nodeRoutes]).method;
     const corpus = [requestOf(input)[at] ?? Buffer.alloc(0), Buffer.alloc(0)];
     expecting(ChatError, () => act(input, mutate(random, corpus)));
   };

@@ -10,6 +10,7 @@ import { eventually } from '../../harness/deadline.js';
 import { noLimits } from '../../harness/no-limits.js';
 import { GrpcChannel } from '../../robustness/clients/transports/grpc-channel.js';
 import { openWebSocketLink } from '../../robustness/clients/transports/websocket-link.js';
+import { nodeRoutes } from '../../src/server/routes/node/routes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { connect, join, login } from '../testkit/client/api-client.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -27,7 +28,7 @@ const limits = { ...noLimits, slow_reader_seconds: 1 };
 
 /** What ends the session, or the account, that the other cases need. */
 const ending = new Set(['Logout', 'RevokeSession', 'DeleteAccount', 'ChangePassword']);
-const methods = routes.map(({ method }) => {
+const methods = [...routes, ...nodeRoutes].map(({ method }) => {
   const [binary = Buffer.alloc(0), json = Buffer.alloc(0)] = requestOf(method.input);
   const path = `/${method.parent.typeName}/${method.name}`;
   return { path, binary, json, ending: ending.has(method.name) };

@@ -18,6 +18,7 @@ import { GrpcServer } from '../../src/server/grpc/grpc-server.js';
 import { WebFiles } from '../../src/server/http/web-files.js';
 import { WebServer } from '../../src/server/http/web-server.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';
+import { nodeRoutes } from '../../src/server/routes/node/routes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { Refusal } from '../../src/server/rpc/refusal.js';
 import { RequestLog } from '../../src/server/rpc/request-log.js';
@@ -810,7 +811,7 @@ async function createWorld(): Promise<World> {
     limits: new RequestLimits(defaultLimits, Date.now),
   };
   const logger = pino({ level: 'silent' });
-  const grpc = new GrpcServer(routes, base, new RequestLog(logger));
+  const grpc = new GrpcServer([...routes, ...nodeRoutes], base, new RequestLog(logger));
   const web = new WebServer(routes, await WebFiles.load(), base, new RequestLog(logger), logger);
   onTestFinished(async () => {
     await Promise.all([grpc.close(0), web.close(0)]);
@@ -949,11 +950,9 @@ it.each(['grpc', 'web'] as const)('lets nobody do over %s but what they may', as
       const outcome = (await refusalOf(calling)).replace('not refused', 'OK');
       // The protocol of the web port has no such streams.
       const isMissing = protocol === 'web' && /^(bidi|client)_streaming$/.test(method.methodKind);
-      expect([name, who, outcome]).toEqual([
-        name,
-        who,
-        isMissing ? 'Unimplemented without a reason' : may[who],
-      ]);
+      const isForNodes = protocol === 'web' && method.parent.name === 'NodeService';
+      const unknown = `Unimplemented ${method.methodKind === 'unary' ? 'METHOD_UNKNOWN' : 'without a reason'}`;
+      expect([name, who, outcome]).toEqual([name, who, isMissing || isForNodes ? unknown : may[who]]);
       if (who === 'member') continue;
       for (const hidden of [said, world.annsSession]) expect(toText(answer)).not.toContain(hidden);
       expect(await world.annsView()).toEqual(before);

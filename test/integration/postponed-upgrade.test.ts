@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { cp, readdir } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -7,6 +8,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { newestSchema, readSchema } from '../../src/chat/store-access/schema.js';
 import { DiskBlobs } from '../../src/storage/blobs/disk-blobs.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
+import { connect, join as joinAs } from '../testkit/client/api-client.js';
 import { storeInFolder } from '../testkit/data/backup.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { packing, sendMany } from '../testkit/domain/packs.js';
@@ -21,16 +23,22 @@ const warning = 'the upgrade of the data is postponed';
 async function oldData() {
   const [{ store, folder }, packs] = [await storeInFolder(), await temporaryFolder()];
   await setSchema(store, 5);
-  const { chat, join: joinAs } = await startChat({
+  const { chat, join: joinChat } = await startChat({
     store,
     ...packing(await DiskBlobs.open(packs, { reserve: 0 }), { keep: 64 }),
   });
-  const ann = await joinAs('ann');
+  const ann = await joinChat('ann');
   await sendMany(chat, [ann], (await chat.groups.create(ann, groupOf())).id, 300);
   await chat.packer.survey();
   await chat.close();
   await store.close();
   return { folder, restorePacks: async () => cp(packs, join(folder, 'files'), { recursive: true }) };
+}
+
+async function conditionsOf({ address }: ServerProcess): Promise<string[]> {
+  const client = connect(address);
+  const { nodes } = await client.cluster.getStatus({}, await joinAs(client, `u${randomInt(1e9)}`));
+  return nodes.flatMap(({ conditions }) => conditions.map(({ id }) => id));
 }
 
 it('serves schema 5 while its packs are in a bucket that is down, and upgrades at a later start', async () => {
@@ -44,16 +52,17 @@ it('serves schema 5 while its packs are in a bucket that is down, and upgrades a
     const server = await ServerProcess.start(await temporaryFolder(), {
       config: { server_data: folder, files: { s3 } },
     });
+    const conditions = await conditionsOf(server);
     await server.stop();
     const store = await LmdbStore.open({ folder });
     const schema = await readSchema(store);
     await store.close();
     const backups = (await readdir(folder)).filter((name) => name.includes('.backup')).length;
-    return { schema, backups, warns: server.log.includes(warning) };
+    return { schema, backups, warns: server.log.includes(warning), conditions };
   };
-  expect(await run()).toEqual({ schema: 5, backups: 0, warns: true });
+  expect(await run()).toEqual({ schema: 5, backups: 0, warns: true, conditions: ['UPGRADE_POSTPONED'] });
   await restorePacks();
-  expect(await run()).toEqual({ schema: newestSchema, backups: 1, warns: false });
+  expect(await run()).toEqual({ schema: newestSchema, backups: 1, warns: false, conditions: [] });
 });
 
 it('serves schema 5 on a disk without space for the backup', async () => {

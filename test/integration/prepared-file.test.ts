@@ -4,6 +4,7 @@ import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
 import { preparedJson } from '../../scripts/prepare-descriptors.js';
 import { file_etcdserverpb_rpc } from '../../src/cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
+import { nodeRoutes } from '../../src/server/routes/node/routes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { preparedFile } from '../../src/wire/prepared-file.js';
 
@@ -22,7 +23,7 @@ it('describes the files of the API exactly as generated code does', () => {
     files.add(file);
   };
   add(file_etcdserverpb_rpc);
-  for (const { method } of routes) add(method.parent.file);
+  for (const { method } of [...routes, ...nodeRoutes]) add(method.parent.file);
   expect(files.size).toBeGreaterThan(10);
   for (const file of files) {
     const prepared = preparedFile(preparedJson(file), file.dependencies);

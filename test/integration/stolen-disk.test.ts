@@ -2,9 +2,10 @@
 // the client ports of the original server.
 import { randomBytes } from 'node:crypto';
 import { cp, lstat, mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
-import { assert, expect, it } from 'vitest';
+import { dirname, join } from 'node:path';
+import { assert, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
+import { eventually } from '../../harness/deadline.js';
 import { BotScope } from '../../src/api/holdfast/v1/bot_pb.js';
 import { LoginTickets } from '../../src/chat/auth/second-factor/login-tickets.js';
 import { base32 } from '../../src/chat/auth/second-factor/totp.js';
@@ -16,9 +17,12 @@ import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
 import { newestSchema } from '../../src/chat/store-access/schema.js';
 import { keys } from '../../src/chat/store-keys/keys.js';
+import { put } from '../../src/cluster/etcd-client/txn-operations.js';
 import { etcdFolder } from '../../src/cluster/etcd-supervisor/member-flags.js';
 import { acknowledgePath } from '../../src/model/push-payload.js';
 import { linkPath } from '../../src/server/http/file-paths.js';
+import { openLocalEtcd } from '../../src/server/operator/local-etcd.js';
+import { hashOfToken, nodePrefix, readNodeRecord } from '../../src/server/peers/node-directory.js';
 import { uploadPath } from '../../src/server/slack/file-methods.js';
 import { responsePath, socketPath } from '../../src/server/slack/socket-mode/paths.js';
 import { MemberCopy } from '../../src/storage/etcd-files/member-copy.js';
@@ -30,6 +34,8 @@ import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { connect, join as joinAs, password, refusalOf } from '../testkit/client/api-client.js';
 import { uploadWeb } from '../testkit/client/web-files.js';
 import { ManagedCluster, succeeded } from '../testkit/cluster/managed-cluster.js';
+import { StolenNode, nodeWays } from '../testkit/cluster/stolen-node.js';
+import { TestCluster } from '../testkit/cluster/test-cluster.js';
 import { plainHasher, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { appCode } from '../testkit/external/authenticator-app.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
@@ -218,6 +224,36 @@ it("a copy of a node's folder gives none either", async () => {
   const workspace = await populate(node);
   const rows = await steal(node, node.folder, async (copy) => MemberCopy.open(join(copy, etcdFolder)));
   expect(await breakIn(node, rows, workspace)).toEqual([]);
+}, 240_000);
+
+it('a copy of the folder of a node with `peers` gives none, although its gRPC port serves nodes', async () => {
+  const node = (await TestCluster.start(1)).node(0);
+  const workspace = await populate(node);
+  let thief: StolenNode | undefined;
+  const rows = await steal(node, node.dataFolder, async (copy) => {
+    const files = await MemberCopy.open(join(copy, etcdFolder));
+    thief = await StolenNode.read(files, node, workspace.fileId);
+    return files;
+  });
+  assert(thief);
+  expect(await breakIn(node, rows, workspace)).toEqual([]);
+  for (const token of [undefined, 'made up', thief.tokenHash])
+    expect(await thief.openWays(token)).toEqual(['status']);
+  expect(await thief.askWebPort()).toBe(404);
+
+  // The same requests succeed with a token that was announced, until the node puts its own back.
+  const { client, close } = await openLocalEtcd(dirname(node.dataFolder), node.id);
+  onTestFinished(close);
+  const own = await readNodeRecord(client, node.id);
+  const planted = JSON.stringify({ ...own, tokenHash: hashOfToken('announced') });
+  await eventually('an announced token opens every way', async () => {
+    await client.txn({ success: [put(nodePrefix + node.id, planted)] }, { deadline: 30_000 });
+    return (await thief?.openWays('announced'))?.length === nodeWays.length;
+  });
+  await eventually(
+    'the node announces its token again',
+    async () => (await readNodeRecord(client, node.id))?.tokenHash === own?.tokenHash,
+  );
 }, 240_000);
 
 it('the same steps all succeed against a server that has to stay on schema 6', async () => {

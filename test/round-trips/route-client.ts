@@ -34,15 +34,12 @@ import type { StickerService } from '../../src/api/holdfast/v1/sticker_pb.js';
 import type { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import type { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
 import type { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
-import { nodeRoutes } from '../../src/server/routes/node/routes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { RequestContext } from '../../src/server/rpc/route.js';
 import type { ServerContext, Route, StreamRoute } from '../../src/server/rpc/route.js';
 
 /** Without the exchange, which only carries calls of the others. */
-export const publicRoutes: readonly Route[] = routes.filter(
-  (route) => route.kind !== 'exchange' && !nodeRoutes.includes(route),
-);
+export const publicRoutes: readonly Route[] = routes.filter((route) => route.kind !== 'exchange');
 
 type Methods = typeof AccountService.method &
   typeof ActivityService.method &

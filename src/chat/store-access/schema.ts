@@ -49,6 +49,7 @@ export const firstSchemaWith = {
   scheduledBackups: 6,
   storedTickets: 7,
   signingKeys: 7,
+  processTokens: 7,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

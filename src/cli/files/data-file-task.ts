@@ -102,7 +102,7 @@ export function incomplete(what: string): CliError {
   return new CliError(
     exitStatus.incomplete,
     `${what} could not be read, and people could not open these files on a server made from this copy. ` +
-      'Check the folder "files" in the data folder, or the bucket. In a cluster, wait until holdfast status shows no files to copy.',
+      'Check the folder "files" in the data folder, or the bucket. In a cluster, use a node that runs, and wait until holdfast status shows no files to copy.',
   );
 }
 

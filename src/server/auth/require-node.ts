@@ -12,3 +12,10 @@ export function requireNode(call: RequestContext): SecretPair {
   if (call.misdirected) throw new ChatError('WRONG_NODE');
   return secrets;
 }
+
+/** For methods that read or write data. Like `requireNode`, but a copy of a node's folder is not enough. */
+export async function requireRunningNode(call: RequestContext): Promise<SecretPair> {
+  const secrets = requireNode(call);
+  if (!(await call.cluster.peerAccess?.mayUseData(call))) throw new ChatError('TOKEN_MALFORMED');
+  return secrets;
+}

@@ -540,7 +540,7 @@ export class ClusterBackend implements Backend, Cluster {
     try {
       if (!this.announced) await this.directory.secrets.read();
       await this.directory.refresh();
-      if (this.announced) return;
+      if (this.announced && this.directory.hasOwnToken(this.settings.nodeId)) return;
       const { own } = this;
       await this.directory.announce(this.settings.nodeId, own);
       this.announced = own === this.own;

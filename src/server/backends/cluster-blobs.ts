@@ -41,6 +41,7 @@ export class ClusterBlobs {
       take: refuse,
       removeHere: refuse,
       readHere: (chunk, from, to) => disk.read(chunk, from, to, 'node'),
+      readFromDisk: (chunk, from, to) => disk.read(chunk, from, to, 'node'),
     };
   }
 
@@ -49,7 +50,13 @@ export class ClusterBlobs {
     const folder = join(nodeFolder, filesFolder);
     const disk = await DiskBlobs.open(folder, { reserve: fileReserve, turns });
     const nodes = new ReplicatedBlobs(disk, new ChunkClient(nodeClient), otherNodes, logger);
-    this.localChunks = nodes;
+    const readFromDisk = nodes.readHere.bind(nodes);
+    this.localChunks = {
+      take: async (chunk, holder) => nodes.take(chunk, holder),
+      removeHere: async (names) => nodes.removeHere(names),
+      readHere: readFromDisk,
+      readFromDisk,
+    };
     if (!s3) return nodes;
 
     const { openBucket } = await import('../blobs/open-bucket.js');
@@ -58,8 +65,7 @@ export class ClusterBlobs {
     const incarnation = await retryStore(signal, () => readIncarnation({ store, random }));
     const bucket = await openBucket({ s3, folder, disk, nodes, incarnation, leads, logger });
     this.localChunks = {
-      take: async (chunk, holder) => nodes.take(chunk, holder),
-      removeHere: async (names) => nodes.removeHere(names),
+      ...this.localChunks,
       readHere: (chunk, from, to) => bucket.readForOthers(chunk, from, to),
     };
     return bucket;

@@ -10,14 +10,11 @@ import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
-import { dataPrefix } from '../../storage/etcd/etcd-store.js';
-import { Keyspace } from '../../storage/etcd/keyspace.js';
 import type { Store } from '../../storage/kv/store.js';
-import { decodeNodeRecord, nodePrefix } from '../peers/node-directory.js';
-import type { NodeRecord } from '../peers/node-directory.js';
+import { decodeNodeRecord, nodePrefix, readNodeRecord } from '../peers/node-directory.js';
+import { schemaKey } from '../peers/process-tokens.js';
 import { awaitCondition, retryStore } from './cluster-start.js';
 
-const schemaKey = new Keyspace(dataPrefix).toEtcd(keys.schema());
 const deadline = 3_000;
 
 export type ClusterSchemaDependencies = {
@@ -83,12 +80,6 @@ export class ClusterSchema {
         'the data has a newer schema now, because all nodes support it',
       );
   }
-}
-
-/** What the program that last ran under this node's id has announced. Throws EtcdError. */
-async function readNodeRecord(client: EtcdClient, nodeId: string): Promise<NodeRecord | undefined> {
-  const { kvs } = await client.range({ key: keyOf(nodeId) }, { deadline });
-  return kvs[0] && decodeNodeRecord(kvs[0].value);
 }
 
 /**

@@ -18,6 +18,7 @@ import type { PortCertificates } from '../network/certificates.js';
 import { NodeClient } from '../peers/node-client.js';
 import { NodeDirectory } from '../peers/node-directory.js';
 import { PeerAccess } from '../peers/peer-access.js';
+import { ProcessTokens } from '../peers/process-tokens.js';
 import { SecretReconciler } from '../peers/secret-reconciler.js';
 import { NodeKeys } from '../pki/node-keys.js';
 import { NodePki } from '../pki/node-pki.js';
@@ -51,6 +52,8 @@ export class ClusterTrust {
   /** Undefined unless the node is managed. */
   readonly pki: NodePki | undefined;
   private readonly catchUp: AuthorityCatchUp | undefined;
+  /** Undefined if the node is managed. */
+  private readonly tokens: ProcessTokens | undefined;
   private readonly reconciler: SecretReconciler;
   private readonly job: Job;
   private members: readonly ClusterMember[] = [];
@@ -75,8 +78,9 @@ export class ClusterTrust {
       grpc?.onChange(({ ca }) => this.nodeClient.trust({ grpc: ca }));
       raft?.onChange(({ ca }) => this.nodeClient.trust({ raft: ca }));
     }
+    this.tokens = own ? undefined : new ProcessTokens(engine.client, directory);
     this.access = new PeerAccess({
-      ...{ secrets, directory, managed: own !== undefined },
+      ...{ secrets, directory, tokens: this.tokens, managed: own !== undefined },
       members: () => this.members,
       onUnknown: () => this.job.wake(),
     });
@@ -115,6 +119,8 @@ export class ClusterTrust {
   }
 
   get conditions(): Condition[] {
+    const { settings, hasLeader } = this.dependencies;
+    if (this.tokens) return hasLeader() ? this.tokens.conditionsOf(settings.nodeId) : [];
     return [...(this.pki?.conditions ?? []), ...(this.catchUp?.conditions ?? [])];
   }
 
@@ -151,7 +157,7 @@ export class ClusterTrust {
   private async check(): Promise<void> {
     const stored = await this.directory.secrets.read();
     this.members = await this.dependencies.engine.membership.list();
-    if (this.access.managed) await this.directory.refresh();
+    await (this.tokens ?? this.directory).refresh();
     this.access.recheck();
     await this.reconciler.reconcile(stored, this.members);
   }

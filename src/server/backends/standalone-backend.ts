@@ -25,6 +25,7 @@ import { ServiceClock } from '../clock/service-clock.js';
 import type { Config } from '../config/config.js';
 import { DatabaseErasure } from '../erasure/database-erasure.js';
 import { Conditions, encodeCondition } from '../health/conditions.js';
+import type { Condition } from '../health/conditions.js';
 import type { StoreMetrics } from '../metrics/store-metrics.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
 import { StartError } from '../process/start-error.js';
@@ -44,6 +45,16 @@ const faultPause = 10_000;
 const oldestServedSchema = 5;
 
 const nodeId = 'standalone';
+
+const upgradePostponed: Condition = {
+  id: 'UPGRADE_POSTPONED',
+  severity: 'warning',
+  nodeId,
+  message:
+    'The data could not be upgraded at the last start. Features that need the new schema are off, and a copy of the data folder is enough to sign in.',
+  remedy:
+    'Fix the cause that the log names, such as a full disk or an unreachable bucket, and restart the server.',
+};
 
 /** A single server with the embedded store. */
 export class StandaloneBackend implements Backend, Cluster {
@@ -115,7 +126,14 @@ export class StandaloneBackend implements Backend, Cluster {
           'deleted data is still on the disk: it is erased once there is space for a second copy of the data',
         );
       }
-      return new StandaloneBackend(config, store, logger, new ServiceClock(machineClock(), true, stored));
+      const backend = new StandaloneBackend(
+        config,
+        store,
+        logger,
+        new ServiceClock(machineClock(), true, stored),
+      );
+      if ((await readSchema(store)) < newestSchema) backend.conditions.watch(() => [upgradePostponed]);
+      return backend;
     } catch (error) {
       await store.close();
       throw error;
@@ -229,10 +247,7 @@ async function tryUpgrade(
   try {
     await upgrade(store, config, logger);
   } catch (error) {
-    logger.warn(
-      { err: error, schema },
-      'the upgrade of the data is postponed to the next start: until then, features that need the new schema are off, and a copy of the data folder is enough to sign in',
-    );
+    logger.warn({ err: error, schema }, 'the upgrade of the data is postponed to the next start');
   }
 }
 

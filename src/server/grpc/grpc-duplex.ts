@@ -7,6 +7,7 @@ import { toStatus } from './grpc-status.js';
 export class GrpcDuplex {
   private handler: DuplexHandler | undefined;
   private over = false;
+  private leaving = false;
 
   constructor(
     private readonly call: ServerDuplexStream<Buffer, Buffer>,
@@ -15,20 +16,27 @@ export class GrpcDuplex {
   ) {}
 
   /** `open`: creates the handler of the stream. It gets a function that sends bytes to the caller. */
-  begin(open: (answer: (bytes: Buffer) => void) => DuplexHandler): void {
+  async begin(open: (answer: (bytes: Buffer) => void) => Promise<DuplexHandler>): Promise<void> {
     const { call } = this;
     const answer = (bytes: Buffer) => {
       if (!this.over) call.write(bytes);
     };
-    this.attempt(() => (this.handler = open(answer)));
-    call.on('data', (bytes: Buffer) => this.attempt(() => this.handler?.take(bytes)));
-    call.on('end', () => void this.finish());
     call.on('cancelled', () => this.end(() => this.running.succeed()));
     call.on('error', () => this.end(() => this.running.succeed()));
+    try {
+      this.handler = await open(answer);
+    } catch (error) {
+      this.fail(error);
+    }
+    // Until now, the caller's messages have waited in the stream.
+    call.on('data', (bytes: Buffer) => this.attempt(() => this.handler?.take(bytes)));
+    call.on('end', () => void this.finish());
+    if (this.leaving) this.leave();
   }
 
   /** Asks the caller to end the stream. */
   leave(): void {
+    this.leaving = true;
     this.attempt(() => this.handler?.leave());
   }
 
@@ -45,8 +53,12 @@ export class GrpcDuplex {
     try {
       act();
     } catch (error) {
-      this.end(() => this.call.emit('error', toStatus(this.running.fail(error))));
+      this.fail(error);
     }
+  }
+
+  private fail(error: unknown): void {
+    this.end(() => this.call.emit('error', toStatus(this.running.fail(error))));
   }
 
   private end(how: () => void): void {

@@ -254,8 +254,8 @@ export class GrpcServer {
       );
       this.duplexes.add(duplex);
       this.screenStream(route.method, call);
-      duplex.begin((answer) => {
-        const opened = route.open(this.streamCall(route, call), answer);
+      void duplex.begin(async (answer) => {
+        const opened = await route.open(this.streamCall(route, call), answer);
         this.base.limits.windows.trustNode(streamOf(call));
         return opened;
       });
@@ -323,6 +323,7 @@ export class GrpcServer {
     if (this.mutualTls) made.peerKey = peerKeyOf(streamOf(call).session);
     if (recipient !== undefined) {
       made.sender = call.metadata.get(peerHeaders.sender)[0]?.toString();
+      made.processToken = call.metadata.get(peerHeaders.processToken)[0]?.toString();
       const { identity: own } = this.base.cluster;
       const [clusterId] = call.metadata.get(peerHeaders.cluster);
       if (recipient === own?.nodeId && clusterId === own.clusterId) set(peerHeaders.node, own.nodeId);

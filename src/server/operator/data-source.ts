@@ -91,7 +91,7 @@ async function describeSurvivor({ cluster }: Config, survivor: Survivor): Promis
 function explainMissingPack(cause: unknown): never {
   if (!(cause instanceof TransferError) || cause.code !== 'PACK_MISSING') throw cause;
   const message =
-    'a file with old messages cannot be read here or from a node that answers: start the other nodes that are left, and check the bucket if there is one; if the file is lost, "holdfast recover" saves the rest';
+    'a file with old messages cannot be read here or from a node that answers: if the cluster still works, use a node that runs; otherwise start the other nodes that are left, and check the bucket if there is one; if the file is lost, "holdfast recover" saves the rest';
   throw new TransferError('PACK_MISSING', message, { cause });
 }
 

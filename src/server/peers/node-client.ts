@@ -55,6 +55,8 @@ export type NodeAddress = NodeIdentity & {
   readonly key?: string;
   /** The id of the node that calls it. */
   readonly sender?: string;
+  /** Proves that the caller is the running node `sender`. */
+  readonly processToken?: string | undefined;
 };
 
 /** The authorities, as PEM, that have signed the certificates of each kind of port. Undefined: it has none. */
@@ -89,15 +91,6 @@ function keyOf({
   key = '',
 }: NodeAddress): string {
   return `${nodeId} ${address} ${raftHost} ${raftTls} ${pskSecret} ${key}`;
-}
-
-function metadataOf({ secret, clusterId, nodeId, sender }: NodeAddress): Metadata {
-  const metadata = new Metadata();
-  metadata.set('authorization', `Bearer ${secret}`);
-  metadata.set(peerHeaders.cluster, clusterId);
-  metadata.set(peerHeaders.node, nodeId);
-  if (sender !== undefined) metadata.set(peerHeaders.sender, sender);
-  return metadata;
 }
 
 function stateOf(client: Client): connectivityState {
@@ -147,7 +140,12 @@ export class NodeClient {
 
   /** Opens a stream of commits. */
   commits(node: NodeAddress): ClientDuplexStream<Buffer, Buffer> {
-    return this.connection(node).client.makeBidiStreamRequest(pathOf(commit), same, same, metadataOf(node));
+    return this.connection(node).client.makeBidiStreamRequest(
+      pathOf(commit),
+      same,
+      same,
+      this.metadataOf(node),
+    );
   }
 
   /** Closes the connections to all other addresses. */
@@ -190,7 +188,14 @@ export class NodeClient {
   follow(method: DescMethod, node: NodeAddress, request: Buffer, time: number): ClientReadableStream<Buffer> {
     const options = { deadline: Date.now() + time };
     const client = this.bulkClient(node);
-    return client.makeServerStreamRequest(pathOf(method), same, same, request, metadataOf(node), options);
+    return client.makeServerStreamRequest(
+      pathOf(method),
+      same,
+      same,
+      request,
+      this.metadataOf(node),
+      options,
+    );
   }
 
   private async identify(node: NodeAddress, probe: boolean, time: number): Promise<GetNodeResponse> {
@@ -225,12 +230,32 @@ export class NodeClient {
     return new Promise((resolve, reject) => {
       let named = false;
       client
-        .makeUnaryRequest(pathOf(method), same, same, request, metadataOf(node), options, (error, bytes) => {
-          if (error) reject(error);
-          else resolve({ bytes: bytes ?? Buffer.alloc(0), named });
-        })
+        .makeUnaryRequest(
+          pathOf(method),
+          same,
+          same,
+          request,
+          this.metadataOf(node),
+          options,
+          (error, bytes) => {
+            if (error) reject(error);
+            else resolve({ bytes: bytes ?? Buffer.alloc(0), named });
+          },
+        )
         .on('metadata', (metadata: Metadata) => (named = metadata.get(peerHeaders.node)[0] === node.nodeId));
     });
+  }
+
+  private metadataOf(node: NodeAddress): Metadata {
+    const { secret, clusterId, nodeId, sender, processToken } = node;
+    const metadata = new Metadata();
+    metadata.set('authorization', `Bearer ${secret}`);
+    metadata.set(peerHeaders.cluster, clusterId);
+    metadata.set(peerHeaders.node, nodeId);
+    if (sender !== undefined) metadata.set(peerHeaders.sender, sender);
+    if (processToken !== undefined && this.isPrivate(node))
+      metadata.set(peerHeaders.processToken, processToken);
+    return metadata;
   }
 
   private connection(node: NodeAddress): Connection {

@@ -1,10 +1,12 @@
+import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { newestSchema } from '../../chat/store-access/schema.js';
 import type { KeyValue } from '../../cluster/etcd-client/api/mvccpb/kv_pb.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
-import { NodeSecrets } from './node-secrets.js';
+import { put } from '../../cluster/etcd-client/txn-operations.js';
+import { NodeSecrets, randomSecret } from './node-secrets.js';
 
 // These keys are separate from those of the store (src/storage/etcd).
 export const nodePrefix = 'n/';
@@ -19,6 +21,8 @@ export const nodeRecordSchema = z.object({
   psk: z.boolean().optional(),
   /** The fingerprint of a managed node's key. */
   key: z.string().optional(),
+  /** Of the process token of a node with `peers` (process-tokens.ts). */
+  tokenHash: z.string().optional(),
   site: z.string().optional(),
   /** The newest schema that the node's program knows. Programs that know only schema 1 announce none. */
   schema: z.int().min(1).default(1),
@@ -41,6 +45,19 @@ export function decodeNodeRecord(value: Uint8Array): NodeRecord | undefined {
   return nodeRecordSchema.safeParse(parse(value)).data;
 }
 
+/** What the program that last ran under this node's id has announced. Needs a majority. Throws EtcdError. */
+export async function readNodeRecord(
+  client: Pick<EtcdClient, 'range'>,
+  nodeId: string,
+): Promise<NodeRecord | undefined> {
+  const { kvs } = await client.range({ key: Buffer.from(`${nodePrefix}${nodeId}`) }, { deadline });
+  return kvs[0] && decodeNodeRecord(kvs[0].value);
+}
+
+export function hashOfToken(processToken: string): string {
+  return createHash('sha256').update(processToken).digest('base64url');
+}
+
 /** By node id. `entries`: those with `nodePrefix`. */
 export function decodeNodeRecords(entries: readonly KeyValue[]): ReadonlyMap<string, NodeRecord> {
   const records = new Map<string, NodeRecord>();
@@ -58,6 +75,11 @@ export function decodeNodeRecords(entries: readonly KeyValue[]): ReadonlyMap<str
 export class NodeDirectory {
   private records: ReadonlyMap<string, NodeRecord> = new Map();
   readonly secrets: NodeSecrets;
+  /** It must never be stored. Undefined for a managed node. */
+  readonly processToken: string | undefined;
+  private readonly tokenHash: string | undefined;
+  /** Whether etcd has refused the last announcement, or has not responded to it. */
+  hasFailedToAnnounce = false;
 
   /** `configuredSites`: by node id, from this node's configuration. `ownKey`: the fingerprint of a managed node's key. */
   constructor(
@@ -66,6 +88,8 @@ export class NodeDirectory {
     private readonly ownKey?: string,
   ) {
     this.secrets = new NodeSecrets(client);
+    this.processToken = ownKey === undefined ? randomSecret() : undefined;
+    this.tokenHash = this.processToken && hashOfToken(this.processToken);
   }
 
   /** The site that a node has announced, or else the configured one. Empty if unknown. */
@@ -92,22 +116,28 @@ export class NodeDirectory {
     return this.secrets.current?.commitSecret;
   }
 
-  /** Announces this node's addresses, its site and the newest schema that its program knows. Throws EtcdError. */
+  /** Whether the last `refresh` has found this process's token under the id. An announcement can be lost in a conflict. */
+  hasOwnToken(nodeId: string): boolean {
+    return this.records.get(nodeId)?.tokenHash === this.tokenHash;
+  }
+
+  /** Announces this node's addresses, its site, its credentials and the newest schema that its program knows. Throws EtcdError. */
   async announce(nodeId: string, addresses: OwnAddresses): Promise<void> {
     const site = this.configuredSites?.get(nodeId);
     const own = {
       ...addresses,
       ...(site !== undefined && { site }),
-      ...(this.ownKey === undefined ? { psk: true } : { key: this.ownKey }),
+      ...(this.ownKey === undefined ? { psk: true, tokenHash: this.tokenHash } : { key: this.ownKey }),
       schema: newestSchema,
     };
-    if (isDeepStrictEqual(this.records.get(nodeId), own)) return;
-    const record = Buffer.from(JSON.stringify(own));
-    const key = Buffer.from(`${nodePrefix}${nodeId}`);
-    await this.client.txn(
-      { success: [{ request: { case: 'requestPut', value: { key, value: record } } }] },
-      { deadline },
-    );
+    try {
+      if (!isDeepStrictEqual(this.records.get(nodeId), own))
+        await this.client.txn({ success: [put(nodePrefix + nodeId, JSON.stringify(own))] }, { deadline });
+      this.hasFailedToAnnounce = false;
+    } catch (error) {
+      this.hasFailedToAnnounce = true;
+      throw error;
+    }
   }
 
   /**

@@ -2,12 +2,13 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import { keyFingerprint, makeClusterAuthority, signNodeKey } from '../../cluster/certs/node-certificate.js';
 import { PkiFolder } from '../../cluster/certs/pki-folder.js';
-import { requireNode } from '../auth/require-node.js';
+import { requireRunningNode } from '../auth/require-node.js';
 import { defaultLimits } from '../config/limits-config.js';
 import { GrpcServer } from '../grpc/grpc-server.js';
 import { RequestLimits } from '../limits/request-limits.js';
@@ -18,6 +19,7 @@ import type { ServerContext } from '../rpc/route.js';
 import { NodeClient } from './node-client.js';
 import type { Authorities, NodeAddress } from './node-client.js';
 import { PeerAccess } from './peer-access.js';
+import type { TokenBearer } from './process-tokens.js';
 
 const host = '127.0.0.1';
 const logger = pino({ level: 'silent' });
@@ -41,8 +43,12 @@ async function start(managed: boolean) {
   const members = [{ name: 'a' }, { name: 'b' }];
   const accepted = ['old', 'new'].map((secret) => ({ secret, commitSecret: `${secret} key` }));
   const directory = new Map([['b', { server: '', web: '', schema: 6, key: b.key }]]);
+  const schema = { needsToken: false };
+  const accepts = ({ processToken }: TokenBearer) => !schema.needsToken || processToken === 'in memory';
   const peerAccess = new PeerAccess({
     managed,
+    // The caller's first message arrives while etcd is asked.
+    tokens: managed ? undefined : { accepts, verify: async (bearer) => nextTurn(accepts(bearer)) },
     secrets: { accepted },
     directory,
     members: () => members,
@@ -53,8 +59,8 @@ async function start(managed: boolean) {
     limits: new RequestLimits(defaultLimits, Date.now),
     cluster: { peerAccess, identity },
   } as unknown as ServerContext;
-  const route = duplex(NodeService.method.commit, (call, answer) => {
-    requireNode(call);
+  const route = duplex(NodeService.method.commit, async (call, answer) => {
+    await requireRunningNode(call);
     return {
       take: (bytes) => answer(Buffer.from(bytes)),
       leave: () => undefined,
@@ -94,7 +100,7 @@ async function start(managed: boolean) {
     await ping();
     return ping;
   };
-  return { b, members, accepted, peerAccess, open };
+  return { b, members, accepted, schema, peerAccess, open };
 }
 
 describe.each([true, false])('managed: %s', (managed) => {
@@ -116,6 +122,16 @@ describe.each([true, false])('managed: %s', (managed) => {
     await newer();
     await expect(open({ pskSecret: 'new key' })).rejects.toThrow(refused);
   });
+});
+
+it('ends the streams without a process token when the schema rises', async () => {
+  const { schema, peerAccess, open } = await start(false);
+  const [without, running] = [await open(), await open({ processToken: 'in memory' })];
+  schema.needsToken = true;
+  peerAccess.recheck();
+  await expect(without()).rejects.toThrow('CANCELLED');
+  await running();
+  await expect(open()).rejects.toThrow(refused);
 });
 
 it("needs the member's own key and the cluster's authority, beside the secret", async () => {

@@ -3,12 +3,11 @@ import { constants } from 'node:http2';
 import type { Http2Stream } from 'node:http2';
 import type { NodeDirectory } from './node-directory.js';
 import type { NodeSecrets, SecretPair } from './node-secrets.js';
+import type { ProcessTokens, TokenBearer } from './process-tokens.js';
 
 /** What a request shows about the node that has sent it. */
-export type PeerCaller = {
+export type PeerCaller = TokenBearer & {
   readonly authorization: string | undefined;
-  /** The node id that it claims. Nodes up to 0.3.0 name none. */
-  readonly sender: string | undefined;
   /** The fingerprint of its key, if the cluster's authority has signed its certificate. */
   readonly peerKey: string | undefined;
 };
@@ -17,6 +16,8 @@ export type PeerAccessDependencies = {
   readonly managed: boolean;
   readonly secrets: Pick<NodeSecrets, 'accepted'>;
   readonly directory: Pick<NodeDirectory, 'get'>;
+  /** Undefined for a managed node, whose clients' ports serve no nodes. */
+  readonly tokens: Pick<ProcessTokens, 'accepts' | 'verify'> | undefined;
   readonly members: () => readonly { readonly name: string }[];
   /** Called when a caller has the secret but is not known as a member. It may have just joined. */
   readonly onUnknown: () => void;
@@ -49,6 +50,11 @@ export class PeerAccess {
     return undefined;
   }
 
+  /** Whether a caller that `admit` has accepted may read and write data: it has more than a copy of a node's folder. */
+  async mayUseData(caller: PeerCaller): Promise<boolean> {
+    return (await this.dependencies.tokens?.verify(caller)) ?? true;
+  }
+
   /** Whether the caller has shown the key of a member, which only managed nodes can. It may lack the current secrets. */
   hasMemberKey(caller: PeerCaller): boolean {
     return this.managed && this.isMember(caller);
@@ -57,7 +63,9 @@ export class PeerAccess {
   /** Remembers a node's stream for `recheck`. `isFinite`: it may finish although its secret has been replaced. */
   track(stream: Http2Stream, caller: PeerCaller, isFinite: boolean): void {
     if (stream.destroyed || !this.admit(caller)) return;
-    this.streams.set(stream, () => (isFinite ? this.isMember(caller) : this.admit(caller) !== undefined));
+    const { tokens } = this.dependencies;
+    const isCurrent = () => this.admit(caller) !== undefined && (tokens?.accepts(caller) ?? true);
+    this.streams.set(stream, () => (isFinite ? this.isMember(caller) : isCurrent()));
     stream.once('close', () => this.streams.delete(stream));
   }
 

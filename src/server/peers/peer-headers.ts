@@ -3,6 +3,7 @@ export const peerHeaders = {
   cluster: 'holdfast-cluster',
   node: 'holdfast-node',
   sender: 'holdfast-sender',
+  processToken: 'holdfast-process-token',
 } as const;
 
 /** A node, and etcd's id of its cluster. */

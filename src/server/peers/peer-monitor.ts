@@ -35,7 +35,7 @@ type Member = Pick<ClusterMember, 'name' | 'address' | 'learner'>;
 export type PeerMonitorDependencies = {
   readonly identity: () => NodeIdentity;
   readonly members: () => readonly Member[];
-  readonly directory: Pick<NodeDirectory, 'get' | 'secret' | 'commitSecret' | 'refresh'>;
+  readonly directory: Pick<NodeDirectory, 'get' | 'secret' | 'commitSecret' | 'processToken' | 'refresh'>;
   readonly calls: Pick<NodeClient, 'probe' | 'ask' | 'keepOnly'>;
   readonly raft: Pick<PeerClient, 'clock'>;
   readonly clock: ServiceClock;
@@ -233,7 +233,7 @@ export class PeerMonitor {
   /** The one that has worked last comes first. */
   private addressesOf({ name: nodeId, address }: Member): NodeAddress[] {
     const { directory, identity } = this.dependencies;
-    const { secret } = directory;
+    const { secret, processToken } = directory;
     const record = directory.get(nodeId);
     if (!record || secret === undefined) return [];
     const { clusterId, nodeId: sender } = identity();
@@ -242,7 +242,7 @@ export class PeerMonitor {
     const rank = (one: PeerEndpoint): number =>
       one.address === last?.address && one.raftTls === last.raftTls ? 0 : 1;
     return peerEndpoints(raftHost, record, directory.commitSecret)
-      .map((endpoint) => ({ ...endpoint, nodeId, clusterId, sender, raftHost, secret }))
+      .map((endpoint) => ({ ...endpoint, nodeId, clusterId, sender, raftHost, secret, processToken }))
       .sort((a, b) => rank(a) - rank(b));
   }
 

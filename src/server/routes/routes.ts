@@ -22,7 +22,6 @@ import { folderRoutes } from './folder/routes.js';
 import { importRoutes } from './import/routes.js';
 import { mailRoutes } from './mail/routes.js';
 import { messageRoutes } from './message/routes.js';
-import { nodeRoutes } from './node/routes.js';
 import { peopleRoutes } from './people/routes.js';
 import { personalRoutes } from './personal/routes.js';
 import { preferenceRoutes } from './preference/routes.js';
@@ -59,7 +58,6 @@ export const routes: readonly Route[] = [
   ...importRoutes,
   ...mailRoutes,
   ...messageRoutes,
-  ...nodeRoutes,
   ...peopleRoutes,
   ...personalRoutes,
   ...previewRoutes,

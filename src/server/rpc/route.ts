@@ -88,6 +88,8 @@ export class RequestContext implements ServerContext {
   generation: number | undefined;
   /** The node id that the caller claims. */
   sender: string | undefined;
+  /** Proves that the caller is the running node `sender`. */
+  processToken: string | undefined;
   /** On the peer port of a managed node: the fingerprint of the caller's key, if the cluster's authority has signed it. */
   peerKey: string | undefined;
 
@@ -198,7 +200,10 @@ export interface DuplexHandler {
 export type DuplexRoute = {
   readonly kind: 'duplex';
   readonly method: DescMethodBiDiStreaming;
-  readonly open: (call: RequestContext, answer: (bytes: Buffer) => void) => DuplexHandler;
+  readonly open: (
+    call: RequestContext,
+    answer: (bytes: Buffer) => void,
+  ) => DuplexHandler | Promise<DuplexHandler>;
 };
 
 /** Receives a stream of requests and answers once. Over gRPC only; the web port takes files over HTTP. */

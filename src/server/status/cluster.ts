@@ -70,7 +70,10 @@ export interface Cluster {
 }
 
 /** This node's own copies of the chunks of files, for the other nodes. */
-export type LocalChunks = Pick<ReplicatedBlobs, 'take' | 'readHere' | 'removeHere'>;
+export type LocalChunks = Pick<ReplicatedBlobs, 'take' | 'readHere' | 'removeHere'> & {
+  /** Like `readHere`, but never from a bucket. */
+  readonly readFromDisk: ReplicatedBlobs['readHere'];
+};
 
 /** How many of the voters may fail while a majority remains: 2 of 5, 1 of 3 or 4. */
 export function faultsTolerated(voters: number): number {

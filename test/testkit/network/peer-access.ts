@@ -15,6 +15,7 @@ export function accessWith(
     managed: false,
     secrets,
     directory: new Map(),
+    tokens: undefined,
     members: () => [],
     onUnknown: () => undefined,
   });

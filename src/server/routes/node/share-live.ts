@@ -1,9 +1,9 @@
 import { NodeService } from '../../../api/holdfast/internal/v1/node_pb.js';
-import { requireNode } from '../../auth/require-node.js';
+import { requireRunningNode } from '../../auth/require-node.js';
 import { unary } from '../../rpc/route.js';
 
 export const shareLive = unary(NodeService.method.shareLive, 'read', async (call, request) => {
-  requireNode(call);
+  await requireRunningNode(call);
   const typing = request.typing.map(({ conversationId, accountId, username, threadSeq }) => ({
     ...{ conversationId, accountId, username },
     ...(threadSeq > 0n && { threadSeq: Number(threadSeq) }),
@@ -12,5 +12,5 @@ export const shareLive = unary(NodeService.method.shareLive, 'read', async (call
     ...{ conversationId, accountId, username, toAccountId, content },
   }));
   call.chat.live.receive({ present: request.present, typing, calls });
-  return Promise.resolve({});
+  return {};
 });

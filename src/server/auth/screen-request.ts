@@ -17,6 +17,7 @@ const anonymousMethods: ReadonlySet<string> = new Set([
   'AccountService/GetRegistration',
   'AccountService/ResetPassword',
   'ClusterService/Ping',
+  'DrillService/AnswerDrill',
   'SecurityService/StartPasskeyLogin',
   'SessionService/Login',
   'SignInService/BeginSignIn',

@@ -130,13 +130,18 @@ export class Witnesses {
     return responses.includes('unsupported') ? false : undefined;
   }
 
-  /** Takes another node's testimony, and returns this node's. Empty if there is none. */
-  async respond(nodeId: string | undefined, text: string): Promise<string> {
+  /**
+   * Takes another node's testimony, and returns this node's. Empty if there is none. `isProven`: whether the caller has more
+   * than a copy of a node's folder, which a starting node cannot show.
+   */
+  async respond(nodeId: string | undefined, text: string, isProven: () => Promise<boolean>): Promise<string> {
     const other = parseTestimony(text);
     if (nodeId === undefined || !other) return '';
     await this.readNewTerms(other.spans.at(-1)?.term);
     const own = this.testimonyFor(nodeId);
-    await this.judge(nodeId, other);
+    // A thief must not stop a working node, so it asks the member itself, at the member's address.
+    if (this.dependencies.member()?.hasLeader && !(await isProven())) this.exchanged = -Infinity;
+    else await this.judge(nodeId, other);
     return own ? JSON.stringify(own) : '';
   }
 

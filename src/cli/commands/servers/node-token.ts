@@ -30,6 +30,8 @@ type TokenOptions = ServerOptions & {
 const timeoutMs = 15_000;
 const maxUint32 = 2 ** 32 - 1;
 
+class TokenRefusal extends CliError {}
+
 export function addTokenCommand(node: Command): void {
   withServerOptions(node.command('token'))
     .description('print a token with which machines join the cluster')
@@ -75,17 +77,13 @@ async function aroundRotation(
   output: Output,
   work: () => Promise<void>,
 ): Promise<void> {
-  const client = createClient(AuthorityService, transport);
   try {
     await work();
   } catch (error) {
-    if (!(error instanceof CliError) || error.status !== exitStatus.refused) throw error;
-    const { step = RotationStep.UNSPECIFIED } =
-      (await client.getAuthority({}, { timeoutMs }).catch(() => undefined)) ?? {};
-    if (step === RotationStep.UNSPECIFIED) throw error;
-    output.note('Waiting for the cluster to rotate its certificate authority (CA).');
-    const { waiting } = await followRotation(client, output, (state) => state.waiting !== '');
-    if (waiting !== '')
+    if (!(error instanceof TokenRefusal)) throw error;
+    const client = createClient(AuthorityService, transport);
+    const { step, waiting } = await followRotation(client, output, (state) => state.waiting !== '');
+    if (step !== RotationStep.UNSPECIFIED)
       throw new CliError(exitStatus.refused, `No machine can join during a rotation. ${printable(waiting)}`);
     await work();
   }
@@ -151,7 +149,7 @@ async function ask<T extends { readonly refusal: string }>(request: () => Promis
     try {
       const response = await request();
       if (response.refusal === '') return response;
-      throw new CliError(exitStatus.refused, response.refusal);
+      throw new TokenRefusal(exitStatus.refused, response.refusal);
     } catch (cause) {
       if (!(cause instanceof ConnectError)) throw cause;
       if (cause.code === Code.Unimplemented)

@@ -84,6 +84,7 @@ export async function followRotation(
     if (!state) continue;
     if (state.step === RotationStep.UNSPECIFIED || shouldStop(state)) return state;
     lastResponse = performance.now();
+    say('Waiting for the cluster to rotate its certificate authority (CA).');
     if (state.members.length < 3)
       say('With fewer than three nodes, the chat pauses at each restart of etcd.');
     say(stepLines[state.step]);

@@ -42,6 +42,8 @@ async function start() {
 }
 
 const refused = [hidden, 'FILE_NOT_FOUND'];
+/** To a caller who may not know of the group, `in:#ops` names none. */
+const unknown = [hidden, 'GROUP_NOT_FOUND', 'FILE_NOT_FOUND'];
 
 it('shows what joining would show, and nothing from a time of private history', async () => {
   const { chat, ann, ben, send, target, thread, seq, outcomes } = await start();
@@ -135,8 +137,8 @@ it('needs the flag, and permits neither writing nor unread state', async () => {
 it('is not for guests, bots or banned people', async () => {
   const started = await start();
   const { chat, ann, ben, target, outcomes } = started;
-  expect(await outcomes(await joinAs(started, 'gus', 'guest'))).toEqual(refused);
-  expect(await outcomes({ ...ben, scope: 'read' })).toEqual(refused);
+  expect(await outcomes(await joinAs(started, 'gus', 'guest'))).toEqual(unknown);
+  expect(await outcomes({ ...ben, scope: 'read' })).toEqual(unknown);
   await chat.groups.removeMember(ann, { ...target, username: 'ben', ban: true });
   expect(await outcomes(ben)).toEqual(refused);
 });
@@ -159,16 +161,16 @@ it('ends the link to a file when its holder becomes a guest', async () => {
   expect(await reasonOf(chat.files.openLink(token))).toBe('FILE_NOT_FOUND');
 });
 
-it.each([{ preview: false }, { join: 'invited' } as const])(
-  'ends at once after %o on another node',
-  async (change) => {
-    const { store, ann, ben, target, outcomes } = await start();
-    const other = await startChat({ store });
-    expect(await outcomes(ben)).toEqual(['none']);
-    expect((await other.chat.groups.update(ann, { ...target, ...change })).group?.preview).toBeUndefined();
-    expect(await outcomes(ben)).toEqual(refused);
-  },
-);
+it.each([
+  [{ preview: false }, refused],
+  [{ join: 'invited' }, unknown],
+] as const)('ends at once after %o on another node', async (change, outcome) => {
+  const { store, ann, ben, target, outcomes } = await start();
+  const other = await startChat({ store });
+  expect(await outcomes(ben)).toEqual(['none']);
+  expect((await other.chat.groups.update(ann, { ...target, ...change })).group?.preview).toBeUndefined();
+  expect(await outcomes(ben)).toEqual(outcome);
+});
 
 it('is not for archived or private groups', async () => {
   const { chat, ann, ben, target, outcomes } = await start();

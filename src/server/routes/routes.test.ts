@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import type { DescFile, DescMethod, DescService } from '@bufbuild/protobuf';
 import { expect, it } from 'vitest';
 import type { Route } from '../rpc/route.js';
+import { nodeRoutes } from './node/routes.js';
 import { operatorRoutes, routes } from './routes.js';
 
 async function exportsOf(path: string): Promise<unknown[]> {
@@ -37,7 +38,7 @@ it('has exactly one route for each method of every service, but none for joining
         'SecretService',
       ].includes(name),
   );
-  expect(routed(routes)).toEqual(declared(served));
+  expect(routed([...routes, ...nodeRoutes])).toEqual(declared(served));
 });
 
 it.each(services)('lists the methods of $name, and no others, in its folder', async (service) => {

@@ -171,7 +171,7 @@ describe('group commit', () => {
     ].map((one) => group.submit(one));
     await turn();
     expect(client.sent[0]?.keys).toEqual([['d/x'], ['d/other']]);
-    for (const expected of [['d/w'], ['d/z'], ['d/z']]) {
+    for (const expected of [['d/w', 'e/nothing-deleted'], ['d/z'], ['d/z']]) {
       client.sent.at(-1)?.answer();
       await turn();
       expect(client.sent.at(-1)?.keys).toEqual([expected]);

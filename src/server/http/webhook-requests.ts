@@ -57,7 +57,8 @@ export async function handleWebhook(
     send(response, 405, `invalid_method: use ${methods.join(' or ')}`, { allow: methods.join(', ') });
     return;
   }
-  const retries = retrying.test(request.headers['user-agent'] ?? '');
+  const userAgent = request.headers['user-agent'] ?? '';
+  const retries = retrying.test(userAgent);
   const running = log.begin('Webhook');
   try {
     const target = token === '' ? undefined : await relay?.targetFor(request);
@@ -75,7 +76,8 @@ export async function handleWebhook(
       else if (seq !== undefined) await webhooks.edit(caller, Number(seq), payloadIn(body));
       else {
         const requestId = String(request.headers['idempotency-key'] ?? '');
-        return webhooks.post(caller, { payload: payloadIn(body), ...optionsIn(query), requestId, retries });
+        const options = { ...optionsIn(query), requestId, userAgent, retries };
+        return webhooks.post(caller, { payload: payloadIn(body), ...options });
       }
       return Number(seq);
     });

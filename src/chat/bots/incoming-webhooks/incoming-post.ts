@@ -10,6 +10,10 @@ export type Alert = {
    */
   readonly labels: readonly string[];
   readonly resolved: boolean;
+  /** Somebody has acknowledged it in the monitoring tool. This ends its page, and never starts one. */
+  readonly acknowledged?: boolean;
+  /** The sender rates it below an error, so it is posted without a page. */
+  readonly quiet?: boolean;
   /** Number of alerts that fire. */
   readonly count: number;
   /** Ids of those that fire, if the sender has any. An alert that fires again later has another one. */
@@ -23,6 +27,8 @@ export type IncomingPost = {
   /** In Holdfast's markup, and short enough for a message. */
   readonly text: string;
   readonly alert?: Alert | undefined;
+  /** Its sender or payload shows that a monitoring tool sent it. Without `alert`, it pages as an alert without a key. */
+  readonly monitoring?: boolean;
   /** Number of the message in whose thread it belongs; 0: none. */
   readonly thread: number;
 };

@@ -27,6 +27,8 @@ export type WebhookRequest = {
   readonly key?: string;
   /** Repeating a request with the same id does nothing for a day; '': none. */
   readonly requestId?: string;
+  /** The request's User-Agent header. */
+  readonly userAgent?: string;
   /** The sender repeats requests that got no answer, without any id. */
   readonly retries?: boolean;
   /** Number of the message in whose thread to post; 0: as the payload says. */

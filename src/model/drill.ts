@@ -5,6 +5,8 @@ export const drillLimits = {
   names: 100,
   /** Milliseconds for which a drill can be answered. */
   answerPeriod: 24 * 3_600_000,
+  /** Milliseconds for which a drill rings. */
+  ringPeriod: 10 * 60_000,
   intervalDays: 365,
 } as const;
 
@@ -13,6 +15,9 @@ export const drillReaches = ['pending', 'pushed', 'noDevice', 'refused', 'unreac
 export type DrillReach = (typeof drillReaches)[number];
 
 export type Drill = { readonly id: string; readonly createTime: number };
+
+/** The newest drill that waits for a person. `ringSeconds`: how much longer it rings; 0: it is silent. */
+export type PendingDrill = { readonly createTime: number; readonly ringSeconds: number };
 
 export type DrillSchedule = {
   /** Names of people and teams. Empty: everybody. */

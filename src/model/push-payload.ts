@@ -32,7 +32,10 @@ export type PushPayload = {
   readonly device?: { readonly name: string; readonly address: string };
   /** A reminder about this message is due. Then `id` is its tag and `seq` its time. */
   readonly reminder?: { readonly conversationId: string; readonly seq: number };
-  /** A drill, or a warning that this login expires. `token` is for DrillService.AnswerDrill. */
+  /**
+   * A drill, or a warning that this login expires. `token` is for DrillService.AnswerDrill. For a drill, `id` is its
+   * `drillTag`, and `seq` is as for an urgent message.
+   */
   readonly check?: { readonly kind: 'drill' | 'expiry'; readonly token: string };
   /** An urgent message waits. Then `id` is its `urgentTag`, and `seq` grows with each attempt; 0 ends it. */
   readonly urgent?: { readonly conversationId: string; readonly seq: number; readonly token: string };
@@ -48,4 +51,13 @@ export const acknowledgePath = '/acknowledge/';
 /** Older workers open `#/conversation/TAG`, which is the message. */
 export function urgentTag(message: { readonly conversationId: string; readonly seq: number }): string {
   return `${message.conversationId}/${message.seq}`;
+}
+
+export function drillTag(drill: { readonly createTime: number }): string {
+  return `drill-${drill.createTime}`;
+}
+
+/** The tag of every drill of a 0.4 server is 'drill'. */
+export function isDrillTag(tag: string): boolean {
+  return /^drill(-\d+)?$/.test(tag);
 }

@@ -1,9 +1,11 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { UrgentMode } from '../../src/api/holdfast/v1/content_pb.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { violations } from '../testkit/browser/violations.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
+import { connect, login } from '../testkit/client/api-client.js';
 import { PushService } from '../testkit/external/push-service.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
@@ -37,15 +39,35 @@ it('an owner sends a drill, which is answered in the page and from a notificatio
   await page.getByRole('link', { name: 'Drills' }).click();
   await page.getByRole('button', { name: 'Send drill now' }).click();
   await page.getByText('Answered: 0/2').waitFor();
-  const answer = page.getByRole('button', { name: 'I am here' });
-  await answer.waitFor();
+  const banner = page.getByRole('region', { name: 'Urgent messages' });
+  await banner.getByText('This is a drill').waitFor();
+  const alarms = `navigator.locks.query().then(({ held }) => held.filter(({ name }) => name === 'holdfast-urgent').length)`;
+  await expect.poll(async () => page.evaluate(alarms)).toBe(1);
+  expect(await page.title()).toContain('This is a drill');
   await page.getByLabel('Next drill').fill(new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 16));
   await page.getByLabel('Days between drills').fill('28');
   await page.getByRole('button', { name: 'Schedule drill' }).click();
   await page.getByText('Days between drills: 28').waitFor();
   expect(await violations(ann)).toEqual([]);
-  await answer.click();
-  await answer.waitFor({ state: 'hidden' });
+
+  const client = connect(address);
+  const content = { type: { case: 'urgent' as const, value: { mode: UrgentMode.ANY } } };
+  await client.messages.sendMessage(
+    { target: { case: 'username', value: 'ann' }, text: 'Fire', clientMessageId: 'a', content },
+    await login(client, 'ben'),
+  );
+  await banner.getByRole('listitem').first().getByText('Fire').waitFor();
+  await expect.poll(async () => page.title()).toContain('Urgent');
+  await page.keyboard.press('Control+/');
+  await page.setViewportSize({ width: 390, height: 844 });
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'Close' }).click({ trial: true });
+  await dialog.getByRole('button', { name: 'Acknowledge' }).last().click();
+  await banner.getByText('This is a drill').waitFor({ state: 'detached' });
+  expect(await page.evaluate(alarms)).toBe(1);
+  await dialog.getByRole('button', { name: 'Acknowledge' }).click();
+  await banner.waitFor({ state: 'detached' });
+  await dialog.getByRole('button', { name: 'Close' }).click();
 
   const devTools = await ben.context.newCDPSession(ben.page);
   const registered = new Promise<string>((resolve) => {
@@ -64,9 +86,13 @@ it('an owner sends a drill, which is answered in the page and from a notificatio
       ?.evaluate<unknown>(
         `navigator.locks.request('holdfast-notes', () => registration.getNotifications()).then((all) => all.map((notification) => ${code}))`,
       );
-  await expect.poll(async () => withEach('notification.actions[0].title')).toEqual(['I am here']);
+  await expect
+    .poll(async () =>
+      withEach('[notification.title, notification.requireInteraction, notification.actions[0].title]'),
+    )
+    .toEqual([['Urgent · This is a drill', true, 'Acknowledge']]);
   await withEach(
-    `dispatchEvent(Object.assign(new Event('notificationclick'), { notification, action: 'answer', waitUntil() {} }))`,
+    `dispatchEvent(Object.assign(new Event('notificationclick'), { notification, action: 'acknowledge', waitUntil() {} }))`,
   );
   await page.getByText('Answered: 2/2').waitFor();
 });

@@ -49,7 +49,7 @@ it.each([
     await sender.round();
   }
   expect(tokens).toHaveLength(1);
-  expect(await answers.isPending(ann)).toBe(true);
+  expect(await answers.pending(ann)).toEqual({ createTime: clock.now, ringSeconds: 600 });
   const answerTime = (clock.now += 7_000);
   await answers.answerWith(tokens[0] ?? '');
   clock.now += 1_000;

@@ -18,7 +18,7 @@ it('answers a drill that the operator has sent', async () => {
     new CommandLine(home, address).run(['admin', 'drill', command, '--config', config]);
   const screen = (await TerminalPerson.join([address], 'ann')).chat();
   await drill('send');
-  await screen.answer(['This is a drill', ctrlO], ['answer the drill', 'y']);
-  await screen.shows('You have answered the drill.');
+  await screen.answer(['This is a drill', ctrlO], ['acknowledge the drill', 'y']);
+  await screen.shows('You have acknowledged the drill.');
   expect((await drill('report')).out).toMatch(/1 of 1 answered.*ann +\d+ s/s);
 });

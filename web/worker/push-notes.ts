@@ -68,7 +68,7 @@ export async function noteShown({ tag, seq }: ShownByPage): Promise<void> {
 }
 
 function buttonOf({ check }: PushPayload) {
-  return check && { actions: [{ action: 'answer', title: t(`push.${check.kind}Answer`) }] };
+  return check && { actions: [{ action: 'answer', title: t('push.expiryAnswer') }] };
 }
 
 function seqOf(note: Notification): number {
@@ -76,7 +76,8 @@ function seqOf(note: Notification): number {
 }
 
 export function textOf(payload: PushPayload): { title: string; body: string } {
-  if (payload.check) return { title: t(`push.${payload.check.kind}`), body: '' };
+  if (payload.check?.kind === 'drill') return { title: t('push.drill'), body: t('push.drillAsk') };
+  if (payload.check) return { title: t('push.expiry'), body: '' };
   if (payload.reminder) {
     const hasContent = (payload.text ?? payload.files ?? payload.summary) !== undefined;
     return { title: t('push.reminder'), body: hasContent ? saidIn(payload) : '' };

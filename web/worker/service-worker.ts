@@ -7,7 +7,7 @@ import { answerCheck } from './answer-check.js';
 import { noteShown, showPush } from './push-notes.js';
 import type { ShownByPage } from './push-notes.js';
 import { sharePath, takeShared } from './shared-content.js';
-import { acknowledge, acknowledgeAction, showUrgent } from './urgent-notes.js';
+import { acknowledge, acknowledgeAction, isUrgent, showUrgent } from './urgent-notes.js';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 /** Paths of the page's files. The build inserts them. */
@@ -46,7 +46,7 @@ worker.addEventListener('fetch', (event) => {
 worker.addEventListener('push', (event) => {
   if (!event.data) return;
   const payload = event.data.json() as PushPayload;
-  event.waitUntil(payload.urgent ? showUrgent(payload, payload.urgent) : showPush(payload));
+  event.waitUntil(isUrgent(payload) ? showUrgent(payload) : showPush(payload));
 });
 
 worker.addEventListener('message', (event) => {

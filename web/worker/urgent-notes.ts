@@ -1,13 +1,19 @@
-// The notification of an urgent message stays, rings for each attempt, and can acknowledge while no page is open.
+// The notification of an urgent message or a drill stays, rings for each attempt, and can acknowledge while no page is open.
 import { acknowledgePath } from '../../src/model/push-payload.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
+import { answerCheck } from './answer-check.js';
 import { postToAnyNode } from './post-to-any-node.js';
 import { forgetLostNumbers, isPushedByApple, lastShown, t, textOf } from './push-notes.js';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 
-type UrgentPush = NonNullable<PushPayload['urgent']>;
-type NoteData = { readonly seq: number; readonly hash: string; readonly path: string | undefined };
+/** `path` acknowledges a message, and `drillToken` a drill. A note with neither has ended. */
+type NoteData = {
+  readonly seq: number;
+  readonly hash: string;
+  readonly path?: string;
+  readonly drillToken?: string;
+};
 type Note = { readonly title: string; readonly body: string; readonly tag: string; readonly data: NoteData };
 
 export const acknowledgeAction = 'acknowledge';
@@ -17,29 +23,25 @@ export const acknowledgeAction = 'acknowledge';
  */
 const overtakenFor = 60_000;
 
-export async function showUrgent(payload: PushPayload, urgent: UrgentPush): Promise<void> {
+export function isUrgent({ urgent, check }: PushPayload): boolean {
+  return urgent !== undefined || check?.kind === 'drill';
+}
+
+export async function showUrgent(payload: PushPayload): Promise<void> {
   await navigator.locks.request('holdfast-notes', async () => {
-    const { id: tag, thread } = payload;
-    const { conversationId, seq, token } = urgent;
-    const path = acknowledgePath + token;
-    const attempt = payload.seq;
+    const { id: tag, seq: attempt } = payload;
+    const data = dataOf(payload);
     await forgetLostNumbers(payload);
     const last = await lastShown(tag, attempt);
     const hasEnded = await trackEnd(tag, attempt === 0);
     const isApple = await isPushedByApple();
     if (hasEnded || isApple) await close(tag);
-    const hash = `#/conversation/${conversationId}/${thread ? `thread/${thread}/` : ''}${seq}`;
     if (hasEnded && isApple) {
-      await display(
-        { title: t('push.urgent'), body: t('push.urgentEnded'), tag, data: { seq, hash, path: undefined } },
-        true,
-      );
+      const { seq, hash } = data;
+      await display({ title: t('push.urgent'), body: t('push.urgentEnded'), tag, data: { seq, hash } }, true);
     } else if (!hasEnded && (attempt > last || isApple)) {
       const { title, body } = textOf(payload);
-      await display(
-        { title: `${t('push.urgent')} · ${title}`, body, tag, data: { seq, hash, path } },
-        attempt <= last,
-      );
+      await display({ title: `${t('push.urgent')} · ${title}`, body, tag, data }, attempt <= last);
     }
   });
 }
@@ -48,11 +50,21 @@ export async function showUrgent(payload: PushPayload, urgent: UrgentPush): Prom
 export async function acknowledge(notification: Notification): Promise<void> {
   const { title, tag } = notification;
   const data = notification.data as NoteData;
-  const isAccepted = data.path !== undefined && (await postToAnyNode(data.path));
+  const isAccepted =
+    data.drillToken === undefined
+      ? data.path !== undefined && (await postToAnyNode(data.path))
+      : await answerCheck(data.drillToken);
   await navigator.locks.request('holdfast-notes', async () => {
     if (await trackEnd(tag, isAccepted)) await close(tag);
     else await display({ title, body: t('push.notAcknowledged'), tag, data }, false);
   });
+}
+
+function dataOf({ urgent, check, thread }: PushPayload): NoteData {
+  if (!urgent) return { seq: 0, hash: '#/', drillToken: check?.token ?? '' };
+  const { conversationId, seq, token } = urgent;
+  const hash = `#/conversation/${conversationId}/${thread ? `thread/${thread}/` : ''}${seq}`;
+  return { seq, hash, path: acknowledgePath + token };
 }
 
 /** Returns whether the message ends now, or has just ended. */
@@ -62,7 +74,7 @@ async function trackEnd(tag: string, endsNow: boolean): Promise<boolean> {
 }
 
 async function display({ title, ...note }: Note, silent: boolean): Promise<void> {
-  const isOpen = note.data.path !== undefined;
+  const isOpen = (note.data.path ?? note.data.drillToken) !== undefined;
   const actions = isOpen ? [{ action: acknowledgeAction, title: t('push.acknowledge') }] : [];
   const look = { icon: '/icon-192.png', badge: '/icon-badge.png', silent, renotify: !silent, actions };
   const data = { ...note.data, urgentTime: Date.now() };

@@ -1,5 +1,6 @@
 import { drillLimits } from '../../model/drill.js';
 import type { Drill, DrillReach } from '../../model/drill.js';
+import { drillTag } from '../../model/push-payload.js';
 import type { PushPayload } from '../../model/push-payload.js';
 import type { Time } from '../../model/types.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -10,7 +11,6 @@ import { records } from '../records/records.js';
 import { isSuspended } from '../service/suspension.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { keys } from '../store-keys/keys.js';
-import type { DrillAnswers } from './drill-answers.js';
 
 type Check = { readonly kind: 'drill' | 'expiry'; readonly seq: number; readonly endTime: Time };
 
@@ -21,7 +21,7 @@ const fallbackTexts = { drill: 'This is a drill. Please answer.', expiry: 'Your 
 export class CheckPush {
   constructor(
     private readonly context: ChatContext,
-    private readonly answers: DrillAnswers,
+    private readonly answers: { token(device: PushDevice, expireTime: Time): Promise<string> },
     private readonly push: DevicePush,
   ) {}
 
@@ -29,7 +29,7 @@ export class CheckPush {
   async drill(accountId: string, { createTime }: Drill): Promise<DrillReach> {
     const devices = await this.push.devices(accountId);
     if (devices.length === 0 || (await isSuspended(this.context.store, accountId))) return 'noDevice';
-    if (await this.isQuiet(accountId, 'drill')) return 'quiet';
+    if (await isQuiet(this.context, accountId, 'drill')) return 'quiet';
     const check: Check = { kind: 'drill', seq: createTime, endTime: createTime + drillLimits.answerPeriod };
     const outcomes = await Promise.all(devices.map(async (device) => this.send(device, check)));
     return (['pushed', 'unreachable'] as const).find((one) => outcomes.includes(one)) ?? 'refused';
@@ -43,24 +43,34 @@ export class CheckPush {
   ): Promise<boolean> {
     const device = (await this.push.devices(accountId)).find((one) => one.sessionId === sessionId);
     if (!device) return true;
-    if (await this.isQuiet(accountId, 'expiry')) return false;
+    if (await isQuiet(this.context, accountId, 'expiry')) return false;
     const check: Check = { kind: 'expiry', seq: expireTime + number, endTime: expireTime };
     return (await this.send(device, check)) !== 'unreachable';
   }
 
-  private async isQuiet(accountId: string, kind: Check['kind']): Promise<boolean> {
-    const quiet = (await readRecord(this.context.store, keys.quiet(accountId), records.quiet))?.record;
-    if (!quiet || (kind === 'drill' && quiet.urgent === true)) return false;
-    const now = this.context.now();
-    return new QuietPeriods(quiet, now, now).of(quiet.hours).length > 0;
-  }
-
   private async send(device: PushDevice, { kind, seq, endTime }: Check): Promise<DrillReach> {
     const check = { kind, token: await this.answers.token(device, endTime) };
-    const payload: PushPayload = { id: kind, seq, check, sender: 'Holdfast', text: fallbackTexts[kind] };
+    const payload: PushPayload = {
+      id: kind === 'drill' ? drillTag({ createTime: seq }) : kind,
+      seq,
+      check,
+      sender: 'Holdfast',
+      text: fallbackTexts[kind],
+    };
     const lifetime = Math.max(60, Math.round((endTime - this.context.now()) / 1_000));
     const outcome = await this.push.send(device, payload, { urgent: kind === 'drill', lifetime });
     if (typeof outcome === 'number') return 'unreachable';
     return outcome === 'accepted' ? 'pushed' : 'refused';
   }
+}
+
+export async function isQuiet(
+  context: ChatContext,
+  accountId: string,
+  kind: Check['kind'],
+): Promise<boolean> {
+  const quiet = (await readRecord(context.store, keys.quiet(accountId), records.quiet))?.record;
+  if (!quiet || (kind === 'drill' && quiet.urgent === true)) return false;
+  const now = context.now();
+  return new QuietPeriods(quiet, now, now).of(quiet.hours).length > 0;
 }

@@ -1,4 +1,5 @@
 import { drillLimits } from '../../model/drill.js';
+import type { PendingDrill } from '../../model/drill.js';
 import type { Time } from '../../model/types.js';
 import { SignedTokens } from '../auth/secrets/signed-tokens.js';
 import { encodeSession, lifetime } from '../auth/sessions/session-renewal.js';
@@ -11,6 +12,7 @@ import { isSuspended } from '../service/suspension.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { drillKeys } from '../store-keys/drill-keys.js';
 import { keys } from '../store-keys/keys.js';
+import { isQuiet } from './check-push.js';
 import { drillsOf, updateRow } from './drill-rows.js';
 
 type Device = Pick<Caller, 'accountId' | 'sessionId'>;
@@ -28,8 +30,13 @@ export class DrillAnswers {
     this.tokens = new SignedTokens(context);
   }
 
-  async isPending({ accountId }: Device): Promise<boolean> {
-    return (await this.openDrills(accountId)).some(({ result }) => result.answerTime === null);
+  async pending({ accountId }: Device): Promise<PendingDrill | undefined> {
+    const newest = (await this.openDrills(accountId)).find(({ result }) => result.answerTime === null);
+    if (!newest) return undefined;
+    const { createTime } = newest.drill;
+    const left = Math.min(createTime - this.context.now(), 0) + drillLimits.ringPeriod;
+    const rings = left > 0 && !(await isQuiet(this.context, accountId, 'drill'));
+    return { createTime, ringSeconds: rings ? Math.ceil(left / 1_000) : 0 };
   }
 
   /** Renews the login and answers all open drills. Returns whether there are any. */

@@ -1,9 +1,9 @@
-import { defaultPolicy } from '../../model/content/urgent.js';
+import { urgentTag } from '../../model/push-payload.js';
 import type { PendingUrgent } from '../../model/types.js';
 import type { Clock } from '../async/clock.js';
 import type { ChatModel } from '../chat-model.js';
-import { LiveList } from '../state/live-list.js';
 import type { ChatEvent, Message } from '../types.js';
+import { Ringer } from './ringer.js';
 
 const silencing = new Set<ChatEvent['type']>([
   'messageDeleted',
@@ -25,26 +25,34 @@ export type UrgentNotifierDependencies = {
  * minutes while a server confirms that it still waits.
  */
 export class UrgentNotifier {
-  private readonly pending: LiveList<PendingUrgent>;
-  private readonly closing = new AbortController();
-  /** The messages that have rung since the last repeat. */
-  private readonly rung = new Set<string>();
-  private isWaiting = false;
+  private readonly ringer: Ringer<PendingUrgent>;
   /** An event has told of an urgent message since the last list. */
   private isExpecting = false;
 
-  constructor(private readonly dependencies: UrgentNotifierDependencies) {
-    this.pending = new LiveList(dependencies.list);
+  constructor({ list, clock, ring }: UrgentNotifierDependencies) {
+    this.ringer = new Ringer({
+      list: async (signal) => {
+        const pending = await list(signal);
+        this.isExpecting = false;
+        return pending;
+      },
+      clock,
+      tagOf: ({ message }) => urgentTag(message),
+      ring: ({ message }) => ring(message),
+    });
+  }
+
+  /** Whether a message waits for the user. */
+  get hasPending(): boolean {
+    return this.ringer.items.length > 0;
   }
 
   start(model: Pick<ChatModel, 'getSnapshot' | 'subscribe' | 'on'>): void {
-    this.pending.subscribe(() => this.onLoaded());
-    this.pending.start(model, (event) => this.mayChange(event));
+    this.ringer.start(model, (event) => this.mayChange(event));
   }
 
   close(): void {
-    this.closing.abort();
-    this.pending.close();
+    this.ringer.close();
   }
 
   private mayChange(event: ChatEvent): boolean {
@@ -55,29 +63,7 @@ export class UrgentNotifier {
     }
     if (event.type === 'resync') return true;
     // A list that is on its way may have the message.
-    const mayHaveAny = this.isWaiting || this.isExpecting;
+    const mayHaveAny = this.ringer.isWaiting || this.isExpecting;
     return mayHaveAny && silencing.has(event.type);
-  }
-
-  private onLoaded(): void {
-    const { items = [], error } = this.pending.getSnapshot();
-    if (error || this.closing.signal.aborted) return;
-    this.isExpecting = false;
-    for (const { message, mayRing } of items) {
-      const key = `${message.conversationId} ${message.seq}`;
-      if (!mayRing || this.rung.has(key)) continue;
-      this.rung.add(key);
-      this.dependencies.ring(message);
-    }
-    if (items.length > 0 && !this.isWaiting) void this.repeat();
-  }
-
-  private async repeat(): Promise<void> {
-    const { signal } = this.closing;
-    this.isWaiting = true;
-    await this.dependencies.clock.wait(defaultPolicy.repeatSeconds * 1_000, signal);
-    this.isWaiting = false;
-    this.rung.clear();
-    if (!signal.aborted) await this.pending.load();
   }
 }

@@ -3,14 +3,14 @@ import { createClient } from '@connectrpc/connect';
 import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import { DrillService } from '../../api/holdfast/v1/drill_pb.js';
 import { drillReaches } from '../../model/drill.js';
-import type { DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
+import type { DrillList, DrillResult, DrillSchedule, PendingDrill } from '../../model/drill.js';
 import { decodeTime } from '../codec/decode-time.js';
 import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
 
 export { secondsToAnswer } from '../../model/drill.js';
-export type { Drill, DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
+export type { Drill, DrillList, DrillResult, DrillSchedule, PendingDrill } from '../../model/drill.js';
 
-/** Drills. Only `isPending` and `answer` are not for administrators alone. Methods throw as those of `ChatClient`. */
+/** Drills. Only `pending`, `isPending` and `answer` are not for administrators alone. Methods throw as those of `ChatClient`. */
 export class DrillClient {
   /** Private at run time too, because it contains the token. */
   readonly #calls: Failover;
@@ -76,7 +76,16 @@ export class DrillClient {
   }
 
   async isPending(options: RequestOptions = {}): Promise<boolean> {
-    return (await this.repeat((service, call) => service.getPendingDrill({}, call), options)).pending;
+    return (await this.pending(options)) !== undefined;
+  }
+
+  /** The newest drill that waits for the user. From a 0.4 server, both of its numbers are 0. */
+  async pending(options: RequestOptions = {}): Promise<PendingDrill | undefined> {
+    const { pending, createTime, ringSeconds } = await this.repeat(
+      (service, call) => service.getPendingDrill({}, call),
+      options,
+    );
+    return pending ? { createTime: createTime ? decodeTime(createTime) : 0, ringSeconds } : undefined;
   }
 
   /** Also renews the login. Returns whether a drill is open for the user. */

@@ -74,7 +74,7 @@ export class Panels {
           ? [{ key: 'r', label: 'lost messages', run: () => this.showLost() }]
           : []),
         ...(this.drill.isPending
-          ? [{ key: 'y', label: 'answer the drill', run: () => void this.drill.answer() }]
+          ? [{ key: 'y', label: 'acknowledge the drill', run: () => void this.drill.answer() }]
           : []),
         { key: 'f', label: 'search messages', run: () => this.showSearch() },
         { key: 'g', label: 'groups', run: () => this.showGroups() },

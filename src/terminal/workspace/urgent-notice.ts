@@ -33,6 +33,10 @@ export class UrgentNotice {
     });
   }
 
+  get hasPending(): boolean {
+    return this.notifier.hasPending;
+  }
+
   start(): void {
     this.notifier.start(this.parts.model);
   }

@@ -167,7 +167,7 @@ export class Workspace {
     this.unsentScheduled.start();
     this.dueReminders.start();
     this.ephemeral.start(this.data.model, 'ephemeralChanged');
-    this.panels.drill.start();
+    this.panels.drill.start({ ring: this.parts.ring, isPaged: () => this.urgent.hasPending });
     this.urgent.start();
     this.data.start();
     this.newDevices.start();

@@ -44,12 +44,12 @@ export function withdraw(tags?: readonly string[]): void {
   });
 }
 
-/** Closes the notifications of urgent messages that no longer waited at `listTime`. Some browsers get no push for that. */
-export function withdrawUrgent(waitingTags: readonly string[], listTime: number): void {
+/** Closes the notifications of urgent messages and drills that were over at `listTime`. Some browsers get no push for that. */
+export function withdrawUrgent(isOver: (tag: string) => boolean, listTime: number): void {
   inTurn(async () => {
     for (const note of (await (await registration())?.getNotifications()) ?? []) {
       const { urgentTime = Infinity } = note.data as SystemNotification;
-      if (urgentTime < listTime && !waitingTags.includes(note.tag)) note.close();
+      if (urgentTime < listTime && isOver(note.tag)) note.close();
     }
   });
 }

@@ -1,4 +1,5 @@
-import { useEffect } from 'react';
+import { useEffect, useSyncExternalStore } from 'react';
+import { Observable } from '../../../src/client/async/observable.js';
 import { countedUnread } from '../../../src/client/notifications/notification-level.js';
 import { unreadText } from '../../../src/client/display-text/unread-text.js';
 import { t } from '../i18n/translate.js';
@@ -7,6 +8,15 @@ import { useRoute } from '../navigation/route.js';
 import { useServiceInfo } from '../session/service-info.js';
 import { useChat, usePeople, useSession } from '../session/session-context.js';
 import { useNow } from '../model/conversations/use-now.js';
+
+let alertLabel = '';
+const alert = new Observable(() => alertLabel);
+
+/** Puts a label such as "Urgent" at the start of the tab's title. Empty: none. */
+export function setTitleAlert(label: string): void {
+  alertLabel = label;
+  alert.changed();
+}
 
 /**
  * Names the open conversation and the service in the tab's title, after the number of unread messages, and marks the
@@ -18,12 +28,14 @@ export function usePageTitle(): void {
   const unread = conversations.reduce((sum, conversation) => sum + countedUnread(conversation, now), 0);
   const { name: service = 'Holdfast' } = useServiceInfo();
   const name = useConversationName();
-  const title = name === undefined ? service : `${name} · ${service}`;
+  const label = useSyncExternalStore(alert.subscribe, alert.getSnapshot);
+  const title = [label, name, service].filter(Boolean).join(' · ');
+  const isMarked = unread > 0 || label !== '';
   useEffect(() => {
     document.title = unread === 0 ? title : `(${unreadText(unread)}) ${title}`;
     for (const icon of document.querySelectorAll<HTMLLinkElement>('link[rel="icon"]'))
-      icon.href = `/icon${unread === 0 ? '' : '-unread'}.${icon.type === 'image/png' ? 'png' : 'svg'}`;
-  }, [unread, title]);
+      icon.href = `/icon${isMarked ? '-unread' : ''}.${icon.type === 'image/png' ? 'png' : 'svg'}`;
+  }, [unread, title, isMarked]);
 }
 
 function useConversationName(): string | undefined {

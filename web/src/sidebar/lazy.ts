@@ -12,7 +12,6 @@ export const NotificationOffer = lazy(async () => (await chunk()).NotificationOf
 export const QuietLine = lazy(async () => (await chunk()).QuietLine);
 export const RefusedNote = lazy(async () => (await chunk()).RefusedNote);
 export const DueReminders = lazy(async () => (await chunk()).DueReminders);
-export const DrillLine = lazy(async () => (await chunk()).DrillLine);
 export const SecurityLine = lazy(async () => (await chunk()).SecurityLine);
 export const UnsentLine = lazy(async () => (await chunk()).UnsentLine);
 export const ViewLinks = lazy(async () => (await chunk()).ViewLinks);

@@ -9,7 +9,6 @@ export { NotificationOffer } from '../notifications/notification-offer.js';
 export { QuietLine } from '../notifications/quiet-hours/quiet-line.js';
 export { RefusedNote } from '../conversation/scheduled/refused-note.js';
 export { DueReminders } from '../conversation/message-actions/due-reminders.js';
-export { DrillLine } from './banners/drill-line.js';
 export { SecurityLine } from './banners/security-line.js';
 export { UnsentLine } from './banners/unsent-line.js';
 export { ViewLinks } from './view-links.js';

@@ -9,7 +9,6 @@ import {
   NotificationOffer,
   QuietLine,
   RefusedNote,
-  DrillLine,
   SecurityLine,
   UnsentLine,
   ViewLinks,
@@ -143,9 +142,6 @@ export function Sidebar({ onShortcuts }: { readonly onShortcuts: () => void }) {
       </LazyBoundary>
       {/* The most urgent first. */}
       <div className={styles.notes}>
-        <LazyBoundary>
-          <DrillLine />
-        </LazyBoundary>
         <LazyBoundary>
           <RewindNotes />
         </LazyBoundary>

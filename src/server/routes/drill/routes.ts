@@ -1,3 +1,4 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { DrillService } from '../../../api/holdfast/v1/drill_pb.js';
 import { authenticate } from '../../auth/authenticate.js';
 import { unary } from '../../rpc/route.js';
@@ -9,9 +10,10 @@ const { method } = DrillService;
 /** The methods of DrillService. */
 export const drillRoutes: readonly Route[] = [
   ...drillAdminRoutes,
-  unary(method.getPendingDrill, 'read', async (call) => ({
-    pending: await call.chat.drills.answers.isPending(await authenticate(call)),
-  })),
+  unary(method.getPendingDrill, 'read', async (call) => {
+    const drill = await call.chat.drills.answers.pending(await authenticate(call));
+    return drill ? { ...drill, pending: true, createTime: timestampFromMs(drill.createTime) } : {};
+  }),
   unary(method.answerDrill, 'change', async (call, { pushToken }) => {
     const { answers } = call.chat.drills;
     return {

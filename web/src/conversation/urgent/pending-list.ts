@@ -1,90 +1,143 @@
 import { systemClock } from '../../../../src/client/async/clock.js';
 import { Observable } from '../../../../src/client/async/observable.js';
+import { DrillNotifier } from '../../../../src/client/notifications/drill-notifier.js';
 import { UrgentNotifier } from '../../../../src/client/notifications/urgent-notifier.js';
+import { DrillClient } from '../../../../src/client/rpc/drill-client.js';
+import type { PendingDrill } from '../../../../src/client/rpc/drill-client.js';
 import { UrgentClient, urgentTag } from '../../../../src/client/rpc/urgent-client.js';
 import type { PendingUrgent } from '../../../../src/client/rpc/urgent-client.js';
 import type { Message } from '../../../../src/client/types.js';
+import { drillTag, isDrillTag } from '../../../../src/model/push-payload.js';
 import { withNotifications } from '../../notifications/notifications.js';
 import type { OpenSession } from '../../session/app.js';
 
-/** `ring` changes with each repeat. Undefined: the message is silent. */
-export type PendingItem = { readonly message: Message; readonly ring: number | undefined };
+export type PendingItem = {
+  readonly tag: string;
+  /** Undefined: a drill. */
+  readonly message: Message | undefined;
+  /** Changes with each repeat. Undefined: the item is silent. */
+  readonly ring: number | undefined;
+};
+
+type Listed = Omit<PendingItem, 'ring'> & { readonly mayRing: boolean };
+type Kind = 'messages' | 'drills';
 
 const lists = new WeakMap<OpenSession['model'], PendingList>();
 
-/** The urgent messages that wait for the user. */
+/** The urgent messages that wait for the user, followed by a drill. */
 export class PendingList {
-  private items: readonly PendingUrgent[] = [];
+  /** Loaded separately, so that a drill can't delay a message. */
+  private readonly listed: Record<Kind, readonly Listed[]> = { messages: [], drills: [] };
   /** These go without waiting for the next list, and a list that was on its way cannot revive them. */
   private readonly ended = new Set<string>();
   private readonly rings = new Map<string, number>();
   private otherTabs: BroadcastChannel | undefined;
+  private drillTimer: ReturnType<typeof setTimeout> | undefined;
   private readonly view = new Observable<readonly PendingItem[]>(() =>
-    this.items
-      .filter(({ message }) => !this.ended.has(urgentTag(message)))
-      .map(({ message, mayRing }) => ({
+    [...this.listed.messages, ...this.listed.drills]
+      .filter(({ tag }) => !this.ended.has(tag))
+      .map(({ tag, message, mayRing }) => ({
+        tag,
         message,
-        ring: mayRing ? this.rings.get(urgentTag(message)) : undefined,
+        ring: mayRing ? this.rings.get(tag) : undefined,
       })),
   );
   readonly subscribe = this.view.subscribe;
   readonly getSnapshot = this.view.getSnapshot;
 
   private constructor(
-    private readonly client: UrgentClient,
+    private readonly client: OpenSession['session']['client'],
     private readonly model: OpenSession['model'],
   ) {}
 
   static of({ model, session }: OpenSession): PendingList {
-    const list = lists.get(model) ?? new PendingList(UrgentClient.of(session.client), model);
+    const list = lists.get(model) ?? new PendingList(session.client, model);
     lists.set(model, list);
     return list;
   }
 
   /** Keeps the list current until the returned function is called. */
   watch(): () => void {
-    const notifier = new UrgentNotifier({
-      list: async (signal) => this.load(signal),
-      clock: systemClock,
-      ring: (message) => {
-        this.rings.set(urgentTag(message), systemClock.now());
-        this.view.changed();
-      },
-    });
-    notifier.start(this.model);
+    const notifiers = [
+      new UrgentNotifier({
+        list: async (signal) => this.loadMessages(signal),
+        clock: systemClock,
+        ring: (message) => this.ring(urgentTag(message)),
+      }),
+      new DrillNotifier({
+        load: async (signal) => this.loadDrill(signal),
+        clock: systemClock,
+        ring: (drill) => this.ring(drillTag(drill)),
+      }),
+    ];
+    for (const notifier of notifiers) notifier.start(this.model);
     const stop = this.model.on((event) => {
       if (event.type !== 'messageChanged') return;
       const { content } = event.message;
-      if (content?.type === 'urgent' && content.state !== 'open') this.end(event.message);
+      if (content?.type === 'urgent' && content.state !== 'open') this.end(urgentTag(event.message));
     });
     const otherTabs = (this.otherTabs = new BroadcastChannel('holdfast/urgent'));
     otherTabs.onmessage = ({ data }: MessageEvent<string>) => this.silence(data);
     return () => {
-      notifier.close();
+      for (const notifier of notifiers) notifier.close();
       stop();
+      clearTimeout(this.drillTimer);
       otherTabs.close();
       this.otherTabs = undefined;
     };
   }
 
-  /** All tabs fall silent at once, also without a server. If the call fails, the next repeat rings again. */
   async acknowledge(message: Message): Promise<void> {
-    this.silence(urgentTag(message));
-    this.otherTabs?.postMessage(urgentTag(message));
-    await this.client.acknowledge(message);
-    this.end(message);
+    await this.settle(urgentTag(message), async () => UrgentClient.of(this.client).acknowledge(message));
   }
 
-  private async load(signal: AbortSignal): Promise<readonly PendingUrgent[]> {
+  async acknowledgeDrill(tag: string): Promise<void> {
+    await this.settle(tag, async () => DrillClient.of(this.client).answer());
+  }
+
+  /** All tabs fall silent at once, also without a server. If the request fails, the next repeat rings again. */
+  private async settle(tag: string, request: () => Promise<unknown>): Promise<void> {
+    this.silence(tag);
+    this.otherTabs?.postMessage(tag);
+    await request();
+    this.end(tag);
+  }
+
+  private async loadMessages(signal: AbortSignal): Promise<readonly PendingUrgent[]> {
+    const replace = this.beginLoad('messages');
+    const pending = await UrgentClient.of(this.client).listPending({ signal });
+    replace(pending.map((one) => ({ ...one, tag: urgentTag(one.message) })));
+    return pending;
+  }
+
+  private async loadDrill(signal: AbortSignal): Promise<PendingDrill | undefined> {
+    const replace = this.beginLoad('drills');
+    const drill = await DrillClient.of(this.client).pending({ signal });
+    replace(drill ? [{ tag: drillTag(drill), message: undefined, mayRing: drill.ringSeconds > 0 }] : []);
+    // The ringing ends on time even if no server can be reached by then.
+    clearTimeout(this.drillTimer);
+    if (drill) this.drillTimer = setTimeout(() => this.silence(drillTag(drill)), drill.ringSeconds * 1_000);
+    return drill;
+  }
+
+  /** Returns the function that takes the loaded list. */
+  private beginLoad(kind: Kind): (items: readonly Listed[]) => void {
     const startTime = Date.now();
-    const endedBefore = [...this.ended];
-    this.items = await this.client.listPending({ signal });
-    // A restore can open a message again, or give its number to another.
-    for (const tag of endedBefore) this.ended.delete(tag);
+    const isOfKind = (tag: string) => isDrillTag(tag) === (kind === 'drills');
+    const endedBefore = [...this.ended].filter(isOfKind);
+    return (items) => {
+      this.listed[kind] = items;
+      // A restore can open a message again, or give its number to another.
+      for (const tag of endedBefore) this.ended.delete(tag);
+      this.view.changed();
+      const isOver = (tag: string) => isOfKind(tag) && !items.some((item) => item.tag === tag);
+      withNotifications(({ withdrawUrgent }) => withdrawUrgent(isOver, startTime));
+    };
+  }
+
+  private ring(tag: string): void {
+    this.rings.set(tag, systemClock.now());
     this.view.changed();
-    const tags = this.items.map(({ message }) => urgentTag(message));
-    withNotifications(({ withdrawUrgent }) => withdrawUrgent(tags, startTime));
-    return this.items;
   }
 
   private silence(tag: string): void {
@@ -92,8 +145,8 @@ export class PendingList {
     this.view.changed();
   }
 
-  private end(message: Message): void {
-    this.ended.add(urgentTag(message));
-    this.silence(urgentTag(message));
+  private end(tag: string): void {
+    this.ended.add(tag);
+    this.silence(tag);
   }
 }

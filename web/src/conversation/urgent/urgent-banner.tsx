@@ -1,10 +1,12 @@
 import { useEffect, useEffectEvent, useId, useSyncExternalStore } from 'react';
-import { urgentTag } from '../../../../src/client/rpc/urgent-client.js';
+import type { Message } from '../../../../src/client/types.js';
+import { AboveDialogs } from '../../calls/above-dialogs.js';
 import { useAlarm } from '../../calls/media/sounds.js';
 import { t } from '../../i18n/translate.js';
 import { previewOf } from '../../model/messages/preview.js';
 import { formatRoute } from '../../navigation/route.js';
 import { withNotifications } from '../../notifications/notifications.js';
+import { setTitleAlert } from '../../notifications/use-page-title.js';
 import { isAnyTabWatched } from '../../notifications/watched-tabs.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
@@ -19,45 +21,76 @@ import styles from './urgent-banner.module.css';
 /** Further messages move up as these end. */
 const maxShown = 20;
 
-/** Stands above every view, and rings, while urgent messages wait for the user. */
+/** Stands above every view and dialog, and rings, while urgent messages or a drill wait for the user. */
 export function UrgentBanner() {
   const list = PendingList.of(useSession());
   const pending = useSyncExternalStore(list.subscribe, list.getSnapshot);
   useEffect(() => list.watch(), [list]);
   const isSoundBlocked = useAlarm(pending.some(({ ring }) => ring !== undefined));
-  if (pending.length === 0) return null;
+  const [first] = pending;
+  const label = first ? t(first.message ? 'urgent.label' : 'drills.label') : '';
+  useEffect(() => {
+    setTitleAlert(label);
+    return () => setTitleAlert('');
+  }, [label]);
+  if (!first) return null;
   return (
-    <section className={styles.banner} aria-label={t('urgent.title')}>
-      <ul>
-        {pending.slice(0, maxShown).map((one) => (
-          <BannerRow key={urgentTag(one.message)} {...one} />
-        ))}
-      </ul>
-      {isSoundBlocked && <p className={styles.note}>{t('urgent.soundBlocked')}</p>}
-    </section>
+    <div className={styles.place}>
+      <AboveDialogs isUrgent>
+        <section ref={publishHeight} className={styles.banner} aria-label={t('urgent.title')}>
+          <ul>
+            {pending.slice(0, maxShown).map((one) => (
+              <BannerRow key={one.tag} {...one} />
+            ))}
+          </ul>
+          {isSoundBlocked && <p className={styles.note}>{t('urgent.soundBlocked')}</p>}
+        </section>
+      </AboveDialogs>
+    </div>
   );
 }
 
-function BannerRow({ message, ring }: PendingItem) {
-  const open = useSession();
+/** Dialogs leave this much room at the top. */
+function publishHeight(banner: HTMLElement): () => void {
+  const { style } = document.documentElement;
+  const publish = () => style.setProperty('--banner-height', `${banner.offsetHeight}px`);
+  const observer = new ResizeObserver(publish);
+  observer.observe(banner, { box: 'border-box' });
+  return () => {
+    observer.disconnect();
+    style.removeProperty('--banner-height');
+  };
+}
+
+/** The texts of a row, and the address that it links to. A drill has no message and no link. */
+function useWording(message: Message | undefined): { title: string; body: string; hash?: string } {
+  const { saved } = useSession();
   const { nameOf } = usePeople();
+  const { conversations } = useChat();
+  if (!message) return { title: `${t('urgent.label')} · ${t('drills.label')}`, body: t('drills.ask') };
+  const { conversationId, seq, threadSeq } = message;
+  const group = conversations.find((one) => one.id === conversationId && one.group)?.title;
+  const sender = message.senderDeleted ? t('common.deletedAccount') : nameOf(message.sender);
+  return {
+    title: [t('urgent.label'), isolated(sender), ...(group ? [isolated(group)] : [])].join(' · '),
+    body: previewOf(message, saved.accountId, nameOf),
+    hash: formatRoute({ page: 'conversation', id: conversationId, thread: threadSeq, at: seq }),
+  };
+}
+
+function BannerRow({ tag, message, ring }: PendingItem) {
+  const list = PendingList.of(useSession());
   const { busy, problem, run } = useAction();
   const linkId = useId();
-  const { conversationId, seq, threadSeq } = message;
-  const group = useChat().conversations.find((one) => one.id === conversationId && one.group)?.title;
-  const sender = message.senderDeleted ? t('common.deletedAccount') : nameOf(message.sender);
-  const title = [t('urgent.label'), isolated(sender), ...(group ? [isolated(group)] : [])].join(' · ');
-  const body = previewOf(message, open.saved.accountId, nameOf);
-  const hash = formatRoute({ page: 'conversation', id: conversationId, thread: threadSeq, at: seq });
-  const tag = urgentTag(message);
+  const { title, body, hash } = useWording(message);
   // For browsers without push. A push has the same tag and a higher number, and replaces this notification.
   const notify = useEffectEvent(() => {
     announce(`${title}: ${body}`);
     if (isAnyTabWatched()) return;
     withNotifications(({ show, endRinging }) => {
       // The ordinary notification of the same message.
-      endRinging(conversationId, seq);
-      show({ tag, title, body, seq: 0, hash, rings: true, urgentTime: Date.now() });
+      if (message) endRinging(message.conversationId, message.seq);
+      show({ tag, title, body, seq: 0, hash: hash ?? '#/', rings: true, urgentTime: Date.now() });
     });
   });
   useEffect(() => {
@@ -74,7 +107,9 @@ function BannerRow({ message, ring }: PendingItem) {
         look="main"
         busy={busy}
         aria-describedby={linkId}
-        onClick={() => void run(async () => PendingList.of(open).acknowledge(message))}
+        onClick={() =>
+          void run(async () => (message ? list.acknowledge(message) : list.acknowledgeDrill(tag)))
+        }
       >
         {t('urgent.acknowledge')}
       </Button>

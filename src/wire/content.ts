@@ -75,6 +75,7 @@ export function encodeUrgent(urgent: Urgent | UrgentInput): MessageInitShape<typ
     endedBy,
     stepsBegun,
     version,
+    reachedNobody: urgent.reachedNobody === true,
     ...(endTime !== undefined && { endTime: timestampFromMs(endTime) }),
   };
 }
@@ -89,6 +90,7 @@ export function decodeUrgent(urgent: api.Urgent): Urgent {
     acknowledgedCount,
     stepsBegun,
     version,
+    ...(urgent.reachedNobody && { reachedNobody: true }),
     ...(endedBy !== '' && { endedBy }),
     ...(endTime && { endTime: timestampMs(endTime) }),
   };

@@ -604,6 +604,10 @@ const rules: Record<string, Rule> = {
     may: { ...members, member: 'FailedPrecondition NOT_URGENT' },
     request: (_, conversationId) => ({ conversationId, seq: 1n }),
   },
+  'holdfast.v1.UrgentService.ListUrgentTimeline': {
+    may: { ...members, member: 'FailedPrecondition NOT_URGENT' },
+    request: (_, conversationId) => ({ conversationId, seq: 1n }),
+  },
   'holdfast.v1.UrgentService.ListPendingUrgent': { may: loggedIn },
   'holdfast.v1.UrgentService.GetEscalationPolicy': {
     may: members,

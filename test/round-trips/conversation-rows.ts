@@ -102,6 +102,7 @@ export const conversationRows: readonly Row[] = [
   writes('acknowledgeMessage', [2, 2], async (f) => urgent(f, f.ben)),
   writes('cancelUrgent', [2, 2], urgent),
   reads('getUrgent', urgent),
+  reads('listUrgentTimeline', urgent),
   reads('listPendingUrgent', async (f) => {
     await urgent(f, f.ben);
     return {};

@@ -101,6 +101,16 @@ export class PresenceTracker implements LiveSignals {
     return connectedUntil > now && activeUntil - activeFor > now - inUseFor;
   }
 
+  /** The people among these who have an app open, and do not hide their presence. */
+  async connected(accountIds: readonly string[]): Promise<readonly string[]> {
+    const now = this.context.elapsed();
+    const there = accountIds.filter(
+      (id) => this.feed.isLive(id) || (this.seen.get(id)?.connectedUntil ?? 0) > now,
+    );
+    const privacies = await this.privacies.of(there);
+    return there.filter((id) => privacies.get(id)?.hidePresence === false);
+  }
+
   async presence(caller: Caller, accountIds: readonly string[]): Promise<readonly Presence[]> {
     if (accountIds.length > maxPageSize) throw new ChatError('PROFILES_TOO_MANY');
     // Every client asks every few seconds: what the feed has brought is enough.

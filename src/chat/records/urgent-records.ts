@@ -3,6 +3,7 @@ import type { PolicyStep } from './policy-records.js';
 import type { Time } from '../context/types.js';
 import { defineRecord, kinds } from './record.js';
 import { fieldsOf } from './stored-content.js';
+import { timelineEntry } from './timeline-records.js';
 
 const { text, number, listOf } = kinds;
 
@@ -68,6 +69,7 @@ export const urgentRecords = {
   urgentRecipients: defineRecord<{ readonly numbers: readonly number[] }>('list of recipients', 1, {
     numbers: listOf(number),
   }),
+  timelineEntry,
   acknowledgement: defineRecord<{ readonly time: Time }>('acknowledgement', 1, { time: number }),
   /** Partition user: the recent urgent sends, each with a name by which its repetition is recognised. */
   urgentRate: defineRecord<{ readonly names: readonly string[]; readonly times: readonly Time[] }>(

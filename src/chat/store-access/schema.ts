@@ -50,6 +50,7 @@ export const firstSchemaWith = {
   storedTickets: 7,
   signingKeys: 7,
   processTokens: 7,
+  urgentTimeline: 7,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

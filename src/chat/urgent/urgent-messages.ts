@@ -1,3 +1,4 @@
+import type { UrgentTimelinePage } from '../../model/content/urgent-timeline.js';
 import type { UrgentDetails, UrgentRecipient, UrgentTarget } from '../../model/content/urgent.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry } from '../../storage/kv/store.js';
@@ -6,7 +7,7 @@ import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import type { AnswerUrgent } from '../commits/messages/message-operations.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, isGroupId } from '../context/ids.js';
-import type { Caller, Message } from '../context/types.js';
+import type { Caller, Message, PageRequest } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
 import { urgentReasons } from '../errors/urgent-reasons.js';
@@ -24,6 +25,7 @@ import { urgentKeys } from '../store-keys/urgent-keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { readPointers } from './escalation-pointers.js';
 import { isOutdated } from './is-outdated.js';
+import { readTimeline } from './read-timeline.js';
 import { departedAmong } from './recipients.js';
 
 /** An acknowledgement looks for leavers among so many recipients. The next attempt looks at all. */
@@ -104,6 +106,10 @@ export class UrgentMessages {
       recipients,
       ...(next !== undefined && { nextStepTime: next }),
     };
+  }
+
+  async timeline(caller: Caller, target: UrgentTarget, request: PageRequest): Promise<UrgentTimelinePage> {
+    return readTimeline(this.parts, caller, target, request);
   }
 
   /** The latest 100 messages that wait for the caller, the oldest first. */

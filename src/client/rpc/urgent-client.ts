@@ -3,6 +3,11 @@ import type { CallOptions, Client } from '@connectrpc/connect';
 import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
 import type * as api from '../../api/holdfast/v1/urgent_pb.js';
 import type {
+  TimelineEntry,
+  UrgentTimeline,
+  UrgentTimelinePage,
+} from '../../model/content/urgent-timeline.js';
+import type {
   EscalationPolicy,
   UrgentDetails,
   UrgentRecipient,
@@ -10,7 +15,9 @@ import type {
 } from '../../model/content/urgent.js';
 import type { PendingUrgent } from '../../model/types.js';
 import { decodeUrgent } from '../../wire/content.js';
+import { decodeTimelineEntry } from '../../wire/urgent-timeline.js';
 import { decodePolicy, encodePolicy, urgentReaches } from '../../wire/urgent.js';
+import { ClientError } from '../client-error.js';
 import { decodeTime } from '../codec/decode-time.js';
 import { decodeMessage } from '../codec/decode.js';
 import { requiredField } from '../codec/required-field.js';
@@ -33,6 +40,17 @@ export type {
   UrgentState,
   UrgentTarget,
 } from '../../model/content/urgent.js';
+export type {
+  AttemptStage,
+  DeliveryMethod,
+  DeliveryResult,
+  TimelineEntry,
+  UrgentDelivery,
+  UrgentEvent,
+  UrgentEventKind,
+  UrgentTimeline,
+  UrgentTimelinePage,
+} from '../../model/content/urgent-timeline.js';
 
 /**
  * Urgent messages, which are sent like others, with `content: { type: 'urgent', mode }` beside their text. All methods
@@ -75,6 +93,35 @@ export class UrgentClient {
       ...(response.nextStepTime && { nextStepTime: decodeTime(response.nextStepTime) }),
       recipients: response.recipients.map(decodeRecipient),
     };
+  }
+
+  /** One page of the attempts to notify people, oldest first. Empty if the server is too old to record them. */
+  async listTimeline(
+    target: UrgentTarget,
+    pageToken = '',
+    options: RequestOptions = {},
+  ): Promise<UrgentTimelinePage> {
+    const request = { ...encodeTarget(target), pageToken, pageSize: 200 };
+    try {
+      const page = await this.repeat((service, call) => service.listUrgentTimeline(request, call), options);
+      const { nextPageToken, deliveriesWithheld } = page;
+      const entries = page.entries.flatMap((entry) => decodeTimelineEntry(entry) ?? []);
+      return { entries, nextPageToken, deliveriesWithheld };
+    } catch (error) {
+      if (!(error instanceof ClientError && error.reason === 'METHOD_UNKNOWN')) throw error;
+      return { entries: [], nextPageToken: '', deliveriesWithheld: false };
+    }
+  }
+
+  /** All pages of `listTimeline`. New deliveries cause no event, so read it again while the message is open. */
+  async timeline(target: UrgentTarget, options: RequestOptions = {}): Promise<UrgentTimeline> {
+    const entries: TimelineEntry[] = [];
+    for (let token = ''; ;) {
+      const page = await this.listTimeline(target, token, options);
+      entries.push(...page.entries);
+      token = page.nextPageToken;
+      if (token === '') return { entries, deliveriesWithheld: page.deliveriesWithheld };
+    }
   }
 
   /** The messages that wait for the user's acknowledgement. */
@@ -132,6 +179,7 @@ function decodeRecipient(recipient: api.UrgentRecipient): UrgentRecipient {
     username,
     step,
     ...(acknowledgeTime && { acknowledgeTime: decodeTime(acknowledgeTime) }),
+    ...(recipient.asOwner && { asOwner: true }),
     ...(reach && { reach }),
   };
 }

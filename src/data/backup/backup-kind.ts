@@ -105,6 +105,7 @@ const kinds: readonly BackupKind[] = [
   { name: 'cue', part: 'conversations', record: records.escalation },
   { name: 'cur', part: 'conversations', record: records.urgentRecipients },
   { name: 'cua', part: 'conversations', record: records.acknowledgement },
+  { name: 'cut', part: 'conversations', record: records.timelineEntry },
   { name: 'uug', part: 'users', record: records.urgentRate },
   { name: 'sug', part: 'service', record: records.escalationPointer },
   { name: 'sun', part: 'service', record: records.notifiedPerson },

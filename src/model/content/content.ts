@@ -49,6 +49,8 @@ export type Urgent = {
   /** Milliseconds since 1970. */
   readonly endTime?: number;
   readonly stepsBegun: number;
+  /** No step and no owner of the channel could be notified. Missing again once somebody is notified or acknowledges. */
+  readonly reachedNobody?: true;
   /** Increases with every change of the summary. */
   readonly version: number;
 };

@@ -32,7 +32,9 @@ export type UrgentRecipient = {
   readonly step: number;
   /** Milliseconds since 1970. */
   readonly acknowledgeTime?: number;
-  /** Only for the sender. */
+  /** Addressed as an owner of the channel, because the last step reached nobody. `step` is that step. */
+  readonly asOwner?: true;
+  /** Only for the sender and the channel's owners. */
   readonly reach?: UrgentReach;
 };
 

@@ -20,7 +20,7 @@ const reading = [
   ...['ListVersions', 'ListReactions', 'ListVoters', 'ListReaders', 'ListPinned', 'GetPresence'],
   ...['GetFile', 'Download', 'CreateFileLink', 'ListFiles'],
   ...['ListAnswers', 'ListThreads', 'GetThreads', 'MarkThreadRead', 'FollowThread'],
-  ...['GetUrgent', 'GetEscalationPolicy'],
+  ...['GetUrgent', 'ListUrgentTimeline', 'GetEscalationPolicy'],
   ...['ListPresses', 'ListCommands'],
 ];
 /** Parts of a change that is counted elsewhere. */

@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/urgent.proto.
  */
 export const file_holdfast_v1_urgent: GenFile = /*@__PURE__*/
-  fileDesc("Chhob2xkZmFzdC92MS91cmdlbnQucHJvdG8SC2hvbGRmYXN0LnYxIqQBCg9VcmdlbnRSZWNpcGllbnQSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIMCgRzdGVwGAMgASgNEjQKEGFja25vd2xlZGdlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEicKBXJlYWNoGAUgASgOMhguaG9sZGZhc3QudjEuVXJnZW50UmVhY2giSAoNUGVuZGluZ1VyZ2VudBIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZRIQCghtYXlfcmluZxgCIAEoCCKDAQoQRXNjYWxhdGlvblBvbGljeRIrCgdzZW5kZXJzGAEgASgOMhouaG9sZGZhc3QudjEuVXJnZW50U2VuZGVycxIWCg5yZXBlYXRfc2Vjb25kcxgCIAEoDRIqCgVzdGVwcxgDIAMoCzIbLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25TdGVwIn4KDkVzY2FsYXRpb25TdGVwEhUKDWFmdGVyX3NlY29uZHMYASABKA0SDgoGcGVvcGxlGAIgAygJEg0KBXRlYW1zGAMgAygJEg0KBWVtYWlsGAQgASgIEg8KB2hvb2tfaWQYBSABKAkSFgoOdGVhbXNfd2l0aGhlbGQYBiABKAgiQQoZQWNrbm93bGVkZ2VNZXNzYWdlUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEIkMKGkFja25vd2xlZGdlTWVzc2FnZVJlc3BvbnNlEiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlIjsKE0NhbmNlbFVyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCI9ChRDYW5jZWxVcmdlbnRSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSI4ChBHZXRVcmdlbnRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQingEKEUdldFVyZ2VudFJlc3BvbnNlEiMKBnVyZ2VudBgBIAEoCzITLmhvbGRmYXN0LnYxLlVyZ2VudBIyCg5uZXh0X3N0ZXBfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASMAoKcmVjaXBpZW50cxgDIAMoCzIcLmhvbGRmYXN0LnYxLlVyZ2VudFJlY2lwaWVudCIaChhMaXN0UGVuZGluZ1VyZ2VudFJlcXVlc3QiSAoZTGlzdFBlbmRpbmdVcmdlbnRSZXNwb25zZRIrCgdwZW5kaW5nGAEgAygLMhouaG9sZGZhc3QudjEuUGVuZGluZ1VyZ2VudCI1ChpHZXRFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkiTAobR2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEi0KBnBvbGljeRgBIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kiZAoaU2V0RXNjYWxhdGlvblBvbGljeVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEi0KBnBvbGljeRgCIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kiTAobU2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEi0KBnBvbGljeRgBIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kqmAEKC1VyZ2VudFJlYWNoEhwKGFVSR0VOVF9SRUFDSF9VTlNQRUNJRklFRBAAEhUKEVVSR0VOVF9SRUFDSF9QVVNIEAESGgoWVVJHRU5UX1JFQUNIX0NPTk5FQ1RFRBACEhwKGFVSR0VOVF9SRUFDSF9RVUlFVF9IT1VSUxADEhoKFlVSR0VOVF9SRUFDSF9OT19ERVZJQ0UQBCqBAQoNVXJnZW50U2VuZGVycxIeChpVUkdFTlRfU0VOREVSU19VTlNQRUNJRklFRBAAEhoKFlVSR0VOVF9TRU5ERVJTX01FTUJFUlMQARIZChVVUkdFTlRfU0VOREVSU19BRE1JTlMQAhIZChVVUkdFTlRfU0VOREVSU19OT0JPRFkQAzLPBAoNVXJnZW50U2VydmljZRJlChJBY2tub3dsZWRnZU1lc3NhZ2USJi5ob2xkZmFzdC52MS5BY2tub3dsZWRnZU1lc3NhZ2VSZXF1ZXN0GicuaG9sZGZhc3QudjEuQWNrbm93bGVkZ2VNZXNzYWdlUmVzcG9uc2USUwoMQ2FuY2VsVXJnZW50EiAuaG9sZGZhc3QudjEuQ2FuY2VsVXJnZW50UmVxdWVzdBohLmhvbGRmYXN0LnYxLkNhbmNlbFVyZ2VudFJlc3BvbnNlEkoKCUdldFVyZ2VudBIdLmhvbGRmYXN0LnYxLkdldFVyZ2VudFJlcXVlc3QaHi5ob2xkZmFzdC52MS5HZXRVcmdlbnRSZXNwb25zZRJiChFMaXN0UGVuZGluZ1VyZ2VudBIlLmhvbGRmYXN0LnYxLkxpc3RQZW5kaW5nVXJnZW50UmVxdWVzdBomLmhvbGRmYXN0LnYxLkxpc3RQZW5kaW5nVXJnZW50UmVzcG9uc2USaAoTR2V0RXNjYWxhdGlvblBvbGljeRInLmhvbGRmYXN0LnYxLkdldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0GiguaG9sZGZhc3QudjEuR2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEmgKE1NldEVzY2FsYXRpb25Qb2xpY3kSJy5ob2xkZmFzdC52MS5TZXRFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBooLmhvbGRmYXN0LnYxLlNldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZWIGcHJvdG8z", [file_google_protobuf_timestamp, file_holdfast_v1_content, file_holdfast_v1_conversation]);
+  fileDesc("Chhob2xkZmFzdC92MS91cmdlbnQucHJvdG8SC2hvbGRmYXN0LnYxIrYBCg9VcmdlbnRSZWNpcGllbnQSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIMCgRzdGVwGAMgASgNEjQKEGFja25vd2xlZGdlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEicKBXJlYWNoGAUgASgOMhguaG9sZGZhc3QudjEuVXJnZW50UmVhY2gSEAoIYXNfb3duZXIYBiABKAgi3wEKDlVyZ2VudERlbGl2ZXJ5EhIKCmFjY291bnRfaWQYASABKAkSEAoIdXNlcm5hbWUYAiABKAkSDwoHaG9va19pZBgDIAEoCRIrCgZtZXRob2QYBCABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeU1ldGhvZBIrCgZyZXN1bHQYBSABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeVJlc3VsdBINCgVjb3VudBgGIAEoDRItCglsYXN0X3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIvABChNVcmdlbnRUaW1lbGluZUVudHJ5EigKBHRpbWUYASABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEg8KB2F0dGVtcHQYAiABKA0SKAoFc3RhZ2UYAyABKA4yGS5ob2xkZmFzdC52MS5BdHRlbXB0U3RhZ2USDAoEc3RlcBgEIAEoDRIvCghkZWxpdmVyeRgFIAEoCzIbLmhvbGRmYXN0LnYxLlVyZ2VudERlbGl2ZXJ5SAASLQoFZXZlbnQYBiABKA4yHC5ob2xkZmFzdC52MS5VcmdlbnRFdmVudEtpbmRIAEIGCgR0eXBlIkgKDVBlbmRpbmdVcmdlbnQSJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USEAoIbWF5X3JpbmcYAiABKAgigwEKEEVzY2FsYXRpb25Qb2xpY3kSKwoHc2VuZGVycxgBIAEoDjIaLmhvbGRmYXN0LnYxLlVyZ2VudFNlbmRlcnMSFgoOcmVwZWF0X3NlY29uZHMYAiABKA0SKgoFc3RlcHMYAyADKAsyGy5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uU3RlcCJ+Cg5Fc2NhbGF0aW9uU3RlcBIVCg1hZnRlcl9zZWNvbmRzGAEgASgNEg4KBnBlb3BsZRgCIAMoCRINCgV0ZWFtcxgDIAMoCRINCgVlbWFpbBgEIAEoCBIPCgdob29rX2lkGAUgASgJEhYKDnRlYW1zX3dpdGhoZWxkGAYgASgIIkEKGUFja25vd2xlZGdlTWVzc2FnZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCJDChpBY2tub3dsZWRnZU1lc3NhZ2VSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSI7ChNDYW5jZWxVcmdlbnRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQiPQoUQ2FuY2VsVXJnZW50UmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiOAoQR2V0VXJnZW50UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEIp4BChFHZXRVcmdlbnRSZXNwb25zZRIjCgZ1cmdlbnQYASABKAsyEy5ob2xkZmFzdC52MS5VcmdlbnQSMgoObmV4dF9zdGVwX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEjAKCnJlY2lwaWVudHMYAyADKAsyHC5ob2xkZmFzdC52MS5VcmdlbnRSZWNpcGllbnQiaAoZTGlzdFVyZ2VudFRpbWVsaW5lUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIoUBChpMaXN0VXJnZW50VGltZWxpbmVSZXNwb25zZRIxCgdlbnRyaWVzGAEgAygLMiAuaG9sZGZhc3QudjEuVXJnZW50VGltZWxpbmVFbnRyeRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSGwoTZGVsaXZlcmllc193aXRoaGVsZBgDIAEoCCIaChhMaXN0UGVuZGluZ1VyZ2VudFJlcXVlc3QiSAoZTGlzdFBlbmRpbmdVcmdlbnRSZXNwb25zZRIrCgdwZW5kaW5nGAEgAygLMhouaG9sZGZhc3QudjEuUGVuZGluZ1VyZ2VudCI1ChpHZXRFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkiTAobR2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEi0KBnBvbGljeRgBIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kiZAoaU2V0RXNjYWxhdGlvblBvbGljeVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEi0KBnBvbGljeRgCIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kiTAobU2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEi0KBnBvbGljeRgBIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kqmAEKC1VyZ2VudFJlYWNoEhwKGFVSR0VOVF9SRUFDSF9VTlNQRUNJRklFRBAAEhUKEVVSR0VOVF9SRUFDSF9QVVNIEAESGgoWVVJHRU5UX1JFQUNIX0NPTk5FQ1RFRBACEhwKGFVSR0VOVF9SRUFDSF9RVUlFVF9IT1VSUxADEhoKFlVSR0VOVF9SRUFDSF9OT19ERVZJQ0UQBCqBAQoNVXJnZW50U2VuZGVycxIeChpVUkdFTlRfU0VOREVSU19VTlNQRUNJRklFRBAAEhoKFlVSR0VOVF9TRU5ERVJTX01FTUJFUlMQARIZChVVUkdFTlRfU0VOREVSU19BRE1JTlMQAhIZChVVUkdFTlRfU0VOREVSU19OT0JPRFkQAyqZAQoORGVsaXZlcnlNZXRob2QSHwobREVMSVZFUllfTUVUSE9EX1VOU1BFQ0lGSUVEEAASFwoTREVMSVZFUllfTUVUSE9EX0FQUBABEhgKFERFTElWRVJZX01FVEhPRF9QVVNIEAISGQoVREVMSVZFUllfTUVUSE9EX0VNQUlMEAMSGAoUREVMSVZFUllfTUVUSE9EX0hPT0sQBCqqAgoORGVsaXZlcnlSZXN1bHQSHwobREVMSVZFUllfUkVTVUxUX1VOU1BFQ0lGSUVEEAASHAoYREVMSVZFUllfUkVTVUxUX0FDQ0VQVEVEEAESGwoXREVMSVZFUllfUkVTVUxUX1JFRlVTRUQQAhIaChZERUxJVkVSWV9SRVNVTFRfRkFJTEVEEAMSHAoYREVMSVZFUllfUkVTVUxUX0dJVkVOX1VQEAQSHwobREVMSVZFUllfUkVTVUxUX1FVSUVUX0hPVVJTEAUSHQoZREVMSVZFUllfUkVTVUxUX05PX0RFVklDRRAGEh4KGkRFTElWRVJZX1JFU1VMVF9OT19BRERSRVNTEAcSIgoeREVMSVZFUllfUkVTVUxUX05PX01BSUxfU0VSVkVSEAgqkQEKDEF0dGVtcHRTdGFnZRIdChlBVFRFTVBUX1NUQUdFX1VOU1BFQ0lGSUVEEAASFgoSQVRURU1QVF9TVEFHRV9TRU5EEAESGAoUQVRURU1QVF9TVEFHRV9SRVBFQVQQAhIWChJBVFRFTVBUX1NUQUdFX1NURVAQAxIYChRBVFRFTVBUX1NUQUdFX09XTkVSUxAEKq4CCg9VcmdlbnRFdmVudEtpbmQSIQodVVJHRU5UX0VWRU5UX0tJTkRfVU5TUEVDSUZJRUQQABIgChxVUkdFTlRfRVZFTlRfS0lORF9TVEVQX0JFR1VOEAESIwofVVJHRU5UX0VWRU5UX0tJTkRfTk9fUkVDSVBJRU5UUxACEiQKIFVSR0VOVF9FVkVOVF9LSU5EX1JFQUNIRURfTk9CT0RZEAMSIgoeVVJHRU5UX0VWRU5UX0tJTkRfT1dORVJTX1BBR0VEEAQSIQodVVJHRU5UX0VWRU5UX0tJTkRfT1dORVJTX1RPTEQQBRIhCh1VUkdFTlRfRVZFTlRfS0lORF9TRU5ERVJfVE9MRBAGEiEKHVVSR0VOVF9FVkVOVF9LSU5EX0VYUElSWV9UT0xEEAcytgUKDVVyZ2VudFNlcnZpY2USZQoSQWNrbm93bGVkZ2VNZXNzYWdlEiYuaG9sZGZhc3QudjEuQWNrbm93bGVkZ2VNZXNzYWdlUmVxdWVzdBonLmhvbGRmYXN0LnYxLkFja25vd2xlZGdlTWVzc2FnZVJlc3BvbnNlElMKDENhbmNlbFVyZ2VudBIgLmhvbGRmYXN0LnYxLkNhbmNlbFVyZ2VudFJlcXVlc3QaIS5ob2xkZmFzdC52MS5DYW5jZWxVcmdlbnRSZXNwb25zZRJKCglHZXRVcmdlbnQSHS5ob2xkZmFzdC52MS5HZXRVcmdlbnRSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuR2V0VXJnZW50UmVzcG9uc2USZQoSTGlzdFVyZ2VudFRpbWVsaW5lEiYuaG9sZGZhc3QudjEuTGlzdFVyZ2VudFRpbWVsaW5lUmVxdWVzdBonLmhvbGRmYXN0LnYxLkxpc3RVcmdlbnRUaW1lbGluZVJlc3BvbnNlEmIKEUxpc3RQZW5kaW5nVXJnZW50EiUuaG9sZGZhc3QudjEuTGlzdFBlbmRpbmdVcmdlbnRSZXF1ZXN0GiYuaG9sZGZhc3QudjEuTGlzdFBlbmRpbmdVcmdlbnRSZXNwb25zZRJoChNHZXRFc2NhbGF0aW9uUG9saWN5EicuaG9sZGZhc3QudjEuR2V0RXNjYWxhdGlvblBvbGljeVJlcXVlc3QaKC5ob2xkZmFzdC52MS5HZXRFc2NhbGF0aW9uUG9saWN5UmVzcG9uc2USaAoTU2V0RXNjYWxhdGlvblBvbGljeRInLmhvbGRmYXN0LnYxLlNldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0GiguaG9sZGZhc3QudjEuU2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlYgZwcm90bzM", [file_google_protobuf_timestamp, file_holdfast_v1_content, file_holdfast_v1_conversation]);
 
 /**
  * @generated from message holdfast.v1.UrgentRecipient
@@ -48,6 +48,13 @@ export type UrgentRecipient = Message<"holdfast.v1.UrgentRecipient"> & {
    * @generated from field: holdfast.v1.UrgentReach reach = 5;
    */
   reach: UrgentReach;
+
+  /**
+   * Addressed as an owner of the channel, because the last step reached nobody. `step` is that step.
+   *
+   * @generated from field: bool as_owner = 6;
+   */
+  asOwner: boolean;
 };
 
 /**
@@ -56,6 +63,110 @@ export type UrgentRecipient = Message<"holdfast.v1.UrgentRecipient"> & {
  */
 export const UrgentRecipientSchema: GenMessage<UrgentRecipient> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_urgent, 0);
+
+/**
+ * Later attempts with the same recipient, method and result only raise `count` and `last_time`.
+ *
+ * @generated from message holdfast.v1.UrgentDelivery
+ */
+export type UrgentDelivery = Message<"holdfast.v1.UrgentDelivery"> & {
+  /**
+   * Both are empty for a hook, and for a deleted account.
+   *
+   * @generated from field: string account_id = 1;
+   */
+  accountId: string;
+
+  /**
+   * @generated from field: string username = 2;
+   */
+  username: string;
+
+  /**
+   * @generated from field: string hook_id = 3;
+   */
+  hookId: string;
+
+  /**
+   * @generated from field: holdfast.v1.DeliveryMethod method = 4;
+   */
+  method: DeliveryMethod;
+
+  /**
+   * @generated from field: holdfast.v1.DeliveryResult result = 5;
+   */
+  result: DeliveryResult;
+
+  /**
+   * @generated from field: uint32 count = 6;
+   */
+  count: number;
+
+  /**
+   * @generated from field: google.protobuf.Timestamp last_time = 7;
+   */
+  lastTime?: Timestamp | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.UrgentDelivery.
+ * Use `create(UrgentDeliverySchema)` to create a new message.
+ */
+export const UrgentDeliverySchema: GenMessage<UrgentDelivery> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 1);
+
+/**
+ * @generated from message holdfast.v1.UrgentTimelineEntry
+ */
+export type UrgentTimelineEntry = Message<"holdfast.v1.UrgentTimelineEntry"> & {
+  /**
+   * @generated from field: google.protobuf.Timestamp time = 1;
+   */
+  time?: Timestamp | undefined;
+
+  /**
+   * The round of notifications, from 1.
+   *
+   * @generated from field: uint32 attempt = 2;
+   */
+  attempt: number;
+
+  /**
+   * @generated from field: holdfast.v1.AttemptStage stage = 3;
+   */
+  stage: AttemptStage;
+
+  /**
+   * From 1 with ATTEMPT_STAGE_STEP, otherwise 0.
+   *
+   * @generated from field: uint32 step = 4;
+   */
+  step: number;
+
+  /**
+   * @generated from oneof holdfast.v1.UrgentTimelineEntry.type
+   */
+  type: {
+    /**
+     * @generated from field: holdfast.v1.UrgentDelivery delivery = 5;
+     */
+    value: UrgentDelivery;
+    case: "delivery";
+  } | {
+    /**
+     * @generated from field: holdfast.v1.UrgentEventKind event = 6;
+     */
+    value: UrgentEventKind;
+    case: "event";
+  } | { case: undefined; value?: undefined };
+};
+
+/**
+ * Describes the message holdfast.v1.UrgentTimelineEntry.
+ * Use `create(UrgentTimelineEntrySchema)` to create a new message.
+ */
+export const UrgentTimelineEntrySchema: GenMessage<UrgentTimelineEntry> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 2);
 
 /**
  * @generated from message holdfast.v1.PendingUrgent
@@ -79,7 +190,7 @@ export type PendingUrgent = Message<"holdfast.v1.PendingUrgent"> & {
  * Use `create(PendingUrgentSchema)` to create a new message.
  */
 export const PendingUrgentSchema: GenMessage<PendingUrgent> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 1);
+  messageDesc(file_holdfast_v1_urgent, 3);
 
 /**
  * @generated from message holdfast.v1.EscalationPolicy
@@ -110,7 +221,7 @@ export type EscalationPolicy = Message<"holdfast.v1.EscalationPolicy"> & {
  * Use `create(EscalationPolicySchema)` to create a new message.
  */
 export const EscalationPolicySchema: GenMessage<EscalationPolicy> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 2);
+  messageDesc(file_holdfast_v1_urgent, 4);
 
 /**
  * Needs at least a person, a team, `email` or a hook. At most 100 people and teams.
@@ -166,7 +277,7 @@ export type EscalationStep = Message<"holdfast.v1.EscalationStep"> & {
  * Use `create(EscalationStepSchema)` to create a new message.
  */
 export const EscalationStepSchema: GenMessage<EscalationStep> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 3);
+  messageDesc(file_holdfast_v1_urgent, 5);
 
 /**
  * @generated from message holdfast.v1.AcknowledgeMessageRequest
@@ -188,7 +299,7 @@ export type AcknowledgeMessageRequest = Message<"holdfast.v1.AcknowledgeMessageR
  * Use `create(AcknowledgeMessageRequestSchema)` to create a new message.
  */
 export const AcknowledgeMessageRequestSchema: GenMessage<AcknowledgeMessageRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 4);
+  messageDesc(file_holdfast_v1_urgent, 6);
 
 /**
  * @generated from message holdfast.v1.AcknowledgeMessageResponse
@@ -205,7 +316,7 @@ export type AcknowledgeMessageResponse = Message<"holdfast.v1.AcknowledgeMessage
  * Use `create(AcknowledgeMessageResponseSchema)` to create a new message.
  */
 export const AcknowledgeMessageResponseSchema: GenMessage<AcknowledgeMessageResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 5);
+  messageDesc(file_holdfast_v1_urgent, 7);
 
 /**
  * @generated from message holdfast.v1.CancelUrgentRequest
@@ -227,7 +338,7 @@ export type CancelUrgentRequest = Message<"holdfast.v1.CancelUrgentRequest"> & {
  * Use `create(CancelUrgentRequestSchema)` to create a new message.
  */
 export const CancelUrgentRequestSchema: GenMessage<CancelUrgentRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 6);
+  messageDesc(file_holdfast_v1_urgent, 8);
 
 /**
  * @generated from message holdfast.v1.CancelUrgentResponse
@@ -244,7 +355,7 @@ export type CancelUrgentResponse = Message<"holdfast.v1.CancelUrgentResponse"> &
  * Use `create(CancelUrgentResponseSchema)` to create a new message.
  */
 export const CancelUrgentResponseSchema: GenMessage<CancelUrgentResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 7);
+  messageDesc(file_holdfast_v1_urgent, 9);
 
 /**
  * @generated from message holdfast.v1.GetUrgentRequest
@@ -266,7 +377,7 @@ export type GetUrgentRequest = Message<"holdfast.v1.GetUrgentRequest"> & {
  * Use `create(GetUrgentRequestSchema)` to create a new message.
  */
 export const GetUrgentRequestSchema: GenMessage<GetUrgentRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 8);
+  messageDesc(file_holdfast_v1_urgent, 10);
 
 /**
  * @generated from message holdfast.v1.GetUrgentResponse
@@ -295,7 +406,72 @@ export type GetUrgentResponse = Message<"holdfast.v1.GetUrgentResponse"> & {
  * Use `create(GetUrgentResponseSchema)` to create a new message.
  */
 export const GetUrgentResponseSchema: GenMessage<GetUrgentResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 9);
+  messageDesc(file_holdfast_v1_urgent, 11);
+
+/**
+ * @generated from message holdfast.v1.ListUrgentTimelineRequest
+ */
+export type ListUrgentTimelineRequest = Message<"holdfast.v1.ListUrgentTimelineRequest"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+
+  /**
+   * @generated from field: uint64 seq = 2;
+   */
+  seq: bigint;
+
+  /**
+   * Default: 50. At most 200.
+   *
+   * @generated from field: int32 page_size = 3;
+   */
+  pageSize: number;
+
+  /**
+   * @generated from field: string page_token = 4;
+   */
+  pageToken: string;
+};
+
+/**
+ * Describes the message holdfast.v1.ListUrgentTimelineRequest.
+ * Use `create(ListUrgentTimelineRequestSchema)` to create a new message.
+ */
+export const ListUrgentTimelineRequestSchema: GenMessage<ListUrgentTimelineRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 12);
+
+/**
+ * @generated from message holdfast.v1.ListUrgentTimelineResponse
+ */
+export type ListUrgentTimelineResponse = Message<"holdfast.v1.ListUrgentTimelineResponse"> & {
+  /**
+   * Can be empty although another page follows.
+   *
+   * @generated from field: repeated holdfast.v1.UrgentTimelineEntry entries = 1;
+   */
+  entries: UrgentTimelineEntry[];
+
+  /**
+   * @generated from field: string next_page_token = 2;
+   */
+  nextPageToken: string;
+
+  /**
+   * The caller sees only the events and their own deliveries.
+   *
+   * @generated from field: bool deliveries_withheld = 3;
+   */
+  deliveriesWithheld: boolean;
+};
+
+/**
+ * Describes the message holdfast.v1.ListUrgentTimelineResponse.
+ * Use `create(ListUrgentTimelineResponseSchema)` to create a new message.
+ */
+export const ListUrgentTimelineResponseSchema: GenMessage<ListUrgentTimelineResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 13);
 
 /**
  * @generated from message holdfast.v1.ListPendingUrgentRequest
@@ -308,7 +484,7 @@ export type ListPendingUrgentRequest = Message<"holdfast.v1.ListPendingUrgentReq
  * Use `create(ListPendingUrgentRequestSchema)` to create a new message.
  */
 export const ListPendingUrgentRequestSchema: GenMessage<ListPendingUrgentRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 10);
+  messageDesc(file_holdfast_v1_urgent, 14);
 
 /**
  * @generated from message holdfast.v1.ListPendingUrgentResponse
@@ -325,7 +501,7 @@ export type ListPendingUrgentResponse = Message<"holdfast.v1.ListPendingUrgentRe
  * Use `create(ListPendingUrgentResponseSchema)` to create a new message.
  */
 export const ListPendingUrgentResponseSchema: GenMessage<ListPendingUrgentResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 11);
+  messageDesc(file_holdfast_v1_urgent, 15);
 
 /**
  * @generated from message holdfast.v1.GetEscalationPolicyRequest
@@ -342,7 +518,7 @@ export type GetEscalationPolicyRequest = Message<"holdfast.v1.GetEscalationPolic
  * Use `create(GetEscalationPolicyRequestSchema)` to create a new message.
  */
 export const GetEscalationPolicyRequestSchema: GenMessage<GetEscalationPolicyRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 12);
+  messageDesc(file_holdfast_v1_urgent, 16);
 
 /**
  * @generated from message holdfast.v1.GetEscalationPolicyResponse
@@ -359,7 +535,7 @@ export type GetEscalationPolicyResponse = Message<"holdfast.v1.GetEscalationPoli
  * Use `create(GetEscalationPolicyResponseSchema)` to create a new message.
  */
 export const GetEscalationPolicyResponseSchema: GenMessage<GetEscalationPolicyResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 13);
+  messageDesc(file_holdfast_v1_urgent, 17);
 
 /**
  * @generated from message holdfast.v1.SetEscalationPolicyRequest
@@ -381,7 +557,7 @@ export type SetEscalationPolicyRequest = Message<"holdfast.v1.SetEscalationPolic
  * Use `create(SetEscalationPolicyRequestSchema)` to create a new message.
  */
 export const SetEscalationPolicyRequestSchema: GenMessage<SetEscalationPolicyRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 14);
+  messageDesc(file_holdfast_v1_urgent, 18);
 
 /**
  * @generated from message holdfast.v1.SetEscalationPolicyResponse
@@ -398,14 +574,14 @@ export type SetEscalationPolicyResponse = Message<"holdfast.v1.SetEscalationPoli
  * Use `create(SetEscalationPolicyResponseSchema)` to create a new message.
  */
 export const SetEscalationPolicyResponseSchema: GenMessage<SetEscalationPolicyResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 15);
+  messageDesc(file_holdfast_v1_urgent, 19);
 
 /**
  * @generated from enum holdfast.v1.UrgentReach
  */
 export enum UrgentReach {
   /**
-   * The caller is not the sender.
+   * The caller is neither the sender nor an owner of the channel.
    *
    * @generated from enum value: URGENT_REACH_UNSPECIFIED = 0;
    */
@@ -478,6 +654,207 @@ export const UrgentSendersSchema: GenEnum<UrgentSenders> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_urgent, 1);
 
 /**
+ * @generated from enum holdfast.v1.DeliveryMethod
+ */
+export enum DeliveryMethod {
+  /**
+   * @generated from enum value: DELIVERY_METHOD_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * The person has an app open, which rings. Not recorded for people who hide their presence.
+   *
+   * @generated from enum value: DELIVERY_METHOD_APP = 1;
+   */
+  APP = 1,
+
+  /**
+   * @generated from enum value: DELIVERY_METHOD_PUSH = 2;
+   */
+  PUSH = 2,
+
+  /**
+   * @generated from enum value: DELIVERY_METHOD_EMAIL = 3;
+   */
+  EMAIL = 3,
+
+  /**
+   * @generated from enum value: DELIVERY_METHOD_HOOK = 4;
+   */
+  HOOK = 4,
+}
+
+/**
+ * Describes the enum holdfast.v1.DeliveryMethod.
+ */
+export const DeliveryMethodSchema: GenEnum<DeliveryMethod> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_urgent, 2);
+
+/**
+ * @generated from enum holdfast.v1.DeliveryResult
+ */
+export enum DeliveryResult {
+  /**
+   * @generated from enum value: DELIVERY_RESULT_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * By the push service of at least one device, the mail server or the hook.
+   *
+   * @generated from enum value: DELIVERY_RESULT_ACCEPTED = 1;
+   */
+  ACCEPTED = 1,
+
+  /**
+   * A retry would not help. Also for a hook that no longer exists.
+   *
+   * @generated from enum value: DELIVERY_RESULT_REFUSED = 2;
+   */
+  REFUSED = 2,
+
+  /**
+   * It is tried again. A later entry has the outcome.
+   *
+   * @generated from enum value: DELIVERY_RESULT_FAILED = 3;
+   */
+  FAILED = 3,
+
+  /**
+   * @generated from enum value: DELIVERY_RESULT_GIVEN_UP = 4;
+   */
+  GIVEN_UP = 4,
+
+  /**
+   * @generated from enum value: DELIVERY_RESULT_QUIET_HOURS = 5;
+   */
+  QUIET_HOURS = 5,
+
+  /**
+   * @generated from enum value: DELIVERY_RESULT_NO_DEVICE = 6;
+   */
+  NO_DEVICE = 6,
+
+  /**
+   * @generated from enum value: DELIVERY_RESULT_NO_ADDRESS = 7;
+   */
+  NO_ADDRESS = 7,
+
+  /**
+   * @generated from enum value: DELIVERY_RESULT_NO_MAIL_SERVER = 8;
+   */
+  NO_MAIL_SERVER = 8,
+}
+
+/**
+ * Describes the enum holdfast.v1.DeliveryResult.
+ */
+export const DeliveryResultSchema: GenEnum<DeliveryResult> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_urgent, 3);
+
+/**
+ * @generated from enum holdfast.v1.AttemptStage
+ */
+export enum AttemptStage {
+  /**
+   * @generated from enum value: ATTEMPT_STAGE_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: ATTEMPT_STAGE_SEND = 1;
+   */
+  SEND = 1,
+
+  /**
+   * @generated from enum value: ATTEMPT_STAGE_REPEAT = 2;
+   */
+  REPEAT = 2,
+
+  /**
+   * @generated from enum value: ATTEMPT_STAGE_STEP = 3;
+   */
+  STEP = 3,
+
+  /**
+   * The fallback to the owners, after the last step.
+   *
+   * @generated from enum value: ATTEMPT_STAGE_OWNERS = 4;
+   */
+  OWNERS = 4,
+}
+
+/**
+ * Describes the enum holdfast.v1.AttemptStage.
+ */
+export const AttemptStageSchema: GenEnum<AttemptStage> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_urgent, 4);
+
+/**
+ * @generated from enum holdfast.v1.UrgentEventKind
+ */
+export enum UrgentEventKind {
+  /**
+   * @generated from enum value: URGENT_EVENT_KIND_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: URGENT_EVENT_KIND_STEP_BEGUN = 1;
+   */
+  STEP_BEGUN = 1,
+
+  /**
+   * The attempt names no member of the channel other than the sender. The next step begins at once.
+   *
+   * @generated from enum value: URGENT_EVENT_KIND_NO_RECIPIENTS = 2;
+   */
+  NO_RECIPIENTS = 2,
+
+  /**
+   * None of the attempt's people was notified. The next step begins at once.
+   *
+   * @generated from enum value: URGENT_EVENT_KIND_REACHED_NOBODY = 3;
+   */
+  REACHED_NOBODY = 3,
+
+  /**
+   * The channel's owners are paged, by push and email.
+   *
+   * @generated from enum value: URGENT_EVENT_KIND_OWNERS_PAGED = 4;
+   */
+  OWNERS_PAGED = 4,
+
+  /**
+   * The workspace's owners, the channel's owners and the sender got a notice that it reached nobody.
+   *
+   * @generated from enum value: URGENT_EVENT_KIND_OWNERS_TOLD = 5;
+   */
+  OWNERS_TOLD = 5,
+
+  /**
+   * In a direct conversation between people, only the sender gets that notice.
+   *
+   * @generated from enum value: URGENT_EVENT_KIND_SENDER_TOLD = 6;
+   */
+  SENDER_TOLD = 6,
+
+  /**
+   * The same people got a notice that it expired without an acknowledgement.
+   *
+   * @generated from enum value: URGENT_EVENT_KIND_EXPIRY_TOLD = 7;
+   */
+  EXPIRY_TOLD = 7,
+}
+
+/**
+ * Describes the enum holdfast.v1.UrgentEventKind.
+ */
+export const UrgentEventKindSchema: GenEnum<UrgentEventKind> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_urgent, 5);
+
+/**
  * Messages that were sent with Content.urgent. Every change of their summary arrives as a change of the message.
  * Changes are refused with UPGRADE_UNFINISHED while a node of the cluster runs a version without this service.
  *
@@ -513,6 +890,17 @@ export const UrgentService: GenService<{
     methodKind: "unary";
     input: typeof GetUrgentRequestSchema;
     output: typeof GetUrgentResponseSchema;
+  },
+  /**
+   * Lists the attempts to notify people and their results, oldest first. The sender and the channel's owners see all
+   * deliveries, and other readers only their own. Empty for messages from before the upgrade from 0.4.
+   *
+   * @generated from rpc holdfast.v1.UrgentService.ListUrgentTimeline
+   */
+  listUrgentTimeline: {
+    methodKind: "unary";
+    input: typeof ListUrgentTimelineRequestSchema;
+    output: typeof ListUrgentTimelineResponseSchema;
   },
   /**
    * Lists the messages that wait for the caller's acknowledgement.

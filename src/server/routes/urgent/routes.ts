@@ -4,6 +4,7 @@ import { cancelUrgent } from './cancel-urgent.js';
 import { getEscalationPolicy } from './get-escalation-policy.js';
 import { getUrgent } from './get-urgent.js';
 import { listPendingUrgent } from './list-pending-urgent.js';
+import { listUrgentTimeline } from './list-urgent-timeline.js';
 import { setEscalationPolicy } from './set-escalation-policy.js';
 
 /** The methods of UrgentService. */
@@ -13,5 +14,6 @@ export const urgentRoutes: readonly Route[] = [
   getEscalationPolicy,
   getUrgent,
   listPendingUrgent,
+  listUrgentTimeline,
   setEscalationPolicy,
 ];

@@ -1,0 +1,86 @@
+import type { TimelineEntry, UrgentTimelinePage } from '../../model/content/urgent-timeline.js';
+import type { UrgentTarget } from '../../model/content/urgent.js';
+import { keyAfter } from '../../storage/kv/key-codec.js';
+import type { Entry } from '../../storage/kv/store.js';
+import type { BlockCache } from '../blocking/block-cache.js';
+import type { Caller, PageRequest } from '../context/types.js';
+import { ChatError } from '../errors/chat-error.js';
+import type { Access, Accesses } from '../membership/access.js';
+import type { MemberLookup } from '../message-log/member-lookup.js';
+import { urgentIn } from '../message-log/message-content.js';
+import { Paging } from '../paging/paging.js';
+import { isReadable } from '../records/readable-ranges.js';
+import { records } from '../records/records.js';
+import type { MessageRecord } from '../records/records.js';
+import { timelinePosition } from '../records/timeline-records.js';
+import type { TimelineRecord } from '../records/timeline-records.js';
+import { keys } from '../store-keys/keys.js';
+import { urgentKeys } from '../store-keys/urgent-keys.js';
+
+type Dependencies = { readonly accesses: Accesses; readonly blockCache: BlockCache };
+
+/** Throws MESSAGE_NOT_FOUND, MESSAGE_DELETED or NOT_URGENT. */
+export function readableUrgent(access: Access, seq: number, stored: Entry | undefined): MessageRecord {
+  if (!stored || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
+  const record = records.message.decode(stored.value);
+  if (record.text === null) throw new ChatError('MESSAGE_DELETED');
+  if (!urgentIn(record)) throw new ChatError('NOT_URGENT');
+  return record;
+}
+
+/** Who has no device or is in quiet hours concerns the sender, and the owners, who must look after the alerts of bots. */
+export function seesDeliveries(access: Access, { sender }: MessageRecord): boolean {
+  return sender === access.self || (access.kind === 'group' && access.member.role === 'owner');
+}
+
+export async function readTimeline(
+  { accesses, blockCache }: Dependencies,
+  caller: Caller,
+  { conversationId: id, seq }: UrgentTarget,
+  request: PageRequest,
+): Promise<UrgentTimelinePage> {
+  const paging = new Paging(['urgentTimeline', id, seq], request, ['number', 'number', 'number', 'number']);
+  const { start, end } = urgentKeys.timeline(id, seq);
+  const after = paging.position && keyAfter(urgentKeys.timelineEntry(id, seq, paging.position));
+  const { access, results } = await accesses.read(caller, id, [
+    { key: keys.message(id, seq) },
+    { start: after ?? start, end, limit: paging.size + 1 },
+  ]);
+  const [[stored] = [], found = []] = results;
+  const seesAll = seesDeliveries(access, readableUrgent(access, seq, stored));
+  const rows = found.slice(0, paging.size).map(({ value }) => records.timelineEntry.decode(value));
+  const shown = rows.filter(({ event, recipient }) => seesAll || event !== null || recipient === access.self);
+  const numbers = shown.flatMap(({ method, recipient }) =>
+    method && typeof recipient === 'number' ? recipient : [],
+  );
+  const people = await accesses.membersIn(access, [], numbers);
+  const entries = shown.flatMap((row) => toEntry(row, people) ?? []);
+  // People appear offline to somebody whom they block.
+  const blockers = await blockCache.blocking(caller.accountId, entries.flatMap(appUserOf));
+  const last = found.length > paging.size ? rows.at(-1) : undefined;
+  return {
+    entries: entries.filter((entry) => !appUserOf(entry).some((one) => blockers.has(one))),
+    deliveriesWithheld: !seesAll,
+    nextPageToken: last ? paging.tokenAt(positionOf(last)) : '',
+  };
+}
+
+function positionOf(row: TimelineRecord): readonly [number, number, number, number] {
+  const [time, attempt, rank, recipient] = timelinePosition(row);
+  return [time, attempt, rank, Number(recipient)];
+}
+
+function appUserOf(entry: TimelineEntry): readonly string[] {
+  return entry.type === 'delivery' && entry.method === 'app' && entry.accountId ? [entry.accountId] : [];
+}
+
+function toEntry(row: TimelineRecord, people: MemberLookup): TimelineEntry | undefined {
+  const { time, attempt, stage, step, event, method, result, recipient, count, lastTime } = row;
+  const common = { time, attempt, stage, step };
+  if (event) return { type: 'event', ...common, event };
+  if (!method || !result) return undefined;
+  const delivery = { type: 'delivery', ...common, method, result, count, lastTime } as const;
+  if (typeof recipient === 'string') return { ...delivery, accountId: '', username: '', hookId: recipient };
+  const { accountId, username, deleted } = people(recipient);
+  return { ...delivery, accountId: deleted ? '' : accountId, username };
+}

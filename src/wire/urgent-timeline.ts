@@ -1,0 +1,92 @@
+// Converts the timeline of an urgent message, for the server and its clients.
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import * as api from '../api/holdfast/v1/urgent_pb.js';
+import type {
+  AttemptStage,
+  DeliveryMethod,
+  DeliveryResult,
+  TimelineEntry,
+  UrgentEventKind,
+} from '../model/content/urgent-timeline.js';
+import { Names } from './names.js';
+
+export const methodNames = new Names<DeliveryMethod, api.DeliveryMethod>({
+  app: api.DeliveryMethod.APP,
+  push: api.DeliveryMethod.PUSH,
+  email: api.DeliveryMethod.EMAIL,
+  hook: api.DeliveryMethod.HOOK,
+});
+
+export const resultNames = new Names<DeliveryResult, api.DeliveryResult>({
+  accepted: api.DeliveryResult.ACCEPTED,
+  refused: api.DeliveryResult.REFUSED,
+  failed: api.DeliveryResult.FAILED,
+  givenUp: api.DeliveryResult.GIVEN_UP,
+  quietHours: api.DeliveryResult.QUIET_HOURS,
+  noDevice: api.DeliveryResult.NO_DEVICE,
+  noAddress: api.DeliveryResult.NO_ADDRESS,
+  noMailServer: api.DeliveryResult.NO_MAIL_SERVER,
+});
+
+const stageNames = new Names<AttemptStage, api.AttemptStage>({
+  send: api.AttemptStage.SEND,
+  repeat: api.AttemptStage.REPEAT,
+  step: api.AttemptStage.STEP,
+  owners: api.AttemptStage.OWNERS,
+});
+
+const eventNames = new Names<UrgentEventKind, api.UrgentEventKind>({
+  stepBegun: api.UrgentEventKind.STEP_BEGUN,
+  noRecipients: api.UrgentEventKind.NO_RECIPIENTS,
+  reachedNobody: api.UrgentEventKind.REACHED_NOBODY,
+  ownersPaged: api.UrgentEventKind.OWNERS_PAGED,
+  ownersTold: api.UrgentEventKind.OWNERS_TOLD,
+  senderTold: api.UrgentEventKind.SENDER_TOLD,
+  expiryTold: api.UrgentEventKind.EXPIRY_TOLD,
+});
+
+export function encodeTimelineEntry(
+  entry: TimelineEntry,
+): MessageInitShape<typeof api.UrgentTimelineEntrySchema> {
+  const { attempt, stage, step, time } = entry;
+  const common = { attempt, step, stage: stageNames.valueOf(stage), time: timestampFromMs(time) };
+  if (entry.type === 'event')
+    return { ...common, type: { case: 'event', value: eventNames.valueOf(entry.event) } };
+  const { accountId, username, hookId = '', count } = entry;
+  const value = {
+    accountId,
+    username,
+    hookId,
+    method: methodNames.valueOf(entry.method),
+    result: resultNames.valueOf(entry.result),
+    count,
+    lastTime: timestampFromMs(entry.lastTime),
+  };
+  return { ...common, type: { case: 'delivery', value } };
+}
+
+/** Undefined for an entry that this version does not know. */
+export function decodeTimelineEntry(entry: api.UrgentTimelineEntry): TimelineEntry | undefined {
+  const { attempt, step, type } = entry;
+  const stage = stageNames.nameOf(entry.stage);
+  if (!stage || !entry.time || !type.case) return undefined;
+  const common = { attempt, stage, step, time: timestampMs(entry.time) };
+  if (type.case === 'event') {
+    const event = eventNames.nameOf(type.value);
+    return event && { type: 'event', ...common, event };
+  }
+  const { accountId, username, hookId, count, lastTime = entry.time } = type.value;
+  const [method, result] = [methodNames.nameOf(type.value.method), resultNames.nameOf(type.value.result)];
+  if (!method || !result) return undefined;
+  const recipient = { accountId, username, ...(hookId !== '' && { hookId }) };
+  return {
+    type: 'delivery',
+    ...common,
+    ...recipient,
+    method,
+    result,
+    count,
+    lastTime: timestampMs(lastTime),
+  };
+}

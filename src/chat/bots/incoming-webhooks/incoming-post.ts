@@ -14,6 +14,8 @@ export type Alert = {
   readonly acknowledged?: boolean;
   /** The sender rates it below an error, so it is posted without a page. */
   readonly quiet?: boolean;
+  /** What looks like a repeat can be another outage: the key is a guess, or the sender has no reminders. */
+  readonly uncertain?: boolean;
   /** Number of alerts that fire. */
   readonly count: number;
   /** Ids of those that fire, if the sender has any. An alert that fires again later has another one. */

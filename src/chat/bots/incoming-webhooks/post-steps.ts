@@ -9,6 +9,8 @@ import type { Alert } from './incoming-post.js';
 const hour = 3_600_000;
 /** Milliseconds after its last request for which a message is remembered. */
 export const postLifetime = 8 * 24 * hour;
+/** Milliseconds within which an equal request of a sender that retries is taken for a retry. */
+export const retryTime = 5 * 60_000;
 /** Number of alerts' ids that a record keeps. */
 export const mostKnown = 1_000;
 
@@ -74,7 +76,8 @@ export function stepFor(
   if (ended.length > 0 && before.known.length > 0 && !ended.some((id) => before.known.includes(id)))
     return begun;
   const added = Math.max(ids.length > 0 ? unknown.length : 0, count - before.count);
-  const isUnsure = !resolved && !resolves && ids.length === 0 && now - before.wakeTime >= hour;
+  const repeatTime = tracking.alert.uncertain ? retryTime : resolves ? Infinity : hour;
+  const isUnsure = !resolved && ids.length === 0 && now - before.wakeTime >= repeatTime;
   const reply =
     added > 0
       ? `🔴 ${added} more ${added === 1 ? 'alert is' : 'alerts are'} firing, ${count} in all.`

@@ -7,7 +7,8 @@ import { fromSlackMarkup } from '../../../model/slack/slack-markup.js';
 import type { SlackNames } from '../../../model/slack/slack-markup.js';
 import { fitText } from './fit-text.js';
 import { PayloadError, payloadOf } from './incoming-post.js';
-import type { Alert, IncomingPost } from './incoming-post.js';
+import type { IncomingPost } from './incoming-post.js';
+import { alertIn, toolNamedBy } from './monitoring-tools.js';
 
 /** Number of characters that are converted. More would not fit into a message. */
 const maxSource = 200_000;
@@ -16,15 +17,19 @@ const maxSource = 200_000;
  * Reads a request in the form of Slack's incoming webhooks. Ignores `channel`, `username` and icons: a bot has one group and
  * one name. Never fetches a picture. Throws PayloadError.
  */
-export async function slackPost(payload: PayloadPart): Promise<IncomingPost> {
-  const text = await slackText(payload);
+export async function slackPost(payload: PayloadPart, userAgent = ''): Promise<IncomingPost> {
+  const tool = toolNamedBy(userAgent);
+  // A refusal would only reach the tool's log.
+  const unreadable =
+    tool && `${tool} sent an alert without a text that Holdfast can show. Check ${tool} for details.`;
+  const text = (await slackText(payload)) || unreadable;
   if (text === '') {
     const problem = 'the payload has no text, attachments or blocks with anything to show';
     throw new PayloadError(problem, 'missing_text_or_fallback_or_attachments');
   }
   const thread = payload.text('thread_ts');
   if (!/^\d{0,15}$/.test(thread)) throw new PayloadError('thread_ts must be the number of a message');
-  return { text, alert: titledAlert(payload) ?? monitorAlert(payload), thread: Number(thread) };
+  return { text, ...alertIn(payload, userAgent), thread: Number(thread) };
 }
 
 /** Whether the answer to a slash command is only for the person who asked. */
@@ -78,47 +83,4 @@ function bareCardText(payload: PayloadPart): string {
     if (error instanceof PayloadError) return '';
     throw error;
   }
-}
-
-/** Alertmanager and Grafana begin titles so: `[FIRING:2] labels of the group (other labels that all alerts have)`. */
-function titledAlert(payload: PayloadPart): Alert | undefined {
-  const [card] = payload.parts('attachments');
-  const fallback = card?.text('fallback').slice(0, 2_000) ?? '';
-  // Alertmanager's fallback keeps the labels also if a custom title is the same for all alerts.
-  const link = fallback.search(/ \| https?:\/\/\S*$/);
-  const titles = link < 0 ? [card?.text('title'), fallback] : [fallback.slice(0, link), card?.text('title')];
-  for (const title of [...titles, payload.text('text')]) {
-    const [line = ''] = (title ?? '').slice(0, 2_000).split('\n');
-    const [status, word = '', count = '1'] =
-      /^[^[]{0,40}\[(firing|resolved)(?::(\d{1,6}))?[^\]]{0,40}\]/i.exec(line) ?? [];
-    if (status === undefined) continue;
-    const rest = line.slice(status.length).trim();
-    const at = lastBracket(rest);
-    const labels = at < 0 ? [] : rest.slice(at + 1, -1).split(/\s+/);
-    const resolved = word.toLowerCase() === 'resolved';
-    const subject = `${payload.text('channel')} ${(at < 0 ? rest : rest.slice(0, at)).trim()}`;
-    // Without a name, different alerts can't be told apart.
-    if (rest === '') continue;
-    return { subject, labels, resolved, count: resolved ? 0 : Number(count), ids: [] };
-  }
-  return undefined;
-}
-
-/** Where the brackets open with which a title ends; -1: it ends otherwise. The name of a rule can have brackets, too. */
-function lastBracket(title: string): number {
-  if (!title.endsWith(')')) return -1;
-  for (let at = title.length - 1, depth = 0; at >= 0; at -= 1) {
-    depth += title[at] === ')' ? 1 : title[at] === '(' ? -1 : 0;
-    if (depth === 0) return at;
-  }
-  return title.indexOf('(');
-}
-
-/** Uptime Kuma begins its text so: `[monitor] [🔴 Down]`. Some versions put a line with its own name before it. */
-function monitorAlert(payload: PayloadPart): Alert | undefined {
-  const text = payload.text('text').replace(/^Uptime Kuma Alert\n/, '');
-  const [, name, state] = /^\[(.{1,200}?)\] \[(🔴 Down|✅ Up)\]/u.exec(text) ?? [];
-  if (name === undefined) return undefined;
-  const resolved = state === '✅ Up';
-  return { subject: `monitor ${name}`, labels: [], resolved, count: resolved ? 0 : 1, ids: [] };
 }

@@ -12,13 +12,12 @@ import { tokensIn } from '../accounts/bot-tokens.js';
 import { alertmanagerPost, isAlertmanagers } from './alertmanager-post.js';
 import { payloadOf } from './incoming-post.js';
 import type { IncomingPost } from './incoming-post.js';
+import { retryTime } from './post-steps.js';
 import type { Tracking } from './post-steps.js';
 import { slackPost } from './slack-post.js';
 import { TrackedPosts, requestLifetime } from './tracked-posts.js';
 import type { WebhookDependencies } from './tracked-posts.js';
-
-/** Milliseconds within which an equal request of a sender that retries is taken for a retry. */
-const retryTime = 5 * 60_000;
+import { isUptimeKumas, uptimeKumaPost } from './uptime-kuma-post.js';
 
 export type WebhookRequest = {
   /** The parsed JSON. */
@@ -47,7 +46,7 @@ export class Webhooks {
   async post(caller: Caller, request: WebhookRequest): Promise<number> {
     const { context, messages, guard } = this.parts;
     const { groupId, key, bot, headSeq, urgentAlerts } = await this.begin(caller);
-    const read = await postIn(request.payload);
+    const read = await postIn(request.payload, request.userAgent);
     const { thread = 0 } = request;
     const post = thread > 0 ? { ...read, thread } : read;
     const { resolves } = bot.record;
@@ -120,9 +119,10 @@ export class Webhooks {
   }
 }
 
-export async function postIn(payload: unknown): Promise<IncomingPost> {
+export async function postIn(payload: unknown, userAgent = ''): Promise<IncomingPost> {
   const part = payloadOf(payload);
-  return isAlertmanagers(part) ? alertmanagerPost(part) : slackPost(part);
+  if (isAlertmanagers(part)) return alertmanagerPost(part);
+  return isUptimeKumas(part) ? uptimeKumaPost(part) : slackPost(part, userAgent);
 }
 
 function trackingOf({ alert, text }: IncomingPost, request: WebhookRequest): Tracking | undefined {

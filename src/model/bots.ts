@@ -53,6 +53,8 @@ export type BotToken = {
   readonly label: string;
   /** Alerts that begin to fire at its webhook address are urgent messages. */
   readonly urgentAlerts?: boolean | undefined;
+  /** Every post to its webhook is urgent, except repeats and resolutions. Implies `urgentAlerts`. */
+  readonly urgent?: boolean | undefined;
   readonly createTime: Time;
 };
 

@@ -52,6 +52,19 @@ it.each(Object.entries(features))('%s needs version 6, and survives an import', 
   expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
 });
 
+it('an urgent token needs version 7, and survives an import', async () => {
+  const { chat, store, ann, addBot } = await startBotWorld({ retention });
+  const { named } = await addBot('alerts');
+  await chat.bots.createToken(ann, { ...named, scope: 'post', label: '', urgent: true });
+  const [text, copy] = [await exportText(store), await openStore()];
+  expect(text).toContain('"urgent":true');
+  expect(linesOf(text)[0]).toMatchObject({ version: 7 });
+  const older = sealed(linesOf(text.replace('"version":7', '"version":6')));
+  await expect(importText(copy, older)).rejects.toThrow('is not a line of this format');
+  await importText(copy, text);
+  expect(bodyOf(await exportText(copy))).toEqual(bodyOf(text));
+});
+
 it('refuses duplicate drills, and results without their drill', async () => {
   const { chat, store } = await startBotWorld({ retention });
   await chat.drills.admin.start(operator, 'one', []);

@@ -96,8 +96,8 @@ describe('a file is refused', () => {
     ['is one endless line', () => 'x'.repeat(1_000_000), 'is not an export of Holdfast'],
     [
       'is of a newer program',
-      () => text.replace('"version":1', '"version":7'),
-      'was made by a newer Holdfast, in version 7 of the format: use the newer version',
+      () => text.replace('"version":1', '"version":8'),
+      'was made by a newer Holdfast, in version 8 of the format: use the newer version',
     ],
     ['goes on after its end', () => `${text}{}\n`, 'is damaged: line 20 follows the last one'],
     ['is there twice', () => text + text, 'is damaged: line 20 follows the last one'],

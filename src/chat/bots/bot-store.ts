@@ -149,7 +149,9 @@ export class BotStore implements Bots {
     // It could add and invite people, which a guest can't.
     if (scope === 'manage') requireMember(caller);
     requireDeviceName(label);
-    const urgentAlerts = request.urgentAlerts === true && scope !== 'read';
+    const urgent = request.urgent === true && scope !== 'read';
+    if (urgent) await requireSchema(store, firstSchemaWith.urgentTokens);
+    const urgentAlerts = urgent || (request.urgentAlerts === true && scope !== 'read');
     if (urgentAlerts) await requireSchema(store, firstSchemaWith.urgent);
     const reachesAll = request.reach === 'all' && scope !== 'post';
     if (reachesAll) {
@@ -165,6 +167,7 @@ export class BotStore implements Bots {
       label,
       createTime: now(),
       ...(urgentAlerts && { urgentAlerts }),
+      ...(urgent && { urgent }),
     };
     await Promise.all([
       this.log.write(caller, 'token', request.conversationId, bot, tokenName(shown)),

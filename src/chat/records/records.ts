@@ -135,6 +135,8 @@ export type SessionRecord = {
   readonly breakGlass?: boolean | undefined;
   /** Since schema 6: see BotToken. */
   readonly urgentAlerts?: boolean | undefined;
+  /** Since schema 7: see BotToken. */
+  readonly urgent?: boolean | undefined;
 };
 
 /** Partition user: the devices on which the account was used, as parallel lists (src/chat/auth/sessions/known-devices.ts). */
@@ -351,7 +353,7 @@ export const records = {
   ),
   session: defineRecord<SessionRecord>(
     'session',
-    7,
+    8,
     {
       ...{ deviceName: text, createTime: number, expireTime: number, silenced: flag, guest: flag },
       client: oneOf('', 'browser', 'command-line', 'terminal', 'program'),
@@ -360,6 +362,7 @@ export const records = {
       breakGlass: flag,
       urgentAlerts: flag,
       reach: oneOf(...botReaches),
+      urgent: flag,
     },
     {
       silenced: { since: 2, before: false },
@@ -374,6 +377,7 @@ export const records = {
       breakGlass: { since: 5, before: undefined },
       urgentAlerts: { since: 6, before: undefined },
       reach: { since: 7, before: undefined },
+      urgent: { since: 8, before: undefined },
     },
   ),
   devices: defineRecord<DevicesRecord>('devices', 1, {

@@ -51,6 +51,7 @@ export const firstSchemaWith = {
   signingKeys: 7,
   processTokens: 7,
   urgentTimeline: 7,
+  urgentTokens: 7,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

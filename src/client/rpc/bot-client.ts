@@ -98,8 +98,9 @@ export class BotClient {
     name: string,
     scope: BotScope,
     label = '',
-    options: Pick<BotToken, 'urgentAlerts' | 'reach'> = {},
+    options: Pick<BotToken, 'urgent' | 'urgentAlerts' | 'reach'> = {},
   ): Promise<CreatedToken> {
+    const urgent = options.urgent === true && scope !== 'read';
     const urgentAlerts = options.urgentAlerts === true && scope !== 'read';
     const request = {
       conversationId: this.conversationId,
@@ -108,17 +109,18 @@ export class BotClient {
       reach: reachNames.valueOf(options.reach ?? 'home'),
       label,
       urgentAlerts,
+      urgent,
     };
     const { info, token, webhookUrls } = await this.once((service, call) =>
       service.createBotToken(request, call),
     );
-    if (urgentAlerts && info?.urgentAlerts === false) {
+    if (info && ((urgent && !info.urgent) || (urgentAlerts && !info.urgentAlerts))) {
       // An older server has ignored the setting, so this webhook would wake nobody.
       await this.revokeToken(name, info.id);
       throw new ClientError(
         Code.FailedPrecondition,
         'UPGRADE_UNFINISHED',
-        'This server has no urgent alerts: upgrade all servers first.',
+        `This server has no urgent ${urgent ? 'webhooks' : 'alerts'}: upgrade all servers first.`,
       );
     }
     if (options.reach === 'all' && info && reachNames.nameOf(info.reach) === undefined) {
@@ -203,6 +205,7 @@ function decodeToken(token: ApiToken | undefined): BotToken {
     createTime: decodeTime(createTime),
     ...(token && reachNames.nameOf(token.reach) === 'all' && { reach: 'all' as const }),
     ...(token?.urgentAlerts && { urgentAlerts: true }),
+    ...(token?.urgent && { urgent: true }),
   };
 }
 

@@ -21,6 +21,7 @@ export function encodeToken({
   label,
   createTime,
   urgentAlerts = false,
+  urgent = false,
   reach = 'home',
 }: BotToken): MessageInitShape<typeof BotTokenSchema> {
   return {
@@ -29,6 +30,7 @@ export function encodeToken({
     reach: reachNames.valueOf(reach),
     label,
     urgentAlerts,
+    urgent,
     createTime: timestampFromMs(createTime),
   };
 }

@@ -19,6 +19,11 @@ export const noDevice = {
 
 /** Uses the version that older programs can read, unless a newer field is in use. */
 export function encodeSession(record: SessionRecord): Uint8Array {
+  if (record.urgent)
+    return records.session.encode(
+      { ...record, breakGlass: false, urgentAlerts: true, reach: record.reach ?? 'home' },
+      8,
+    );
   if (record.reach === 'all')
     return records.session.encode(
       { ...record, breakGlass: false, urgentAlerts: record.urgentAlerts ?? false },

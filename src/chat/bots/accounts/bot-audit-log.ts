@@ -56,8 +56,10 @@ export function tokenName({
   scope,
   reach,
   urgentAlerts,
-}: Pick<BotToken, 'id' | 'scope' | 'reach' | 'urgentAlerts'>): string {
-  return `${shortTokenId(id)} (${scope}${reach === 'all' ? ', all conversations' : ''}${urgentAlerts ? ', urgent alerts' : ''})`;
+  urgent,
+}: Pick<BotToken, 'id' | 'scope' | 'reach' | 'urgentAlerts' | 'urgent'>): string {
+  const urgency = urgent ? ', urgent' : urgentAlerts ? ', urgent alerts' : '';
+  return `${shortTokenId(id)} (${scope}${reach === 'all' ? ', all conversations' : ''}${urgency})`;
 }
 
 /** Only the server of its address, because the rest may be a secret. */

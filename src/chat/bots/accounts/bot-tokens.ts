@@ -5,11 +5,11 @@ import { encodeSession, noDevice } from '../../auth/sessions/session-renewal.js'
 import { records } from '../../records/records.js';
 
 /** The end of the year 9999, the last time that the API can carry. Tokens last until they are revoked. */
-const never = 253_402_300_799_000;
+export const never = 253_402_300_799_000;
 
 /** A token is a session with a scope, so that all which checks, ends and backs up sessions covers it. */
 export function encodeToken(
-  { scope, reach, label, createTime, urgentAlerts }: Omit<BotToken, 'id'>,
+  { scope, reach, label, createTime, urgentAlerts, urgent }: Omit<BotToken, 'id'>,
   silenced: boolean,
 ): Uint8Array {
   return encodeSession({
@@ -17,23 +17,32 @@ export function encodeToken(
     ...{ silenced, guest: false, scope },
     ...(reach === 'all' && { reach }),
     ...(urgentAlerts && { urgentAlerts }),
+    ...(urgent && { urgent }),
   });
 }
 
 /** The tokens among the sessions of a bot, oldest first. */
 export function tokensIn(sessions: readonly Entry[] = []): readonly BotToken[] {
   const tokens = sessions.flatMap(({ key, value }) => {
-    const { scope = '', reach, deviceName: label, createTime, urgentAlerts } = records.session.decode(value);
+    const {
+      scope = '',
+      reach,
+      deviceName: label,
+      createTime,
+      urgentAlerts,
+      urgent,
+    } = records.session.decode(value);
     return scope === ''
       ? []
       : [
           {
             id: String(decodeKey(key)[3]),
             scope,
-            ...(reach && { reach }),
+            ...(reach === 'all' && { reach }),
             label,
             createTime,
             ...(urgentAlerts && { urgentAlerts }),
+            ...(urgent && { urgent }),
           },
         ];
   });

@@ -34,6 +34,7 @@ export interface Bots {
       readonly reach?: BotReach | undefined;
       readonly label: string;
       readonly urgentAlerts?: boolean;
+      readonly urgent?: boolean;
     },
   ): Promise<NewBotToken>;
   revokeToken(caller: BotOwner, request: BotRequest & { readonly tokenId: string }): Promise<void>;

@@ -28,7 +28,11 @@ export function botLines({
     ...tokens.map((one) => [
       '  token',
       shortId(one),
-      [one.scope, one.urgentAlerts && 'urgent alerts', one.reach === 'all' && 'reach all']
+      [
+        one.scope,
+        one.urgent ? 'urgent' : one.urgentAlerts && 'urgent alerts',
+        one.reach === 'all' && 'reach all',
+      ]
         .filter(Boolean)
         .join(', '),
       `since ${localTime(one.createTime)}`,
@@ -75,7 +79,7 @@ export function botJson({
   };
 }
 
-export function tokenJson({ id, scope, label, createTime, urgentAlerts, reach }: BotToken): object {
+export function tokenJson({ id, scope, label, createTime, urgentAlerts, urgent, reach }: BotToken): object {
   return {
     id,
     scope,
@@ -83,6 +87,7 @@ export function tokenJson({ id, scope, label, createTime, urgentAlerts, reach }:
     create_time: new Date(createTime).toISOString(),
     ...(reach === 'all' && { reach }),
     ...(urgentAlerts && { urgent_alerts: true }),
+    ...(urgent && { urgent }),
   };
 }
 

@@ -27,6 +27,7 @@ type TokenOptions = {
   readonly reach: BotReach;
   readonly scope: BotScope;
   readonly label?: string;
+  readonly urgent?: boolean;
   readonly urgentAlerts?: boolean;
 };
 
@@ -57,10 +58,11 @@ export function addBotCommands(program: Command): void {
       'helper --scope write',
     ),
   ).action(
-    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, urgentAlerts, reach }) => {
+    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, ...options }) => {
+      requirePosting(scope, options);
       const bots = await botsOf(session, group);
       const { username } = await bots.create(name);
-      printToken(session, username, await bots.createToken(name, scope, label, { urgentAlerts, reach }));
+      printToken(session, username, await bots.createToken(name, scope, label, options));
     }),
   );
 
@@ -151,12 +153,18 @@ export function addBotCommands(program: Command): void {
     );
 
   withTokenOptions(
-    add('token', 'print another webhook address or token of a bot', 'ops-alerts --label Grafana'),
+    add(
+      'token',
+      'print another webhook address or token of a bot',
+      'ops-alerts --label Grafana',
+      'ops-alerts --urgent',
+    ),
   ).action(
-    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, urgentAlerts, reach }) => {
+    act<TokenOptions>(async (session, [group = '', name = ''], { scope, label, ...options }) => {
+      requirePosting(scope, options);
       const bots = await botsOf(session, group);
       const { username } = await find(bots, name);
-      printToken(session, username, await bots.createToken(name, scope, label, { urgentAlerts, reach }));
+      printToken(session, username, await bots.createToken(name, scope, label, options));
     }),
   );
 
@@ -238,10 +246,13 @@ function withTokenOptions(command: Command): Command {
         .default('home'),
     )
     .option('--label <text>', 'where the token is used, for the list')
-    .option(
-      '--urgent-alerts',
-      'firing alerts, as Alertmanager sends them, are urgent messages; other posts are not',
-    );
+    .option('--urgent', 'every post to the webhook pages, except recognized repeats and resolutions')
+    .option('--urgent-alerts', 'only recognized alerts of monitoring tools page; other posts are ordinary');
+}
+
+function requirePosting(scope: BotScope, { urgent }: Pick<TokenOptions, 'urgent'>): void {
+  if (urgent && scope === 'read')
+    throw new CliError(exitStatus.usage, '--urgent needs a token that can post: choose another --scope');
 }
 
 async function pictureFrom(path: ProfileOptions['picture']): Promise<Uint8Array | undefined> {
@@ -286,6 +297,10 @@ function printToken({ output }: CliSession, username: string, made: CreatedToken
       ? `Programs post as ${printable(username)} to this address, which works like a webhook of Slack.`
       : `Programs act as ${printable(username)} with the header "authorization: Bearer TOKEN".`;
   output.note(`${use} Keep it secret: it is not shown again.`);
+  if (scope === 'post' && made.urgentAlerts)
+    output.note(
+      `Tools that send to PagerDuty can use ${printable(url.replace(/\/hooks\/[\w-]+$/, '/v2/enqueue'))}, with the part after /hooks/ as the integration key.`,
+    );
   if (scope === 'post' && others.length > 0) output.note('The same path works on every server.');
 }
 

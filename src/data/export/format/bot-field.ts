@@ -43,6 +43,7 @@ export const botField = z.strictObject({
       create_time: time,
       maker_id: idField.optional(),
       urgent_alerts: z.boolean().optional(),
+      urgent: z.boolean().optional(),
     }),
   ),
   hooks: z.array(
@@ -66,6 +67,11 @@ export const botField = z.strictObject({
 });
 
 export type BotField = z.infer<typeof botField>;
+
+/** Whether the bot has anything that exists only since version 7. */
+export function botNeedsVersion7(bot: BotField | undefined): boolean {
+  return bot?.tokens.some(({ urgent }) => urgent !== undefined) ?? false;
+}
 
 /** Whether the bot has anything that exists only since version 6. */
 export function botNeedsVersion6(bot: BotField | undefined): boolean {
@@ -195,10 +201,10 @@ export function botRows(
     ...(useTime === undefined
       ? []
       : [{ key: botKeys.use(accountId), value: records.botUse.encode({ time: Date.parse(useTime) }) }]),
-    ...tokens.map(({ id, scope, reach, label, create_time, urgent_alerts: urgentAlerts }) => ({
+    ...tokens.map(({ id, scope, reach, label, create_time, urgent_alerts: urgentAlerts, urgent }) => ({
       key: keys.session(accountId, id),
       value: encodeToken(
-        { scope, reach, label, urgentAlerts, createTime: Date.parse(create_time) },
+        { scope, reach, label, urgentAlerts, urgent, createTime: Date.parse(create_time) },
         silenced,
       ),
     })),

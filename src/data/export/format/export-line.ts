@@ -6,7 +6,7 @@ import { isImported } from '../../../chat/records/imported-id.js';
 import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
 import { isBot } from '../../../model/bots.js';
 import { blockLines, blocks } from './block-line.js';
-import { botField, botNeedsVersion6 } from './bot-field.js';
+import { botField, botNeedsVersion6, botNeedsVersion7 } from './bot-field.js';
 import { breakGlassField } from './break-glass-field.js';
 import { changeLines, messageExtras } from './change-line.js';
 import { drillLines, isDrillLine } from './drill-line.js';
@@ -45,8 +45,8 @@ export const formatName = 'holdfast-export';
  * The newest version of the format that this program reads. It writes the oldest version that can represent
  * the data.
  */
-export const formatVersion = 6;
-export type FormatVersion = 1 | 2 | 3 | 4 | 5 | 6;
+export const formatVersion = 7;
+export type FormatVersion = 1 | 2 | 3 | 4 | 5 | 6 | 7;
 
 const counts = z.strictObject({
   accounts: count,
@@ -82,7 +82,7 @@ export const exportLine = z.discriminatedUnion('type', [
   z.strictObject({
     type: z.literal('header'),
     format: z.literal(formatName),
-    version: z.literal([1, 2, 3, 4, 5, 6]),
+    version: z.literal([1, 2, 3, 4, 5, 6, 7]),
     export_time: time,
   }),
   z.strictObject({
@@ -258,6 +258,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
+  if (line.type === 'account' && botNeedsVersion7(line.bot)) return 7;
   if (line.type === 'emoji' || line.type === 'reminder' || isDrillLine(line)) return 6;
   if (line.type === 'account' && (line.quiet?.urgent ?? botNeedsVersion6(line.bot))) return 6;
   if (line.type === 'account' && line.layout) return 6;

@@ -16,7 +16,7 @@ import { nameInShortcode } from '../../../model/custom-emoji.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import { botNeedsVersion6, readBots } from '../format/bot-field.js';
+import { botNeedsVersion6, botNeedsVersion7, readBots } from '../format/bot-field.js';
 import { exportDrills } from '../format/drill-line.js';
 import type { FormatVersion } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
@@ -28,6 +28,7 @@ import { readServiceLine } from '../format/service-line.js';
 
 /** The version that the store's data needs. */
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
+  if (await hasVersion7Bot(reader)) return 7;
   if ((await reader.page(breakGlassKeys.grants(), 1)).entries.length > 0) return 6;
   if ((await reader.page(breakGlassKeys.refusals(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
@@ -114,6 +115,13 @@ async function versionOfChanges(
       if (optionIds || emojis.some((emoji) => nameInShortcode(emoji) !== undefined)) return 6;
     }
   return changed.length > 0 ? 3 : 1;
+}
+
+async function hasVersion7Bot(reader: MomentReader): Promise<boolean> {
+  const botOf = await readBots(reader);
+  for await (const { value } of reader.entries(botKeys.bots()))
+    if (botNeedsVersion7(await botOf(records.bot.decode(value).accountId))) return true;
+  return false;
 }
 
 async function hasVersion6Bot(reader: MomentReader): Promise<boolean> {

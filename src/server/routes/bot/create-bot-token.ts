@@ -9,7 +9,7 @@ import { ownerOf } from './owner-of.js';
 export const createBotToken = unary(BotService.method.createBotToken, 'change', async (call, request) => {
   const caller = await ownerOf(call);
   call.limits.botAccess(caller);
-  const { conversationId, name, label, urgentAlerts } = request;
+  const { conversationId, name, label, urgentAlerts, urgent } = request;
   const scope = scopeNames.nameOf(request.scope);
   const reach = reachNames.nameOf(request.reach);
   const made = await call.chat.bots.createToken(caller, {
@@ -19,6 +19,7 @@ export const createBotToken = unary(BotService.method.createBotToken, 'change', 
     scope,
     reach,
     urgentAlerts,
+    urgent,
   });
   const webServers = linkOrigins(call.addresses);
   const pages = scope === 'read' ? [] : webServers.length > 0 ? webServers : [''];

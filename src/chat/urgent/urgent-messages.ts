@@ -61,6 +61,11 @@ export class UrgentMessages {
     return this.answer(caller, target, 'cancel');
   }
 
+  /** Somebody has acknowledged the alert in the monitoring tool. The caller is the message's sender. */
+  async acknowledgeAtSource(caller: Caller, target: UrgentTarget): Promise<Message> {
+    return this.answer(caller, target, 'acknowledgeAtSource');
+  }
+
   /** The alert behind the message has ended. */
   async resolve(caller: Caller, target: UrgentTarget): Promise<Message> {
     return this.answer(caller, target, 'resolve');

@@ -52,6 +52,11 @@ export class PayloadPart {
     return typeof value === 'string' ? value.replace(/\r\n?/g, '\n') : this.text(name);
   }
 
+  /** The JSON value as it is, for a field without a fixed form. */
+  raw(name: string): unknown {
+    return this.get(name);
+  }
+
   /** An empty one if it is missing. */
   part(name: string): PayloadPart {
     return new PayloadPart(this.get(name) ?? {}, this.refuse, this.placeOf(name));

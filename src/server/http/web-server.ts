@@ -43,6 +43,7 @@ import type { WebFiles } from './web-files.js';
 import { WebPage, securityHeaders, redirectForGuess } from './web-page.js';
 import { explainable } from './web-request.js';
 import type { Screen } from './web-request.js';
+import { handlePagerDutyEvent, isEnqueuePath } from './pagerduty-requests.js';
 import { handleSlackApi, slackApiPath } from './slack-requests.js';
 import { handleSlackResponse } from './slack-responses.js';
 import { WebhookRelay } from './webhook-relay.js';
@@ -175,10 +176,11 @@ export class WebServer {
         await withReadBarrier(() => this.files.answer(call, request, response));
         return;
       }
-      if (path.startsWith(webhookPath)) {
+      if (path.startsWith(webhookPath) || isEnqueuePath(path)) {
+        const handle = isEnqueuePath(path) ? handlePagerDutyEvent : handleWebhook;
         const call = new RequestContext(this.base, undefined, undefined, () => this.addressOf(request));
         const relay = this.ready ? undefined : this.relay;
-        await withReadBarrier(() => handleWebhook({ call, log: this.log, hold, relay }, request, response));
+        await withReadBarrier(() => handle({ call, log: this.log, hold, relay }, request, response));
         return;
       }
       if (path.startsWith(slackApiPath)) {

@@ -15,7 +15,7 @@ const mostBytes = 1_024 * 1_024;
 /** These repeat a request after status 5xx or silence, and give up after 429. */
 const retrying = /^(Alertmanager|Grafana)\b/;
 
-type WebhookContext = {
+export type WebhookContext = {
   readonly call: RequestContext;
   readonly log: RequestLog;
   readonly hold: MemoryHold;
@@ -128,7 +128,12 @@ export async function bodyOf(request: IncomingMessage, hold: MemoryHold): Promis
   return Buffer.concat(parts);
 }
 
-function send(response: ServerResponse, status: number, text: string, headers: OutgoingHttpHeaders): void {
+export function send(
+  response: ServerResponse,
+  status: number,
+  text: string,
+  headers: OutgoingHttpHeaders,
+): void {
   const common = { 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' };
   response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8', ...common, ...headers });
   response.end(text);

@@ -9,7 +9,7 @@ import { lifetime } from '../lifetime.js';
 import { temporaryFolder } from '../temporary-folder.js';
 
 /** A whole server within the tests' own process, on free ports and a data folder of its own. It ends as what `lifetime` tells. */
-export async function startServer(config: object = {}) {
+export async function startServer(config: object = {}, logger = pino({ level: 'silent' })) {
   const ends = lifetime();
   const folder = await temporaryFolder();
   const path = join(folder, 'config.json');
@@ -17,7 +17,7 @@ export async function startServer(config: object = {}) {
   await writeFile(path, JSON.stringify({ ...own, ...config }));
   const server = await HoldfastServer.open({
     config: readConfig(path, {}),
-    logger: pino({ level: 'silent' }),
+    logger,
     path: undefined,
     backupCommand: backupCommand({ configPath: path, nodeId: undefined }),
   });

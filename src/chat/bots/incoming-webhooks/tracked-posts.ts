@@ -14,10 +14,11 @@ import { botKeys } from '../../store-keys/bot-keys.js';
 import type { Threads } from '../../threads/threads.js';
 import type { UrgentMessages } from '../../urgent/urgent-messages.js';
 import type { BotGuard } from '../accounts/bot-guard.js';
+import { never } from '../accounts/bot-tokens.js';
 import { unannounced, urgencyFor } from './alert-urgency.js';
 import { fitText } from './fit-text.js';
 import type { IncomingPost } from './incoming-post.js';
-import { hashOf, isAbout, postLifetime, stepFor } from './post-steps.js';
+import { hashOf, hour, isAbout, postLifetime, stepFor } from './post-steps.js';
 import type { Step, Tracking } from './post-steps.js';
 import { lacksUrgency, UrgentAlerts } from './urgent-alerts.js';
 
@@ -27,16 +28,16 @@ export type WebhookDependencies = {
   readonly messages: Pick<Messages, 'send' | 'delete'>;
   readonly changes: Pick<MessageChanges, 'edit' | 'get'>;
   readonly threads: Pick<Threads, 'get'>;
-  readonly urgent: Pick<UrgentMessages, 'resolve'>;
+  readonly urgent: Pick<UrgentMessages, 'resolve' | 'acknowledgeAtSource'>;
   readonly guard: BotGuard;
 };
 
-/** A bot and its group. `resolves`: see BotRecord. `urgentAlerts`: see BotToken. */
+/** A bot and its group. `resolves`: see BotRecord. `pages`: the request pages unless it is a repeat or a resolution. */
 export type Poster = {
   readonly caller: Caller;
   readonly groupId: string;
   readonly resolves: boolean;
-  readonly urgentAlerts: boolean;
+  readonly pages: boolean;
 };
 
 type Row = { readonly key: Key; readonly record: PostRecord; readonly revision: number };
@@ -66,11 +67,8 @@ export class TrackedPosts {
     const { context, accesses, guard } = this.parts;
     const { store, now, random } = context;
     const { caller, groupId, resolves } = poster;
-    const subject = hashOf(
-      `${tracking.kind} ${tracking.kind === 'alert' ? tracking.alert.subject : tracking.subject}`,
-    );
     return optimistically(async () => {
-      const { row, free } = await this.find(caller.accountId, subject, tracking);
+      const { row, free } = await this.find(poster, tracking);
       if (row && isUnfinished(row.record)) {
         await this.finish(poster, row);
         return undefined;
@@ -88,8 +86,8 @@ export class TrackedPosts {
         isNew || !before
           ? { id: Buffer.from(random(12)).toString('base64url'), step: 0, seq: 0, thread }
           : before;
-      const wakeTime = isNew || state.reply !== '' ? now() : (before?.wakeTime ?? 0);
       const urgency = await this.planUrgency(poster, post, row?.record, step);
+      const wakeTime = isNew || (urgency?.reply ?? state.reply) !== '' ? now() : (before?.wakeTime ?? 0);
       const record = { ...kept, ...state, ...urgency, step: kept.step + 1, knownSeq, time: now(), wakeTime };
       const key = row?.key ?? free;
       const profile = profileCheck(caller.accountId, await callerProfile(store, caller.accountId));
@@ -101,11 +99,31 @@ export class TrackedPosts {
     });
   }
 
+  /** The text of the message about an alert that still fires; '' if it was deleted. Undefined if there is no such alert. */
+  async textOfOpen(poster: Poster, tracking: Tracking): Promise<string | undefined> {
+    const record = await this.settled(poster, tracking);
+    if (!record || record.resolved) return undefined;
+    const request = { conversationId: poster.groupId, seqs: [record.seq] };
+    return (await this.parts.changes.get(poster.caller, request))[0]?.text ?? '';
+  }
+
+  /** Ends the subject's page as acknowledged, if it is open. */
+  async acknowledge(poster: Poster, tracking: Tracking): Promise<void> {
+    const record = await this.settled(poster, tracking);
+    await this.urgent.acknowledge(poster.caller, poster.groupId, record?.urgentSeq ?? 0);
+  }
+
   /**
    * Does the work unless a request with this id has done it, so that a late repetition undoes no newer request. The work
-   * itself has to be harmless when it is repeated at once. Returns the number of the message.
+   * itself has to be harmless when it is repeated at once. Returns the number of the message. `isPermanent`: the id is
+   * remembered for as long as the bot exists.
    */
-  async once({ caller }: Poster, requestId: string, work: () => Promise<number>): Promise<number> {
+  async once(
+    { caller }: Poster,
+    requestId: string,
+    work: () => Promise<number>,
+    isPermanent = false,
+  ): Promise<number> {
     const { store, now } = this.parts.context;
     const key = botKeys.post(caller.accountId, hashOf(`done ${requestId}`), '');
     const done = (await readRecord(store, key, records.webhookPost))?.record;
@@ -113,7 +131,7 @@ export class TrackedPosts {
     const seq = await work();
     const value = records.webhookPost.encode({
       ...{ id: '', step: 0, seq, knownSeq: 0, thread: 0, text: '', reply: '', hash: '' },
-      ...{ resolved: false, labels: [], count: 0, known: [], time: now(), wakeTime: 0 },
+      ...{ resolved: false, labels: [], count: 0, known: [], time: isPermanent ? never : now(), wakeTime: 0 },
     });
     return optimistically(async () => {
       const checks = [profileCheck(caller.accountId, await callerProfile(store, caller.accountId))];
@@ -123,17 +141,19 @@ export class TrackedPosts {
 
   /** An edit cannot ring, so news about an existing message rings as a reply, which repeats the alert and its mentions. */
   private async planUrgency(
-    { caller, groupId, urgentAlerts }: Poster,
+    { caller, groupId, pages, resolves }: Poster,
     { text, alert }: IncomingPost,
     before: PostRecord | undefined,
     { isNew, reply }: Step,
   ): Promise<Partial<PostRecord> | undefined> {
-    const urgency = urgencyFor(before, alert, urgentAlerts);
-    if (!urgency || !urgentAlerts || !alert || alert.resolved) return urgency;
+    const urgency = urgencyFor(before, alert, pages);
+    if (!urgency || !pages || alert?.resolved || alert?.quiet) return urgency;
     const state = await this.urgent.stateOf(caller, groupId, urgency.urgentSeq);
+    const now = this.parts.context.now();
     // Without ids, what looks like a repeat can be another outage.
-    const isStale = this.parts.context.now() - (before?.time ?? 0) > postLifetime;
-    const mayBeNews = alert.ids.length === 0 && (reply !== '' || isStale);
+    const isStale = now - (before?.time ?? 0) > postLifetime;
+    const isUnsure = !resolves && now - (before?.wakeTime ?? 0) >= hour;
+    const mayBeNews = alert?.ids.length === 0 && (reply !== '' || isStale || isUnsure);
     if (urgency.urgentAction !== 'ring' && !mayBeNews && state !== 'expired') return urgency;
     if (isNew) return { ...urgency, urgentAction: 'ring' };
     if (state === 'open') return { ...urgency, urgentAction: '' };
@@ -156,8 +176,21 @@ export class TrackedPosts {
     return message?.deleted ?? true;
   }
 
+  /** The record that a request concerns, after its unfinished step is done. */
+  private async settled(poster: Poster, tracking: Tracking): Promise<PostRecord | undefined> {
+    const { record } = await optimistically(async () => {
+      const { row } = await this.find(poster, tracking);
+      if (!row || !isUnfinished(row.record)) return { record: row?.record };
+      await this.finish(poster, row);
+      return undefined;
+    });
+    return record;
+  }
+
   /** The record that a request concerns, and the key for a new one. Equal requests choose the same key. */
-  private async find(accountId: string, subject: string, tracking: Tracking) {
+  private async find({ caller: { accountId, homeId }, groupId }: Poster, tracking: Tracking) {
+    const name = `${tracking.kind} ${tracking.kind === 'alert' ? tracking.alert.subject : tracking.subject}`;
+    const subject = hashOf(groupId === homeId ? name : `${groupId} ${name}`);
     const entries = await readRange(this.parts.context.store, botKeys.postsAbout(accountId, subject));
     const rows = entries.map(({ key, value, revision }) => ({
       key,
@@ -231,13 +264,13 @@ export class TrackedPosts {
   }
 }
 
-/** A step that changes no text, for an alert that has so far come only with tokens that do not ring. */
+/** A step that changes no text, for a subject that has so far come only with tokens that do not ring. */
 function firstRing(
-  { urgentAlerts }: Poster,
+  { pages }: Poster,
   { alert }: IncomingPost,
   before: PostRecord | undefined,
 ): Step | undefined {
-  if (!urgentAlerts || !alert || !before || before.resolved || before.urgentAction !== undefined)
+  if (!pages || alert?.quiet || !before || before.resolved || before.urgentAction !== undefined)
     return undefined;
   return { ...before, isNew: false };
 }

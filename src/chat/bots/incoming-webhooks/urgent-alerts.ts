@@ -12,7 +12,7 @@ type UrgentAlertsDependencies = {
   readonly context: ChatContext;
   readonly messages: Pick<Messages, 'send'>;
   readonly changes: Pick<MessageChanges, 'get'>;
-  readonly urgent: Pick<UrgentMessages, 'resolve'>;
+  readonly urgent: Pick<UrgentMessages, 'resolve' | 'acknowledgeAtSource'>;
 };
 
 type SendRequest = Parameters<Messages['send']>[1];
@@ -59,6 +59,12 @@ export class UrgentAlerts {
   async resolve(bot: Caller, conversationId: string, seq: number): Promise<void> {
     if ((await this.stateOf(bot, conversationId, seq)) === 'open')
       await this.parts.urgent.resolve(bot, { conversationId, seq });
+  }
+
+  /** Does nothing if the message has ended or is gone. */
+  async acknowledge(bot: Caller, conversationId: string, seq: number): Promise<void> {
+    if ((await this.stateOf(bot, conversationId, seq)) === 'open')
+      await this.parts.urgent.acknowledgeAtSource(bot, { conversationId, seq });
   }
 
   private async warn(bot: Caller, request: SendRequest, cause = ''): Promise<void> {

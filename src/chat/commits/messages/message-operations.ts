@@ -122,7 +122,7 @@ export type ClosePoll = Pick<Edit, 'sender' | 'seq' | 'resolve' | 'reject'> & { 
 
 export type AnswerUrgent = Omit<ClosePoll, 'type'> & {
   readonly type: 'answerUrgent';
-  readonly action: 'acknowledge' | 'cancel' | 'resolve';
+  readonly action: 'acknowledge' | 'acknowledgeAtSource' | 'cancel' | 'resolve';
   /** Numbers of recipients who have left. */
   readonly departed: readonly number[];
   /** Of the person who acknowledges. `step`: the one that has addressed the person, if any; 0: the send. */

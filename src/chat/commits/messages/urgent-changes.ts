@@ -65,8 +65,8 @@ export class UrgentChanges {
     } else if (!isOwn && !moderates) throw new ChatError('URGENT_NOT_YOURS');
     if (state !== 'open') {
       if (reader?.number === person) this.acknowledgeLate(seq, person, reader.step);
-    } else if (action !== 'acknowledge')
-      this.end(seq, action === 'cancel' ? 'cancelled' : 'resolved', person);
+    } else if (action === 'acknowledgeAtSource') this.end(seq, 'acknowledged', person);
+    else if (action !== 'acknowledge') this.end(seq, action === 'cancel' ? 'cancelled' : 'resolved', person);
     else if (mode === 'each') this.acknowledgeEach(seq, person, departed);
     else {
       this.putAcknowledgement(seq, person);

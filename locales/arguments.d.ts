@@ -98,6 +98,7 @@ export type MessageArguments = {
   'log.sentences.bot.revoke-all': { subject: string };
   'bots.endThis': { what: string };
   'bots.endQuestion': { what: string };
+  'bots.copyThis': { what: string };
   'bots.sent': { count: number };
   'calls.calling': { name: string };
   'calls.inCall': { count: number };

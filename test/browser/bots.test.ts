@@ -18,10 +18,16 @@ it('an owner makes a webhook and a slash command in the details of a group, and 
   await page.getByRole('link', { name: /Ops/ }).click();
   await page.getByRole('link', { name: 'Details', exact: true }).click();
   await page.getByRole('link', { name: 'Bots and webhooks' }).click();
+  await page.getByRole('checkbox', { name: 'Page for every post' }).check();
   await page.getByRole('button', { name: 'Add bot' }).click();
-  const address =
-    (await page.getByRole('dialog', { name: 'Webhook address' }).locator('code').textContent()) ?? '';
+  const shown = async (name: string) =>
+    (await page.getByRole('dialog').getByRole('group', { name }).locator('code').textContent()) ?? '';
+  const address = await shown('Webhook address');
+  const [url, key] = [await shown('Integration URL'), await shown('Integration key')];
+  const event = { routing_key: key, event_action: 'resolve', dedup_key: 'unknown' };
+  expect((await fetch(url, { method: 'POST', body: JSON.stringify(event) })).status).toBe(202);
   await page.getByRole('button', { name: 'Done' }).click();
+  await page.getByText('Pages for every post').waitFor();
   const post = async () =>
     fetch(address, { method: 'POST', body: '{"text": "Disk is full", "username": "ann"}' });
   await post();

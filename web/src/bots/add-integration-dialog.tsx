@@ -15,7 +15,7 @@ import { ReachChoice } from './reach-choice.js';
 import { ScopeChoice } from './scope-choice.js';
 import { secretOf } from './secret-dialog.js';
 import type { Secret } from './secret-dialog.js';
-import { UrgentAlertsChoice } from './urgent-alerts-choice.js';
+import { UrgentChoice } from './urgent-choice.js';
 
 export const additions = ['token', 'events', 'command'] as const;
 export type Addition = { readonly kind: (typeof additions)[number]; readonly username: string };
@@ -30,7 +30,7 @@ type AddIntegrationDialogProps = Addition & {
 export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }: AddIntegrationDialogProps) {
   const [scope, setScope] = useState<BotScope>('post');
   const [reach, setReach] = useState<BotReach>('home');
-  const [urgentAlerts, setUrgentAlerts] = useState(false);
+  const [urgent, setUrgent] = useState(false);
   const [label, setLabel] = useState('');
   const [url, setUrl] = useState('');
   const [command, setCommand] = useState('');
@@ -41,7 +41,7 @@ export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }
     if (kind === 'token')
       return secretOf(
         await calls.createToken(username, scope, label.trim(), {
-          urgentAlerts,
+          urgent,
           reach: scope === 'post' ? 'home' : reach,
         }),
       );
@@ -64,9 +64,7 @@ export function AddIntegrationDialog({ kind, username, calls, onAdded, onClose }
         )}
         {kind === 'token' && <ScopeChoice value={scope} onValue={setScope} />}
         {kind === 'token' && <ReachChoice scope={scope} value={reach} onValue={setReach} />}
-        {kind === 'token' && (
-          <UrgentAlertsChoice scope={scope} value={urgentAlerts} onValue={setUrgentAlerts} />
-        )}
+        {kind === 'token' && <UrgentChoice scope={scope} value={urgent} onValue={setUrgent} />}
         {kind === 'command' && (
           <TextField
             {...forNames}

@@ -94,11 +94,11 @@ export function BotCard({ bot, calls, isOwner, described, onEdit, onAdd, onEnd, 
       </div>
       {tokens.length + hooks.length > 0 && (
         <ul>
-          {tokens.map(({ id, scope, label, createTime, urgentAlerts, reach }) => {
+          {tokens.map(({ id, scope, label, createTime, urgent, urgentAlerts, reach }) => {
             const note = [
               label,
               reach === 'all' ? t('bots.reachAll') : '',
-              urgentAlerts ? t('bots.urgentAlerts') : '',
+              urgent ? t('bots.pagesAll') : urgentAlerts ? t('bots.urgentAlerts') : '',
               t('bots.since', { day: shortDate(createTime) }),
             ]
               .filter(Boolean)

@@ -24,7 +24,7 @@ import type { Ending } from './revoke-dialog.js';
 import { ScopeChoice } from './scope-choice.js';
 import { SecretDialog, secretOf } from './secret-dialog.js';
 import type { Secret } from './secret-dialog.js';
-import { UrgentAlertsChoice } from './urgent-alerts-choice.js';
+import { UrgentChoice } from './urgent-choice.js';
 
 /** Milliseconds between looks at how the hooks are doing. */
 const refresh = 5_000;
@@ -37,7 +37,7 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
   const [name, setName] = useState('');
   const [scope, setScope] = useState<BotScope>('post');
   const [reach, setReach] = useState<BotReach>('home');
-  const [urgentAlerts, setUrgentAlerts] = useState(false);
+  const [urgent, setUrgent] = useState(false);
   const [addition, setAddition] = useState<Addition>();
   const [edited, setEdited] = useState<Bot>();
   const [commands, setCommands] = useState<readonly SlashCommand[]>([]);
@@ -73,7 +73,7 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
     setSecret(
       secretOf(
         await calls.createToken(wanted, scope, '', {
-          urgentAlerts,
+          urgent,
           reach: scope === 'post' ? 'home' : reach,
         }),
       ),
@@ -122,7 +122,7 @@ export function GroupBots({ id, group }: { readonly id: string; readonly group: 
           />
           <ScopeChoice value={scope} onValue={setScope} />
           <ReachChoice scope={scope} value={reach} onValue={setReach} />
-          <UrgentAlertsChoice scope={scope} value={urgentAlerts} onValue={setUrgentAlerts} />
+          <UrgentChoice scope={scope} value={urgent} onValue={setUrgent} />
           {creating.problem !== '' && <Notice look="bad">{creating.problem}</Notice>}
           <Button type="submit" look="main" busy={creating.busy}>
             {t('bots.create')}

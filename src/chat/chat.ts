@@ -20,6 +20,7 @@ import type { SecondFactors } from './auth/second-factor/second-factors.js';
 import type { Sessions } from './auth/sessions/sessions.js';
 import type { Blocks } from './blocking/blocks.js';
 import type { BotGuard } from './bots/accounts/bot-guard.js';
+import type { BotReads } from './bots/accounts/bot-reads.js';
 import type { Bots } from './bots/accounts/bots.js';
 import type { BotEvents } from './bots/event-queue/bot-events.js';
 import type { Webhooks } from './bots/incoming-webhooks/webhooks.js';
@@ -160,8 +161,9 @@ export interface Chat {
   readonly ephemeral: EphemeralReplies;
   readonly commands: SlashCommands;
   readonly escalationHooks: EscalationHooks;
-  readonly botGuard: Pick<BotGuard, 'count' | 'requireNoLoop'>;
-  readonly webhooks: Pick<Webhooks, 'post' | 'edit' | 'delete'>;
+  readonly botGuard: Pick<BotGuard, 'count' | 'countPost' | 'requireNoLoop'>;
+  readonly botReads: Pick<BotReads, 'note' | 'follow'>;
+  readonly webhooks: Pick<Webhooks, 'post' | 'inspect' | 'edit' | 'delete'>;
   /** The reports for the service's administrators. */
   readonly serviceReports: Pick<ServiceReports, 'list' | 'count' | 'dismiss'>;
   readonly delivery: Delivery;

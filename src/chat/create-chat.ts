@@ -195,6 +195,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     incarnation: () => incarnation,
     onConversation(id) {
       indexer.note(id);
+      bots.botReads.refresh();
       onWritten?.();
     },
     onBatch(batch) {

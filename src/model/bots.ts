@@ -106,3 +106,10 @@ export type Bot = {
 export function shortTokenId(id: string): string {
   return id.replace(/[^A-Za-z0-9]/g, '').slice(0, 8);
 }
+
+/** What a token may do on each node: `burst` at once, then `perMinute`. */
+export const botLimits = {
+  changes: { burst: 60, perMinute: 60 },
+  /** Requests to webhooks, and Slack's `chat.postMessage` and `chat.update`. */
+  posts: { burst: 3_000, perMinute: 120 },
+};

@@ -122,31 +122,75 @@ it('tokens last for years, and end when they are revoked, with their bot, or by 
 it('each token can make 60 changes a minute', async () => {
   const { chat, addBot, clock } = await startBotWorld();
   const [{ caller }, other] = [await addBot('one'), await addBot('two')];
-  const post = async (who: Caller) => chat.webhooks.post(who, { payload: { text: 'a' } });
-  for (let i = 0; i < 60; i += 1) await post(caller);
-  await expect(post(caller)).rejects.toMatchObject({ reason: 'BOT_TOO_FAST', retryDelay: 1_000 });
-  await post(other.caller);
+  for (let i = 0; i < 60; i += 1) chat.botGuard.count(caller);
+  expect(() => chat.botGuard.count(caller)).toThrow(
+    expect.objectContaining({ reason: 'BOT_TOO_FAST', retryDelay: 1_000 }),
+  );
+  chat.botGuard.count(other.caller);
   clock.now += 1_000;
+  chat.botGuard.count(caller);
+});
+
+it('a flood of posts is refused with a delay, and the group is told once', async () => {
+  const { chat, addBot, clock, texts } = await startBotWorld();
+  const [{ caller }, other] = [await addBot('one'), await addBot('two')];
+  const post = async (who: Caller) => chat.webhooks.post(who, { payload: { text: 'a' } });
+  for (let i = 1; i < 3_000; i += 1) await chat.botGuard.countPost(caller);
+  await post(caller);
+  for (let i = 0; i < 3; i += 1)
+    await expect(post(caller)).rejects.toMatchObject({ reason: 'BOT_TOO_FAST', retryDelay: 500 });
+  expect(await texts()).toEqual(['a', expect.stringContaining('being refused')]);
+  await post(other.caller);
+  clock.now += 500;
   await post(caller);
 });
 
 it.each([
-  { who: 'a bot that answers itself', scopes: ['write'], pause: 5_000, sent: 20 },
-  { who: 'two slow bots that answer each other', scopes: ['write', 'manage'], pause: 5 * minute, sent: 20 },
-  { who: 'a bot that reports once a minute', scopes: ['write'], pause: minute, sent: 45 },
-  { who: 'a bot that answers each alert', scopes: ['post', 'write'], pause: 2_000, sent: 45 },
-] as const)('$who: $sent of 45 messages are sent', async ({ scopes, pause, sent }) => {
-  const { chat, ben, id, addBot, clock } = await startBotWorld();
+  { who: 'a bot that answers itself', reads: [true], pause: 5_000, sent: 20 },
+  { who: 'two slow bots that answer each other', reads: [true, true], pause: 5 * minute, sent: 20 },
+  { who: 'a bot that reports once a minute', reads: [true], pause: minute, sent: 45 },
+  { who: 'a bot that answers each alert', reads: [false, true], pause: 2_000, sent: 45 },
+  { who: 'two notifiers that could read', reads: [false, false], pause: 2_000, sent: 45 },
+])('$who: $sent of 45 messages are sent', async ({ reads, pause, sent }) => {
+  const { chat, store, ben, id, addBot, clock } = await startBotWorld();
+  const otherNode = await startChat({ store, clock });
   const callers: Caller[] = [];
-  for (const scope of scopes) callers.push((await addBot(scope, scope)).caller);
-  const post = async (i: number) =>
-    reasonOf(chat.webhooks.post(callers[i % callers.length] ?? ben, { payload: { text: 'a' } }));
-  let count = 0;
-  for (; count < 45 && (await post(count)) === 'OK'; count += 1) clock.now += pause;
-  expect(count).toBe(sent);
-  if (sent < 45) expect(await post(count)).toBe('BOT_LOOP');
+  for (const i of reads.keys()) callers.push((await addBot(`bot${i}`, 'write')).caller);
+  const post = async (i: number, text = 'a') => {
+    const caller = callers[i % callers.length] ?? ben;
+    if (reads[i % reads.length]) await otherNode.chat.botReads.note(caller, id);
+    return reasonOf(chat.webhooks.post(caller, { payload: { text } }));
+  };
+  const run = async () => {
+    let count = 0;
+    for (; count < 45 && (await post(count)) === 'OK'; count += 1) clock.now += pause;
+    return count;
+  };
+  expect(await run()).toBe(sent);
+  if (sent < 45) expect([await post(0), await post(0, '[FIRING:1] Hot')]).toEqual(['BOT_LOOP', 'OK']);
+  clock.now += 10 * minute;
+  expect(await run()).toBe(sent);
   await write(chat, ben, id, 'go on');
-  expect(await post(count)).toBe('OK');
+  expect(await post(0)).toBe('OK');
+});
+
+it.each(['subscription', 'hook'])('a bot reads for as long as it has a %s', async (way) => {
+  const { chat, ann, addBot, clock } = await startBotWorld({
+    hooks: { caller: { ...noHookClient, accepts: () => true } },
+    retention: { isMyTurn: () => false },
+  });
+  const { caller, named } = await addBot('echo', 'write');
+  const settings = { url: 'http://127.0.0.1/', events: ['messages'], command: '', withBots: true } as const;
+  const hook = way === 'hook' ? (await chat.bots.createHook(ann, { ...named, ...settings })).hook : undefined;
+  const unfollow = hook ? undefined : chat.botReads.follow(caller);
+  const post = async () => reasonOf(chat.webhooks.post(caller, { payload: { text: 'a' } }));
+  await post();
+  clock.now += hour;
+  await eventually('the loop is stopped', async () => (await post()) === 'BOT_LOOP');
+  unfollow?.();
+  if (hook) await chat.bots.deleteHook(ann, { ...named, hookId: hook.id });
+  clock.now += hour;
+  for (let i = 0; i < 25; i += 1) expect(await post()).toBe('OK');
 });
 
 it('a bot never inherits a group, and goes with it', async () => {

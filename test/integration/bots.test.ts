@@ -169,6 +169,7 @@ it('a loop through the API ends, and a retry of its last message is answered', a
       text: 'a',
       clientMessageId: `m${i}`,
     });
+  await reasonOf(token, 'holdfast.v1.MessageService/ListMessages', { conversationId: id });
   for (let i = 1; i <= 20; i += 1) expect(await send(i)).toBe('OK');
   expect([await send(21), await send(20)]).toEqual(['BOT_LOOP', 'OK']);
 });

@@ -3,6 +3,7 @@ import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { MessageStore } from '../../src/chat/messages/message-store.js';
 import { BotClient } from '../../src/client/rpc/bot-client.js';
 import { InteractionClient } from '../../src/client/rpc/interaction-client.js';
+import { UrgentClient } from '../../src/client/rpc/urgent-client.js';
 import { channelId } from '../../src/server/slack/ids.js';
 import { slackMethods } from '../../src/server/slack/methods.js';
 import { outcomeOf, slackWorkspace } from '../testkit/client/slack-workspace.js';
@@ -218,7 +219,7 @@ describe("Slack's Web API", () => {
   it('applies the scope of the token to every method', async () => {
     const { connect, withToken, ann } = await slackWorkspace();
     const denied = {
-      post: /./,
+      post: /^(?!auth|reactions|chat\.(?:postMessage|update|delete|getPermalink))/,
       read: /^(?:files|reactions|pins)|\.(?:post|update|delete|create|invite|set)/,
       write: /\.(?:create|invite|set)/,
     };
@@ -234,6 +235,49 @@ describe("Slack's Web API", () => {
     expect(await outcomeOf(withToken(ann.token).auth.test())).toBe('not_allowed_token_type');
     expect(await outcomeOf(withToken('xoxb-1').auth.test())).toBe('invalid_auth');
     expect(await outcomeOf(withToken('').auth.test())).toBe('not_authed');
+  });
+
+  it('lets a token that only posts handle its own messages, and shows it nothing else', async () => {
+    const { connect, slack, channel, ann, id } = await slackWorkspace();
+    const notifier = await connect('post', 'home');
+    const { ts: foreign } = await ann.say(id, 'secret');
+    const posted = await notifier.chat.postMessage({ channel: '#renamed', text: `<@${ann.user}> look` });
+    const { ts = '' } = posted;
+    await slack.reactions.add({ channel, timestamp: ts, name: 'eyes' });
+    const updated = await notifier.chat.update({ channel, ts, text: `<@${ann.user}> done` });
+    expect(posted.channel).toBe(channel);
+    expect(JSON.stringify([posted, updated])).not.toMatch(/eyes|\bann\b/);
+    expect((await slack.conversations.history({ channel, limit: 1 })).messages).toMatchObject([
+      { ts, text: `<@${ann.user}> done` },
+    ]);
+    expect(await outcomeOf(notifier.chat.getPermalink({ channel, message_ts: ts }))).toBe('ok');
+    expect(await outcomeOf(notifier.apiCall('chat.postMessage', { channel }))).toBe('no_text');
+    const fields = { channel, ts: foreign, message_ts: foreign, timestamp: foreign, text: 'a', name: 'eyes' };
+    for (const method of ['chat.update', 'chat.delete', 'chat.getPermalink', 'reactions.add'])
+      expect(await outcomeOf(notifier.apiCall(method, fields))).toBe('message_not_found');
+  });
+
+  it('pages for the alerts of an urgent token, and resolves them with an update', async () => {
+    const { bots, withToken, channel, ann, id } = await slackWorkspace();
+    for (const scope of ['post', 'write'] as const) {
+      const { chat } = withToken((await bots.createToken('app', scope, '', { urgentAlerts: true })).token);
+      const { ts = '' } = await chat.postMessage({ channel: '#ops', text: `[FIRING:1] ${scope}` });
+      const state = async () =>
+        (await UrgentClient.of(ann.client).get({ conversationId: id, seq: Number(ts.slice(-6)) })).urgent
+          .state;
+      expect(await state()).toBe('open');
+      await chat.update({ channel, ts, text: `[RESOLVED] ${scope}` });
+      expect(await state()).toBe('resolved');
+    }
+  });
+
+  it('takes only a bot that reads for part of a loop, and never refuses its alerts', async () => {
+    const { slack, channel } = await slackWorkspace();
+    const post = async (text: string) => outcomeOf(slack.chat.postMessage({ channel, text }));
+    for (let i = 0; i < 22; i += 1) expect(await post('a')).toBe('ok');
+    await slack.conversations.history({ channel });
+    await expect.poll(async () => post('a')).toBe('bot_loop');
+    expect(await post('[FIRING:1] Hot')).toBe('ok');
   });
 
   it('names what is wrong with a request', async () => {
@@ -280,8 +324,14 @@ describe("Slack's Web API", () => {
     expect(await (await fetch(`${api}auth.test?token=${token}`, { headers })).json()).toMatchObject({
       url: 'https://chat.example:8443/',
     });
-    let response = await post(`token=${token}`);
-    for (let i = 0; i < 200 && response.ok; i += 1) response = await post(`token=${token}`);
+    const change = async (agent = 'script') =>
+      fetch(`${api}chat.delete?token=${token}`, { headers: { 'user-agent': agent } });
+    let response = await change();
+    for (let i = 0; i < 200 && response.ok; i += 1) response = await change();
     expect([response.status, response.headers.get('retry-after')]).toEqual([429, '1']);
+    do response = await change('Alertmanager/0.28');
+    while (response.ok);
+    expect(response.status).toBe(503);
+    expect(await (await post(JSON.stringify({ token, channel, blocks }))).json()).toMatchObject({ ok: true });
   });
 });

@@ -16,6 +16,7 @@ import { BotGuard } from './accounts/bot-guard.js';
 import { BotMembers } from './accounts/bot-members.js';
 import { BotProfiles } from './accounts/bot-profile.js';
 import type { BotProfileDependencies } from './accounts/bot-profile.js';
+import { BotReads } from './accounts/bot-reads.js';
 import { BotSharing } from './accounts/bot-sharing.js';
 import type { SharingDependencies } from './accounts/bot-sharing.js';
 import type { Bots } from './accounts/bots.js';
@@ -60,6 +61,7 @@ export type BotsModule = {
   readonly bots: Bots;
   readonly botAdmin: BotAdministration;
   readonly botGuard: BotGuard;
+  readonly botReads: BotReads;
   readonly webhooks: Webhooks;
   readonly botEvents: BotEvents;
   readonly presses: ButtonPresses;
@@ -75,7 +77,8 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
   const caller = hooks?.caller ?? noHookClient;
   const members = new BotMembers(context, dependencies.writers, dependencies.usernames, dependencies.members);
   const log = new BotAuditLog(context, dependencies.service);
-  const botGuard = new BotGuard(context, accesses, changes);
+  const botReads = new BotReads(context, accesses);
+  const botGuard = new BotGuard({ ...dependencies, reads: botReads });
   const ephemeral = new EphemeralReplies(dependencies);
   const presses = new ButtonPresses(dependencies, ephemeral);
   const commands = new SlashCommands(dependencies);
@@ -93,6 +96,7 @@ export function createBots(dependencies: BotsDependencies, hooks: HookOptions | 
       new BotProfiles(dependencies),
     ),
     botGuard,
+    botReads,
     botAdmin: new BotAdministration(context.store, dependencies.service, dependencies.sessions),
     webhooks: new Webhooks({ context, accesses, messages, changes, threads, urgent, guard: botGuard }),
     presses,

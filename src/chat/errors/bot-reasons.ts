@@ -36,7 +36,7 @@ export const botReasons = {
     "This bot's token does not permit that: ask an owner of its group for a token with another scope.",
   ],
   BOT_TOKENS_TOO_MANY: ['FAILED_PRECONDITION', 'A bot can have 10 tokens: revoke one first.'],
-  BOT_TOO_FAST: ['RESOURCE_EXHAUSTED', 'A token can make 60 changes a minute: slow down.'],
+  BOT_TOO_FAST: ['RESOURCE_EXHAUSTED', 'This token is sending too fast: wait a moment and try again.'],
   BOT_LOOP: [
     'FAILED_PRECONDITION',
     'The last 20 messages are from bots that can read each other, which looks like a loop: wait for a person, or use a bot whose tokens only post.',

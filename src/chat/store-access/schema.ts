@@ -50,6 +50,7 @@ export const firstSchemaWith = {
   storedTickets: 7,
   signingKeys: 7,
   processTokens: 7,
+  botReads: 7,
   urgentTimeline: 7,
   urgentTokens: 7,
 } as const;

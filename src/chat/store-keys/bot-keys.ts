@@ -14,6 +14,8 @@ export const botKeys = {
     encodeKey(['u', botId, 'bmk', id, String(createTime)]),
   makers: (botId: string): KeyRange => rangeOf(['u', botId, 'bmk']),
   use: (botId: string): Key => encodeKey(['u', botId, 'bus']),
+  /** `groupId`: '' for all the bot's groups. */
+  read: (botId: string, groupId: string): Key => encodeKey(['u', botId, 'brd', groupId]),
   /** `subject`, `id`: hashes (src/chat/bots/incoming-webhooks/tracked-posts.ts). */
   post: (accountId: string, subject: string, id: string): Key =>
     encodeKey(['u', accountId, 'wa', subject, id]),

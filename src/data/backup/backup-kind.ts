@@ -170,6 +170,7 @@ const kinds: readonly BackupKind[] = [
   { name: 'uic', part: 'users', record: records.botCommands },
   { name: 'ubmk', part: 'users', record: records.botMaker },
   { name: 'ubus', part: 'users', record: records.botUse },
+  { name: 'ubrd', part: 'none', record: records.botUse },
   { name: 'uwa', part: 'users', record: records.webhookPost },
   { name: 'us', part: 'sessions', record: records.session, counted: 'sessions' },
 ];

@@ -18,6 +18,10 @@ export class PayloadPart {
     return new PayloadPart(this.fields);
   }
 
+  toJSON(): Readonly<Record<string, unknown>> {
+    return this.fields;
+  }
+
   /** Sorted, because their order in JSON means nothing. */
   get names(): readonly string[] {
     return Object.keys(this.fields).sort();

@@ -3,12 +3,13 @@ import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { RequestContext } from '../rpc/route.js';
 import { requireRequestInReach } from './bot-reach.js';
-import { requireScope } from './bot-scopes.js';
+import { noteReads, requireScope } from './bot-scopes.js';
 import { breakGlassMethods } from './break-glass-methods.js';
 
 /**
  * `patient`: may wait 0.1 s longer, which is cheaper when many sessions call at once. Default: false.
  * `current`: reads the login, even if it is cached. Default: if the call needs that, and is not patient.
+ * `forNotifiers`: see SlackMethod. Default: false.
  * Throws TOKEN_MISSING, TOKEN_MALFORMED, SESSION_ENDED, SESSION_EXPIRED, IMPORT_UNFINISHED or CALLS_TOO_MANY, and for
  * bots BOT_SCOPE_DENIED or BOT_TOO_FAST, and for break-glass sessions BREAK_GLASS_RESTRICTED.
  */
@@ -17,7 +18,8 @@ export async function authenticate(
   {
     patient = false,
     current = call.needsCurrentLogin && !patient,
-  }: { patient?: boolean; current?: boolean } = {},
+    forNotifiers = false,
+  }: { patient?: boolean; current?: boolean; forNotifiers?: boolean } = {},
 ): Promise<Caller> {
   const { chat, limits, screening } = call;
   call.screening = undefined;
@@ -25,8 +27,9 @@ export async function authenticate(
   const caller = isScreened ? screening.caller : await callerOf(call, { patient, current });
   call.needsCurrentLogin = false;
   limits.call(caller.sessionId);
-  requireScope(chat, caller, call.method);
+  requireScope(chat, caller, call.method, forNotifiers);
   requireRequestInReach(caller, call.uncheckedRequest);
+  if (call.uncheckedRequest) noteReads(chat, caller, call.method, call.uncheckedRequest);
   call.uncheckedRequest = undefined;
   if (caller.breakGlassUntil !== undefined && !breakGlassMethods.has(call.method))
     throw new ChatError('BREAK_GLASS_RESTRICTED');

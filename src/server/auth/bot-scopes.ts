@@ -2,6 +2,7 @@ import type { Chat } from '../../chat/chat.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { BotScope } from '../../model/bots.js';
+import { conversationIds } from './bot-reach.js';
 
 // What the tokens of bots may call. A method that is not listed here is refused, so a new one is closed to bots at first.
 
@@ -45,9 +46,37 @@ export const methodsOfScopes: Readonly<Record<BotScope, ReadonlySet<string>>> = 
 };
 const counted = new Set([...writing, ...managing]);
 
-/** Does nothing for people. Throws BOT_SCOPE_DENIED or BOT_TOO_FAST. */
-export function requireScope({ botGuard }: Pick<Chat, 'botGuard'>, caller: Caller, method: string): void {
+/** A notifier's posts have a limit of their own (`BotGuard.countPost`). */
+const posting = new Set(['SendMessage', 'EditMessage']);
+/** They return messages that a bot could answer. Subscriptions are noted where they begin. */
+const hearing = new Set([
+  ...['ListMessages', 'ListUnread', 'GetMessages', 'SearchMessages', 'ListChanges'],
+  ...['ListAnswers', 'ListThreads', 'GetThreads', 'ListPinned'],
+]);
+
+/**
+ * Does nothing for people. `forNotifiers`: see SlackMethod. Throws BOT_SCOPE_DENIED or BOT_TOO_FAST.
+ */
+export function requireScope(
+  { botGuard }: Pick<Chat, 'botGuard'>,
+  caller: Caller,
+  method: string,
+  forNotifiers = false,
+): void {
   if (caller.scope === undefined) return;
-  if (!methodsOfScopes[caller.scope].has(method)) throw new ChatError('BOT_SCOPE_DENIED');
-  if (counted.has(method)) botGuard.count(caller);
+  const scope = forNotifiers && caller.scope === 'post' ? 'write' : caller.scope;
+  if (!methodsOfScopes[scope].has(method)) throw new ChatError('BOT_SCOPE_DENIED');
+  if (counted.has(method) && !(forNotifiers && posting.has(method))) botGuard.count(caller);
+}
+
+/** Tells the loop guard, in the background, which groups a bot's request reads. */
+export function noteReads(
+  { botReads }: Pick<Chat, 'botReads'>,
+  caller: Caller,
+  method: string,
+  request: object,
+): void {
+  if (caller.scope === undefined || !hearing.has(method)) return;
+  const [conversationId] = conversationIds(request);
+  void botReads.note(caller, conversationId);
 }

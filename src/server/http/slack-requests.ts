@@ -11,6 +11,7 @@ import { uploadPath } from '../slack/file-methods.js';
 import { SlackError } from '../slack/method.js';
 import { slackMethods } from '../slack/methods.js';
 import { originOf } from '../slack/origin.js';
+import { isRetrying } from '../slack/retrying-senders.js';
 import { scopeNames } from '../slack/scope-names.js';
 import { takeUpload } from './slack-upload.js';
 import { bodyOf } from './webhook-requests.js';
@@ -79,7 +80,7 @@ export async function answerSlack(
     else if (retryDelay === undefined) send(refusedStatus ?? 413, body);
     else {
       response.setHeader('retry-after', Math.ceil(retryDelay / 1_000));
-      send(429, { ok: false, error: 'ratelimited' });
+      send(isRetrying(request.headers['user-agent']) ? 503 : 429, { ok: false, error: 'ratelimited' });
     }
   }
 }
@@ -96,8 +97,9 @@ async function callMethod(
   const origin = originOf(request, base);
   const args = parseArguments((await bodyOf(request, hold)).toString(), query);
   const token = args.text('token');
-  const call =
-    token === '' ? base : new RequestContext(base, `Bearer ${token}`, undefined, () => base.address);
+  const authorization = token === '' ? base.authorization : `Bearer ${token}`;
+  const userAgent = request.headers['user-agent'];
+  const call = new RequestContext(base, authorization, undefined, () => base.address, undefined, userAgent);
   call.method = method.rpc;
   call.admission?.admit(
     { priority: method.rpc === 'SendMessage' ? 'send' : 'ordinary', timed: false },
@@ -105,7 +107,10 @@ async function callMethod(
     {},
   );
   // A node without a majority refuses here (G9). The method has no deadline, so that it can settle unknown outcomes.
-  const caller = await base.time.apply('read', async () => authenticate(call, { current: true }));
+  const { forNotifiers = false } = method;
+  const caller = await base.time.apply('read', async () =>
+    authenticate(call, { current: true, forNotifiers }),
+  );
   if (caller.scope === undefined) throw new SlackError('not_allowed_token_type');
   response.setHeader('x-oauth-scopes', scopeNames[caller.scope]);
   return method.handle({ call, caller, args, origin });

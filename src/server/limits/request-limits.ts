@@ -85,6 +85,12 @@ export class RequestLimits {
     this.sentBytes?.take(accountId, bytes);
   }
 
+  /** Like `send`, for a sender whose messages are counted elsewhere. */
+  text({ accountId }: Pick<Caller, 'accountId'>, bytes: number): void {
+    require(this.sentBytes, accountId, 'SENDS_TOO_MANY');
+    this.sentBytes?.take(accountId, bytes);
+  }
+
   /**
    * `people`: number of people to add to groups. Each costs two commits, and sees the group in its list. A
    * single call may exceed the rest of the budget. Throws ADDITIONS_TOO_MANY.

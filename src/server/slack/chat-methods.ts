@@ -15,10 +15,14 @@ import type { Post } from './parse-post.js';
 import { settle } from './settle.js';
 import { showMessages } from './show-messages.js';
 
-export async function postMessage(request: SlackCall): Promise<object> {
+/** `known`: what the caller has found out about the request. */
+export async function postMessage(
+  request: SlackCall,
+  known?: { readonly conversation: Conversation; readonly isAlert: boolean },
+): Promise<object> {
   const { args, origin } = request;
-  const conversation = await channelOf(request);
-  const post = { ...(await parsePost(request)), id: args.text('client_msg_id') };
+  const { conversation, isAlert } = known ?? { conversation: await channelOf(request), isAlert: false };
+  const post = { ...(await parsePost(request)), id: args.text('client_msg_id'), isAlert };
   const message = await sendPost(request, conversation, post);
   // Nothing is read after the commit: a failure would make the client post again.
   const json = messageJson(message, args.text('thread_ts') || undefined, {
@@ -32,7 +36,7 @@ export async function postMessage(request: SlackCall): Promise<object> {
 export async function sendPost(
   request: SlackCall,
   conversation: Conversation,
-  post: Post & { readonly id: string; readonly fileIds?: readonly string[] },
+  post: Post & { readonly id: string; readonly fileIds?: readonly string[]; readonly isAlert?: boolean },
 ): Promise<Message> {
   const { call, caller, args } = request;
   const { text, buttons, id, fileIds = [] } = post;
@@ -50,7 +54,7 @@ export async function sendPost(
       ? { threadSeq: parent, alsoToGroup: parent > 0 && isSet(args, 'reply_broadcast') }
       : { replyTo: parent }),
   };
-  await call.chat.botGuard.requireNoLoop(caller, conversation.id, send.clientMessageId);
+  if (!post.isAlert) await call.chat.botGuard.requireNoLoop(caller, conversation.id, send.clientMessageId);
   return settle(async () => call.chat.messages.send(caller, send));
 }
 
@@ -100,16 +104,16 @@ export async function getPermalink(request: SlackCall): Promise<object> {
   return { channel: channelId(message.conversationId), permalink: permalink(request.origin, message) };
 }
 
-/** Throws SENDS_TOO_MANY. */
+/** Counts the bytes; `BotGuard` counts the requests. Throws SENDS_TOO_MANY. */
 export function countPost(
   { call, caller }: Pick<SlackCall, 'call' | 'caller'>,
   { text, buttons }: Post,
 ): void {
-  call.limits.send(caller, Buffer.byteLength(text) + buttonBytes(buttons));
+  call.limits.text(caller, Buffer.byteLength(text) + buttonBytes(buttons));
 }
 
 /** The number of the root of the thread that `thread_ts` names; 0 without it. */
-async function parentOf(request: SlackCall, conversation: Conversation): Promise<number> {
+export async function parentOf(request: SlackCall, conversation: Conversation): Promise<number> {
   const ts = request.args.text('thread_ts');
   if (ts === '') return 0;
   const found = await findMessage(request, conversation, ts);

@@ -19,6 +19,7 @@ type Range = { readonly after: number; readonly before: number };
 export async function history(request: SlackCall): Promise<object> {
   const { call, caller } = request;
   const conversation = await channelOf(request);
+  void call.chat.botReads.note(caller, conversation.id);
   const range = await rangeOf(request, conversation);
   const forward = boundOf(request, 'oldest') > 0n && boundOf(request, 'latest') === 0n;
   const paging = new Paging(['slack history', conversation.id, Number(forward)], pageOf(request), ['number']);
@@ -44,6 +45,7 @@ export async function history(request: SlackCall): Promise<object> {
 export async function replies(request: SlackCall): Promise<object> {
   const { call, caller, args } = request;
   const conversation = await channelOf(request);
+  void call.chat.botReads.note(caller, conversation.id);
   const named = await findMessage(request, conversation, args.text('ts'));
   if (!named) throw new SlackError('thread_not_found');
   if (!conversation.group || named.event)

@@ -13,14 +13,17 @@ import { itemsOf } from './paging.js';
 
 type Asker = Pick<SlackCall, 'call' | 'caller'>;
 
-/** `channel`: an id, a name with or without `#`, or a user's id. */
+/** `channel`: an id, a name with or without `#`, or a user's id. A token that only posts has one channel, as its webhook has. */
 export async function channelOf(
   request: SlackCall,
   channel: string = request.args.text('channel'),
 ): Promise<Conversation> {
+  const { call, caller } = request;
+  if (caller.scope === 'post')
+    return call.chat.conversations.get(caller, { conversationId: caller.homeId ?? '' });
   const userId = idOf('U', channel);
   const id =
-    userId === undefined ? conversationIdOf(channel) : directConversationId(request.caller.accountId, userId);
+    userId === undefined ? conversationIdOf(channel) : directConversationId(caller.accountId, userId);
   const found =
     id === undefined
       ? await groupNamed(request, channel.replace(/^#/, '').toLowerCase())
@@ -83,10 +86,12 @@ export async function findMessage(
   return all.find((one) => tsOf(one) === ts);
 }
 
-/** The message that `channel` and another field name. */
+/** The message that `channel` and another field name. A token that only posts finds only the bot's own. */
 export async function messageAt(request: SlackCall, field: string): Promise<Message> {
   const found = await findMessage(request, await channelOf(request), request.args.text(field));
-  if (!found || found.deleted) throw new SlackError('message_not_found');
+  const { scope, accountId } = request.caller;
+  if (!found || found.deleted || (scope === 'post' && found.senderId !== accountId))
+    throw new SlackError('message_not_found');
   return found;
 }
 

@@ -16,5 +16,7 @@ export type SlackCall = {
 export type SlackMethod = {
   /** The RPC whose scope and limits apply. */
   readonly rpc: string;
+  /** A token that only posts may call it too. The method must show such a token nothing but the bot's own messages. */
+  readonly forNotifiers?: true;
   readonly handle: (request: SlackCall) => Promise<object>;
 };

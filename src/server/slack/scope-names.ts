@@ -6,7 +6,7 @@ const write = `${read},chat:write,commands,files:write,im:write,pins:write,react
 
 /** The header `x-oauth-scopes`, by which Errbot chooses between RTM and Socket Mode. It grants nothing. */
 export const scopeNames: Readonly<Record<BotScope, string>> = {
-  post: 'incoming-webhook',
+  post: 'chat:write,incoming-webhook',
   read,
   write,
   manage: `${write},channels:manage,groups:write`,

@@ -78,7 +78,7 @@ export class TrackedPosts {
         stepFor(before, { text, tracking, now: now(), resolves }) ?? firstRing(poster, post, before);
       if (!step) return before?.seq;
       const { isNew, ...state } = step;
-      if (isNew) await guard.requireNoLoop(caller, groupId, '');
+      if (isNew && !post.alert && !post.monitoring) await guard.requireNoLoop(caller, groupId, '');
       // A step that can never be done would block its subject.
       if (isNew && thread > 0) await this.requireThread(poster, thread);
       const knownSeq = (await accesses.require(caller, groupId)).head.seq;

@@ -103,6 +103,22 @@ export class Webhooks {
     return undefined;
   }
 
+  /**
+   * What `post` would make of a request. `isAlert`: a monitoring tool has sent it. `isTracked`: it names its alert, so it finds
+   * that alert's message. `mayPage`: the token has an urgent setting.
+   */
+  async inspect(
+    { accountId, sessionId }: Caller,
+    request: WebhookRequest,
+  ): Promise<{ isAlert: boolean; isTracked: boolean; mayPage: boolean }> {
+    const { results } = await this.parts.context.store.read([{ key: keys.session(accountId, sessionId) }]);
+    // The method that takes the request reports what is wrong with it.
+    const post = await postIn(request.payload).catch(() => undefined);
+    const isTracked = post?.alert !== undefined;
+    const mayPage = tokensIn(results[0])[0]?.urgentAlerts ?? false;
+    return { isAlert: isTracked || post?.monitoring === true, isTracked, mayPage };
+  }
+
   /** Replaces the text of one of the bot's messages. */
   async edit(caller: Caller, seq: number, payload: unknown): Promise<void> {
     const { groupId: conversationId } = await this.begin(caller);
@@ -167,7 +183,7 @@ export class Webhooks {
     const { store } = this.parts.context;
     if (caller.scope === undefined || caller.scope === 'read') throw new ChatError('BOT_SCOPE_DENIED');
     assertNotSilenced(caller);
-    this.parts.guard.count(caller);
+    await this.parts.guard.countPost(caller);
     const profile = await callerProfile(store, caller.accountId);
     const [session] = (await store.read([{ key: keys.session(caller.accountId, caller.sessionId) }])).results;
     const { homeId = '' } = caller;

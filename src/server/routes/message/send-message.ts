@@ -16,7 +16,7 @@ export const sendMessage = unary(MessageService.method.sendMessage, 'change', as
     const content = request.content && decodeContentInput(request.content);
     call.limits.send(caller, Buffer.byteLength(textWith(content, text)) + buttonBytes(buttonsIn(content)));
     const target = decodeTarget(request.target);
-    if (caller.scope && target && 'conversationId' in target)
+    if (caller.scope && content?.type !== 'urgent' && target && 'conversationId' in target)
       await chat.botGuard.requireNoLoop(caller, target.conversationId, clientMessageId);
     const knownSeq = decodeOptionalSeq(request.knownSeq);
     const replyTo = decodeSeq(request.replyToSeq);

@@ -13,9 +13,14 @@ export const subscribe = stream(
     const { resumeToken, changes, live, personal, readers, threads } = request;
     const kinds = decodeKinds(request.kinds);
     const subscription = { cursors, resumeToken, kinds, changes, live, personal, readers, threads };
-    const onEnd = call.limits.subscription(caller.sessionId);
-    const { signal } = call;
-    return { items: call.chat.delivery.subscribe(caller, subscription, { signal }), onEnd };
+    const { chat, signal } = call;
+    const release = call.limits.subscription(caller.sessionId);
+    const unfollow = kinds.includes('group') ? chat.botReads.follow(caller) : undefined;
+    const onEnd = (): void => {
+      release();
+      unfollow?.();
+    };
+    return { items: chat.delivery.subscribe(caller, subscription, { signal }), onEnd };
   },
   encodeEvent,
   eventBytes,

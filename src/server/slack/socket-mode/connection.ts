@@ -76,7 +76,9 @@ export class Connection extends MeteredWebSocket {
       threads: true,
     } as const;
     let sending: Promise<void> | undefined;
+    let unfollow: (() => void) | undefined;
     try {
+      unfollow = base.chat.botReads.follow(bot);
       for await (const { body } of base.chat.delivery.subscribe(bot, request, {
         signal: this.ended.signal,
       })) {
@@ -86,6 +88,8 @@ export class Connection extends MeteredWebSocket {
       }
     } catch (error) {
       this.onError(error);
+    } finally {
+      unfollow?.();
     }
   }
 

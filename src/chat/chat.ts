@@ -163,7 +163,7 @@ export interface Chat {
   readonly escalationHooks: EscalationHooks;
   readonly botGuard: Pick<BotGuard, 'count' | 'countPost' | 'requireNoLoop'>;
   readonly botReads: Pick<BotReads, 'note' | 'follow'>;
-  readonly webhooks: Pick<Webhooks, 'post' | 'inspect' | 'edit' | 'delete'>;
+  readonly webhooks: Pick<Webhooks, 'post' | 'enqueue' | 'inspect' | 'edit' | 'delete'>;
   /** The reports for the service's administrators. */
   readonly serviceReports: Pick<ServiceReports, 'list' | 'count' | 'dismiss'>;
   readonly delivery: Delivery;

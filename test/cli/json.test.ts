@@ -177,7 +177,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('urgent show', ['cat', String(urgent?.seq)], ['state', 'next_step_time', 'recipients']);
   const [mistake] = await walkHere('send', ['cat', '--urgent', 'Smoke'], [...message, 'unreachable']);
   await walkHere('urgent cancel', ['cat', String(mistake?.seq)], [...message, 'content']);
-  await walkHere('bot create', ['#ops', 'alerts'], token);
+  await walkHere('bot create', ['#ops', 'alerts', '--urgent'], [...token, 'urgent', 'urgent_alerts']);
   const [{ id: tokenId } = {}] = await walkHere('bot token', ['#ops', 'alerts', '--scope', 'read'], token);
   // Nobody writes before the bot is removed, so nothing is called.
   await walkHere('bot hook', ['#ops', 'alerts', 'https://localhost/in'], hook);

@@ -50,7 +50,7 @@ it("Alertmanager's webhook and PagerDuty receivers page until the alert is resol
       method: 'POST',
       body: typeof event === 'string' ? event : JSON.stringify(event),
     });
-    return [response.status, await response.json()];
+    return [response.status, (await response.json()) as unknown];
   };
   const trigger = {
     routing_key: key,
@@ -59,7 +59,11 @@ it("Alertmanager's webhook and PagerDuty receivers page until the alert is resol
   };
   expect(await enqueue(trigger)).toEqual([
     202,
-    { status: 'success', message: 'Event processed', dedup_key: expect.stringMatching(/^[\da-f-]{36}$/) },
+    {
+      status: 'success',
+      message: 'Event processed',
+      dedup_key: expect.stringMatching(/^[\da-f-]{36}$/) as string,
+    },
   ]);
   const { token: reader } = await bots.createToken('alarm', 'read');
   for (const [event, problem] of [
@@ -75,7 +79,7 @@ it("Alertmanager's webhook and PagerDuty receivers page until the alert is resol
       {
         status: 'invalid event',
         message: 'Event object is invalid',
-        errors: [expect.stringContaining(problem)],
+        errors: [expect.stringContaining(problem) as string],
       },
     ]);
   expect((await fetch(url)).status).toBe(405);

@@ -113,7 +113,7 @@ export class Webhooks {
   ): Promise<{ isAlert: boolean; isTracked: boolean; mayPage: boolean }> {
     const { results } = await this.parts.context.store.read([{ key: keys.session(accountId, sessionId) }]);
     // The method that takes the request reports what is wrong with it.
-    const post = await postIn(request.payload).catch(() => undefined);
+    const post = await postIn(request.payload, request.userAgent).catch(() => undefined);
     const isTracked = post?.alert !== undefined;
     const mayPage = tokensIn(results[0])[0]?.urgentAlerts ?? false;
     return { isAlert: isTracked || post?.monitoring === true, isTracked, mayPage };

@@ -55,8 +55,10 @@ export async function updateOrAlert(request: SlackCall): Promise<object> {
 async function webhookRequestOf({ call, args }: SlackCall): Promise<WebhookRequest> {
   const markdown = args.text('markdown_text');
   const body = markdown === '' ? args.toJSON() : { blocks: [{ type: 'markdown', text: markdown }] };
+  // The adapters of monitoring tools need to know that a post is a reply. The thread's number is passed beside the payload.
+  const thread = args.text('thread_ts') === '' ? null : '0';
   // A post names its channel and an update gives the id, but both must find the same alert.
-  let json = JSON.stringify({ ...body, token: null, channel: null, thread_ts: null });
+  let json = JSON.stringify({ ...body, token: null, channel: null, thread_ts: thread });
   // A webhook knows people by name.
   const ids = [...new Set(json.match(/(?<=<@)U[\dA-F]{32}(?=[>|])/g))].flatMap((id) => idOf('U', id) ?? []);
   const people = ids.length > 0 ? await call.chat.profiles.get(ids.slice(0, maxPageSize)) : [];

@@ -35,7 +35,7 @@ export function grafanaAlert(request: ToolRequest): Reading {
   const title = readTitle(line, card);
   const isDefault = title && isKey(title, line) && /[ )]$/.test(line);
   if (isDefault) return groupAlert(payload, title);
-  if (!title && payload.has('thread_ts'))
+  if (!title && payload.text('thread_ts') !== '')
     return threadNote(payload, card.text('image_url') || payload.text('text'));
   // A custom title can be the same for all rules.
   const listed = listedAlert(`grafana ${payload.text('channel')} ${rule}`, startOf(card, 'text'));

@@ -424,6 +424,10 @@ export type MessageArguments = {
   'mail.greeting': { name: string };
   'mail.unread': { text: string };
   'mail.others': { count: number };
+  'notice.page-unreached': { count: number };
+  'notice.page-unanswered': { count: number };
+  'notice.step-emptied': { count: number };
+  'notice.step': { count: number };
   'signIn.question': { who: string; address: string };
   'signIn.goOn': { provider: string };
   'signIn.failed': { message: string; reason: string };

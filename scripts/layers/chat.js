@@ -39,7 +39,7 @@ export const layers = {
       'search',
       'teams',
     ],
-    ['emoji', 'reminders', 'secret-rotation', 'stickers'],
+    ['emoji', 'notices', 'reminders', 'secret-rotation', 'stickers'],
     ['drills'],
     ['account-export', 'activity', 'bots', 'imports', 'moderation', 'packs', 'retention', 'single-sign-on'],
     // Creating an account needs invitations, and deleting one clears the data of other features.

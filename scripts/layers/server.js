@@ -46,6 +46,7 @@ export const layers = {
       'mail',
       'message',
       'node',
+      'notice',
       'people',
       'personal',
       'preview',

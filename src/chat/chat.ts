@@ -45,6 +45,7 @@ import type { Messages } from './messages/messages.js';
 import type { Moderation } from './moderation/moderation.js';
 import type { Reports } from './moderation/reports.js';
 import type { ServiceReports } from './moderation/service-reports.js';
+import type { Notices } from './notices/notices.js';
 import type { Mail } from './notifications/email/mail.js';
 import type { Push } from './notifications/push/push.js';
 import type { Quiet } from './notifications/quiet-hours/quiet.js';
@@ -144,6 +145,7 @@ export interface Chat {
   readonly reminders: Pick<ReminderStore, 'set' | 'list' | 'remove'>;
   /** Delivers the reminders that are due. A started node does this by itself. */
   readonly reminderJob: Pick<ReminderJob, 'round'>;
+  readonly notices: Notices;
   readonly urgent: UrgentMessages;
   readonly reachability: Reachability;
   readonly acknowledgeTokens: AcknowledgeTokens;

@@ -40,6 +40,7 @@ import { createMembership } from './membership/create-membership.js';
 import { MessageViews } from './message-views/message-views.js';
 import { createMessages } from './messages/create-messages.js';
 import { createModeration } from './moderation/create-moderation.js';
+import { Notices } from './notices/notices.js';
 import { createNotifications } from './notifications/create-notifications.js';
 import type { MailOptions } from './notifications/create-notifications.js';
 import type { PushServices } from './notifications/push/push-service.js';
@@ -207,6 +208,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       chunkFetcher.take(batch);
       notifications.pushJob?.take(batch);
       hookJob?.take(batch);
+      notices.job.take(batch);
       escalationJob.take(batch);
     },
   };
@@ -222,6 +224,9 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const { scheduled, scheduler } = createScheduledMessages(core);
   const reminders = new ReminderStore(context, core.views);
   const reminderJob = new ReminderJob({ ...core, reminders, push: notifications.reminderPush });
+  const isEscalating = () => core.isMyTurn() || options.standsIn?.() === true;
+  const { devicePush } = notifications;
+  const notices = new Notices({ ...core, devicePush, mail: options.mail, isMyTurn: isEscalating });
   const drills = createDrills(core, notifications.devicePush, options.mail);
   const { indexer, suggest, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots({ ...core, files }, options.hooks);
@@ -240,7 +245,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const escalationJob = new EscalationJob({
     ...core,
     channels,
-    isMyTurn: () => core.isMyTurn() || options.standsIn?.() === true,
+    isMyTurn: isEscalating,
   });
   const moderation = createModeration(core);
   const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
@@ -303,6 +308,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     scheduler,
     reminders,
     reminderJob,
+    notices,
     drills,
     emoji,
     calls: new Calls(context, accesses, async (signal) => live.spread(signal), options.calls),
@@ -336,6 +342,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       notifications.mailJob?.start();
       scheduler.start();
       reminderJob.start();
+      notices.job.start();
       for (const job of drills.jobs) job.start();
       sso.sessionReconciler?.start();
       sso.directoryReconciler?.start();
@@ -367,6 +374,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         notifications.mailJob?.close(),
         scheduler.close(),
         reminderJob.close(),
+        notices.job.close(),
         ...drills.jobs.map(async (job) => job.close()),
         sso.sessionReconciler?.close(),
         sso.directoryReconciler?.close(),

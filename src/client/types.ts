@@ -192,6 +192,7 @@ export type ChatEvent =
   | { readonly type: 'scheduledChanged' }
   | { readonly type: 'stickersChanged' }
   | { readonly type: 'remindersChanged' }
+  | { readonly type: 'noticesChanged' }
   | { readonly type: 'emojiChanged' }
   | { readonly type: 'drillChanged' }
   | { readonly type: 'pressesChanged' }

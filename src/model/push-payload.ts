@@ -32,6 +32,12 @@ export type PushPayload = {
   readonly device?: { readonly name: string; readonly address: string };
   /** A reminder about this message is due. Then `id` is its tag and `seq` its time. */
   readonly reminder?: { readonly conversationId: string; readonly seq: number };
+  /** Notices of one kind. Then `seq` is the time, `sender` says in English what has happened, and `text` says where. */
+  readonly notice?: {
+    readonly kind: string;
+    readonly count: number;
+    readonly message?: { readonly conversationId: string; readonly seq: number };
+  };
   /**
    * A drill, or a warning that this login expires. `token` is for DrillService.AnswerDrill. For a drill, `id` is its
    * `drillTag`, and `seq` is as for an urgent message.

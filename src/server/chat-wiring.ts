@@ -35,6 +35,7 @@ import { ScrubFile } from './blobs/scrub-file.js';
 import type { Config } from './config/config.js';
 import { ErasingJobs } from './erasure/erasing-jobs.js';
 import { indexNotErased } from './erasure/erasure-conditions.js';
+import { noticeConditions } from './health/notice-conditions.js';
 import { OldCopies } from './erasure/old-copies.js';
 import { linkOrigins } from './http/page-link.js';
 import type { JobMetrics } from './metrics/job-metrics.js';
@@ -102,7 +103,9 @@ export class ChatWiring {
     const directory = await openLdap(this.parts.config.signIn?.ldap);
     if (directory) void reportLdap(directory, logger);
     const chat = this.createChat(store, contents, this.pictures, directory);
-    const { pki } = this.parts.backend.cluster;
+    const { pki, conditions } = this.parts.backend.cluster;
+    const nodeId = this.parts.config.cluster?.nodeId ?? 'standalone';
+    conditions.watch(() => noticeConditions(nodeId, chat.notices.unreached));
     if (pki) pki.audit = async (strays) => chat.joinAuditLog.writeRotation(undefined, strays);
     return chat;
   }

@@ -339,6 +339,8 @@ const rules: Record<string, Rule> = {
     request: (_, conversationId) => ({ conversationId, seq: 9_999n }),
   },
   'holdfast.v1.ReminderService.ListReminders': { may: loggedIn },
+  'holdfast.v1.NoticeService.ListNotices': { may: loggedIn },
+  'holdfast.v1.NoticeService.DismissNotices': { may: loggedIn },
   'holdfast.v1.ReminderService.RemoveReminder': {
     may: loggedIn,
     request: (_, conversationId) => ({ conversationId, seq: 1n }),

@@ -217,6 +217,8 @@ export const conversationRows: readonly Row[] = [
     return f.unread;
   }),
   reads('listReminders'),
+  reads('listNotices'),
+  reads('dismissNotices: none', () => ({ ids: ['none'] })),
   writes('createTeam', [3, 3], () => ({ name: 'oncall', usernames: ['ben'] })),
   writes('updateTeam', [2, 2], async (f) => ({
     ...(await team(f, 'changed')),

@@ -26,6 +26,7 @@ import type { PushService } from '../../src/api/holdfast/v1/push_pb.js';
 import type { QuietService } from '../../src/api/holdfast/v1/quiet_pb.js';
 import type { InteractionService } from '../../src/api/holdfast/v1/interaction_pb.js';
 import type { ReminderService } from '../../src/api/holdfast/v1/reminder_pb.js';
+import type { NoticeService } from '../../src/api/holdfast/v1/notice_pb.js';
 import type { ScheduledService } from '../../src/api/holdfast/v1/scheduled_pb.js';
 import type { SecurityService } from '../../src/api/holdfast/v1/security_pb.js';
 import type { SessionService } from '../../src/api/holdfast/v1/session_pb.js';
@@ -65,6 +66,7 @@ type Methods = typeof AccountService.method &
   typeof StickerService.method &
   typeof UrgentService.method &
   typeof ReminderService.method &
+  typeof NoticeService.method &
   typeof InteractionService.method &
   typeof EmojiService.method &
   typeof TeamService.method &

@@ -151,6 +151,7 @@ export type EventBody =
   | { readonly type: 'scheduledChanged' }
   | { readonly type: 'stickersChanged' }
   | { readonly type: 'remindersChanged' }
+  | { readonly type: 'noticesChanged' }
   | { readonly type: 'emojiChanged' }
   | { readonly type: 'drillChanged' }
   | { readonly type: 'pressesChanged' }

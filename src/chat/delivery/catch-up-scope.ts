@@ -14,6 +14,7 @@ import { emojiKeys } from '../store-keys/emoji-keys.js';
 import { folderKeys } from '../store-keys/folder-keys.js';
 import { interactionKeys } from '../store-keys/interaction-keys.js';
 import { keys } from '../store-keys/keys.js';
+import { noticeKeys } from '../store-keys/notice-keys.js';
 import { reminderKeys } from '../store-keys/reminder-keys.js';
 import type { Feed } from './feed.js';
 import type { Subscriber } from './subscriber.js';
@@ -41,6 +42,7 @@ export async function changedLists(
     lists.push({ body: { type: 'scheduledChanged' }, key: scheduledKeys.count(accountId) });
     lists.push({ body: { type: 'stickersChanged' }, key: keys.stickerHead(accountId) });
     lists.push({ body: { type: 'remindersChanged' }, key: reminderKeys.head(accountId) });
+    lists.push({ body: { type: 'noticesChanged' }, key: noticeKeys.head(accountId) });
     lists.push({ body: { type: 'ephemeralChanged' }, key: interactionKeys.replyHead(accountId) });
     if (homeId === undefined)
       lists.push({ body: { type: 'pressesChanged' }, key: interactionKeys.pressHead(accountId) });

@@ -63,6 +63,7 @@ export type FeedChange =
   /** The subscriber's stickers have changed. */
   | { readonly type: 'stickers' }
   | { readonly type: 'reminders' }
+  | { readonly type: 'notices' }
   | { readonly type: 'emoji' }
   | { readonly type: 'drill' }
   | { readonly type: 'presses'; readonly pressedIn: string }
@@ -130,6 +131,7 @@ export function decodeChange(change: Change, partition: Partition): FeedChange |
     if (kind === 'kn') return { type: 'saved' };
     if (kind === 'jn') return { type: 'stickers' };
     if (kind === 'rmn') return { type: 'reminders' };
+    if (kind === 'ntn') return { type: 'notices' };
     if (kind === 'ien') return { type: 'ephemeral' };
     if (kind === 'ip')
       return { type: 'presses', pressedIn: records.press.decode(change.value).conversationId };

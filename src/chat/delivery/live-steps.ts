@@ -18,6 +18,7 @@ const personalLists = [
   'scheduled',
   'stickers',
   'reminders',
+  'notices',
   'emoji',
   'drill',
   'presses',

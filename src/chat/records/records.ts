@@ -36,6 +36,7 @@ import { defineRecord, kinds } from './record.js';
 import { botEventRecords } from './bot-event-records.js';
 import { interactionRecords } from './interaction-records.js';
 import { reminderRecords } from './reminder-records.js';
+import { noticeRecords } from './notice-records.js';
 import { scheduledRecords } from './scheduled-records.js';
 import { serviceRecords } from './service-records.js';
 import { signInRecords } from './sign-in-records.js';
@@ -283,6 +284,7 @@ export const records = {
   ...stickerRecords,
   ...emojiRecords,
   ...reminderRecords,
+  ...noticeRecords,
   ...interactionRecords,
   ...botEventRecords,
   ...preferenceRecords,

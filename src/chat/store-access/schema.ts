@@ -48,6 +48,7 @@ export const firstSchemaWith = {
   unreadFrom: 6,
   scheduledBackups: 6,
   storedTickets: 7,
+  notices: 7,
   signingKeys: 7,
   processTokens: 7,
   botReads: 7,

@@ -241,6 +241,8 @@ export function eventJson(event: ChatEvent) {
       return { event: 'stickers_changed' };
     case 'remindersChanged':
       return { event: 'reminders_changed' };
+    case 'noticesChanged':
+      return { event: 'notices_changed' };
     case 'ephemeralChanged':
       return { event: 'ephemeral_changed' };
     case 'pressesChanged':

@@ -307,6 +307,7 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       if (event.value.preferences) return { type: 'preferencesChanged' };
       if (event.value.stickers) return { type: 'stickersChanged' };
       if (event.value.reminders) return { type: 'remindersChanged' };
+      if (event.value.notices) return { type: 'noticesChanged' };
       if (event.value.ephemeral) return { type: 'ephemeralChanged' };
       if (event.value.presses) return { type: 'pressesChanged' };
       if (event.value.drill) return { type: 'drillChanged' };

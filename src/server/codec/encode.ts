@@ -179,6 +179,8 @@ function encodeBody(body: EventBody) {
       return { case: 'personal', value: { stickers: true } };
     case 'remindersChanged':
       return { case: 'personal', value: { reminders: true } };
+    case 'noticesChanged':
+      return { case: 'personal', value: { notices: true } };
     case 'ephemeralChanged':
       return { case: 'personal', value: { ephemeral: true } };
     case 'pressesChanged':

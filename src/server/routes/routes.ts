@@ -22,6 +22,7 @@ import { folderRoutes } from './folder/routes.js';
 import { importRoutes } from './import/routes.js';
 import { mailRoutes } from './mail/routes.js';
 import { messageRoutes } from './message/routes.js';
+import { noticeRoutes } from './notice/routes.js';
 import { peopleRoutes } from './people/routes.js';
 import { personalRoutes } from './personal/routes.js';
 import { preferenceRoutes } from './preference/routes.js';
@@ -58,6 +59,7 @@ export const routes: readonly Route[] = [
   ...importRoutes,
   ...mailRoutes,
   ...messageRoutes,
+  ...noticeRoutes,
   ...peopleRoutes,
   ...personalRoutes,
   ...previewRoutes,

@@ -692,7 +692,8 @@ export type TeamMention = Message$1<"holdfast.v1.TeamMention"> & {
   /**
    * Notified members who are missing in account_ids, and in Message.mentions unless the text names them. The caller is
    * never missing. Only in a response that would be too large otherwise and has no pages: GetMessages, ListPinned,
-   * ListChanges, ListPendingUrgent and ListReminders. To get them all, ask GetMessages for up to 20 messages.
+   * ListChanges, ListPendingUrgent, ListNotices and ListReminders. To get them all, ask GetMessages for up to 20
+   * messages.
    *
    * @generated from field: uint32 omitted_count = 4;
    */

@@ -1,0 +1,47 @@
+import type { Message, Time } from './types.js';
+
+/**
+ * The kinds of notices that this version knows. Each needs a text `notice.KIND` in the server's catalog, which clients and
+ * devices show for a kind that is newer than they are. `urgent`: it notifies like an urgent message.
+ */
+export const noticeKinds = {
+  /** An urgent message reached nobody. */
+  'page-unreached': { urgent: true },
+  /** An urgent message expired without an acknowledgement. */
+  'page-unanswered': { urgent: true },
+  /** A step of an escalation policy reaches nobody. */
+  'step-emptied': { urgent: false },
+} as const;
+
+export type NoticeKind = keyof typeof noticeKinds;
+
+/** Notices of one person. Beyond this, the least important one is dropped. */
+export const maxNotices = 100;
+
+export function isNoticeKind(kind: string): kind is NoticeKind {
+  return Object.hasOwn(noticeKinds, kind);
+}
+
+/** A problem that a person is responsible for. Events of one kind in one conversation share a notice. */
+export type Notice = {
+  /** Changes with each further event, so that dismissing a notice hides only the events that the person has seen. */
+  readonly id: string;
+  /** A `NoticeKind`, or a kind of a newer server. */
+  readonly kind: string;
+  /** What has happened, in English. */
+  readonly summary: string;
+  readonly urgent: boolean;
+  /** Events since the person last dismissed the notice. */
+  readonly count: number;
+  /** Of the latest event. */
+  readonly time: Time;
+  readonly conversationId: string;
+  /** The channel's name. Missing for a direct conversation, a deleted channel, and a channel that the person may not see. */
+  readonly title?: string;
+  /** The person can open the conversation. */
+  readonly isMember: boolean;
+  /** The step of the escalation policy, from 1. */
+  readonly step?: number;
+  /** The message of the latest event, if the person may read it. */
+  readonly message?: Message;
+};

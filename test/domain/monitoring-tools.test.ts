@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { pagerDutyEvent } from '../../src/chat/bots/incoming-webhooks/pagerduty-event.js';
 import { postIn } from '../../src/chat/bots/incoming-webhooks/webhooks.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 
@@ -196,6 +197,15 @@ it("Uptime Kuma's own webhook tells a reminder from an outage, also if a recover
     'resolved acknowledged',
   );
   expect(await post(kumaWebhook('b', false))).toBe('resolved acknowledged open');
+});
+
+it.each([
+  ['Uptime Kuma/7', 'warning', false],
+  ['Uptime Kuma/7', 'info', true],
+  ['7', 'warning', true],
+])("Uptime Kuma's default priority for PagerDuty pages: %s, %s", (key, severity, quiet) => {
+  const event = { event_action: 'trigger', dedup_key: key, payload: { summary: 'Down', severity } };
+  expect(pagerDutyEvent(event).alert.quiet).toBe(quiet);
 });
 
 it.each([am, 'Grafana', ''])(

@@ -46,7 +46,9 @@ export function pagerDutyEvent(json: unknown): PagerDutyEvent {
   }
   if (payload.names.length === 0)
     throw new PayloadError('payload is required, with summary, source and severity');
-  const severity = payload.text('severity').toLowerCase();
+  const given = payload.text('severity').toLowerCase();
+  // Uptime Kuma reports only outages here, and calls them warnings by default.
+  const severity = given === 'warning' && key.startsWith('Uptime Kuma/') ? 'error' : given;
   const quiet = severity === 'warning' || severity === 'info';
   // Alertmanager and Grafana send a whole group of alerts under one key.
   const count = Math.min(payload.part('custom_details').number('num_firing'), 1_000_000) || 1;

@@ -24,7 +24,9 @@ export function singleAlert(subject: string, resolved: boolean): Alert {
 
 /** A comment or image that a tool posts in the thread of an alert. It gets its own message and pages nobody. */
 export function threadNote(payload: PayloadPart, content: string): Alert {
-  return { ...singleAlert(`note ${payload.text('thread_ts')} ${content}`, false), quiet: true };
+  const subject = `note ${payload.text('thread_ts')} ${content}`;
+  // With an id, a copy of the note is never announced as an alert that fires again.
+  return { ...singleAlert(subject, false), ids: [subject], quiet: true };
 }
 
 export function isGreen(card: PayloadPart): boolean {

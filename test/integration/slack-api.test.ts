@@ -271,6 +271,18 @@ describe("Slack's Web API", () => {
     }
   });
 
+  it("pages nobody for Grafana's image in the thread of an alert", async () => {
+    const { bots, withToken, channel, ann, id } = await slackWorkspace();
+    const { chat } = withToken((await bots.createToken('app', 'post', '', { urgentAlerts: true })).token);
+    const attachments = [{ title: 'Hot', color: '#D63232', footer: 'Grafana v13.0.0' }];
+    const { ts: alert = '' } = await chat.postMessage({ channel, attachments });
+    const { ts: image = '' } = await chat.postMessage({ channel, attachments, thread_ts: alert });
+    const urgentAt = async (ts: string) =>
+      UrgentClient.of(ann.client).get({ conversationId: id, seq: Number(ts.slice(-6)) });
+    expect((await urgentAt(alert)).urgent.state).toBe('open');
+    await expect(urgentAt(image)).rejects.toThrow(/urgent/i);
+  });
+
   it('takes only a bot that reads for part of a loop, and never refuses its alerts', async () => {
     const { slack, channel } = await slackWorkspace();
     const post = async (text: string) => outcomeOf(slack.chat.postMessage({ channel, text }));

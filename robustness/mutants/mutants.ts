@@ -78,8 +78,8 @@ export const mutants: readonly Mutant[] = [
       forwardOnlyCommits,
       {
         file: 'chat/writer/cached-log.js',
-        find: 'await index.addStored(before.head.seq, state.head.seq);',
-        replace: 'index.from = state.head.seq + 1;',
+        find: 'index.addStored(before.head.seq, state.head.seq)',
+        replace: 'Promise.resolve((index.from = state.head.seq + 1))',
       },
       {
         file: 'chat/writer/message-appender.js',

@@ -180,7 +180,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     () => blobReconciler.hurry(),
     given.jobObserver,
   );
-  const context = { ...given, store: packs.store };
+  const context = { ...given, store: packs.store, prioritize: packs.prioritize };
 
   let incarnation = '';
   const rewindWatcher = new RewindWatcher(given.store);

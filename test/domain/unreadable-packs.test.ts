@@ -3,40 +3,13 @@ import type { Conversation } from '../../src/chat/context/types.js';
 import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { BlobError } from '../../src/storage/blobs/blob-store.js';
-import type { Chunk } from '../../src/storage/blobs/blob-store.js';
-import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
+import { Bucket, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
 import { Subscriber, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
 import { startUrgent } from '../testkit/domain/urgent-group.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 const kinds = ['direct', 'group'] as const;
-
-class Bucket extends MemoryContents {
-  beforeRead = () => Promise.resolve();
-
-  override async *read(chunk: Chunk, from: number, to: number) {
-    await this.beforeRead();
-    yield* super.read(chunk, from, to);
-  }
-
-  refuse() {
-    this.beforeRead = async () => Promise.reject(new BlobError('UNAVAILABLE', 'the bucket is down'));
-  }
-
-  /** Returns the function that ends the silence. */
-  hang() {
-    let resume: () => void = () => undefined;
-    const resumed = new Promise<void>((resolve) => (resume = resolve));
-    this.beforeRead = async () => resumed;
-    return resume;
-  }
-
-  repairAll() {
-    this.beforeRead = () => Promise.resolve();
-  }
-}
 
 async function start(options = {}) {
   const [store, bucket] = [new MemoryStore(), new Bucket()];
@@ -256,7 +229,7 @@ it('skips no missed message that is in an unreadable pack', async () => {
   expect(stream.texts()).toEqual([]);
 });
 
-it('keeps an open urgent message out of the bucket, until it ends or the store needs space', async () => {
+it('keeps an open urgent message out of the bucket, until it ends, even if the store needs space', async () => {
   const bucket = new Bucket();
   let isShort = false;
   const options = packing(bucket, { inBucket: true, isShort: () => Promise.resolve(isShort) });
@@ -277,6 +250,8 @@ it('keeps an open urgent message out of the bucket, until it ends or the store n
   bucket.repairAll();
   expect(await packed()).toSatisfy((last) => last >= first.seq && last < second.seq);
   isShort = true;
+  expect(await packed()).toBeLessThan(second.seq);
+  await chat.urgent.acknowledge(cat, second);
   expect(await packed()).toBeGreaterThan(second.seq);
 });
 

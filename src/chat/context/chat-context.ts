@@ -30,6 +30,8 @@ export type ChatContext = {
   readonly mayLackData?: () => boolean;
   /** The rewind record, if a read has found it before the feed. */
   readonly knownRewind?: () => Rewind | undefined;
+  /** Runs an urgent operation, which must not wait for a bucket. Undefined without a bucket. */
+  readonly prioritize?: (<T>(work: () => Promise<T>) => Promise<T>) | undefined;
   /** No other node writes to the store, now or later. Default: false. */
   readonly alone?: boolean;
 };

@@ -19,7 +19,7 @@ function start(method: 'block' | 'blockBytes') {
     await vi.advanceTimersByTimeAsync(milliseconds);
     return state;
   };
-  return { pending, readFor };
+  return { files, pending, readFor };
 }
 
 it('waits for one late file, and for no other until that read has ended', async () => {
@@ -40,4 +40,20 @@ it('gives late bytes to the next attempt, but not a late failure', async () => {
   expect(await readFor(1, 2_000)).toBe('given up');
   pending[1].resolve('late');
   expect([await readFor(1, 0), pending.length]).toEqual(['late', 2]);
+});
+
+it('ends all waits once an urgent operation is late, until that operation has ended', async () => {
+  const { files, readFor } = start('block');
+  const earlier = files.block({ fileId: 'f' }, 1).catch(() => 'given up');
+  let end: () => void = () => undefined;
+  const urgent = files.prioritize(async () => new Promise<void>((resolve) => (end = resolve)));
+  expect([await readFor(2, 499), await readFor(3, 1), await earlier]).toEqual([
+    'waiting',
+    'given up',
+    'given up',
+  ]);
+  expect([await readFor(4, 1), await readFor(0, 1)]).toEqual(['given up', 'cached']);
+  end();
+  await urgent;
+  expect(await readFor(5, 1_000)).toBe('waiting');
 });

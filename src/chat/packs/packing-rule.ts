@@ -48,9 +48,7 @@ export class PackingRule {
       else most = middle - 1;
     }
     const due = Math.max(many, old * oldStep);
-    return this.inBucket && !isShort && due > packed
-      ? Math.max(packed, await this.beforeUrgent(id, due))
-      : due;
+    return this.inBucket && due > packed ? Math.max(packed, await this.beforeUrgent(id, due)) : due;
   }
 
   /** An open urgent message must ring, escalate and be acknowledged while the bucket is down. */

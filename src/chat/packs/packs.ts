@@ -23,6 +23,8 @@ export class Packs {
   /** The store for all other code: packed rows are read from it like any others. */
   readonly store: Store;
   readonly packer: Packer;
+  /** As in `ChatContext`. */
+  readonly prioritize: ChatContext['prioritize'];
   private readonly totalsKey = packKeys.totals();
   /** Revision of the totals that were last reported. */
   private told = 0;
@@ -33,7 +35,9 @@ export class Packs {
     private readonly options: PacksOptions,
   ) {
     const files = new PackFiles(contents, context.alone);
-    this.store = new PackedStore(context.store, options.inBucket ? new BucketPackFiles(files) : files);
+    const bucket = options.inBucket ? new BucketPackFiles(files) : undefined;
+    this.store = new PackedStore(context.store, bucket ?? files);
+    this.prioritize = bucket && (async (work) => bucket.prioritize(work));
     this.packer = new Packer(
       { ...context, store: options.packerStore ?? context.store },
       contents,

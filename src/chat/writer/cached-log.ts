@@ -4,6 +4,7 @@ import type { LogState } from '../commits/messages/log-commit-builder.js';
 import type { LogKind } from '../commits/messages/log-kind.js';
 import { SentIndex } from '../commits/messages/sent-index.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { unlessUnreadable } from '../errors/unreadable-pack.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import type { ReplicaReader } from '../store-access/replica-reader.js';
 
@@ -74,7 +75,12 @@ export class CachedLog<State extends LogState = LogState> {
       const index = this.index;
       // Read older messages only when a call needs them.
       const near = before && state && state.head.seq - before.head.seq <= recognised;
-      if (index && near && this.loaded === before) await index.addStored(before.head.seq, state.head.seq);
+      // The messages of other nodes may be in an unreadable pack by now. Then the index begins anew.
+      const keepsIndex =
+        index &&
+        near &&
+        this.loaded === before &&
+        (await unlessUnreadable(index.addStored(before.head.seq, state.head.seq).then(() => true)));
       if (this.loaded !== before) {
         // Another call has loaded a state meanwhile. Keep it unless it is older than this one.
         if (this.loaded && this.loaded.revision >= (state?.revision ?? 0)) return this.loaded;
@@ -82,7 +88,7 @@ export class CachedLog<State extends LogState = LogState> {
       }
       if (!state) this.clear();
       else {
-        if (!index || !near) this.index = new SentIndex(this.replica, this.conversationId, state.head.seq);
+        if (!keepsIndex) this.index = new SentIndex(this.replica, this.conversationId, state.head.seq);
         this.set(state);
       }
       return state;

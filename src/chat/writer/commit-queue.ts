@@ -9,11 +9,13 @@ import type { Append, LogOperation } from '../commits/messages/message-operation
 import { nothingReferenced, readReferenced } from '../commits/messages/referenced-messages.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
+import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { recognised } from './cached-log.js';
 import type { CachedLog } from './cached-log.js';
 import { NotApplied } from './forwarding/fence.js';
 import type { Fence } from './forwarding/fence.js';
 import type { WriterCoordinator } from './forwarding/writer-coordinator.js';
+import { isUrgent } from './is-urgent.js';
 import { RecentMessages } from './recent-messages.js';
 import { WriterFairness } from './writer-fairness.js';
 
@@ -126,6 +128,7 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
       for (const half of halves(batch)) await this.writeOrReject(half);
       return;
     }
+    if (error instanceof UnreadablePack) return this.writeUrgentAlone(batch, error);
     this.log.clear();
     const full = error instanceof StoreError && error.code === 'OUT_OF_SPACE';
     const freeing = full ? batch.filter((operation) => this.kind.frees(operation)) : [];
@@ -135,6 +138,19 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
       if (!goesOn || !freeing.includes(operation)) this.fail(operation, error);
     }
     if (goesOn) await this.writeOrReject(freeing);
+  }
+
+  /**
+   * One operation that needs an unreadable pack must not fail the urgent ones beside it. The others fail together, which
+   * keeps their order. The cached log is still right, and its index could not be read again now.
+   */
+  private async writeUrgentAlone(batch: readonly Operation[], error: UnreadablePack): Promise<void> {
+    for (const operation of batch.filter(isUrgent)) {
+      if (batch.length > 1) await this.writeOrReject([operation]);
+      // Without a new epoch, which would fence the appender's next attempt.
+      else operation.reject(error);
+    }
+    for (const operation of batch) if (!isUrgent(operation)) this.fail(operation, error);
   }
 
   /** A forwarded operation will be retried, so those that were forwarded after it must not be applied first (G4). */

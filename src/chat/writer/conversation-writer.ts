@@ -25,6 +25,7 @@ import type { Fence } from './forwarding/fence.js';
 import type { EditOperation, Operation, SendOperation, ToggleOperation } from './forwarding/operation.js';
 import type { ForwardedOperation, ForwardedOutcome, Outcome } from './forwarding/remote-writer.js';
 import type { WriterCoordinator } from './forwarding/writer-coordinator.js';
+import { isUrgent } from './is-urgent.js';
 import { MessageAppender } from './message-appender.js';
 import type { AppendOptions } from './message-appender.js';
 import { OperationRouter } from './operation-router.js';
@@ -98,7 +99,7 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
   append(request: AppendRequest): Promise<Message> {
     const { limit, turn } = request;
     const operation = sendOperation(request);
-    return this.using(async () => {
+    return this.usingFor(operation, async () => {
       if (!this.router || operation.unavailable) {
         // Without its content it can only be a repetition, which a node that forwards finds in the current state.
         if (this.router) await this.log.reload();
@@ -148,18 +149,15 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
 
   /** Edits a message, closes its poll or answers its urgency. Returns the message after that. */
   async edit(operation: EditOperation): Promise<Message> {
-    return this.using(async () => this.submit(operation));
+    return this.usingFor(operation, async () => this.submit(operation));
   }
 
   /** Is not forwarded: the job that escalates runs on the node that writes. */
   async escalate(seq: number, change: Escalate['change']): Promise<void> {
-    await this.change((done, reject) => ({
-      type: 'escalate',
-      seq,
-      change,
-      resolve: () => done(undefined),
-      reject,
-    }));
+    const operation = { type: 'escalate', seq, change } as const;
+    await this.usingFor(operation, async () =>
+      this.change((done, reject) => ({ ...operation, resolve: () => done(undefined), reject })),
+    );
   }
 
   /** Adds or removes a reaction, a vote or a pin. */
@@ -197,10 +195,9 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
     log.raiseEpoch(epoch);
     const attempt = { unsure, fence: { epoch, isExpired } };
     // The node that gets an unexpected error retries by itself, and logs the error if it comes again.
-    const outcome = await withReadBarrier(() => this.using(() => this.execute(operation, attempt))).then(
-      (result): Outcome => ({ status: 'done', result }),
-      outcomeOf,
-    );
+    const outcome = await withReadBarrier(() =>
+      this.usingFor(operation, () => this.execute(operation, attempt)),
+    ).then((result): Outcome => ({ status: 'done', result }), outcomeOf);
     return { ...outcome, epoch: log.epoch, revision: log.replica.revision };
   }
 
@@ -267,6 +264,11 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
       if (!state) throw new ChatError('CONVERSATION_NOT_FOUND');
       return withAnnotation(await this.kind.toMessage(state, stored), annotation, reacted);
     });
+  }
+
+  private usingFor<T>(operation: Pick<Queued, 'type'>, action: () => Promise<T>): Promise<T> {
+    const { prioritize } = this.context;
+    return prioritize && isUrgent(operation) ? prioritize(() => this.using(action)) : this.using(action);
   }
 
   /** The commits happen outside the call, so the call's later reads have to be told of them. */

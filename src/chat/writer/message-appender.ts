@@ -7,6 +7,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import type { Message, TimeLimit } from '../context/types.js';
 import { afterCommit } from '../errors/after-commit.js';
 import { ChatError } from '../errors/chat-error.js';
+import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { annotationRequests, decodeAnnotations, withAnnotation } from '../message-log/annotations.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { Writer } from '../people/usernames.js';
@@ -17,6 +18,7 @@ import type { CommitQueue } from './commit-queue.js';
 import { NotApplied } from './forwarding/fence.js';
 import type { Fence } from './forwarding/fence.js';
 import type { SendOperation } from './forwarding/operation.js';
+import { isUrgent } from './is-urgent.js';
 import type { SendTurn } from './send-order.js';
 
 export type AppendOptions = {
@@ -40,8 +42,17 @@ export class MessageAppender<State extends LogState> {
     private readonly scans: Semaphore,
   ) {}
 
-  /** Returns the new message, or the stored copy. */
+  /** Returns the new message, or the stored copy. An urgent message does without a quote or a thread that cannot be read. */
   async append(request: SendOperation, options: AppendOptions): Promise<Message> {
+    try {
+      return await this.appendAsIs(request, options);
+    } catch (error) {
+      if (!(error instanceof UnreadablePack) || !isUrgent(request)) throw error;
+      return this.appendAsIs({ ...request, replyTo: 0, thread: 0, alsoToGroup: false }, options);
+    }
+  }
+
+  private async appendAsIs(request: SendOperation, options: AppendOptions): Promise<Message> {
     for (let i = 0; i < attempts; i += 1) {
       const outcome = await this.tryAppend(request, options);
       if (outcome === 'again') continue;
@@ -52,11 +63,9 @@ export class MessageAppender<State extends LogState> {
     throw new ChatError('CONTENDED');
   }
 
-  private async tryAppend(
-    request: SendOperation,
-    { limit, turn, fence, release }: AppendOptions,
-  ): Promise<Appended> {
+  private async tryAppend(request: SendOperation, options: AppendOptions): Promise<Appended> {
     const { log } = this;
+    const { turn, fence } = options;
     const { knownSeq } = request;
     if (!fence && this.queue.isFull) throw queueFull();
     // Somebody who begins a conversation has just read that it does not exist. If it exists by now, the
@@ -79,31 +88,50 @@ export class MessageAppender<State extends LogState> {
       const { index, loaded } = log;
       const from = Math.max(knownSeq ?? head.seq - recognised, 0) + 1;
       const near = Math.max(from, head.seq - recognised + 1);
-      // Search the store before the index changes, so that no message is missed between the two.
-      if (index.from > near) await index.extendTo(near);
-      if (from < near) {
-        // The search can outlast a forwarded operation.
-        if (fence) throw new NotApplied('declined');
-        if (this.scans.waiting >= queueLimit) throw queueFull();
-        // This search can take long and waits for its turn. It only matters for repeated messages, so this
-        // call gives up its position in the session's order.
-        limit?.pause();
-        turn?.leave();
-        release?.();
-        const sentAs = await this.scans.run(async () => {
-          const sender = await this.kind.senderOf(loaded, request.sender);
-          return index.findStored(from, near, sender, request.clientMessageId);
-        });
-        limit?.resume();
-        if (sentAs !== undefined) return { sentAs };
+      const findStored = async (method: 'findStored' | 'findReadable', to: number) =>
+        index[method](from, to, await this.kind.senderOf(loaded, request.sender), request.clientMessageId);
+      let sentAs: number | undefined;
+      try {
+        // Search the store before the index changes, so that no message is missed between the two.
+        if (index.from > near) await index.extendTo(near);
+        if (from < near)
+          sentAs = await this.scan(async () => findStored('findStored', near), request, options);
+        unsentBefore = near;
+      } catch (error) {
+        if (!(error instanceof UnreadablePack) || !isUrgent(request)) throw error;
+        // A copy in an unreadable pack is missed: ringing twice is better than not ringing (G16).
+        unsentBefore = index.from;
+        sentAs = await findStored('findReadable', unsentBefore);
       }
-      unsentBefore = near;
+      if (sentAs !== undefined) return { sentAs };
     }
     if (turn?.ready) await turn.ready;
     return await new Promise((resolve, reject) => {
       this.queue.enqueue({ ...request, unsentBefore, resolve, reject }, fence);
       turn?.leave();
     });
+  }
+
+  /** Runs a search beyond the index. */
+  private async scan<T>(
+    search: () => Promise<T>,
+    { escalation }: SendOperation,
+    { limit, turn, fence, release }: AppendOptions,
+  ): Promise<T> {
+    // The search can outlast a forwarded operation.
+    if (fence) throw new NotApplied('declined');
+    if (!escalation && this.scans.waiting >= queueLimit) throw queueFull();
+    // This search can take long and waits for its turn. It only matters for repeated messages, so this
+    // call gives up its position in the session's order.
+    limit?.pause();
+    turn?.leave();
+    release?.();
+    try {
+      // Urgent messages have a rate limit of their own.
+      return await (escalation ? search() : this.scans.run(search));
+    } finally {
+      limit?.resume();
+    }
   }
 
   private async stored(seq: number, { sender, text, forwardedFrom }: SendOperation): Promise<Message> {

@@ -60,6 +60,32 @@ export class MemoryContents implements BlobStore {
   }
 }
 
+/** Contents whose reads can fail or hang. */
+export class Bucket extends MemoryContents {
+  beforeRead = () => Promise.resolve();
+
+  override async *read(chunk: Chunk, from: number, to: number) {
+    await this.beforeRead();
+    yield* super.read(chunk, from, to);
+  }
+
+  refuse() {
+    this.beforeRead = async () => Promise.reject(new BlobError('UNAVAILABLE', 'the bucket is down'));
+  }
+
+  /** Returns the function that ends the silence. */
+  hang() {
+    let resume: () => void = () => undefined;
+    const resumed = new Promise<void>((resolve) => (resume = resolve));
+    this.beforeRead = async () => resumed;
+    return resume;
+  }
+
+  repairAll() {
+    this.beforeRead = () => Promise.resolve();
+  }
+}
+
 /** Options of `startChat` for a node that packs when the test says so, and without rests. */
 export function packing(contents: BlobStore, packs: PacksOptions = {}) {
   const limits = { file: 1_000_000, person: 1_000_000 };

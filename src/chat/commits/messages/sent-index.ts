@@ -1,5 +1,6 @@
 import type { Store } from '../../../storage/kv/store.js';
 import { yieldToEventLoop } from '../../concurrency/yield-to-event-loop.js';
+import { unlessUnreadable } from '../../errors/unreadable-pack.js';
 import { readMessages } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 
@@ -8,6 +9,11 @@ const pageSize = 1_000;
 
 function nameOf(sender: number, clientMessageId: string): string {
   return `${sender}:${clientMessageId}`;
+}
+
+function seqIn(page: readonly StoredMessage[], sender: number, clientMessageId: string): number | undefined {
+  return page.find(({ record }) => record.sender === sender && record.clientMessageId === clientMessageId)
+    ?.seq;
 }
 
 /**
@@ -75,10 +81,21 @@ export class SentIndex {
   async findStored(from: number, to: number, sender: number, clientMessageId: string) {
     for (let start = from; start < to; start += pageSize) {
       const page = await this.page(start, Math.min(start + pageSize, to));
-      const found = page.find(
-        ({ record }) => record.sender === sender && record.clientMessageId === clientMessageId,
-      );
-      if (found) return found.seq;
+      const found = seqIn(page, sender, clientMessageId);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /** Like `findStored`, but goes backwards, and ends at the first message whose pack cannot be read. */
+  async findReadable(from: number, to: number, sender: number, clientMessageId: string) {
+    for (let [end, size] = [to, pageSize]; end > from && size > 0;) {
+      const start = Math.max(from, end - size);
+      const page = await unlessUnreadable(this.page(start, end));
+      const found = page && seqIn(page, sender, clientMessageId);
+      if (found !== undefined) return found;
+      if (page) end = start;
+      else size = Math.floor((end - start) / 2);
     }
     return undefined;
   }

@@ -91,6 +91,7 @@ const recordSchema = z.object({
     )
     .optional(),
   earlier: z.array(z.string()).optional(),
+  followsUrgent: z.boolean().optional(),
   change: changeSchema.optional(),
   refusal: z.object({ reason: z.string(), message: z.string() }).optional(),
 });

@@ -16,6 +16,7 @@ import {
 } from './outbox/outbox-entry.js';
 import type { ChangeEntry, OutboxEntry, OutboxItem } from './outbox/outbox-entry.js';
 import type { OutboxExtras, OutboxRecord } from './outbox/outbox-storage.js';
+import { urgentText } from './outbox/urgent-entry.js';
 import { checkText } from './rules/text-validation.js';
 import type { Message, OutboxTarget } from './types.js';
 
@@ -23,7 +24,8 @@ import type { Message, OutboxTarget } from './types.js';
  * Keeps messages until a server has stored them. Messages to one conversation are sent one after the other, in the order in
  * which they were added; different conversations are sent to at the same time. Each message is stored exactly once, even if
  * a client or a server fails in between (`first-try.ts` explains why). `OutboxDelivery` does the sending.
- * Edits, deletions and reactions wait in the same queue.
+ * Edits, deletions and reactions wait in the same queue. An urgent message overtakes entries that are delayed, and its
+ * own files too.
  *
  * Several processes may use one storage. If two of them send the same entry, its id prevents a second copy. Each of them
  * sends an entry only after the previous ones are stored, which preserves the order.
@@ -123,7 +125,7 @@ export class Outbox {
     },
   ): Promise<OutboxEntry> {
     const { target, content, knownSeq, clientMessageId, forward, files } = message;
-    const text = textWith(content, message.text);
+    const text = urgentText(textWith(content, message.text), message);
     if (!forward && !(files?.length && text === '')) checkText(text);
     const { clock, random } = this.parts;
     const key = random.id();
@@ -282,8 +284,9 @@ export class Outbox {
   }
 
   /** Returns false if the entry has been delivered or dropped. */
-  private async replaceText(item: OutboxItem, text: string): Promise<boolean> {
+  private async replaceText(item: OutboxItem, given: string): Promise<boolean> {
     const { storage, random } = this.parts;
+    const text = urgentText(given, item.record);
     const kept = await storage.get(item.record.key);
     if (!kept) return false;
     if (!kept.refusal) {

@@ -66,14 +66,37 @@ export async function sendAll(
       if (event.type !== 'changed') progress.clear();
       else showProgress(outbox, progress);
       if (event.type === 'stopped') reject(event.error);
-      else if (event.type === 'stored' && event.entry.key === own) sent = event.message;
-      else if (event.type !== 'refused' || event.entry.key !== own) tellOutcome(session, event);
+      else if (event.type === 'stored' && event.entry.key === own) {
+        sent = event.message;
+        tellUrgentSent(session, outbox, event);
+      } else if (event.type !== 'refused' || event.entry.key !== own) tellOutcome(session, event);
       if (outbox.idle) resolve();
     });
     outbox.start();
     if (outbox.idle) resolve();
   }).finally(() => progress.clear());
+  for (const { followsUrgent, problem } of waitingIn(outbox)) {
+    if (!followsUrgent) continue;
+    const why = problem ? ` ${printable(problem.message)} (${problem.reason})` : '';
+    session.output.note(
+      `The files of an urgent message are still in the outbox.${why} To send them: ${session.output.commandLine('outbox --send')}`,
+    );
+  }
   return sent;
+}
+
+/** The command's result comes only after its uploads, which can take long. */
+function tellUrgentSent(
+  { output }: CliSession,
+  outbox: Outbox,
+  { entry, message }: OutboxEvent & { readonly type: 'stored' },
+): void {
+  if (message.content?.type !== 'urgent') return;
+  const sent = `The urgent message was sent, number ${message.seq}.`;
+  if (entry.files && !message.files?.length) output.note(`${sent} Its files follow in a reply.`);
+  else if (!outbox.idle) output.note(`${sent} Other messages are still being sent …`);
+  if (entry.threadSeq !== undefined && message.threadSeq === undefined)
+    output.note("The thread can't be read right now, so the urgent message is in the channel instead.");
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { ChatClient } from '../chat-client.js';
+import { ClientError } from '../client-error.js';
 import { isFound } from '../rules/conversation-names.js';
 import type { Message, OutboxTarget } from '../types.js';
 import type { MessageChange } from './outbox-change.js';
@@ -40,11 +41,16 @@ export class ClientSender implements OutboxSender {
     return undefined;
   }
 
-  async find(target: OutboxTarget, signal: AbortSignal) {
+  async find(target: OutboxTarget, signal: AbortSignal, { isUrgent = false } = {}) {
     const options = { signal, patience: this.patience };
     if (isFound(target)) {
-      const { items } = await this.client.listMessages({ target, pageSize: 1 }, options);
-      return items[0];
+      const givesUp = (error: unknown) => isUrgent && error instanceof ClientError && error.lacksFiles;
+      try {
+        return (await this.client.listMessages({ target, pageSize: 1 }, { ...options, givesUp })).items[0];
+      } catch (error) {
+        if (givesUp(error)) return undefined;
+        throw error;
+      }
     }
     // Loaded only here, because the page never needs it.
     const { findGroup } = await import('../lookup/find-group.js');

@@ -1,6 +1,7 @@
 import { isFound } from '../rules/conversation-names.js';
 import type { OutboxSender } from './outbox-sender.js';
 import type { OutboxRecord, OutboxStorage } from './outbox-storage.js';
+import { isUrgent } from './urgent-entry.js';
 
 /**
  * Prepares the first attempt to send an entry: stores `knownSeq`, by which servers recognise every later
@@ -21,7 +22,7 @@ export async function prepareFirstTry(
 ): Promise<OutboxRecord | undefined> {
   let { target, knownSeq } = record;
   if (knownSeq === undefined || !isFound(target)) {
-    const found = await sender.find(target, signal);
+    const found = await sender.find(target, signal, { isUrgent: isUrgent(record) });
     knownSeq ??= found?.seq ?? 0;
     // From now on the id names the conversation, because a username or a handle may get a new owner.
     if (found) target = { ...target, conversationId: found.conversationId };

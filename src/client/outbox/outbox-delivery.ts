@@ -2,13 +2,14 @@ import { Code } from '@connectrpc/connect';
 import { askedDelay, backOff } from '../async/back-off.js';
 import type { Clock } from '../async/clock.js';
 import type { Random } from '../async/random.js';
+import { withTimeout } from '../async/timeout.js';
 import { ClientError } from '../client-error.js';
 import { isFound } from '../rules/conversation-names.js';
 import type { Message } from '../types.js';
 import { prepareFirstTry } from './first-try.js';
 import { affects } from './outbox-change.js';
 import type { MessageChange } from './outbox-change.js';
-import { changeRecord, changeView, extrasOf, newItem, view } from './outbox-entry.js';
+import { changeRecord, changeView, compareItems, extrasOf, newItem, view } from './outbox-entry.js';
 import type { ChangeEntry, OutboxEntry, OutboxItem } from './outbox-entry.js';
 import type { OutboxFiles } from './outbox-files.js';
 import type { OutboxHistory } from './outbox-history.js';
@@ -16,6 +17,7 @@ import { OutboxOrder } from './outbox-order.js';
 import type { OutboxSender } from './outbox-sender.js';
 import type { OutboxRecord, OutboxStorage } from './outbox-storage.js';
 import { currentContent } from './unsent-content.js';
+import { filesAfter, isUrgent, urgentWaits } from './urgent-entry.js';
 
 export type OutboxDependencies = {
   readonly storage: OutboxStorage;
@@ -101,16 +103,37 @@ export class OutboxDelivery {
     if (!this.running) return;
     const order = new OutboxOrder();
     let started = false;
+    let isStalled = false;
     for (const item of this.items.values()) {
       if (item.record.refusal && !this.parts.history?.isStale(item.record)) continue;
-      const free = order.admitItem(item);
-      if (!free || item.state !== 'waiting' || this.sending >= maxSending) continue;
+      const free = order.admitItem(item) && this.sending < maxSending;
+      const starts = item.state === 'waiting' && (free || this.overtakes(item, isStalled));
+      isStalled ||= item.problem !== undefined || item.record.files !== undefined;
+      if (!starts) continue;
       item.state = 'sending';
       item.stop = new AbortController();
       item.task = this.send(item);
       started = true;
     }
     if (started) this.emit({ type: 'changed' });
+  }
+
+  /**
+   * An urgent message keeps its place only while the entries before it move. `isStalled`: one of them has failed or has
+   * files. A request that hangs shows no problem, so the wait also has a time limit.
+   */
+  private overtakes(item: OutboxItem, isStalled: boolean): boolean {
+    if (!isUrgent(item.record)) return false;
+    if (isStalled || item.turnWait === 'over') return true;
+    if (!item.turnWait) void this.waitForTurn(item);
+    return false;
+  }
+
+  private async waitForTurn(item: OutboxItem): Promise<void> {
+    item.turnWait = 'running';
+    await this.parts.clock.wait(urgentWaits.turn, item.stop.signal);
+    item.turnWait = 'over';
+    this.pump();
   }
 
   private async send(item: OutboxItem): Promise<void> {
@@ -159,7 +182,7 @@ export class OutboxDelivery {
       return storage.withLock?.(item.record.key, signal, send) ?? send();
     }
     // Before the first try: until then the entry can be edited, and dropped without a trace.
-    const fileIds = await this.upload(item);
+    const fileIds = await this.uploadInTime(item);
     const record = await prepareFirstTry(storage, sender, item.record, signal);
     if (!record) return undefined;
     item.record = record;
@@ -169,7 +192,14 @@ export class OutboxDelivery {
     const { key, target, text, clientMessageId, knownSeq = 0 } = record;
     if (!isFound(target)) throw new Error('the first try has not found the group');
     const { files, ...extras } = extrasOf(record);
-    const request = { target, text, clientMessageId, knownSeq, ...extras, ...(files && { fileIds }) };
+    const request = {
+      target,
+      text,
+      clientMessageId,
+      knownSeq,
+      ...extras,
+      ...(files && fileIds && { fileIds }),
+    };
     let sent = record;
     let message = await this.store(request, sent, signal);
     // Another tab may have edited it meanwhile.
@@ -190,12 +220,23 @@ export class OutboxDelivery {
           sent.addTime,
         ),
       };
-      await storage.put(edit);
-      if (!this.items.has(edit.key)) this.items.set(edit.key, newItem(edit));
+      await this.insert(edit);
     }
+    const reply = filesAfter(sent, message);
+    if (reply) await this.insert((await storage.get(reply.key)) ?? reply);
     await storage.remove(key);
-    this.forgetFiles(item);
+    if (!reply) this.forgetFiles(item);
     return { type: 'stored', entry: view(item), message };
+  }
+
+  /** Adds a record in the place of the entry that it continues. */
+  private async insert(record: OutboxRecord): Promise<void> {
+    const { items } = this;
+    await this.parts.storage.put(record);
+    if (items.has(record.key)) return;
+    const sorted = [...items.values(), newItem(record)].sort(compareItems);
+    items.clear();
+    for (const item of sorted) items.set(item.record.key, item);
   }
 
   private async deliverChange(item: OutboxItem, change: MessageChange): Promise<OutboxEvent | undefined> {
@@ -268,10 +309,23 @@ export class OutboxDelivery {
     for (const file of record.files ?? []) this.parts.files?.remove(file).catch(() => undefined);
   }
 
+  /** Undefined if an urgent message goes without its files. The reply with the files resumes the upload, and reports its errors. */
+  private async uploadInTime(item: OutboxItem): Promise<readonly string[] | undefined> {
+    const { record, stop } = item;
+    // An older client may have added an urgent message without a text.
+    if (!record.files || !isUrgent(record) || record.text === '') return this.upload(item, stop.signal);
+    try {
+      const upload = async (signal: AbortSignal) => this.upload(item, signal);
+      return await withTimeout(this.parts.clock, urgentWaits.upload, stop.signal, upload);
+    } catch {
+      stop.signal.throwIfAborted();
+      return undefined;
+    }
+  }
+
   /** Uploads an entry's files one after the other, and returns their ids. */
-  private async upload(item: OutboxItem): Promise<readonly string[]> {
+  private async upload(item: OutboxItem, signal: AbortSignal): Promise<readonly string[]> {
     const ids: string[] = [];
-    const { signal } = item.stop;
     let before = 0;
     for (const file of item.record.files ?? []) {
       if (!this.parts.files) throw new Error('this program keeps no files');

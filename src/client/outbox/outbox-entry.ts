@@ -18,6 +18,8 @@ export type OutboxEntry = OutboxExtras & {
   readonly tried: boolean;
   /** Number of bytes of its files that were sent; undefined while none are. */
   readonly sentBytes?: number;
+  /** It has the files of an urgent message that was sent without them. */
+  readonly followsUrgent?: true;
 };
 
 /** An edit, a deletion, a reaction or a vote in the outbox. The `key` of an edit is also its `clientEditId`. */
@@ -40,6 +42,8 @@ export type OutboxItem = {
   sentBytes?: number | undefined;
   /** It is about to be edited: when its attempt ends, it does not begin another one. */
   isHeld?: boolean;
+  /** Of an urgent message: the time for which it waits behind other entries is running, or is over. */
+  turnWait?: 'running' | 'over';
 };
 
 export function newItem(record: OutboxRecord): OutboxItem {
@@ -63,6 +67,7 @@ export function view({ record, state, problem, sentBytes }: OutboxItem): OutboxE
     ...{ key, clientMessageId, target, text, addTime, state: shown, problem: problemNow, tried },
     ...extrasOf({ ...record, content }),
     ...(sentBytes !== undefined && { sentBytes }),
+    ...(record.followsUrgent && { followsUrgent: true }),
   };
 }
 

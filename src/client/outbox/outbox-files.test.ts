@@ -1,5 +1,5 @@
 import { Code } from '@connectrpc/connect';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { failoverTo, lost, plainRandom } from '../../../test/testkit/client/scripted-servers.js';
 import { FakeClock, quiet } from '../../../test/testkit/time/fake-clock.js';
 import { ClientError } from '../client-error.js';
@@ -29,6 +29,8 @@ async function start(storage = new MemoryOutboxStorage()) {
   const uploads: Upload[] = [];
   const sent: Parameters<OutboxSender['send']>[0][] = [];
   const removed: string[] = [];
+  /** What happens to the sends with a text before they succeed. */
+  const trouble = new Map<string, (signal: AbortSignal) => Promise<void>>();
   const files: OutboxFiles = {
     upload: ({ clientFileId: id }, { signal, onSent }) =>
       new Promise((resolve, reject) => {
@@ -42,11 +44,14 @@ async function start(storage = new MemoryOutboxStorage()) {
     },
   };
   const sender: OutboxSender = {
-    send: (request) => {
+    send: (request, signal) => {
       sent.push(request);
-      return Promise.resolve({ seq: sent.length, conversationId: 'c' } as Message);
+      const files = request.fileIds?.map((id) => ({ id }));
+      const message = { seq: sent.length, conversationId: 'c', files } as Message;
+      return (trouble.get(request.text)?.(signal) ?? Promise.resolve()).then(() => message);
     },
     edit: () => Promise.reject(new Error('nothing is edited')),
+    change: () => trouble.get('change')?.(new AbortController().signal) as Promise<undefined>,
     find: () => Promise.resolve({ conversationId: 'c', seq: 0 }),
   };
   const outbox = await Outbox.open({ storage, sender, files, clock, random: plainRandom() });
@@ -55,7 +60,7 @@ async function start(storage = new MemoryOutboxStorage()) {
     uploads.at(-1)?.end(error);
     await quiet();
   };
-  return { outbox, storage, clock, uploads, sent, removed, finishUpload };
+  return { outbox, storage, clock, uploads, sent, removed, trouble, finishUpload };
 }
 
 it('uploads the files of a message before it sends the message, in its place', async () => {
@@ -152,4 +157,117 @@ it('deletes what the servers have of an upload that is dropped', async () => {
   await expect(uploading).rejects.toThrow('dropped');
   await files.remove(one);
   expect(deleted).toEqual(['f']);
+});
+
+describe('an urgent message', () => {
+  const target = { conversationId: 'c' };
+  const urgent = { target, text: 'fire', content: { type: 'urgent', mode: 'any' } } as const;
+  const noBucket = new ClientError(Code.Unavailable, 'FILES_UNAVAILABLE', 'down');
+  const hang = () => new Promise<void>(() => undefined);
+  const fail = () => Promise.reject(noBucket);
+  const textsOf = (sent: readonly { text: string }[]) => sent.map(({ text }) => text);
+
+  it('overtakes an upload at once, and the ordinary messages keep their order', async () => {
+    const { outbox, sent, finishUpload } = await start();
+    await outbox.add({ target, text: 'logs', files: [one] });
+    await outbox.add({ target, text: 'before' });
+    await outbox.add(urgent);
+    await outbox.add({ target, text: 'after' });
+    await quiet();
+    expect(textsOf(sent)).toEqual(['fire']);
+    await finishUpload();
+    expect(textsOf(sent)).toEqual(['fire', 'logs', 'before', 'after']);
+  });
+
+  it('overtakes a failed send and a failed edit at once', async () => {
+    for (const kind of ['old', 'change']) {
+      const { outbox, sent, trouble } = await start();
+      trouble.set(kind, fail);
+      if (kind === 'old') await outbox.add({ target: ben, text: 'old' });
+      else await outbox.change({ kind: 'edit', ...target, seq: 1, text: 'new' });
+      await outbox.add(urgent);
+      await quiet();
+      expect(textsOf(sent)).toContain('fire');
+    }
+  });
+
+  it('keeps its place behind a send that is on its way, but only for half a second', async () => {
+    const { outbox, clock, sent, trouble } = await start();
+    trouble.set('old', hang);
+    await outbox.add({ target, text: 'old' });
+    await outbox.add(urgent);
+    await clock.until('it is sent', () => sent.length === 2);
+    expect([textsOf(sent), clock.now()]).toEqual([['old', 'fire'], 500]);
+  });
+
+  it('needs none of the slots that uploads to other conversations take', async () => {
+    const { outbox, sent, uploads } = await start();
+    for (let i = 0; i < 9; i += 1)
+      await outbox.add({ target: { conversationId: `${i}` }, text: '', files: [one] });
+    await outbox.add(urgent);
+    await quiet();
+    expect([uploads.length, textsOf(sent)]).toEqual([8, ['fire']]);
+  });
+
+  it('has its files if they are uploaded in time', async () => {
+    const { outbox, sent, removed, finishUpload } = await start();
+    await outbox.add({ ...urgent, files: [one] });
+    await quiet();
+    await finishUpload();
+    expect([sent, removed, outbox.entries]).toMatchObject([
+      [{ text: 'fire', fileIds: ['id of one'] }],
+      ['one'],
+      [],
+    ]);
+  });
+
+  it.each([
+    ['is slow', undefined, 1_000],
+    ['fails', noBucket, 0],
+    ['is refused', new ClientError(Code.InvalidArgument, 'FILE_TOO_LARGE', 'too large'), 0],
+  ])('goes without its files if their upload %s, and they follow in its place', async (_, error, time) => {
+    const { outbox, clock, sent, removed, finishUpload } = await start();
+    await outbox.add({ ...urgent, text: '', files: [one], clientMessageId: 'id' });
+    await outbox.add({ target, text: 'after' });
+    await quiet();
+    if (error) await finishUpload(error);
+    await clock.until('it is sent', () => sent.length === 1);
+    await quiet();
+    expect([clock.now(), sent[0]?.text, sent[0]?.fileIds, removed]).toEqual([time, 'one.txt', undefined, []]);
+    expect(outbox.entries).toMatchObject([{ files: [one], followsUrgent: true }, { text: 'after' }]);
+    await finishUpload();
+    expect(sent.slice(1)).toMatchObject([
+      { clientMessageId: 'id-files', text: '', fileIds: ['id of one'], replyTo: 1, knownSeq: 1 },
+      { text: 'after' },
+    ]);
+    expect([sent[1]?.content, removed, outbox.entries]).toEqual([undefined, ['one'], []]);
+  });
+
+  it('keeps its files if it is refused, and sends none of them', async () => {
+    const { outbox, sent, trouble, finishUpload } = await start();
+    trouble.set('fire', () =>
+      Promise.reject(new ClientError(Code.FailedPrecondition, 'URGENT_DENIED', 'no')),
+    );
+    await outbox.add({ ...urgent, files: [one] });
+    await quiet();
+    await finishUpload(noBucket);
+    expect([sent.length, outbox.entries]).toMatchObject([1, [{ state: 'refused', files: [one] }]]);
+  });
+
+  it('repeats its id and sends its files once, if the process ends before the entry is removed', async () => {
+    const first = await start();
+    const remove = first.storage.remove.bind(first.storage);
+    first.storage.remove = () => Promise.reject(new Error('the process has ended'));
+    await first.outbox.add({ ...urgent, files: [one], clientMessageId: 'id' });
+    await quiet();
+    await first.finishUpload(noBucket);
+    await first.outbox.close();
+    first.storage.remove = remove;
+    const next = await start(first.storage);
+    await quiet();
+    await next.finishUpload(noBucket);
+    await next.finishUpload();
+    expect(next.sent.map(({ clientMessageId }) => clientMessageId)).toEqual(['id', 'id-files']);
+    expect(await next.storage.load()).toEqual([]);
+  });
 });

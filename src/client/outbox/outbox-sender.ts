@@ -17,9 +17,13 @@ export interface OutboxSender {
   edit(message: Message, text: string, signal: AbortSignal): Promise<Message>;
   /** Needed for `Outbox.change`. `id` is the same for each attempt. Returns the message after an edit. */
   change?(change: MessageChange, id: string, signal: AbortSignal): Promise<Message | undefined>;
-  /** The conversation and the last message number that the caller can see; undefined if there is no message. Never for a group. */
+  /**
+   * The conversation and the last message number that the caller can see; undefined if there is no message. Never for a
+   * group. With `isUrgent`, also undefined if that message is in a failing bucket.
+   */
   find(
     target: OutboxTarget,
     signal: AbortSignal,
+    options?: { readonly isUrgent: boolean },
   ): Promise<{ readonly conversationId: string; readonly seq: number } | undefined>;
 }

@@ -29,6 +29,8 @@ export type OutboxRecord = OutboxExtras & {
   readonly tried: boolean;
   /** Its texts before it was edited, oldest first. A server may have stored it with one of them. */
   readonly earlier?: readonly string[] | undefined;
+  /** The entry has the files of an urgent message that was sent without them. */
+  readonly followsUrgent?: boolean | undefined;
   /** The entry is this change and no new message. `text` is empty then. */
   readonly change?: MessageChange | undefined;
   /** Why a server has refused it for good. */

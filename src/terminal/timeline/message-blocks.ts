@@ -282,7 +282,9 @@ export class MessageBlocks {
     const files = fileRows(entry.files ?? [], width, entry.sentBytes);
     const content = entry.text === '' ? joined(body, files, width) : [...body, ...files];
     const urgency = entry.content?.type === 'urgent' ? [row('! urgent', { dim: true })] : [];
-    const rows = marked(time, [...before, ...content, ...urgency], selected === entry.key ? '▌' : ' ');
+    const notes = entry.followsUrgent ? wrap('Urgent message sent. Its files follow.', width) : [];
+    const after = [...urgency, ...notes.map((line) => row(line, { dim: true }))];
+    const rows = marked(time, [...before, ...content, ...after], selected === entry.key ? '▌' : ' ');
     if (!entry.problem || (entry.state === 'sending' && !isRefused)) return rows;
     const { message } = entry.problem;
     const why = hasLostUrgency(entry) ? message : `${isRefused ? 'Not sent' : 'Waiting'}: ${message}`;

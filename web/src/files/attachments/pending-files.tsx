@@ -56,6 +56,11 @@ export const PendingFiles = memo(function PendingFiles({ entry }: { readonly ent
           ))}
         </ul>
       )}
+      {entry.followsUrgent && (
+        <p className={styles.note} role="status">
+          {t('files.followUrgent')}
+        </p>
+      )}
       {savable.map((file) => (
         <div key={file.clientFileId} className={styles.save}>
           <UnsentFile file={file} />

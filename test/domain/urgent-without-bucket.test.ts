@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Chat } from '../../src/chat/chat.js';
 import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
-import { startBotWorld } from '../testkit/domain/bots.js';
+import { startBotWorld, titled } from '../testkit/domain/bots.js';
 import { Bucket, packing, sendMany } from '../testkit/domain/packs.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
@@ -145,5 +145,44 @@ describe.each(['hang', 'refuse'] as const)('while reads of the bucket %s', (fail
     await loseBucket();
     const sent = await promptly(async () => annOn(node).send('fire', { content: any, knownSeq: 200 }));
     expect(sent.content?.type).toBe('urgent');
+  });
+
+  async function startWebhook() {
+    const world = await start();
+    const { chat, ann, ben, id: conversationId, addBot } = world;
+    const { named } = await addBot('alerts');
+    const { token } = await chat.bots.createToken(ann, {
+      ...named,
+      scope: 'post',
+      label: '',
+      urgentAlerts: true,
+    });
+    const bot = await chat.sessions.authenticate(token);
+    const post = async (node: Chat, state: string, more = {}) =>
+      promptly(async () => node.webhooks.post(bot, { payload: titled(`[${state}] Hot`), ...more }));
+    const first = await post(chat, 'FIRING:1');
+    await chat.urgent.acknowledge(ben, { conversationId, seq: first });
+    const pages = async () => (await chat.urgent.listPending(ben)).length;
+    return { ...world, bot, post, pages };
+  }
+
+  it("pages once and resolves for a webhook whose alert's message is packed", async () => {
+    const { post, pages, coldNode, loseBucket } = await startWebhook();
+    await loseBucket();
+    const counts = [];
+    for (const state of ['FIRING:2', 'FIRING:2', 'RESOLVED']) {
+      await post(await coldNode(), state);
+      counts.push(await pages());
+    }
+    expect(counts).toEqual([1, 1, 0]);
+  });
+
+  it('pages for a webhook in a packed thread, after a step that a dead node has left unfinished', async () => {
+    const { chat, bot, old, post, pages, coldNode, loseBucket } = await startWebhook();
+    vi.spyOn(chat.changes, 'edit').mockRejectedValueOnce(new Error('the node dies'));
+    await expect(chat.webhooks.post(bot, { payload: titled('[RESOLVED] Hot') })).rejects.toThrow('dies');
+    await loseBucket();
+    await post(await coldNode(), 'FIRING:1', { thread: old.seq });
+    expect(await pages()).toBe(1);
   });
 });

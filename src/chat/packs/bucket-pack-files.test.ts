@@ -42,18 +42,19 @@ it('gives late bytes to the next attempt, but not a late failure', async () => {
   expect([await readFor(1, 0), pending.length]).toEqual(['late', 2]);
 });
 
-it('ends all waits once an urgent operation is late, until that operation has ended', async () => {
-  const { files, readFor } = start('block');
+it('gives up a read after 500 ms while an urgent operation runs, also one that began earlier', async () => {
+  const { files, pending, readFor } = start('block');
   const earlier = files.block({ fileId: 'f' }, 1).catch(() => 'given up');
-  let end: () => void = () => undefined;
-  const urgent = files.prioritize(async () => new Promise<void>((resolve) => (end = resolve)));
-  expect([await readFor(2, 499), await readFor(3, 1), await earlier]).toEqual([
-    'waiting',
-    'given up',
-    'given up',
-  ]);
-  expect([await readFor(4, 1), await readFor(0, 1)]).toEqual(['given up', 'cached']);
-  end();
-  await urgent;
-  expect(await readFor(5, 1_000)).toBe('waiting');
+  await vi.advanceTimersByTimeAsync(600);
+  await files.prioritize(async () => {
+    expect([await earlier, await readFor(2, 1)]).toEqual(['given up', 'given up']);
+    pending[0].resolve('late');
+    await vi.advanceTimersByTimeAsync(0);
+    expect(await readFor(3, 499)).toBe('waiting');
+    pending[2].resolve('in time');
+    expect(await readFor(4, 500)).toBe('given up');
+    pending[3].resolve('late');
+    await vi.advanceTimersByTimeAsync(0);
+  });
+  expect(await readFor(5, 1_999)).toBe('waiting');
 });

@@ -6,7 +6,7 @@ import type { PackRecord } from './pack-records.js';
 
 /** Milliseconds. A request has time to finish afterwards, whereas a failing bucket is retried for 20 s. */
 const timeout = 2_000;
-/** Milliseconds that an urgent operation waits for all reads together, its own and those that it queues behind. */
+/** The same while an urgent operation is running. */
 const urgentTimeout = 500;
 const maxLateBlocks = 64;
 
@@ -17,10 +17,11 @@ type Blocks = Pick<PackFiles, 'block' | 'blockBytes'>;
  * attempt. While one is overdue, only cached blocks are returned, so that an outage does not delay every request.
  */
 export class BucketPackFiles implements Blocks {
-  /** Number of reads and urgent operations that have passed their time limits. */
   private overdue = 0;
-  /** Each function ends the wait of one caller. */
-  private readonly waiting = new Set<() => void>();
+  /** Number of running urgent operations. */
+  private urgent = 0;
+  /** Each function gives up a read that has passed `urgentTimeout`. */
+  private readonly slow = new Set<() => void>();
   /** Reads of `blockBytes` whose result no caller has got yet. `PackFiles` caches only those of `block`. */
   private readonly late = new LRUCache<string, Promise<Buffer>>({ max: maxLateBlocks });
 
@@ -41,21 +42,16 @@ export class BucketPackFiles implements Blocks {
   }
 
   /**
-   * Runs an urgent operation. It can queue behind any request: in its session, in the conversation's writer, or for a
-   * semaphore. So once it is late, no request on this node waits for the bucket until the operation has ended.
+   * Runs an urgent operation. It can queue behind any request, in its session or in the conversation's writer, so the
+   * shorter timeout applies to all reads of this node meanwhile.
    */
   async prioritize<T>(work: () => Promise<T>): Promise<T> {
-    const state = { isOverdue: false };
-    const timer = setTimeout(() => {
-      state.isOverdue = true;
-      this.overdue += 1;
-      for (const stopWaiting of this.waiting) stopWaiting();
-    }, urgentTimeout);
+    this.urgent += 1;
+    for (const giveUp of this.slow) giveUp();
     try {
       return await work();
     } finally {
-      clearTimeout(timer);
-      if (state.isOverdue) this.overdue -= 1;
+      this.urgent -= 1;
     }
   }
 
@@ -64,21 +60,25 @@ export class BucketPackFiles implements Blocks {
     let isOverdue = false;
     return new Promise((resolve, reject) => {
       const stopWaiting = (): void => {
-        this.waiting.delete(stopWaiting);
-        reject(new BucketFailure(new BlobError('UNAVAILABLE', 'the bucket does not respond in time')));
+        clearTimeout(timer);
+        this.slow.delete(giveUp);
       };
       const giveUp = (): void => {
+        stopWaiting();
         isOverdue = waits;
         if (isOverdue) this.overdue += 1;
-        stopWaiting();
+        reject(new BucketFailure(new BlobError('UNAVAILABLE', 'the bucket does not respond in time')));
       };
-      this.waiting.add(stopWaiting);
+      const onSlow = (): void => {
+        timer = setTimeout(giveUp, timeout - urgentTimeout);
+        this.slow.add(giveUp);
+        if (this.urgent > 0) giveUp();
+      };
       const fail = (error: Error): void =>
         reject(error instanceof UnreadablePack && error.retryable ? new BucketFailure(error.cause) : error);
-      const timer = setTimeout(giveUp, waits ? timeout : 0);
+      let timer = waits ? setTimeout(onSlow, urgentTimeout) : setTimeout(giveUp, 0);
       void reading.then(resolve, fail).finally(() => {
-        clearTimeout(timer);
-        this.waiting.delete(stopWaiting);
+        stopWaiting();
         if (isOverdue) this.overdue -= 1;
       });
     });

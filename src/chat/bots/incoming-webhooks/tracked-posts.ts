@@ -2,6 +2,7 @@ import type { Key } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
+import { UnreadablePack, unlessUnreadable } from '../../errors/unreadable-pack.js';
 import type { Accesses } from '../../membership/access.js';
 import type { MessageChanges } from '../../messages/message-changes.js';
 import type { Messages } from '../../messages/messages.js';
@@ -80,7 +81,7 @@ export class TrackedPosts {
       const { isNew, ...state } = step;
       if (isNew && !post.alert && !post.monitoring) await guard.requireNoLoop(caller, groupId, '');
       // A step that can never be done would block its subject.
-      if (isNew && thread > 0) await this.requireThread(poster, thread);
+      if (isNew && thread > 0) await unlessUnreadable(this.requireThread(poster, thread));
       const knownSeq = (await accesses.require(caller, groupId)).head.seq;
       const kept =
         isNew || !before
@@ -104,7 +105,7 @@ export class TrackedPosts {
     const record = await this.settled(poster, tracking);
     if (!record || record.resolved) return undefined;
     const request = { conversationId: poster.groupId, seqs: [record.seq] };
-    return (await this.parts.changes.get(poster.caller, request))[0]?.text ?? '';
+    return (await unlessUnreadable(this.parts.changes.get(poster.caller, request)))?.[0]?.text ?? '';
   }
 
   /** Ends the subject's page as acknowledged, if it is open. */
@@ -169,11 +170,11 @@ export class TrackedPosts {
     if (!exists) throw new ChatError('THREAD_NOT_FOUND');
   }
 
-  /** Whether the message of a key, or of an alert that still fires, was deleted. */
+  /** Whether the message of a key, or of an alert that still fires, was deleted or is in an unreadable pack. */
   private async isLost({ caller, groupId }: Poster, { seq, resolved }: PostRecord, { kind }: Tracking) {
     if (kind === 'once' || resolved) return false;
-    const [message] = await this.parts.changes.get(caller, { conversationId: groupId, seqs: [seq] });
-    return message?.deleted ?? true;
+    const reading = this.parts.changes.get(caller, { conversationId: groupId, seqs: [seq] });
+    return (await unlessUnreadable(reading))?.[0]?.deleted ?? true;
   }
 
   /** The record that a request concerns, after its unfinished step is done. */
@@ -221,8 +222,8 @@ export class TrackedPosts {
     const id = `hook:${record.id}:${record.step}`;
     const send = async (words: string, clientMessageId: string, replyTo = 0) => {
       const request = { target: { conversationId: groupId }, text: words, clientMessageId, knownSeq };
-      const into = async (threadSeq: number) => {
-        const sent = await sender.send(caller, { ...request, replyTo, threadSeq });
+      const into = async (threadSeq: number, instead = {}) => {
+        const sent = await sender.send(caller, { ...request, replyTo, threadSeq, ...instead });
         if (sent.content?.type === 'urgent') {
           // No later request can resolve the message that this one replaces.
           await this.urgent.resolve(caller, groupId, urgentSeq);
@@ -232,7 +233,10 @@ export class TrackedPosts {
       };
       return into(thread).catch(async (error: unknown) => {
         if (thread > 0 && error instanceof ChatError && threadGone.includes(error.reason)) return into(0);
-        throw error;
+        if (!(error instanceof UnreadablePack)) throw error;
+        // The subject's next page must not wait for this step, so a second copy is the smaller harm.
+        const { head } = await this.parts.accesses.require(caller, groupId);
+        return into(0, { replyTo: 0, knownSeq: head.seq });
       });
     };
     let { seq } = record;
@@ -258,6 +262,7 @@ export class TrackedPosts {
       await this.parts.changes.edit(caller, { conversationId: groupId, seq, text, clientEditId });
       return true;
     } catch (error) {
+      if (error instanceof UnreadablePack) return false;
       if (error instanceof ChatError && unchangeable.includes(error.reason)) return false;
       throw error;
     }

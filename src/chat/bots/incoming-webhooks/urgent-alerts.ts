@@ -3,6 +3,7 @@ import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Message } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import type { Reason } from '../../errors/chat-error.js';
+import { unlessUnreadable } from '../../errors/unreadable-pack.js';
 import type { MessageChanges } from '../../messages/message-changes.js';
 import type { Messages } from '../../messages/messages.js';
 import { isUrgencyRefused } from '../../urgent/urgent-messages.js';
@@ -48,10 +49,12 @@ export class UrgentAlerts {
     return sent;
   }
 
-  /** Undefined if the message is gone, or `seq` is 0. */
+  /** Undefined if the message is gone, or `seq` is 0. One in an unreadable pack counts as expired, so its alert rings again. */
   async stateOf(bot: Caller, conversationId: string, seq: number): Promise<UrgentState | undefined> {
     if (seq === 0) return undefined;
-    const [message] = await this.parts.changes.get(bot, { conversationId, seqs: [seq] });
+    const found = await unlessUnreadable(this.parts.changes.get(bot, { conversationId, seqs: [seq] }));
+    if (!found) return 'expired';
+    const [message] = found;
     return message?.content?.type === 'urgent' && !message.deleted ? message.content.state : undefined;
   }
 

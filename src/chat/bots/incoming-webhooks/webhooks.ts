@@ -83,7 +83,9 @@ export class Webhooks {
       return this.tracked.post(poster, post, tracking);
     };
     const isRemembered = requestId !== '' && tracking?.kind !== 'once';
-    const seq = await (isRemembered ? this.tracked.once(poster, requestId, work) : work());
+    const seq = await this.runFor(poster, async () =>
+      isRemembered ? this.tracked.once(poster, requestId, work) : work(),
+    );
     if (urgentAlerts && !mayPage) await this.warnOnce(poster);
     return seq;
   }
@@ -97,10 +99,11 @@ export class Webhooks {
     const poster = await this.posterOf(webhook, true, alert);
     const tracking = { kind: 'alert', alert } as const;
     if (alert.acknowledged) return this.tracked.acknowledge(poster, tracking);
-    const current = alert.resolved ? await this.tracked.textOfOpen(poster, tracking) : '';
-    if (current === undefined) return undefined;
-    await this.tracked.post(poster, { text: text || resolvedText(current), alert, thread: 0 }, tracking);
-    return undefined;
+    return this.runFor(poster, async () => {
+      const current = alert.resolved ? await this.tracked.textOfOpen(poster, tracking) : '';
+      if (current === undefined) return;
+      await this.tracked.post(poster, { text: text || resolvedText(current), alert, thread: 0 }, tracking);
+    });
   }
 
   /**
@@ -132,6 +135,12 @@ export class Webhooks {
     const [message] = await this.parts.changes.get(caller, { conversationId, seqs: [seq] });
     if (message?.senderId !== caller.accountId) throw new ChatError('MESSAGE_NOT_FOUND');
     await this.parts.messages.delete(caller, { conversationId, seqs: [seq], forEveryone: true });
+  }
+
+  /** A request that may page looks up earlier messages first, and must not wait for their bucket. */
+  private async runFor<T>({ pages }: Poster, work: () => Promise<T>): Promise<T> {
+    const { prioritize } = this.parts.context;
+    return pages && prioritize ? prioritize(work) : work();
   }
 
   /** Posts an ordinary message that no later request concerns. */

@@ -11,6 +11,8 @@ export type ActivityItem = {
   readonly unread: boolean;
   /** One of the person's keywords that the message contains; empty: none. */
   readonly keyword: string;
+  /** The message is urgent, and the send or a step has addressed the person. That counts as a mention. */
+  readonly alerted: boolean;
 };
 
 export type ActivityPage = {

@@ -12,6 +12,7 @@ import { MemoryContents, inStore, packing, sendMany } from '../testkit/domain/pa
 import { directIndex } from '../testkit/domain/search-index.js';
 import { Subscriber, allPages, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
+import { any, retention, startUrgent, step } from '../testkit/domain/urgent-group.js';
 import { PushService } from '../testkit/external/push-service.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
@@ -130,6 +131,49 @@ it('orders more groups than are read together, whose last messages hide how old 
     await bens.send('later');
   }
   expect(await listed(chat, ann)).toEqual(expected);
+});
+
+it.each([false, true])(
+  'lists urgent messages for the people whom they alerted; cached: %s',
+  async (isCached) => {
+    const { chat, store, clock, join, id, ann, ben, cat, dan, send, setPolicy } = await startUrgent();
+    const list = async (caller: Caller) =>
+      listed(isCached ? chat : (await startChat({ store, clock, retention })).chat, caller);
+    expect(await list(dan)).toEqual([]);
+    await send('everybody');
+    await setPolicy({ steps: [{ ...step, afterSeconds: 0, people: ['cat'] }, step] });
+    const root = await send('root', { content: undefined });
+    const escalated = await send('escalated', { threadSeq: root.seq });
+    // Dan's rows are behind several batches of rows for other people.
+    for (let i = 0; i < 7; i += 1) await send('ann only', { content: { ...any, to: ['ann'] } });
+    expect(await list(cat)).toEqual(['mention* escalated', 'mention* everybody']);
+    expect(await list(dan)).toEqual(['mention* everybody']);
+    clock.now += 60_000;
+    for (let i = 0; i < 2; i += 1) await chat.escalations.begin(escalated);
+    await send('@dan plain', { content: undefined });
+    expect(await list(dan)).toEqual(['mention* @dan plain', 'mention* escalated', 'mention* everybody']);
+    const { items } = await chat.activity.list(dan, first);
+    expect(items.map(({ alerted }) => alerted)).toEqual([false, true, true]);
+    expect(await list(ben)).toEqual([]);
+
+    const eve = await join('eve');
+    await chat.groups.addMembers(ann, { conversationId: id, usernames: ['eve'], allHistory: true });
+    expect(await list(eve)).toEqual([]);
+    await new ThreadCalls(chat, cat, id).delete([escalated.seq], false);
+    expect(await list(cat)).toEqual(['mention* everybody']);
+    await chat.blocks.block(dan, 'ben');
+    expect(await list(dan)).toEqual([]);
+  },
+);
+
+it('finds an alert whose rows a batch has cut in two', async () => {
+  const { chat, clock, cat, send, setPolicy } = await startUrgent();
+  await setPolicy({ steps: [step] });
+  const escalated = await send('first cat, then dan', { content: { ...any, to: ['cat'] } });
+  await send('ann only', { content: { ...any, to: ['ann'] } });
+  clock.now += 60_000;
+  await chat.escalations.begin(escalated);
+  expect(await listed(chat, cat)).toEqual(['mention* first cat, then dan']);
 });
 
 it('shows items as unread again from a marked message on', async () => {

@@ -18,8 +18,8 @@ const cacheSize = 200_000;
 const minPlaces = 10;
 
 /**
- * Lists a person's mentions, replies and keyword hits. Nothing is stored for it: a cached scan suggests places, and each
- * call reads the memberships, the messages and the read cursors (G11, G12).
+ * Lists a person's urgent messages, mentions, replies and keyword hits. Nothing is stored for it: a cached scan suggests
+ * places, and each call reads the memberships, the messages and the read cursors (G11, G12).
  */
 export class ActivityList {
   private readonly scans = new LRUCache<string, ActivityScan>({

@@ -1,5 +1,5 @@
 import type { ActivityItem, ActivityKind } from '../../model/activity.js';
-import type { Store } from '../../storage/kv/store.js';
+import type { Entry, Store } from '../../storage/kv/store.js';
 import type { Blocked } from '../blocking/ignored-senders.js';
 import type { KeywordMatcher } from '../keywords/keyword-matcher.js';
 import type { Accesses } from '../membership/access.js';
@@ -19,6 +19,7 @@ import type { Place } from '../search/search-index.js';
 import { readAll } from '../store-access/read-all.js';
 import { keys } from '../store-keys/keys.js';
 import { threadKeys } from '../store-keys/thread-keys.js';
+import { urgentKeys } from '../store-keys/urgent-keys.js';
 import type { ThreadReader } from '../threads/thread-reader.js';
 import { forGroups } from '../threads/thread-readers.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
@@ -43,6 +44,7 @@ export type Examined = Place & {
   readonly revision: number;
   readonly keyword: string;
   kind: ActivityKind | undefined;
+  alerted: boolean;
 };
 
 /** Reads messages, and decides whether they concern one person. Serves one call. */
@@ -82,6 +84,7 @@ export class ActivityReader {
     const { store } = this.parts;
     const messages = await this.read(candidates);
     const replies: Examined[] = [];
+    const urgent: Examined[] = [];
     const examined = candidates.flatMap(({ id, seq }, i) => {
       const [own, message] = [this.groups.get(id), messages[i]];
       if (!own || !message) return [];
@@ -91,7 +94,8 @@ export class ActivityReader {
         record.text !== null && record.event === '' && record.sender !== self && isReadable(readable, seq);
       const keyword = counts ? (this.keywords.find(record) ?? '') : '';
       const kind = counts ? kindOf(record, self, keyword) : undefined;
-      const one = { id, seq, time: record.createTime, own, record, revision, keyword, kind };
+      const one = { id, seq, time: record.createTime, own, record, revision, keyword, kind, alerted: false };
+      if (counts && record.content?.type === 'urgent') urgent.push(one);
       if (counts && !kind && record.thread > 0) replies.push(one);
       return [one];
     });
@@ -103,6 +107,7 @@ export class ActivityReader {
       const row = follows[i]?.[0];
       if (row && reply.seq > records.follow.decode(row.value).since) reply.kind = 'thread';
     });
+    await this.markAlerted(urgent);
     return examined;
   }
 
@@ -135,7 +140,7 @@ export class ActivityReader {
         readSeq: readIn({ readSeq: countedAfter(entry) }, access.member),
       } as const;
       for (const hit of some) {
-        const { seq, record, kind, keyword } = hit;
+        const { seq, record, kind, keyword, alerted } = hit;
         const message = toMessage(id, seq, record, people);
         if (!kind || this.blocked.has(message.senderId)) continue;
         const thread = threads.find(({ root }) => root === record.thread);
@@ -144,17 +149,31 @@ export class ActivityReader {
           thread,
           alsoToGroup: record.alsoToGroup,
           isCalled: true,
-          hasKeyword: keyword !== '',
+          // Like a keyword, an urgent message also reaches people who don't follow its thread.
+          hasKeyword: keyword !== '' || alerted,
         };
         items.set(hit, {
           kind,
           message,
           keyword,
+          alerted,
           unread: !isImported(record) && shouldNotify(heard, cursor),
         });
       }
     });
     return hits.flatMap((hit) => items.get(hit) ?? []);
+  }
+
+  /** An alert is listed as a mention, because older clients leave out kinds that they don't know. */
+  private async markAlerted(urgent: readonly Examined[]): Promise<void> {
+    const lists = await readAll(
+      this.parts.store,
+      urgent.map(({ id, seq }) => urgentKeys.recipientsOf(id, seq)),
+    );
+    urgent.forEach((one, i) => {
+      one.alerted = lists[i]?.some((row) => isAmongRecipients(one.own, row)) ?? false;
+      if (one.alerted && one.kind !== 'reply') one.kind = 'mention';
+    });
   }
 
   private async withoutHidden(hits: readonly Examined[]): Promise<readonly Examined[]> {
@@ -166,6 +185,11 @@ export class ActivityReader {
     const hidden = new Set(doubtful.filter((_, i) => marks[i]?.[0]));
     return hits.filter((hit) => !hidden.has(hit));
   }
+}
+
+/** `row`: the people whom the send or one step of an urgent message has addressed. */
+export function isAmongRecipients({ access }: OwnGroup, row: Entry): boolean {
+  return records.urgentRecipients.decode(row.value).numbers.includes(access.self);
 }
 
 function kindOf(

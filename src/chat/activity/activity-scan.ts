@@ -39,6 +39,7 @@ export class ActivityScan {
     for (const own of groups.values()) {
       this.checkpoints.set(own.id, checkpointOf(own));
       this.rows.addMentions(own);
+      this.rows.addAlerts(own);
       this.rows.addThreads(own, 0);
     }
   }

@@ -1,27 +1,31 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { KeyRange } from '../../storage/kv/store.js';
+import type { Entry, KeyRange, ReadRequest } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import { threadRecords } from '../records/thread-records.js';
 import { readAll } from '../store-access/read-all.js';
 import { mentionRange } from '../store-keys/keys.js';
 import { threadKeys } from '../store-keys/thread-keys.js';
+import { urgentKeys } from '../store-keys/urgent-keys.js';
 import { followedThreads } from '../threads/thread-scans.js';
+import { isAmongRecipients } from './activity-reader.js';
 import type { ActivityReader, Examined } from './activity-reader.js';
 
 /** Number of cursors that advance together, and of the rows that each reads at first and at most. */
 const together = 32;
 const firstRows = 2;
 const maxRows = 64;
+/** Rows of recipients are sorted out without their messages, and most can be for other people. */
+const maxAlertRows = 256;
 
 /** Number of sources whose time is looked up together. */
 const datedTogether = 128;
 
 /** `bound`: nothing that the cursor has yet to read is later. */
 type Bounded = { readonly id: string; readonly bound: Time };
-/** `of`: the mentioned number, or the thread's root. Has yet to read from <= seq < to. */
+/** `of`: the mentioned or alerted number, or the thread's root. Has yet to read from <= seq < to. */
 type MessageCursor = Bounded & {
-  readonly type: 'mentions' | 'replies';
+  readonly type: 'mentions' | 'alerts' | 'replies';
   readonly of: number;
   readonly from: number;
   readonly to: number;
@@ -32,15 +36,16 @@ type ThreadCursor = Bounded & { readonly type: 'threads'; readonly after: number
 
 type Cursor = MessageCursor | ThreadCursor;
 /**
- * A group's mentions or threads, bounded only by its last message. Their own latest time takes far fewer reads than their
- * cursors do, and shows that most of them are too old for the page. `seq`: the last mention.
+ * A group's mentions, alerts or threads, bounded only by its last message. Their own latest time takes far fewer reads than
+ * their cursors do, and shows that most of them are too old for the page. `seq`: the last mention. `newest`: reads the row
+ * that names the last message.
  */
 type Source = Bounded & { readonly cursors: readonly Cursor[] } & (
     | { readonly seq: number }
-    | { readonly activities: KeyRange }
+    | { readonly newest: ReadRequest; readonly seqIn: (row: Entry) => number }
   );
 
-/** Walks back in time through a person's mentions and followed threads in all groups, only as far as needed. */
+/** Walks back in time through a person's mentions, alerts and followed threads in all groups, only as far as needed. */
 export class RowCursors {
   private sources: Source[] = [];
   private cursors: Cursor[] = [];
@@ -67,12 +72,27 @@ export class RowCursors {
     this.sources.push({ id, bound, cursors, seq: head.lastMention });
   }
 
+  /** Adds the urgent messages. */
+  addAlerts({ id, access: { head, self, readable } }: OwnGroup): void {
+    const [from, to] = [readable[0] ?? Infinity, head.seq + 1];
+    if (from >= to) return;
+    const bound = head.lastTime;
+    const cursor: Cursor = { type: 'alerts', id, of: self, from, to, bound, limit: firstRows };
+    const newest = { ...rangeOf(cursor), limit: 1, reverse: true };
+    this.sources.push({ id, bound, newest, seqIn: (row) => seqOf(cursor, row), cursors: [cursor] });
+  }
+
   /** Adds the threads with activity since a turn. */
   addThreads({ id, access: { head } }: OwnGroup, after: number): void {
     const { threadTurn: upTo, lastTime: bound } = head;
     if (upTo <= after) return;
-    const activities = threadKeys.activities(id, after, upTo);
-    this.sources.push({ id, bound, activities, cursors: [{ type: 'threads', id, after, upTo, bound }] });
+    this.sources.push({
+      id,
+      bound,
+      newest: { ...threadKeys.activities(id, after, upTo), limit: 1 },
+      seqIn: ({ value }) => threadRecords.activity.decode(value).seq,
+      cursors: [{ type: 'threads', id, after, upTo, bound }],
+    });
   }
 
   /** Reads further messages. Undefined if all from `time` on have been read. */
@@ -95,20 +115,15 @@ export class RowCursors {
 
   private async openSources(reader: ActivityReader, due: readonly Source[]): Promise<void> {
     this.sources = this.sources.filter((source) => !due.includes(source));
-    const threads = due.filter((source) => 'activities' in source);
+    const unknown = due.filter((source) => 'newest' in source);
     const rows = await readAll(
       reader.parts.store,
-      threads.map(({ activities }) => ({ ...activities, limit: 1 })),
+      unknown.map(({ newest }) => newest),
     );
     const sources = [
       ...due.filter((source) => 'seq' in source),
-      ...threads.flatMap(({ id, bound, cursors }, i) =>
-        (rows[i] ?? []).map(({ value }) => ({
-          id,
-          bound,
-          cursors,
-          seq: threadRecords.activity.decode(value).seq,
-        })),
+      ...unknown.flatMap(({ id, bound, cursors, seqIn }, i) =>
+        (rows[i] ?? []).map((row) => ({ id, bound, cursors, seq: seqIn(row) })),
       ),
     ];
     const messages = await reader.read(sources);
@@ -126,15 +141,23 @@ export class RowCursors {
       reader.parts.store,
       due.map((cursor) => ({ ...rangeOf(cursor), limit: cursor.limit, reverse: true })),
     );
-    const candidates = due.map(({ id }, i) =>
-      (rows[i] ?? []).map(({ key }) => ({ id, seq: Number(decodeKey(key)[4]) })),
-    );
-    const examined = await reader.examine(candidates.flat());
+    const candidates = due.flatMap((cursor, i) => {
+      const { id, type, limit } = cursor;
+      const own = reader.groups.get(id);
+      // The last row's message gives the new bound, and its other rows may be beyond the limit.
+      const wanted = (rows[i] ?? []).filter(
+        (row, at) => type !== 'alerts' || at === limit - 1 || (own && isAmongRecipients(own, row)),
+      );
+      return wanted.map((row) => ({ id, seq: seqOf(cursor, row) }));
+    });
+    const examined = await reader.examine(candidates);
     due.forEach((cursor, i) => {
-      const last = candidates[i]?.[cursor.limit - 1];
-      if (!last || last.seq <= cursor.from) return;
-      const bound = examined.find(({ id, seq }) => seq === last.seq && id === last.id)?.time ?? cursor.bound;
-      this.cursors.push({ ...cursor, bound, to: last.seq, limit: Math.min(2 * cursor.limit, maxRows) });
+      const last = rows[i]?.[cursor.limit - 1];
+      const to = last ? seqOf(cursor, last) : 0;
+      if (to <= cursor.from) return;
+      const bound = examined.find(({ id, seq }) => seq === to && id === cursor.id)?.time ?? cursor.bound;
+      const limit = Math.min(2 * cursor.limit, cursor.type === 'alerts' ? maxAlertRows : maxRows);
+      this.cursors.push({ ...cursor, bound, to, limit });
     });
     return examined;
   }
@@ -167,5 +190,10 @@ function latest<T extends Bounded>(all: readonly T[], since: Time, count: number
 }
 
 function rangeOf({ type, id, of, from, to }: MessageCursor): KeyRange {
+  if (type === 'alerts') return urgentKeys.recipientsBetween(id, from, to);
   return type === 'mentions' ? mentionRange(id, of, from, to) : threadKeys.answers(id, of, from, to);
+}
+
+function seqOf({ type }: MessageCursor, { key }: Entry): number {
+  return Number(decodeKey(key)[type === 'alerts' ? 3 : 4]);
 }

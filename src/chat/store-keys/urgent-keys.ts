@@ -9,6 +9,11 @@ export const urgentKeys = {
   recipients: (id: string, seq: number, step: number): Key => encodeKey(['c', id, 'ur', seq, step]),
   allRecipients: (id: string): KeyRange => rangeOf(['c', id, 'ur']),
   recipientsOf: (id: string, seq: number): KeyRange => rangeOf(['c', id, 'ur', seq]),
+  /** Of the messages with from <= seq < to. */
+  recipientsBetween: (id: string, from: number, to: number): KeyRange => ({
+    start: encodeKey(['c', id, 'ur', from]),
+    end: encodeKey(['c', id, 'ur', to]),
+  }),
   /** `number`: the person's number in the conversation. */
   acknowledgement: (id: string, seq: number, number: number): Key => encodeKey(['c', id, 'ua', seq, number]),
   acknowledgementsOf: (id: string, seq: number): KeyRange => rangeOf(['c', id, 'ua', seq]),

@@ -103,7 +103,11 @@ export class LiveActivity {
   private isChangedBy(event: ChatEvent): boolean {
     const itemsIn = (id: string): readonly ActivityItem[] =>
       this.page?.items.filter(({ message }) => message.conversationId === id) ?? [];
-    if (event.type === 'message') return event.keywordHit === true || isFor(event.message, this.accountId);
+    if (event.type === 'message') {
+      const { message, keywordHit = false } = event;
+      // An urgent message does not tell whom it addresses.
+      return keywordHit || message.content?.type === 'urgent' || isFor(message, this.accountId);
+    }
     if (event.type === 'threadChanged') return event.news !== undefined;
     if (event.type === 'read') return itemsIn(event.conversationId).some(({ unread }) => unread);
     if (event.type === 'messageDeleted')

@@ -35,9 +35,9 @@ export class ActivityClient {
         createClient(api.ActivityService, transport).listActivity(encodePage(request), call),
       options,
     );
-    const items = reply.items.flatMap(({ kind: number, message, unread, keyword }) => {
+    const items = reply.items.flatMap(({ kind: number, message, unread, keyword, alerted }) => {
       const kind = kinds.get(number);
-      return kind && message ? [{ kind, message: decodeMessage(message), unread, keyword }] : [];
+      return kind && message ? [{ kind, message: decodeMessage(message), unread, keyword, alerted }] : [];
     });
     return { items, nextPageToken: reply.nextPageToken, incomplete: reply.incomplete };
   }

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/activity.proto.
  */
 export const file_holdfast_v1_activity: GenFile = /*@__PURE__*/
-  fileDesc("Chpob2xkZmFzdC92MS9hY3Rpdml0eS5wcm90bxILaG9sZGZhc3QudjEifwoMQWN0aXZpdHlJdGVtEicKBGtpbmQYASABKA4yGS5ob2xkZmFzdC52MS5BY3Rpdml0eUtpbmQSJQoHbWVzc2FnZRgCIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USDgoGdW5yZWFkGAMgASgIEg8KB2tleXdvcmQYBCABKAkiPAoTTGlzdEFjdGl2aXR5UmVxdWVzdBIRCglwYWdlX3NpemUYASABKAUSEgoKcGFnZV90b2tlbhgCIAEoCSJtChRMaXN0QWN0aXZpdHlSZXNwb25zZRIoCgVpdGVtcxgBIAMoCzIZLmhvbGRmYXN0LnYxLkFjdGl2aXR5SXRlbRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSEgoKaW5jb21wbGV0ZRgDIAEoCCIVChNMaXN0S2V5d29yZHNSZXF1ZXN0IigKFExpc3RLZXl3b3Jkc1Jlc3BvbnNlEhAKCGtleXdvcmRzGAEgAygJIjQKFVVwZGF0ZUtleXdvcmRzUmVxdWVzdBILCgNhZGQYASADKAkSDgoGcmVtb3ZlGAIgAygJIioKFlVwZGF0ZUtleXdvcmRzUmVzcG9uc2USEAoIa2V5d29yZHMYASADKAkqlgEKDEFjdGl2aXR5S2luZBIdChlBQ1RJVklUWV9LSU5EX1VOU1BFQ0lGSUVEEAASGQoVQUNUSVZJVFlfS0lORF9NRU5USU9OEAESFwoTQUNUSVZJVFlfS0lORF9SRVBMWRACEhgKFEFDVElWSVRZX0tJTkRfVEhSRUFEEAMSGQoVQUNUSVZJVFlfS0lORF9LRVlXT1JEEAQylgIKD0FjdGl2aXR5U2VydmljZRJTCgxMaXN0QWN0aXZpdHkSIC5ob2xkZmFzdC52MS5MaXN0QWN0aXZpdHlSZXF1ZXN0GiEuaG9sZGZhc3QudjEuTGlzdEFjdGl2aXR5UmVzcG9uc2USUwoMTGlzdEtleXdvcmRzEiAuaG9sZGZhc3QudjEuTGlzdEtleXdvcmRzUmVxdWVzdBohLmhvbGRmYXN0LnYxLkxpc3RLZXl3b3Jkc1Jlc3BvbnNlElkKDlVwZGF0ZUtleXdvcmRzEiIuaG9sZGZhc3QudjEuVXBkYXRlS2V5d29yZHNSZXF1ZXN0GiMuaG9sZGZhc3QudjEuVXBkYXRlS2V5d29yZHNSZXNwb25zZWIGcHJvdG8z", [file_holdfast_v1_conversation]);
+  fileDesc("Chpob2xkZmFzdC92MS9hY3Rpdml0eS5wcm90bxILaG9sZGZhc3QudjEikAEKDEFjdGl2aXR5SXRlbRInCgRraW5kGAEgASgOMhkuaG9sZGZhc3QudjEuQWN0aXZpdHlLaW5kEiUKB21lc3NhZ2UYAiABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlEg4KBnVucmVhZBgDIAEoCBIPCgdrZXl3b3JkGAQgASgJEg8KB2FsZXJ0ZWQYBSABKAgiPAoTTGlzdEFjdGl2aXR5UmVxdWVzdBIRCglwYWdlX3NpemUYASABKAUSEgoKcGFnZV90b2tlbhgCIAEoCSJtChRMaXN0QWN0aXZpdHlSZXNwb25zZRIoCgVpdGVtcxgBIAMoCzIZLmhvbGRmYXN0LnYxLkFjdGl2aXR5SXRlbRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSEgoKaW5jb21wbGV0ZRgDIAEoCCIVChNMaXN0S2V5d29yZHNSZXF1ZXN0IigKFExpc3RLZXl3b3Jkc1Jlc3BvbnNlEhAKCGtleXdvcmRzGAEgAygJIjQKFVVwZGF0ZUtleXdvcmRzUmVxdWVzdBILCgNhZGQYASADKAkSDgoGcmVtb3ZlGAIgAygJIioKFlVwZGF0ZUtleXdvcmRzUmVzcG9uc2USEAoIa2V5d29yZHMYASADKAkqlgEKDEFjdGl2aXR5S2luZBIdChlBQ1RJVklUWV9LSU5EX1VOU1BFQ0lGSUVEEAASGQoVQUNUSVZJVFlfS0lORF9NRU5USU9OEAESFwoTQUNUSVZJVFlfS0lORF9SRVBMWRACEhgKFEFDVElWSVRZX0tJTkRfVEhSRUFEEAMSGQoVQUNUSVZJVFlfS0lORF9LRVlXT1JEEAQylgIKD0FjdGl2aXR5U2VydmljZRJTCgxMaXN0QWN0aXZpdHkSIC5ob2xkZmFzdC52MS5MaXN0QWN0aXZpdHlSZXF1ZXN0GiEuaG9sZGZhc3QudjEuTGlzdEFjdGl2aXR5UmVzcG9uc2USUwoMTGlzdEtleXdvcmRzEiAuaG9sZGZhc3QudjEuTGlzdEtleXdvcmRzUmVxdWVzdBohLmhvbGRmYXN0LnYxLkxpc3RLZXl3b3Jkc1Jlc3BvbnNlElkKDlVwZGF0ZUtleXdvcmRzEiIuaG9sZGZhc3QudjEuVXBkYXRlS2V5d29yZHNSZXF1ZXN0GiMuaG9sZGZhc3QudjEuVXBkYXRlS2V5d29yZHNSZXNwb25zZWIGcHJvdG8z", [file_holdfast_v1_conversation]);
 
 /**
  * @generated from message holdfast.v1.ActivityItem
@@ -43,6 +43,13 @@ export type ActivityItem = Message<"holdfast.v1.ActivityItem"> & {
    * @generated from field: string keyword = 4;
    */
   keyword: string;
+
+  /**
+   * The message is urgent, and the send or an escalation step has addressed the caller.
+   *
+   * @generated from field: bool alerted = 5;
+   */
+  alerted: boolean;
 };
 
 /**
@@ -191,7 +198,7 @@ export enum ActivityKind {
   UNSPECIFIED = 0,
 
   /**
-   * It mentions the caller, a team of the caller, or everybody.
+   * It mentions the caller, a team of the caller, or everybody. Or it is `alerted`.
    *
    * @generated from enum value: ACTIVITY_KIND_MENTION = 1;
    */
@@ -230,8 +237,8 @@ export const ActivityKindSchema: GenEnum<ActivityKind> = /*@__PURE__*/
  */
 export const ActivityService: GenService<{
   /**
-   * Lists mentions, replies and keyword hits in the caller's groups, newest first. Leaves out own and deleted
-   * messages, and those of blocked people.
+   * Lists urgent messages that addressed the caller, mentions, replies and keyword hits in the caller's groups, newest
+   * first. Leaves out own and deleted messages, and those of blocked people.
    *
    * @generated from rpc holdfast.v1.ActivityService.ListActivity
    */

@@ -89,6 +89,13 @@ export function withoutExpired(copy: ConversationCopy, now: Time): ConversationC
   };
 }
 
+/** Whether one version of a message has a deletion, an edit or a change of its urgency that the other lacks. */
+export function isNewer(one: Message, other: Message): boolean {
+  const urgency = ({ content }: Message): number => (content?.type === 'urgent' ? content.version : 0);
+  if (other.deleted) return false;
+  return one.deleted || (one.editTime ?? 0) > (other.editTime ?? 0) || urgency(one) > urgency(other);
+}
+
 function listedAfter(before: ListedConversation, event: ChatEvent, accountId: string): ListedConversation {
   const list = new ConversationList(accountId, undefined, (_, news) => news);
   list.restore([before]);
@@ -100,10 +107,7 @@ function messageAfter(message: Message, event: ChatEvent, accountId: string): Me
   switch (event.type) {
     case 'message': {
       // The copy can be ahead of its checkpoint. A catch-up reports no changes to the messages that it sends again.
-      const { seq, deleted, editTime = 0 } = event.message;
-      const isNewer =
-        seq === message.seq && !message.deleted && (deleted || editTime > (message.editTime ?? 0));
-      return isNewer ? event.message : message;
+      return event.message.seq === message.seq && isNewer(event.message, message) ? event.message : message;
     }
     case 'messageChanged':
       return event.message.seq === message.seq && !message.deleted ? event.message : message;

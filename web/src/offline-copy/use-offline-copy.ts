@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import { withoutExpired } from '../../../src/client/offline-copy/conversation-copy.js';
+import { isNewer, withoutExpired } from '../../../src/client/offline-copy/conversation-copy.js';
 import type { ConversationCopy } from '../../../src/client/offline-copy/conversation-copy.js';
 import { isOfGeneration, readCheckpoint, readCopy } from '../../../src/client/offline-copy/copy-store.js';
 import { withChanges } from '../../../src/client/outbox/outbox-change.js';
@@ -80,14 +80,14 @@ function useCopyReader(id: string | undefined, onRead: (copy: DatedCopy | undefi
   }, [id, accountId, generation, onRead]);
 }
 
-/** Whether the copy has a message, an edit or a deletion that the timeline has missed. */
+/** Whether the copy has a message or a change that the timeline has missed. */
 function isAhead({ messages = [] }: ConversationCopy, live: TimelineSnapshot): boolean {
   const shown = new Map(live.messages.map((one) => [one.seq, one]));
   const end = live.hasNewer ? Infinity : (live.endSeq ?? 0);
   return messages.some((one) => {
     const known = shown.get(one.seq);
     if (!known) return one.seq > end && !one.deleted && one.threadSeq === undefined;
-    return !known.deleted && (one.deleted || (one.editTime ?? 0) > (known.editTime ?? 0));
+    return isNewer(one, known);
   });
 }
 

@@ -405,6 +405,8 @@ export type ServiceReport = Pick<Message, 'conversationId' | 'seq' | 'text' | 'c
   readonly sender: Member;
   /** The sender's account can't send anything. */
   readonly senderSilenced: boolean;
+  /** The message was sent as urgent. */
+  readonly urgent?: true;
   /** Title of the message's group. Undefined in a direct conversation. */
   readonly groupTitle: string | undefined;
   readonly reports: ReportedMessage['reports'];

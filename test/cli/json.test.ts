@@ -208,7 +208,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('blocked', [], ['account_id', 'username', 'create_time']);
   await walkHere('unblock', ['ben'], ['username', 'blocked']);
   await walkHere('keywords', ['--add', rude.text], ['keywords']);
-  await walkHere('activity', [], ['kind', 'unread', 'keyword', 'message']);
+  await walkHere('activity', [], ['kind', 'unread', 'keyword', 'alerted', 'message']);
   await walkHere('group leave', ['#ops'], ['left']);
   await walkHere('group create', ['Again'], group);
   await walkHere('group create', ['#lab'], group);
@@ -328,7 +328,7 @@ it('every command prints one object a line with --json, and nothing else', async
     text: 'rude',
     clientMessageId: 'rude',
   });
-  const reported = ['conversation_id', 'seq', 'group', 'sender', 'sender_silenced', 'text'];
+  const reported = ['conversation_id', 'seq', 'group', 'sender', 'sender_silenced', 'text', 'urgent'];
   await run('reports', [], [...reported, 'create_time', 'edit_time', 'reports']);
   await run('dismiss', [target.conversationId, String(rude.seq)], ['conversation_id', 'dismissed']);
   await run('erase', [conversationId, '1'], ['conversation_id', 'erased']);

@@ -113,6 +113,7 @@ export async function showReported(
       text: record.text ?? '',
       createTime: record.createTime,
       ...(record.editTime > 0 && { editTime: record.editTime }),
+      ...(record.content?.type === 'urgent' && { urgent: true }),
       senderSilenced: account?.id === sender.accountId && account.silenced,
       reports: reports.reporterIds.map((id, at) => {
         const reporter = reporters.get(id);

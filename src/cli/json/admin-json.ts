@@ -57,6 +57,7 @@ export function serviceReportJson(report: ServiceReport) {
     sender: sender.username,
     sender_silenced: senderSilenced,
     text,
+    urgent: report.urgent ?? false,
     create_time: iso(createTime),
     edit_time: editTime === undefined ? null : iso(editTime),
     reports: report.reports.map(reportJson),

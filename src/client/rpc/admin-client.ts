@@ -554,6 +554,7 @@ function decodeReport(report: api.ServiceReport): ServiceReport[] {
       sender: decodeMember(sender),
       createTime: decodeTime(createTime),
       ...(editTime && { editTime: decodeTime(editTime) }),
+      ...(report.urgent && { urgent: true }),
       groupTitle: kind === ConversationKind.GROUP ? groupTitle : undefined,
       reports: decodeReports(report.reports),
     },

@@ -1,3 +1,4 @@
+import { urgencyNote } from '../../client/display-text/urgency-note.js';
 import { teamMentions } from '../../client/markup/team-mentions.js';
 import { plainReactions } from '../../client/rules/poll-changes.js';
 import { textWith } from '../../model/content/fallback.js';
@@ -58,7 +59,8 @@ const mostWords = 300;
 export function quoteText(quote: Quote, nameOf: NameOf): string {
   if (!quote) return 'not available to you';
   const name = quote.senderDeleted ? '(deleted account)' : withNames(quote, nameOf).sender;
-  return printable(`${name}: ${quote.deleted ? '(deleted)' : plainTextOf(quote.text, mostWords)}`);
+  const text = quote.deleted ? '(deleted)' : plainTextOf(quote.text, mostWords);
+  return printable(`${name}${urgencyNote(quote)}: ${text}`);
 }
 
 /** The files of a message, or of an unsent one with the part that was sent. */

@@ -65,6 +65,7 @@ function lines(report: ServiceReport): string {
   const notes = [
     localTime(createTime),
     place,
+    report.urgent ? 'urgent' : '',
     editTime === undefined ? '' : `edited ${localTime(editTime)}`,
     senderSilenced ? 'its sender is silenced' : '',
   ];

@@ -3,6 +3,7 @@ import type { ChatClient } from '../../../client/chat-client.js';
 import { groupEventText } from '../../../client/display-text/group-event-text.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { unreadText } from '../../../client/display-text/unread-text.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { namedAlike } from '../../../client/lookup/find-group.js';
 import { chosenNotifications } from '../../../client/notifications/notification-level.js';
 import { groupNameOf } from '../../../client/rules/conversation-names.js';
@@ -130,7 +131,8 @@ function preview({ lastMessage: last, group }: Conversation): string {
   if (!last) return '';
   if (last.event) return groupEventText(last, last.event);
   const text = last.deleted ? '(deleted)' : last.text;
-  return group && !last.senderDeleted ? `${last.sender}: ${text}` : text;
+  const head = `${group && !last.senderDeleted ? last.sender : ''}${urgencyNote(last)}`.trim();
+  return head === '' ? text : `${head}: ${text}`;
 }
 
 type Mark = { readonly conversationId: string; readonly seq: number; readonly title: string };

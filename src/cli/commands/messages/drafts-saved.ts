@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { PersonalClient } from '../../../client/rpc/personal-client.js';
 import type { Draft, SavedMessage } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
@@ -168,7 +169,8 @@ function savedRow({ seq, message }: SavedMessage, name: string): readonly string
   if (!message) return [name, `${seq}`, '', '(not available to you)'];
   const sender = message.senderDeleted ? '(deleted account)' : message.sender;
   const text = message.deleted ? '(deleted)' : message.text;
-  return [name, `${seq}`, localTime(message.createTime), shortened(printable(`${sender}: ${text}`), 100)];
+  const said = printable(`${sender}${urgencyNote(message)}: ${text}`);
+  return [name, `${seq}`, localTime(message.createTime), shortened(said, 100)];
 }
 
 function draftRow({ text, saveTime }: Draft, name: string): readonly string[] {

@@ -6,6 +6,7 @@ import { ClientError } from '../../../client/client-error.js';
 import { titledExcerpt } from '../../../client/display-text/files-text.js';
 import { printableExcerpt } from '../../../client/display-text/printable-excerpt.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { parseSearch } from '../../../client/input/search-query.js';
 import { SearchClient } from '../../../client/rpc/search-client.js';
 import type { SearchRequest } from '../../../client/rpc/search-client.js';
@@ -132,7 +133,12 @@ function hitRow({ message, excerpt }: SearchHit, name: string): readonly string[
     const votes = message.content.options.map((option) => option.votes);
     text.push(` (${pollState(message.content)}${votes.some(Boolean) ? `; votes: ${votes.join(', ')}` : ''})`);
   }
-  return [name, String(message.seq), localTime(message.createTime), `${sender}: ${text.join('')}`];
+  return [
+    name,
+    String(message.seq),
+    localTime(message.createTime),
+    `${sender}${urgencyNote(message)}: ${text.join('')}`,
+  ];
 }
 
 /** The server's message is about an id, but somebody was named with whom there is no conversation yet. */

@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
 import { threadName, threadSummary } from '../../../client/display-text/thread-summary.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import type { ThreadName } from '../../../client/rpc/thread-client.js';
 import type { ListedThread, Message } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
@@ -163,7 +164,12 @@ async function list(
 }
 
 function row({ thread, root }: ListedThread, group: string): readonly string[] {
-  return [group, String(thread.seq), threadSummary(thread), shortened(threadName(root), 60)];
+  return [
+    group,
+    String(thread.seq),
+    threadSummary(thread),
+    `${shortened(threadName(root), 60)}${urgencyNote(root)}`,
+  ];
 }
 
 function replyRows({ latestReplies = [] }: ListedThread): (readonly string[])[] {

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { ActivityClient } from '../../../client/rpc/activity-client.js';
 import type { ActivityItem } from '../../../client/rpc/activity-client.js';
 import { partOf, withListOptions } from '../../arguments/list-options.js';
@@ -14,7 +15,7 @@ type KeywordOptions = { readonly add?: readonly string[]; readonly remove?: read
 
 export function addActivityCommands(program: Command): void {
   withListOptions(program.command('activity'), 50)
-    .description('list mentions, replies and keyword hits, newest first')
+    .description('list urgent messages, mentions, replies and keyword hits, newest first')
     .addHelpText('after', examples('holdfast activity'))
     .action(
       act<ListOptions>(async (session, _args, options) => {
@@ -62,8 +63,10 @@ export function addActivityCommands(program: Command): void {
     );
 }
 
-function activityRow({ kind, unread, message }: ActivityItem, name: string): readonly string[] {
+function activityRow(item: ActivityItem, name: string): readonly string[] {
+  const { unread, message } = item;
+  const kind = item.alerted ? 'alert' : item.kind;
   const sender = message.senderDeleted ? '(deleted account)' : message.sender;
-  const said = shortened(printable(`${sender}: ${message.text}`), 100);
+  const said = shortened(printable(`${sender}${urgencyNote(message)}: ${message.text}`), 100);
   return [name, `${message.seq}`, localTime(message.createTime), unread ? `${kind}, unread` : kind, said];
 }

@@ -1,5 +1,6 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { peopleInMessage } from '../../../client/people.js';
 import type { People } from '../../../client/people.js';
 import { ActivityClient } from '../../../client/rpc/activity-client.js';
@@ -22,11 +23,11 @@ export class ActivityPanel extends SearchPanel<ActivityItem> {
   constructor(host: PanelOpener, { client, people, titleOf, goTo }: ActivityPanelDependencies) {
     const calls = ActivityClient.of(client);
     let incomplete = false;
-    const textOf = ({ kind, unread, message }: ActivityItem): string => {
+    const textOf = ({ kind, alerted, unread, message }: ActivityItem): string => {
       const { conversationId, sender: username, senderId: accountId, senderDeleted, text } = message;
       const who = senderDeleted ? '(deleted account)' : people.nameOf({ accountId, username });
       return printable(
-        `${unread ? 'new' : '   '} ${kind.padEnd(7)}  ${titleOf(conversationId)}  ${who}: ${text.replace(/\s+/g, ' ')}`,
+        `${unread ? 'new' : '   '} ${(alerted ? 'alert' : kind).padEnd(7)}  ${titleOf(conversationId)}  ${who}${urgencyNote(message)}: ${text.replace(/\s+/g, ' ')}`,
       );
     };
     const matches = (item: ActivityItem, text: string): boolean => isFoundIn(textOf(item), text);
@@ -38,7 +39,7 @@ export class ActivityPanel extends SearchPanel<ActivityItem> {
         ['Esc', 'back'],
       ],
       label: 'With',
-      help: 'Mentions, replies and keyword hits in your groups.',
+      help: 'Urgent messages, mentions, replies and keyword hits in your groups.',
       nothing: 'There are none.',
       remark: () => (incomplete ? 'Keyword hits may be missing: search is not fully available.' : ''),
       load: async ({ text, ...request }, options) => {

@@ -2,6 +2,7 @@ import type { ChatClient } from '../../../client/chat-client.js';
 import { titledExcerpt } from '../../../client/display-text/files-text.js';
 import { printableExcerpt } from '../../../client/display-text/printable-excerpt.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import { clausesOf, parseSearch } from '../../../client/input/search-query.js';
 import { peopleInMessage } from '../../../client/people.js';
 import type { People } from '../../../client/people.js';
@@ -58,6 +59,7 @@ export class MessageSearchPanel extends SearchPanel<SearchHit> {
       rowsOf: ({ message, excerpt }, columns) => {
         const { sender: username, senderId: accountId, senderDeleted } = message;
         const who = senderDeleted ? '(deleted account)' : people.nameOf({ accountId, username });
+        const urgency = urgencyNote(message);
         const place = titles.of(message.conversationId);
         const time = dateAndTime(message.createTime);
         const parts = printableExcerpt(titledExcerpt({ message, excerpt }));
@@ -70,7 +72,13 @@ export class MessageSearchPanel extends SearchPanel<SearchHit> {
             ],
             columns,
           ),
-          cutRow([{ text: `  ${printable(who)}: ` }, ...withoutStart(text, columns - 20)], columns),
+          cutRow(
+            [
+              { text: `  ${printable(who)}${urgency}: ` },
+              ...withoutStart(text, columns - 20 - urgency.length),
+            ],
+            columns,
+          ),
         ];
       },
       choose: (hit) => goTo(hit, query),

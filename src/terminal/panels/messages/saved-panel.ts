@@ -1,5 +1,6 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import type { People } from '../../../client/people.js';
 import { peopleInMessage } from '../../../client/people.js';
 import { allPages } from '../../../client/rpc/all-pages.js';
@@ -32,7 +33,7 @@ export class SavedPanel extends SearchPanel<SavedMessage> {
       const { sender: username, senderId: accountId, senderDeleted, deleted, text } = message;
       const who = senderDeleted ? '(deleted account)' : people.nameOf({ accountId, username });
       const said = deleted ? '(deleted)' : text.replace(/\s+/g, ' ');
-      return printable(`${place}  ${who}: ${said}`);
+      return printable(`${place}  ${who}${urgencyNote(message)}: ${said}`);
     };
     const finds = (saved: SavedMessage, text: string) => isFoundIn(textOf(saved), text);
     const choose = (saved: SavedMessage) => {

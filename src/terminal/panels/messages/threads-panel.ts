@@ -1,6 +1,7 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import type { ChatModel } from '../../../client/chat-model.js';
 import { threadName, threadSummary } from '../../../client/display-text/thread-summary.js';
+import { urgencyNote } from '../../../client/display-text/urgency-note.js';
 import type { ThreadQuery } from '../../../client/rpc/thread-client.js';
 import { isFoundIn } from '../../../client/rules/name-match.js';
 import { threadKey } from '../../../client/rules/thread-key.js';
@@ -34,7 +35,12 @@ export class ThreadsPanel extends SearchPanel<ListedThread> {
       isFoundIn(`${titleOf(thread.conversationId)} ${threadName(root)}`, text);
     const rowsOf = ({ thread, root }: ListedThread): readonly Row[] => {
       const isNew = thread.unreadCount > 0;
-      const about = [titleOf(thread.conversationId), threadSummary(thread), thread.lastSenders.join(', ')];
+      const about = [
+        urgencyNote(root).trim(),
+        titleOf(thread.conversationId),
+        threadSummary(thread),
+        thread.lastSenders.join(', '),
+      ];
       return [
         [{ text: threadName(root), bold: isNew }],
         [{ text: `  ${about.filter(Boolean).join(' · ')}`, dim: !isNew }],

@@ -611,6 +611,11 @@ const rules: Record<string, Rule> = {
     request: (_, conversationId) => ({ conversationId, seq: 1n }),
   },
   'holdfast.v1.UrgentService.ListPendingUrgent': { may: loggedIn },
+  'holdfast.v1.UrgentService.PreviewUrgent': {
+    may: members,
+    group: true,
+    request: (_, conversationId) => ({ conversationId }),
+  },
   'holdfast.v1.UrgentService.GetEscalationPolicy': {
     may: members,
     group: true,

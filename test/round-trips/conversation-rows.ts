@@ -107,6 +107,7 @@ export const conversationRows: readonly Row[] = [
     await urgent(f, f.ben);
     return {};
   }),
+  reads('previewUrgent', (f) => ({ ...f.group, text: '@ben' })),
   reads('getEscalationPolicy', (f) => f.group),
   writes('setEscalationPolicy', [2, 2], (f) => ({
     ...f.group,

@@ -1,3 +1,4 @@
+import type { UrgentPreview } from '../../model/content/urgent.js';
 import type { UrgentSends } from '../urgent/urgent-sends.js';
 import { replacesText, textWith } from '../../model/content/fallback.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
@@ -106,6 +107,14 @@ export class MessageStore implements Messages {
       this.directory.forget(caller, target.username);
       return await this.sendOnce(caller, request, await this.directory.resolve(caller, target));
     }
+  }
+
+  async previewUrgent(caller: Caller, groupId: string, text: string): Promise<UrgentPreview> {
+    checkConversationId(groupId);
+    if (text !== '') checkText(text);
+    await this.accesses.requireGroup(caller, groupId);
+    const writer = { ...caller, folded: await this.usernames.of(caller.accountId) };
+    return this.urgent.preview(caller, groupId, await this.mentioned.in(writer, groupId, text));
   }
 
   private async sendOnce(

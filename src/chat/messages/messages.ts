@@ -1,4 +1,5 @@
 import type { ContentInput } from '../../model/content/content.js';
+import type { UrgentPreview } from '../../model/content/urgent.js';
 import type { Thread } from '../../model/threads.js';
 import type {
   Caller,
@@ -67,6 +68,8 @@ export interface Messages {
    */
   takeTurn(session: string): SendTurn;
   send(caller: Caller, request: SendRequest): Promise<Message>;
+  /** Whom an urgent message with this text would address in a group. Stores nothing. */
+  previewUrgent(caller: Caller, groupId: string, text: string): Promise<UrgentPreview>;
   list(caller: Caller, request: ListMessagesRequest): Promise<MessagePage>;
   listUnread(caller: Caller, request: ListUnreadRequest): Promise<Page<Message>>;
   delete(caller: Caller, request: DeleteMessagesRequest): Promise<void>;

@@ -1,6 +1,6 @@
 import { isBot } from '../../model/bots.js';
 import { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
-import type { UrgentInput } from '../../model/content/urgent.js';
+import type { UrgentInput, UrgentPreview } from '../../model/content/urgent.js';
 import { maxNameLength, namePattern } from '../../model/limits.js';
 import { aliasesOfAll } from '../../model/markup/mentions.js';
 import type { Append, NewEscalation } from '../commits/messages/message-operations.js';
@@ -21,11 +21,13 @@ import { urgentKeys } from '../store-keys/urgent-keys.js';
 import { writePointer } from './escalation-pointers.js';
 import { readPolicy } from '../membership/read-policy.js';
 import type { PolicyRecord } from '../records/policy-records.js';
-import { activePeople, membersNamed, membersOfStep } from './recipients.js';
+import { activePeople, membersNamed, membersNumbered, membersOfStep } from './recipients.js';
 import { chargeUrgentSend } from './urgent-rate.js';
 
 type Send = Pick<Append, 'clientMessageId' | 'mentioned' | 'teams' | 'opening'> &
   UrgentInput & { readonly knownSeq: number | undefined };
+
+const maxPreviewed = 10;
 
 /** What precedes the commit of an urgent message: rights, recipients, the rate and the pointer. */
 export class UrgentSends {
@@ -66,6 +68,25 @@ export class UrgentSends {
       // Only a storm of the sender's own messages contends for its rate.
       return { unavailable: error.reason === 'CONTENDED' ? new ChatError('URGENT_RATE_EXCEEDED') : error };
     }
+  }
+
+  /** Finds the recipients in a group as `prepare` does, and throws its refusals that concern them. */
+  async preview(
+    caller: Caller,
+    id: string,
+    mentions: Pick<Send, 'mentioned' | 'teams'>,
+  ): Promise<UrgentPreview> {
+    const draft = {
+      type: 'urgent',
+      mode: 'any',
+      clientMessageId: '',
+      opening: undefined,
+      knownSeq: undefined,
+    } as const;
+    const { addressed } = await this.inGroup(caller, id, { ...draft, ...mentions });
+    if (addressed.length > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
+    const people = await membersNumbered(this.context.store, id, addressed.slice(0, maxPreviewed));
+    return { people, count: addressed.length };
   }
 
   private async inDirect(

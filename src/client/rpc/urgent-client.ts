@@ -10,6 +10,7 @@ import type {
 import type {
   EscalationPolicy,
   UrgentDetails,
+  UrgentPreview,
   UrgentRecipient,
   UrgentTarget,
 } from '../../model/content/urgent.js';
@@ -34,6 +35,7 @@ export type {
   UrgentDetails,
   UrgentInput,
   UrgentMode,
+  UrgentPreview,
   UrgentReach,
   UrgentRecipient,
   UrgentSenders,
@@ -122,6 +124,16 @@ export class UrgentClient {
       token = page.nextPageToken;
       if (token === '') return { entries, deliveriesWithheld: page.deliveriesWithheld };
     }
+  }
+
+  /** Whom an urgent message with this text would address in a group. */
+  async preview(conversationId: string, text: string, options: RequestOptions = {}): Promise<UrgentPreview> {
+    const request = { conversationId, text };
+    const { recipients, count } = await this.repeat(
+      (service, call) => service.previewUrgent(request, call),
+      options,
+    );
+    return { people: recipients.map(({ accountId, username }) => ({ accountId, username })), count };
   }
 
   /** The messages that wait for the user's acknowledgement. */

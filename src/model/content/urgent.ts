@@ -45,6 +45,12 @@ export type UrgentDetails = {
   readonly recipients: readonly UrgentRecipient[];
 };
 
+/** Whom an urgent message would address. `people`: the first few of `count`. */
+export type UrgentPreview = {
+  readonly people: readonly Pick<UrgentRecipient, 'accountId' | 'username'>[];
+  readonly count: number;
+};
+
 /** 'admins': owners and moderators. */
 export type UrgentSenders = 'members' | 'admins' | 'nobody';
 

@@ -5,6 +5,7 @@ import { getEscalationPolicy } from './get-escalation-policy.js';
 import { getUrgent } from './get-urgent.js';
 import { listPendingUrgent } from './list-pending-urgent.js';
 import { listUrgentTimeline } from './list-urgent-timeline.js';
+import { previewUrgent } from './preview-urgent.js';
 import { setEscalationPolicy } from './set-escalation-policy.js';
 
 /** The methods of UrgentService. */
@@ -15,5 +16,6 @@ export const urgentRoutes: readonly Route[] = [
   getUrgent,
   listPendingUrgent,
   listUrgentTimeline,
+  previewUrgent,
   setEscalationPolicy,
 ];

@@ -407,6 +407,14 @@ export type MessageArguments = {
   'customEmoji.remove': { name: string };
   'reminders.set': { time: string };
   'reminders.dueCount': { count: number };
+  'urgent.endedBy.acknowledged': { name: string };
+  'urgent.endedBy.resolved': { name: string };
+  'urgent.endedBy.cancelled': { name: string };
+  'urgent.waitingFor': { names: string };
+  'urgent.story.sentBy': { name: string };
+  'urgent.story.next': { count: number };
+  'urgent.story.times': { count: number; time: string };
+  'urgent.story.all': { count: number };
   'urgent.progress': { count: number; total: string };
   'urgent.unreached': { names: string };
   'urgent.nextStep': { time: string };

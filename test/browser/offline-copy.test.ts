@@ -16,8 +16,13 @@ it('shows the pins and newest messages of a group that was never opened while al
   const config = { host: '127.0.0.1', web_port: port };
   const folder = await temporaryFolder();
   const server = await ServerProcess.start(folder, { config });
-  const { ann, asAnn, operations, open } = await prepare(browser, server, 60, true);
+  const { client, ann, asAnn, ben, operations, open } = await prepare(browser, server, 60, true);
   const { page } = ann;
+  const content = { type: { case: 'urgent' as const, value: {} } };
+  await client.messages.sendMessage(
+    { target: operations.target, text: 'Fire', clientMessageId: 'u', content },
+    ben,
+  );
   await open();
   await copied(page, ['call the owner', 'update 59.'], ['an old checklist']);
   await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
@@ -33,6 +38,10 @@ it('shows the pins and newest messages of a group that was never opened while al
   await openOperations(page);
   await readsCopy(page, 'update 59.');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await page
+    .getByRole('group', { name: 'Urgent' })
+    .getByText(/Not acknowledged|Reached nobody/)
+    .waitFor();
   await page
     .getByRole('list', { name: 'Messages in Operations' })
     .getByText('update 60.')

@@ -38,13 +38,22 @@ it('shows a banner, also after a reload, until the message is acknowledged or st
   await sendUrgent(ann, 'ben', 'The database is down');
   await banner.getByText('The database is down').waitFor();
   await ben.page.reload();
+  await ben.page.evaluate(`location.hash = '#/unread'`);
+  const unread = ben.page.getByRole('group', { name: 'Urgent' }).filter({ hasText: 'The database is down' });
+  await unread.getByRole('button', { name: 'Acknowledge' }).waitFor();
   await banner.getByRole('link').click();
+  await status(ben).getByText('The database is down').waitFor();
   await status(ben).getByRole('button', { name: 'Acknowledge' }).waitFor();
   expect(await violations(ben)).toEqual([]);
+  await status(ann).getByRole('button', { name: 'Timeline' }).click();
+  const timeline = ann.page.getByRole('dialog', { name: 'Timeline' });
+  await timeline.getByText('No answer').waitFor();
   await banner.getByRole('button', { name: 'Acknowledge' }).click();
   await banner.waitFor({ state: 'detached' });
-  await status(ann).getByText('1 of 1 acknowledged').click();
-  await status(ann).getByText('ben: Acknowledged').waitFor();
+  await timeline.getByText('Acknowledged by ben').waitFor();
+  expect(await violations(ann)).toEqual([]);
+  await ann.page.keyboard.press('Escape');
+  await status(ann).getByText('Acknowledged by ben').waitFor();
 
   await sendUrgent(ann, 'ben', 'Down again');
   await banner.waitFor();
@@ -81,7 +90,7 @@ it('does not offer to repeat a message that was stored without its urgency', asy
   await lea.intercept('SendMessage', { outcome: { code: Code.FailedPrecondition, reason: 'URGENCY_LOST' } });
   await sendUrgent(lea, 'max', 'The pump stands');
   const row = lea.page.locator('[data-pending=refused]');
-  await row.getByRole('alert').waitFor();
+  await row.getByRole('group', { name: 'Urgent' }).getByRole('alert').waitFor();
   expect(await lea.page.locator('body').innerText()).not.toMatch(/not sent/i);
   expect(await row.getByRole('button').allInnerTexts()).toEqual(['Close']);
   await row.getByRole('button').click();
@@ -93,8 +102,9 @@ it("addresses a group's first step, and tells the sender who cannot be reached",
   const { page } = cat;
   const client = connect(server().address);
   await join(client, 'dan');
+  await join(client, 'eli');
   const { conversation } = await client.conversations.createGroup(
-    { title: 'Crew', usernames: ['dan'] },
+    { title: 'Crew', usernames: ['dan', 'eli'] },
     await login(client, 'cat'),
   );
   await page.evaluate(`location.hash = '#/conversation/${conversation?.id ?? ''}/details'`);
@@ -108,9 +118,9 @@ it("addresses a group's first step, and tells the sender who cannot be reached",
   await page.getByRole('dialog', { name: 'Escalation' }).waitFor({ state: 'detached' });
   await cat.field('Crew').fill('@all Help');
   await button(cat, 'Urgent').click();
-  await page.getByText('Alerts until acknowledged: All members').waitFor();
+  await page.getByText('Alerts until acknowledged: dan, eli').waitFor();
   await cat.field('Crew').fill('The disk is full');
-  await page.getByText('Alerts until acknowledged: @dan').waitFor();
+  await page.getByText(/Alerts until acknowledged: dan$/).waitFor();
   expect(await violations(cat)).toEqual([]);
   await cat.field('Crew').press('Enter');
   await status(cat).getByText('Cannot be reached: dan').waitFor();

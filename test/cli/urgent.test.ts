@@ -11,6 +11,8 @@ it('sends, lists, acknowledges and cancels urgent messages', async () => {
   expect(sent.out).toBe('Sent, number 1.\n');
   expect(sent.err).toContain('Cannot be reached now: ben (no device).');
   expect((await ben.run(['urgent'])).out).toContain('ana (urgent, not acknowledged yet): Fire');
+  await ben.run(['save', 'ana', '1']);
+  expect((await ben.run(['saved'])).out).toMatch(/ana \(urgent, (waiting|reached nobody)\): Fire/);
   expect((await ben.run(['ack', 'ana', '1'])).out).toBe('Message 1: acknowledged by ben.\n');
   expect((await ben.run(['urgent'])).out).toBe('');
   expect((await ana.run(['urgent', 'show', 'ben', '1'])).out).toContain('ben: acknowledged');

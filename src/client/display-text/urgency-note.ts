@@ -12,5 +12,6 @@ const states: Readonly<Record<UrgentState, string>> = {
 /** Follows the sender's name in a terminal's lists, such as " (urgent, waiting)". Empty for other messages. */
 export function urgencyNote(message: Message | undefined): string {
   if (message?.content?.type !== 'urgent' || message.deleted) return '';
-  return ` (urgent, ${states[message.content.state]})`;
+  const { state, reachedNobody } = message.content;
+  return ` (urgent, ${state === 'open' && reachedNobody ? 'reached nobody' : states[state]})`;
 }

@@ -2,6 +2,7 @@ import type { ActivityItem } from '../../../src/client/rpc/activity-client.js';
 import rows from '../conversation/threads/thread-rows.module.css';
 import { t } from '../i18n/translate.js';
 import { previewOf, writerOf } from '../model/messages/preview.js';
+import { UrgentBadge } from '../model/messages/urgent-badge.js';
 import { formatRoute } from '../navigation/route.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { classes } from '../ui/styles/classes.js';
@@ -13,7 +14,7 @@ import styles from './activity-row.module.css';
 export function ActivityRow({ item, group }: { readonly item: ActivityItem; readonly group: string }) {
   const { accountId } = useSession().saved;
   const { nameOf } = usePeople();
-  const { kind, keyword, message, unread } = item;
+  const { kind, keyword, alerted, message, unread } = item;
   const { conversationId: id, seq, threadSeq, createTime } = message;
   const reasons = {
     mention: t('activity.mention'),
@@ -30,7 +31,7 @@ export function ActivityRow({ item, group }: { readonly item: ActivityItem; read
       >
         <span className={styles.top}>
           <span className={rows.about}>
-            <bdi>{reasons[kind]}</bdi> · <bdi>{group}</bdi>
+            <bdi>{alerted ? t('activity.alerted') : reasons[kind]}</bdi> · <bdi>{group}</bdi>
           </span>{' '}
           {unread && (
             <span className={classes(badges.badge, kind === 'thread' && badges.quiet)}>
@@ -46,6 +47,7 @@ export function ActivityRow({ item, group }: { readonly item: ActivityItem; read
           </time>
         </span>{' '}
         <span className={rows.name}>
+          <UrgentBadge message={message} />
           <bdi>{writerOf(message, accountId, true, nameOf)}</bdi>:{' '}
           <bdi>{previewOf(message, accountId, nameOf)}</bdi>
         </span>

@@ -2,6 +2,7 @@ import type { AdminClient } from '../../../src/client/rpc/admin-client.js';
 import { memberText } from '../../../src/client/display-text/people-text.js';
 import type { ServiceReport } from '../../../src/client/types.js';
 import { MessageText } from '../conversation/formatting/message-text.js';
+import { UrgentMark } from '../model/messages/urgent-badge.js';
 import { FullName } from '../people/full-name.js';
 import { usePeople } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
@@ -69,6 +70,7 @@ function Reported({ report, busy, onDecide }: ReportedProps) {
         </p>
       </header>
       <div className={styles.said}>
+        {report.urgent && <UrgentMark />}
         <MessageText text={text} />
       </div>
       <ul className={styles.reasons}>

@@ -1,13 +1,18 @@
 import { memo, useState } from 'react';
 import { MessageText } from '../conversation/formatting/message-text.js';
+import { TimelineDialog } from '../conversation/urgent/timeline-dialog.js';
+import { UrgentCard } from '../conversation/urgent/urgent-card.js';
 import { AttachmentViewer } from '../files/attachments/attachment-viewer.js';
 import { MessageFiles } from '../files/lazy.js';
 import { t } from '../i18n/translate.js';
 import { previewOf, saidIn, writerOf } from '../model/messages/preview.js';
 import type { MessageDialog } from '../model/messages/row-actions.js';
+import { UrgentBadge } from '../model/messages/urgent-badge.js';
+import { urgentOf } from '../model/messages/use-urgent.js';
 import { formatRoute } from '../navigation/route.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { LazyBoundary } from '../ui/lazy/lazy-boundary.js';
+import { classes } from '../ui/styles/classes.js';
 import { exactTime } from '../ui/time/times.js';
 import { isMention } from './load-backlog.js';
 import type { Backlog, Excerpt } from './load-backlog.js';
@@ -24,6 +29,7 @@ export const BacklogMessages = memo(function BacklogMessages({ backlog }: { read
       {threads.map((one) => (
         <div key={one.thread.seq}>
           <h3 className={styles.thread}>
+            <UrgentBadge message={one.root} />
             {t('unread.thread', { name: previewOf(one.root, accountId) || '…' })}
           </h3>
           <Messages excerpt={one} inGroup />
@@ -56,24 +62,31 @@ function Messages({ excerpt, inGroup }: { readonly excerpt: Excerpt; readonly in
               </a>
               {mentionsUser && <span>{t('unread.mentionsYou')}</span>}
             </p>
-            {title && <strong dir="auto">{title}</strong>}
-            {message.content?.type === 'call'
-              ? saidIn(message)
-              : !message.withoutText && (
-                  <MessageText teams={message.teams} {...{ text, mentions, accountId, inGroup }} />
+            <div className={classes(urgentOf(message) && styles.card)}>
+              <UrgentCard message={message} onOpen={setDialog}>
+                {title && <strong dir="auto">{title}</strong>}
+                {message.content?.type === 'call'
+                  ? saidIn(message)
+                  : !message.withoutText && (
+                      <MessageText teams={message.teams} {...{ text, mentions, accountId, inGroup }} />
+                    )}
+                {files && (
+                  <div className={styles.files}>
+                    <LazyBoundary>
+                      <MessageFiles message={message} actions={{ open: setDialog }} />
+                    </LazyBoundary>
+                  </div>
                 )}
-            {files && (
-              <div className={styles.files}>
-                <LazyBoundary>
-                  <MessageFiles message={message} actions={{ open: setDialog }} />
-                </LazyBoundary>
-              </div>
-            )}
+              </UrgentCard>
+            </div>
           </li>
         );
       })}
       {dialog?.kind === 'files' && (
         <AttachmentViewer dialog={dialog} messages={excerpt.messages} onClose={() => setDialog(undefined)} />
+      )}
+      {dialog?.kind === 'timeline' && (
+        <TimelineDialog message={dialog.message} onClose={() => setDialog(undefined)} />
       )}
     </ol>
   );

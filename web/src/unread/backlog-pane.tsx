@@ -47,9 +47,12 @@ export function BacklogPane({ id, name, onStep, onRead }: BacklogPaneProps) {
   useEffect(
     () =>
       model.on((event) => {
+        // The card of an urgent message follows its state by itself.
         const isOutdated =
           event.type === 'messageChanged'
-            ? event.message.conversationId === id && isMention(event.message, accountId)
+            ? event.message.conversationId === id &&
+              isMention(event.message, accountId) &&
+              (event.message.content?.type !== 'urgent' || event.message.editTime !== undefined)
             : event.type === 'messageDeleted' && event.conversationId === id;
         if (isOutdated) setAttempt((before) => before + 1);
       }),

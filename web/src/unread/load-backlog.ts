@@ -3,6 +3,7 @@ import { allPages } from '../../../src/client/rpc/all-pages.js';
 import { isFor } from '../../../src/client/rules/group-changes.js';
 import { withCursorAtMark } from '../../../src/client/rules/unread.js';
 import type { Conversation, ListedThread, Message, Page } from '../../../src/client/types.js';
+import { urgentOf } from '../model/messages/use-urgent.js';
 
 /** The latest unread messages and all earlier unread mentions, oldest first. `isPartial`: others are left out. */
 export type Excerpt = { readonly messages: readonly Message[]; readonly isPartial: boolean };
@@ -68,7 +69,8 @@ async function loadExcerpt(span: Span, viewer: Viewer, list: ListPage): Promise<
     const unread = page.items.filter(({ seq }) => seq > span.readSeq);
     for (const message of unread) {
       if (message.deleted || message.event || viewer.isBlocked(message.senderId)) continue;
-      if (messages.length < pageSize || isMention(message, viewer.accountId)) messages.push(message);
+      const matters = isMention(message, viewer.accountId) || urgentOf(message)?.state === 'open';
+      if (messages.length < pageSize || matters) messages.push(message);
       else isPartial = true;
     }
     pageToken = page.nextPageToken;

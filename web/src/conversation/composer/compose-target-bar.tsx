@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { TimelineSnapshot } from '../../../../src/client/timeline.js';
 import type { Message } from '../../../../src/client/types.js';
 import { saidIn } from '../../model/messages/preview.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { CloseIcon } from '../../ui/icons/icons.js';
 import { EditIcon, ReplyIcon } from '../../ui/icons/message-icons.js';
@@ -38,6 +39,7 @@ export function ComposeTargetBar({ about, snapshot, onShow, onLeave }: ComposeTa
         <p className={styles.title}>{title}</p>
         {about && (
           <button type="button" className={styles.text} dir="auto" onClick={() => onShow(about.seq)}>
+            <UrgentBadge message={message} brief />
             {message?.deleted === true ? t('messages.deleted') : message ? saidIn(message) : '…'}
           </button>
         )}

@@ -2,6 +2,7 @@ import { useCallback, useState } from 'react';
 import { BlockClient } from '../../../../src/client/rpc/block-client.js';
 import { memberText } from '../../../../src/client/display-text/people-text.js';
 import type { Conversation, Message, ReportedMessage } from '../../../../src/client/types.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { DeleteMessagesDialog } from '../message-actions/delete-messages-dialog.js';
 import { MessageText } from '../formatting/message-text.js';
 import { FullName } from '../../people/full-name.js';
@@ -80,6 +81,7 @@ function Reported({ reported: { message, reports }, busy, onDecide }: ReportedPr
         </p>
       </div>
       <div className={reportStyles.said}>
+        <UrgentBadge message={message} />
         <MessageText text={text} />
       </div>
       <ul className={reportStyles.reasons}>

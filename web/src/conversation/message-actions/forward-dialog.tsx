@@ -10,6 +10,7 @@ import { isFoundIn } from '../../../../src/client/rules/name-match.js';
 import type { Message, Target } from '../../../../src/client/types.js';
 import { routeOf } from '../../model/conversations/routes.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
+import { urgentOf } from '../../model/messages/use-urgent.js';
 import { usePeopleSearch } from '../../people/use-name-search.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
@@ -70,6 +71,7 @@ export function ForwardDialog({ messages, onClose }: ForwardDialogProps) {
   };
   return (
     <Dialog title={t('messages.forwardMessages', { count: messages.length })} onClose={onClose}>
+      {messages.some(urgentOf) && <Notice look="warn">{t('urgent.forwarded')}</Notice>}
       <input
         type="search"
         className={styles.find}

@@ -2,6 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { allPages } from '../../../../src/client/rpc/all-pages.js';
 import { PersonalClient } from '../../../../src/client/rpc/personal-client.js';
 import type { SavedMessage } from '../../../../src/client/types.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { CloseIcon } from '../../ui/icons/icons.js';
@@ -92,6 +93,7 @@ export function MessagePlace({ saved, heading, onClose }: MessagePlaceProps) {
         {title && title !== who ? t('menus.whoIn', { who, title }) : who}, {briefTime(createTime, Date.now())}
       </span>
       <span className={deleted ? styles.gone : styles.text} dir="auto">
+        <UrgentBadge message={message} />
         {deleted ? t('menus.deleted') : text}
       </span>
     </a>

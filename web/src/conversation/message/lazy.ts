@@ -8,6 +8,4 @@ export const MessageQuote = lazy(async () => (await chunk()).MessageQuote);
 export const BotButtons = lazy(async () => (await import('../interactions/bot-buttons.js')).BotButtons);
 export const Reactions = lazy(async () => (await chunk()).Reactions);
 export const ReadReceipt = lazy(async () => (await chunk()).ReadReceipt);
-export const UrgentMark = lazy(async () => (await chunk()).UrgentMark);
-export const UrgentStatus = lazy(async () => (await chunk()).UrgentStatus);
 export const PendingMenu = lazy(async () => (await chunk()).PendingMenu);

@@ -4,5 +4,4 @@ export { MessageMenu } from './message-menu.js';
 export { MessageQuote } from './message-quote.js';
 export { Reactions } from '../reactions/reactions.js';
 export { ReadReceipt } from './read-receipt.js';
-export { UrgentMark, UrgentStatus } from '../urgent/urgent-status.js';
 export { PendingMenu } from './pending-menu.js';

@@ -1,5 +1,6 @@
 import type { Message } from '../../../../src/client/types.js';
 import { saidIn } from '../../model/messages/preview.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { NameText } from '../../people/name-text.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { classes } from '../../ui/styles/classes.js';
@@ -67,6 +68,7 @@ function Quote({ quote, onShow }: Pick<MessageQuoteProps, 'quote'> & { readonly 
       </span>
       <span className="hidden-but-read">: </span>
       <span className={classes(styles.text, deleted && styles.gone)} dir="auto">
+        <UrgentBadge message={quote} />
         {deleted ? t('messages.deleted') : saidIn(quote)}
       </span>
     </button>

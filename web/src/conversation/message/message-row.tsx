@@ -5,17 +5,11 @@ import { isBot } from '../../../../src/client/display-text/people-text.js';
 import { oneLine } from '../../model/messages/preview.js';
 import type { Message } from '../../../../src/client/types.js';
 import { CallRow } from '../../calls/lazy.js';
+import { urgentOf } from '../../model/messages/use-urgent.js';
 import { useLayout } from '../../session/layout.js';
+import { UrgentCard } from '../urgent/urgent-card.js';
 import { Byline } from './byline.js';
-import {
-  BotButtons,
-  HoverBar,
-  MessageMenu,
-  MessageQuote,
-  Reactions,
-  ReadReceipt,
-  UrgentStatus,
-} from './lazy.js';
+import { BotButtons, HoverBar, MessageMenu, MessageQuote, Reactions, ReadReceipt } from './lazy.js';
 import { MessageFiles } from '../../files/lazy.js';
 import { ThreadFooter } from '../threads/thread-footer.js';
 import { Avatar } from '../../people/avatar.js';
@@ -68,7 +62,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
   const name = senderDeleted ? '' : reader.nameOf({ accountId: senderId, username: sender });
   const who = own ? t('common.you') : name || t('common.deletedAccount');
   const selecting = selected !== undefined;
-  const urgent = message.content?.type === 'urgent' ? message.content : undefined;
+  const urgent = urgentOf(message);
   const hasMore = urgent ?? files ?? replyTo ?? forwardedFrom ?? title;
   const isBare = !deleted && hasMore === undefined && isFewEmoji(text);
   // One's own came in with its pending row.
@@ -120,94 +114,97 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
         </a>
       )}
       <div
-        className={classes(styles.bubble, isTeam && team.body, isBare && styles.bare, isNew && styles.new)}
+        className={classes(
+          styles.bubble,
+          isTeam && team.body,
+          isBare && styles.bare,
+          urgent && styles.carded,
+          isNew && styles.new,
+        )}
         data-bubble
       >
-        {isNamed ? (
-          <a
-            href={withSender}
-            className={classes(styles.writer, isBot(sender) && styles.whole, withSender && hueOf(sender))}
-            tabIndex={-1}
-          >
-            {who}
-            <span className="hidden-but-read">:</span>
-          </a>
-        ) : (
-          !(isTeam && first) && <span className="hidden-but-read">{who}: </span>
-        )}
-        {urgent && !deleted && (
-          <LazyBoundary>
-            <UrgentStatus message={message} urgent={urgent} />
-          </LazyBoundary>
-        )}
-        {title && !deleted && !isTakenFrom(oneLine(text), title) && (
-          <p className={styles.title} dir="auto">
-            {title}
-          </p>
-        )}
-        {reader.threadSeq && message.alsoToGroup && (
-          <p className={styles.also}>{t('conversation.alsoInGroup')}</p>
-        )}
-        {!deleted && (replyTo !== undefined || forwardedFrom !== undefined) && (
-          <LazyBoundary>
-            <MessageQuote
-              replyTo={replyTo}
-              forwardedFrom={forwardedFrom}
-              quote={quote}
-              onShow={actions.goTo}
-            />
-          </LazyBoundary>
-        )}
-        {files && !deleted && (
-          <LazyBoundary>
-            <MessageFiles message={message} actions={actions} />
-          </LazyBoundary>
-        )}
-        {deleted ? (
-          <>
-            <em className={styles.gone}>{t('conversation.deleted')}</em>
-            {foot}
-          </>
-        ) : withoutText ? (
-          foot
-        ) : call ? (
-          <LazyBoundary waiting={text} failed={() => text}>
-            <CallRow
-              {...{ call, own, focusable }}
-              conversationId={message.conversationId}
-              mayCall={reader.writes && !reader.inGroup && !selecting}
+        <UrgentCard message={message} onOpen={reader.isPreview ? undefined : actions.open}>
+          {isNamed ? (
+            <a
+              href={withSender}
+              className={classes(styles.writer, isBot(sender) && styles.whole, withSender && hueOf(sender))}
+              tabIndex={-1}
+            >
+              {who}
+              <span className="hidden-but-read">:</span>
+            </a>
+          ) : (
+            !(isTeam && first) && <span className="hidden-but-read">{who}: </span>
+          )}
+          {title && !deleted && !isTakenFrom(oneLine(text), title) && (
+            <p className={styles.title} dir="auto">
+              {title}
+            </p>
+          )}
+          {reader.threadSeq && message.alsoToGroup && (
+            <p className={styles.also}>{t('conversation.alsoInGroup')}</p>
+          )}
+          {!deleted && (replyTo !== undefined || forwardedFrom !== undefined) && (
+            <LazyBoundary>
+              <MessageQuote
+                replyTo={replyTo}
+                forwardedFrom={forwardedFrom}
+                quote={quote}
+                onShow={actions.goTo}
+              />
+            </LazyBoundary>
+          )}
+          {files && !deleted && (
+            <LazyBoundary>
+              <MessageFiles message={message} actions={actions} />
+            </LazyBoundary>
+          )}
+          {deleted ? (
+            <>
+              <em className={styles.gone}>{t('conversation.deleted')}</em>
+              {foot}
+            </>
+          ) : withoutText ? (
+            foot
+          ) : call ? (
+            <LazyBoundary waiting={text} failed={() => text}>
+              <CallRow
+                {...{ call, own, focusable }}
+                conversationId={message.conversationId}
+                mayCall={reader.writes && !reader.inGroup && !selecting}
+              >
+                {foot}
+              </CallRow>
+            </LazyBoundary>
+          ) : (
+            <MessageText
+              message={message}
+              text={text}
+              mentions={mentions}
+              // Nobody calls themselves.
+              accountId={own ? undefined : reader.accountId}
+              inGroup={reader.inGroup}
+              room={foot ? roomFor(message, own) : undefined}
             >
               {foot}
-            </CallRow>
-          </LazyBoundary>
-        ) : (
-          <MessageText
-            message={message}
-            text={text}
-            mentions={mentions}
-            // Nobody calls themselves.
-            accountId={own ? undefined : reader.accountId}
-            inGroup={reader.inGroup}
-            room={foot ? roomFor(message, own) : undefined}
-          >
-            {foot}
-          </MessageText>
-        )}
-        {message.content?.type === 'buttons' && !deleted && (
-          <LazyBoundary>
-            <BotButtons
-              conversationId={message.conversationId}
-              seq={message.seq}
-              buttons={message.content.buttons}
-            />
-          </LazyBoundary>
-        )}
-        {reactions && !deleted && (
-          <LazyBoundary>
-            <Reactions message={message} reactions={reactions} reader={reader} actions={actions} />
-          </LazyBoundary>
-        )}
-        {reader.inGroup && !reader.threadSeq && <ThreadFooter message={message} />}
+            </MessageText>
+          )}
+          {message.content?.type === 'buttons' && !deleted && (
+            <LazyBoundary>
+              <BotButtons
+                conversationId={message.conversationId}
+                seq={message.seq}
+                buttons={message.content.buttons}
+              />
+            </LazyBoundary>
+          )}
+          {reactions && !deleted && (
+            <LazyBoundary>
+              <Reactions message={message} reactions={reactions} reader={reader} actions={actions} />
+            </LazyBoundary>
+          )}
+          {reader.inGroup && !reader.threadSeq && <ThreadFooter message={message} />}
+        </UrgentCard>
       </div>
       {isTeam && marks}
       {!selecting && (

@@ -2,8 +2,9 @@ import { memo, useState } from 'react';
 import { hasLostUrgency } from '../../../../src/client/outbox/outbox-entry.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import { useLayout } from '../../session/layout.js';
+import { PendingUrgentCard } from '../urgent/urgent-card.js';
 import { Byline } from './byline.js';
-import { MessageQuote, PendingMenu, UrgentMark } from './lazy.js';
+import { MessageQuote, PendingMenu } from './lazy.js';
 import { PendingFiles } from '../../files/lazy.js';
 import { useChat, usePeople, usePersistence, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
@@ -65,40 +66,45 @@ export const PendingRow = memo(function PendingRow(props: PendingRowProps) {
     >
       {isTeam && <Byline {...{ name, username, first }} time={entry.addTime} />}
       <div
-        className={classes(styles.bubble, isTeam && team.body, isBare && styles.bare, isNew && styles.new)}
+        className={classes(
+          styles.bubble,
+          isTeam && team.body,
+          isBare && styles.bare,
+          isUrgent && styles.carded,
+          isNew && styles.new,
+        )}
       >
-        <span className="hidden-but-read">{t('conversation.you')} </span>
-        {isUrgent && (
-          <LazyBoundary>
-            <UrgentMark />
-          </LazyBoundary>
-        )}
-        {entry.title && (
-          <p className={styles.title} dir="auto">
-            {entry.title}
-          </p>
-        )}
-        {entry.replyTo !== undefined && (
-          <LazyBoundary>
-            <MessageQuote replyTo={entry.replyTo} quote={quote} onShow={actions.goTo} />
-          </LazyBoundary>
-        )}
-        {entry.files && (
-          <LazyBoundary>
-            <PendingFiles entry={entry} />
-          </LazyBoundary>
-        )}
-        {entry.text === '' ? (
-          state
-        ) : (
-          <MessageText
-            text={entry.content?.type === 'call' ? callText({ call: entry.content, own: true }) : entry.text}
-            room={room}
-          >
-            {state}
-          </MessageText>
-        )}
-        {refused && <Refusal entry={entry} onEdit={actions.edit} />}
+        <PendingUrgentCard entry={entry} waits={waits}>
+          <span className="hidden-but-read">{t('conversation.you')} </span>
+          {entry.title && (
+            <p className={styles.title} dir="auto">
+              {entry.title}
+            </p>
+          )}
+          {entry.replyTo !== undefined && (
+            <LazyBoundary>
+              <MessageQuote replyTo={entry.replyTo} quote={quote} onShow={actions.goTo} />
+            </LazyBoundary>
+          )}
+          {entry.files && (
+            <LazyBoundary>
+              <PendingFiles entry={entry} />
+            </LazyBoundary>
+          )}
+          {entry.text === '' ? (
+            state
+          ) : (
+            <MessageText
+              text={
+                entry.content?.type === 'call' ? callText({ call: entry.content, own: true }) : entry.text
+              }
+              room={room}
+            >
+              {state}
+            </MessageText>
+          )}
+          {refused && <Refusal entry={entry} onEdit={actions.edit} />}
+        </PendingUrgentCard>
       </div>
       {isBeside && mark}
       {waits && !refused && (

@@ -3,6 +3,7 @@ import { ClientError } from '../../../../src/client/client-error.js';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import type { Message } from '../../../../src/client/types.js';
 import { saidIn } from '../../model/messages/preview.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import type { OfflineView } from '../../offline-copy/use-offline-copy.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { PinIcon } from '../../ui/icons/icons.js';
@@ -70,6 +71,7 @@ export function PinnedBar({ conversation, offline, onShow }: PinnedBarProps) {
               : t('messages.pinnedMessage')}
           </span>
           <span className={styles.text} dir="auto">
+            {!isFolded(message) && <UrgentBadge message={message} brief />}
             {isFolded(message) ? t('messages.ofBlocked') : saidIn(message)}
           </span>
         </span>

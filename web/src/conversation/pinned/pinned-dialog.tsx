@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
 import type { Message } from '../../../../src/client/types.js';
 import { saidIn } from '../../model/messages/preview.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { savedCopyText } from '../../offline-copy/saved-copy-text.js';
 import type { OfflineView } from '../../offline-copy/use-offline-copy.js';
 import { MessageText } from '../formatting/message-text.js';
@@ -59,6 +60,7 @@ export function PinnedDialog(props: PinnedDialogProps) {
                 t('messages.ofBlocked')
               ) : (
                 <>
+                  <UrgentBadge message={message} />
                   {message.title && <strong dir="auto">{message.title}</strong>}
                   <MessageText text={message.text} mentions={message.mentions} teams={message.teams} />
                 </>
@@ -78,6 +80,7 @@ export function PinnedDialog(props: PinnedDialogProps) {
                   {whoOf(message)}, {exactTime(message.createTime)}
                 </span>
                 <span className={styles.said} dir="auto">
+                  {!isFolded(message) && <UrgentBadge message={message} />}
                   {isFolded(message) ? t('messages.ofBlocked') : saidIn(message)}
                 </span>
               </button>

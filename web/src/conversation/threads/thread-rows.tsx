@@ -3,6 +3,7 @@ import { threadKey } from '../../../../src/client/rules/thread-key.js';
 import type { ListedThread } from '../../../../src/client/types.js';
 import { useTrouble } from '../../connection/connection-line.js';
 import { saidIn, shortName, writerOf } from '../../model/messages/preview.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { useBlocked, usePeople, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { classes } from '../../ui/styles/classes.js';
@@ -90,7 +91,10 @@ function ThreadRow({
         aria-current={isOpen || undefined}
         data-thread={threadKey(conversationId, seq)}
       >
-        <span className={styles.name}>{name}</span>{' '}
+        <span className={styles.name}>
+          {!isFolded && <UrgentBadge message={root} />}
+          {name}
+        </span>{' '}
         <span className={styles.about}>
           {group !== undefined && <bdi>{group}</bdi>}
           {group !== undefined && who !== undefined && ' · '}
@@ -106,6 +110,7 @@ function ThreadRow({
             {replies.map((reply) => (
               <span key={reply.seq} className={styles.reply}>
                 <bdi className={styles.sender}>{writerOf(reply, accountId, true, nameOf)}</bdi>{' '}
+                <UrgentBadge message={reply} brief />
                 <bdi>{saidIn(reply)}</bdi>{' '}
               </span>
             ))}

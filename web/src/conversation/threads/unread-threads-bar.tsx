@@ -1,5 +1,7 @@
 import { useMemo } from 'react';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { formatRoute, go } from '../../navigation/route.js';
+import { useBlocked } from '../../session/session-context.js';
 import { useHotkeys } from '../../ui/input/use-hotkeys.js';
 import { t } from '../../i18n/translate.js';
 import { ThreadIcon } from '../../ui/icons/thread-icon.js';
@@ -18,6 +20,7 @@ type UnreadThreadsBarProps = {
 export function UnreadThreadsBar({ conversationId: id, open }: UnreadThreadsBarProps) {
   const unread = useUnreadThreads(id).filter(({ thread }) => thread.seq !== open);
   const nameOf = useThreadName();
+  const blocked = useBlocked();
   const first = open ? undefined : unread[0]?.thread.seq;
   useHotkeys(
     useMemo(
@@ -33,6 +36,7 @@ export function UnreadThreadsBar({ conversationId: id, open }: UnreadThreadsBarP
         {unread.map(({ thread, root }) => (
           <li key={thread.seq}>
             <a className={styles.thread} href={formatRoute({ page: 'conversation', id, thread: thread.seq })}>
+              {!blocked.has(root?.senderId ?? '') && <UrgentBadge message={root} brief />}
               <bdi className={styles.name}>{nameOf(root)}</bdi> <UnreadMark thread={thread} />
             </a>
           </li>

@@ -1,14 +1,21 @@
-import type { UrgentMode } from '../../../../src/client/rpc/urgent-client.js';
-import { rightsIn } from '../../../../src/client/rules/group-rights.js';
-import { bareName, mentionedIn, online } from '../../../../src/client/rules/text-validation.js';
-import type { Conversation, Group } from '../../../../src/client/types.js';
+import { useCallback } from 'react';
+import { ClientError } from '../../../../src/client/client-error.js';
+import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
+import type { UrgentMode, UrgentPreview } from '../../../../src/client/rpc/urgent-client.js';
+import { mentionedIn, online } from '../../../../src/client/rules/text-validation.js';
+import type { Conversation } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
+import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
+import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import { AlertIcon } from '../../ui/icons/icons.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
+import { fewNames } from './few-names.js';
 import styles from './urgent-choice.module.css';
-import { usePolicy } from './use-policy.js';
+
+/** Milliseconds to wait after the last key of a mention. */
+const pause = 200;
 
 type UrgentChoiceProps = {
   readonly conversation: Conversation | undefined;
@@ -46,7 +53,7 @@ export function UrgentChoice({ conversation, partnerName, text, mode, onMode }: 
                 ]}
                 onValue={onMode}
               />
-              <Addressed id={conversation.id} group={conversation.group} text={text} />
+              <Addressed id={conversation.id} text={text} />
             </>
           ) : (
             <p>{t('urgent.addressed', { names: isolated(partnerName) })}</p>
@@ -57,29 +64,34 @@ export function UrgentChoice({ conversation, partnerName, text, mode, onMode }: 
   );
 }
 
-function Addressed({
-  id,
-  group,
-  text,
-}: {
-  readonly id: string;
-  readonly group: Group;
-  readonly text: string;
-}) {
-  const { value: policy, problem } = usePolicy(id);
-  if (!policy) return <p>{problem || t('common.loading')}</p>;
-  if (policy.senders === 'nobody' || (policy.senders === 'admins' && !rightsIn(group).moderate))
-    return <p role="alert">{t('urgent.forbidden')}</p>;
-  const mentioned = mentionedIn(text);
-  const first =
-    mentioned.length > 0
-      ? undefined
-      : policy.steps.find((step) => step.people.length + step.teams.length > 0 || step.teamsWithheld);
-  const named = first ? [...first.people, ...first.teams] : [...new Set(mentioned.map(bareName))];
-  const hidden = first?.teamsWithheld ? [t('urgent.hiddenTeams')] : [];
-  const isAll = named.length + hidden.length === 0 || named.includes('');
-  const names = isAll
-    ? t('urgent.senders.members')
-    : [...named.map((name) => isolated(name === online ? name : `@${name}`)), ...hidden].join(', ');
-  return <p>{t('urgent.addressed', { names })}</p>;
+/** Only a server knows which words of the text name somebody, and who is on call. */
+function Addressed({ id, text }: { readonly id: string; readonly text: string }) {
+  const { session, model } = useSession();
+  const { nameOf } = usePeople();
+  const isConnected = useChat().connection.state === 'connected';
+  const mentions = mentionedIn(text)
+    .map((name) => (name === online ? name : `@${name || 'all'}`))
+    .join(' ');
+  const load = useCallback(
+    async (signal: AbortSignal): Promise<UrgentPreview | string> => {
+      await session.client.clock.wait(pause, signal);
+      try {
+        const preview = await UrgentClient.of(session.client).preview(id, mentions, { signal });
+        await model.people.with(
+          Promise.resolve({ items: preview.people, nextPageToken: '' }),
+          ({ accountId }) => [accountId],
+        );
+        return preview;
+      } catch (error) {
+        if (error instanceof ClientError && error.reason.startsWith('URGENT_')) return error.message;
+        throw error;
+      }
+    },
+    [session, model, id, mentions, isConnected],
+  );
+  const { value, problem } = useLoaded(load);
+  if (typeof value === 'string') return <p role="alert">{value}</p>;
+  if (problem !== '' || !isConnected) return <p>{t('urgent.addressedUnknown')}</p>;
+  if (value?.count === 0) return <p role="alert">{t('urgent.addressedNobody')}</p>;
+  return <p>{t('urgent.addressed', { names: value ? fewNames(value.people, nameOf, value.count) : '…' })}</p>;
 }

@@ -2,6 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import type { Conversation, Message, SearchHit } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { previewOf, writerOf } from '../../model/messages/preview.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { Route } from '../../navigation/route.js';
 import { usePeople, useSession } from '../../session/session-context.js';
@@ -35,7 +36,8 @@ export function HitInContext({ hit, conversation, route, onChosen }: HitInContex
   const neighbour = (one: Message | undefined) =>
     one && (
       <span className={styles.neighbour}>
-        {sender(one)} <bdi>{previewOf(one, accountId, nameOf)}</bdi>
+        {sender(one)} <UrgentBadge message={one} brief />
+        <bdi>{previewOf(one, accountId, nameOf)}</bdi>
       </span>
     );
   const { parts } = shownExcerpt(hit, accountId);
@@ -50,7 +52,7 @@ export function HitInContext({ hit, conversation, route, onChosen }: HitInContex
       </span>
       {neighbour(near.findLast(({ seq }) => seq < message.seq))}
       <span>
-        {sender(message)}{' '}
+        {sender(message)} <UrgentBadge message={message} />
         <bdi>{parts.map(({ text, found }, at) => (found ? <mark key={at}>{text}</mark> : text))}</bdi>
       </span>
       {neighbour(near.find(({ seq }) => seq > message.seq))}

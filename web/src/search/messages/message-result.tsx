@@ -2,6 +2,7 @@ import { titledExcerpt } from '../../../../src/client/display-text/files-text.js
 import type { Conversation, ExcerptPart, SearchHit } from '../../../../src/client/types.js';
 import { callText } from '../../model/messages/call-text.js';
 import { shortName, writerOf } from '../../model/messages/preview.js';
+import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { FileIcon } from '../../ui/icons/file-icons.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
 import { usePeople, useSession } from '../../session/session-context.js';
@@ -72,6 +73,7 @@ export function MessageResult({ hit, conversation, route, isShown, onChosen }: M
               <span className="hidden-but-read">{t('list.inThread')} </span>
             </span>
           )}
+          <UrgentBadge message={message} brief />
           {who && <span className={styles.who}>{shortName(who)}: </span>}
           {isFile && (
             <span className={styles.file}>

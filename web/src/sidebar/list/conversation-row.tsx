@@ -24,7 +24,7 @@ import { briefTime, exactTime } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';
 import styles from './conversation-row.module.css';
 import badges from '../../ui/styles/unread-badge.module.css';
-import { LastMessage, UnsentMark } from './last-message.js';
+import { LastMessage, UnsentMark, WaitingMark } from './last-message.js';
 import { routeOf } from '../../model/conversations/routes.js';
 
 type ConversationRowProps = {
@@ -123,6 +123,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
               <TypingLine conversation={conversation} />
             </LazyBoundary>
           )}
+          {isTeam && <WaitingMark conversation={conversation} />}
           {isTeam ? (
             <UnsentMark conversation={conversation} shown={shown} />
           ) : (

@@ -3,6 +3,8 @@ import type { ListedConversation } from '../../../../src/client/conversations/co
 import { targetOfConversation } from '../../../../src/client/rules/conversation-names.js';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import type { Message } from '../../../../src/client/types.js';
+import { UrgentBadge, UrgentMark } from '../../model/messages/urgent-badge.js';
+import { urgentOf } from '../../model/messages/use-urgent.js';
 import { draftName } from '../../session/drafts/draft-name.js';
 import { isDelayed } from '../../model/messages/is-delayed.js';
 import { CallLine } from '../../calls/lazy.js';
@@ -48,6 +50,7 @@ export function LastMessage({ conversation, shown, self }: LastMessageProps) {
   if (pending) {
     return (
       <span className={styles.last}>
+        {pending.content?.type === 'urgent' && <UrgentMark />}
         <PendingState entry={pending} />
         <bdi>{pendingLine(pending)}</bdi>
       </span>
@@ -74,6 +77,7 @@ export function LastMessage({ conversation, shown, self }: LastMessageProps) {
           <span className="hidden-but-read">{t('list.inThread')} </span>
         </>
       )}
+      {!isFolded && <UrgentBadge message={last} brief />}
       {who && <span>{last.senderDeleted ? who : firstName(who)}: </span>}
       {/* An event is a sentence of the page, even if it begins with an Arabic name. */}
       <bdi dir={last?.event && (document.dir || 'ltr')}>
@@ -94,6 +98,12 @@ export function UnsentMark({ conversation, shown }: Omit<LastMessageProps, 'self
   const draft = useDraft(conversation);
   if (conversation.pending) return <PendingMark entry={conversation.pending} />;
   return draft !== '' && !shown && <span className={styles.time}>{t('list.draftMark')}</span>;
+}
+
+/** In a row without the last message: says that this message is urgent and still waits. */
+export function WaitingMark({ conversation: { lastMessage } }: Pick<LastMessageProps, 'conversation'>) {
+  const isBlocked = useBlocked().has(lastMessage?.senderId ?? '');
+  return !isBlocked && urgentOf(lastMessage)?.state === 'open' && <UrgentBadge message={lastMessage} brief />;
 }
 
 function PendingMark({ entry }: { readonly entry: OutboxEntry }) {

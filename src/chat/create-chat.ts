@@ -43,6 +43,7 @@ import { createModeration } from './moderation/create-moderation.js';
 import { Notices } from './notices/notices.js';
 import { createNotifications } from './notifications/create-notifications.js';
 import type { MailOptions } from './notifications/create-notifications.js';
+import { Pager } from './notifications/pager.js';
 import type { PushServices } from './notifications/push/push-service.js';
 import { Packs } from './packs/packs.js';
 import type { PacksOptions } from './packs/packs.js';
@@ -164,7 +165,6 @@ function createCore(context: ChatContext, options: ChatOptions, hooks: CoreHooks
     ...createGroups(withDelivery),
     ...createMessages(withDelivery),
     urgent: new UrgentMessages(withDelivery),
-    escalations: new Escalations(withDelivery),
   };
 }
 
@@ -227,15 +227,18 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const isEscalating = () => core.isMyTurn() || options.standsIn?.() === true;
   const { devicePush } = notifications;
   const notices = new Notices({ ...core, devicePush, mail: options.mail, isMyTurn: isEscalating });
+  const pager = new Pager({ context, live, devicePush, mail: options.mail });
   const drills = createDrills(core, notifications.devicePush, options.mail);
   const { indexer, suggest, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots({ ...core, files }, options.hooks);
   const acknowledgeTokens = new AcknowledgeTokens(context, core.urgent);
   const reachability = new Reachability(context, core.urgent, live, notifications.devicePush);
+  const escalations = new Escalations({ ...core, notices });
   const channels = new UrgentChannels({
     ...core,
     ...bots,
-    devicePush: notifications.devicePush,
+    escalations,
+    pager,
     reachability,
     acknowledgeTokens,
     services: options.push,
@@ -244,6 +247,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   });
   const escalationJob = new EscalationJob({
     ...core,
+    escalations,
     channels,
     isMyTurn: isEscalating,
   });
@@ -281,7 +285,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     messages: core.messages,
     changes: core.changes,
     urgent: core.urgent,
-    escalations: core.escalations,
+    escalations,
     reachability,
     acknowledgeTokens,
     threads: core.threads,

@@ -1,8 +1,15 @@
 import type { ChatClient } from '../client/chat-client.js';
 import { ClientError } from '../client/client-error.js';
 import { printable } from '../client/display-text/printable.js';
+import { timelineText, withheldNote } from '../client/display-text/timeline-text.js';
 import { UrgentClient } from '../client/rpc/urgent-client.js';
-import type { Urgent, UrgentReach, UrgentRecipient, UrgentTarget } from '../client/rpc/urgent-client.js';
+import type {
+  Urgent,
+  UrgentReach,
+  UrgentRecipient,
+  UrgentTarget,
+  UrgentTimeline,
+} from '../client/rpc/urgent-client.js';
 import type { Time } from '../client/types.js';
 
 // Urgent messages in the words of the command line and the terminal.
@@ -15,7 +22,11 @@ const reachTexts: Readonly<Record<UrgentReach, string>> = {
 };
 const mostNamed = 20;
 
-export function urgentSummary({ mode, state, endedBy, addressedCount, acknowledgedCount }: Urgent): string {
+export function urgentSummary(urgent: Urgent): string {
+  return `${stateText(urgent)}${urgent.reachedNobody ? ', reached nobody' : ''}`;
+}
+
+function stateText({ mode, state, endedBy, addressedCount, acknowledgedCount }: Urgent): string {
   const count = `${acknowledgedCount} of ${addressedCount}`;
   if (state === 'open') return mode === 'each' ? `${count} acknowledged so far` : 'not acknowledged yet';
   if (state === 'acknowledged' && mode === 'each') return `acknowledged by ${count}`;
@@ -23,12 +34,24 @@ export function urgentSummary({ mode, state, endedBy, addressedCount, acknowledg
 }
 
 export function recipientLine(recipient: UrgentRecipient, timeText: (time: Time) => string): string {
-  const { username, step, acknowledgeTime, reach } = recipient;
+  const { username, step, asOwner, acknowledgeTime, reach } = recipient;
   const state =
     acknowledgeTime === undefined
       ? `not acknowledged${reach ? `, ${reachTexts[reach]}` : ''}`
       : `acknowledged ${timeText(acknowledgeTime)}`;
-  return `${printable(username) || '(deleted account)'}${step > 0 ? ` (step ${step})` : ''}: ${state}`;
+  const since = asOwner ? ' (as an owner)' : step > 0 ? ` (step ${step})` : '';
+  return `${printable(username) || '(deleted account)'}${since}: ${state}`;
+}
+
+/** With a heading. No lines if nothing is recorded. */
+export function timelineLines(timeline: UrgentTimeline, timeText: (time: Time) => string): readonly string[] {
+  const lines = timeline.entries.map((entry) => {
+    const { stage, what, recipient } = timelineText(entry, timeText);
+    return `  ${timeText(entry.time)}  ${stage.padEnd(8)}  ${recipient ? `${printable(recipient)}, ` : ''}${what}`;
+  });
+  return lines.length === 0
+    ? []
+    : ['Timeline:', ...lines, ...(timeline.deliveriesWithheld ? [withheldNote] : [])];
 }
 
 /** Whom a sent message does not notify now. Undefined if no server tells, which must not look like a failed send. */

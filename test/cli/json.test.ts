@@ -174,7 +174,11 @@ it('every command prints one object a line with --json, and nothing else', async
   const [urgent] = objects((await people.cat.run(['--json', 'send', 'ann', '--urgent', 'Fire'])).out);
   await walkHere('urgent list', [], [...message, 'content']);
   await walkHere('ack', ['cat', String(urgent?.seq)], [...message, 'content']);
-  await walkHere('urgent show', ['cat', String(urgent?.seq)], ['state', 'next_step_time', 'recipients']);
+  await walkHere(
+    'urgent show',
+    ['cat', String(urgent?.seq)],
+    ['state', 'next_step_time', 'recipients', 'timeline'],
+  );
   const [mistake] = await walkHere('send', ['cat', '--urgent', 'Smoke'], [...message, 'unreachable']);
   await walkHere('urgent cancel', ['cat', String(mistake?.seq)], [...message, 'content']);
   await walkHere('bot create', ['#ops', 'alerts', '--urgent'], [...token, 'urgent', 'urgent_alerts']);

@@ -10,7 +10,13 @@ it('sends, lists, acknowledges and cancels urgent messages', async () => {
   const sent = await ana.run(['send', 'ben', '--urgent', 'Fire']);
   expect(sent.out).toBe('Sent, number 1.\n');
   expect(sent.err).toContain('Cannot be reached now: ben (no device).');
-  expect((await ben.run(['urgent'])).out).toContain('ana (urgent, not acknowledged yet): Fire');
+  await expect
+    .poll(async () => (await ana.run(['urgent', 'show', 'ben', '1'])).out)
+    .toMatch(/send +ben, push: no device\n.*send +reached nobody\n.*the sender was told/);
+  expect((await ben.run(['urgent'])).out).toContain(
+    'ana (urgent, not acknowledged yet, reached nobody): Fire',
+  );
+  expect((await ana.run(['transcript', 'ben', '--since', '1h'])).out).toContain('push: no device · to `ben`');
   await ben.run(['save', 'ana', '1']);
   expect((await ben.run(['saved'])).out).toMatch(/ana \(urgent, (waiting|reached nobody)\): Fire/);
   expect((await ben.run(['ack', 'ana', '1'])).out).toBe('Message 1: acknowledged by ben.\n');

@@ -29,7 +29,8 @@ it('addresses those named, else those mentioned, else the first step, else every
   const toTeam = { content: { ...any, to: ['OnCall'] } };
   expect(await notified(await send('@ann fire', toTeam))).toBe('cat');
   await expectRefusal(send('fire', toTeam, { ...ben, guest: true }), 'URGENT_NO_RECIPIENTS');
-  await expectRefusal(send('@typo fire'), 'URGENT_NO_RECIPIENTS');
+  expect(await notified(await send('Logs lost their @timestamp field'))).toBe('dan');
+  await expectRefusal(send('fire', { content: { ...any, to: ['ben'] } }), 'URGENT_NO_RECIPIENTS');
   await expectRefusal(send('fire', { content: { ...any, to: ['ann', 'typo'] } }), 'URGENT_NO_RECIPIENTS');
   await expectRefusal(send('fire', { target: { username: 'ben' } }), 'URGENT_NO_RECIPIENTS');
   await setPolicy({ senders: 'admins' });
@@ -197,6 +198,9 @@ it('a silenced reader of announcements acknowledges a packed message in a full s
     one.reserve ? commit(one) : Promise.reject(new StoreError('OUT_OF_SPACE', 'full'));
   clock.now += hour;
   expect(await chat.escalations.begin(sent)).toMatchObject({ begun: [{ kind: 'repeat' }] });
+  const label = { attempt: 2, stage: 'repeat', step: 0, time: clock.now } as const;
+  await chat.escalations.record(sent, [{ ...label, recipient: 3, method: 'push', result: 'accepted' }]);
   const { content } = await chat.urgent.acknowledge({ ...cat, silenced: true }, sent);
   expect(content).toMatchObject({ state: 'acknowledged', endedBy: 'cat' });
+  expect((await chat.urgent.timeline(cat, sent, { pageSize: 0, pageToken: '' })).entries).toHaveLength(1);
 });

@@ -23,6 +23,7 @@ it('sends an urgent message, which rings in a terminal that starts later and is 
     ['Enter acknowledgements', '\r'],
   );
   await sender.shows('ben: acknowledged');
+  await sender.shows('ben, push: no device');
 });
 
 it('offers no edit of a message that has only lost its urgency, which would send it again', async () => {

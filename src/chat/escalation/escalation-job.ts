@@ -1,3 +1,4 @@
+import type { DeliveryMethod } from '../../model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { urgentTag } from '../../model/push-payload.js';
 import { Job } from '../../platform/jobs/job.js';
@@ -5,16 +6,23 @@ import type { JobResult } from '../../platform/jobs/job.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
+import { labelOf } from '../records/urgent-records.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { escalationChange } from '../urgent/escalations.js';
-import type { Attempt, Audience, Escalations, OpenEscalation } from '../urgent/escalations.js';
+import type { Aim, Attempt, Escalations, OpenEscalation } from '../urgent/escalations.js';
+import { AttemptResults } from './attempt-results.js';
+import type { Report } from './attempt-results.js';
 import { NotifiedPeople } from './notified-people.js';
-import type { UrgentChannels } from './urgent-channels.js';
+import type { Try, UrgentChannels } from './urgent-channels.js';
 
 /** Milliseconds. */
 const interval = 500;
 const sweepInterval = 3_600_000;
 const retryDelays = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000, 120_000];
+/** An attempt that has notified nobody by then falls through, although a service that hangs may still take it. */
+const verdictTimeout = 10_000;
+/** Between two looks at the results of an attempt. */
+const resultsInterval = 250;
 /** Repeats that one run begins. Steps have no limit, so they overtake a backlog. */
 const repeatsPerRun = 10;
 
@@ -25,7 +33,7 @@ type Dependencies = {
   readonly isMyTurn: () => boolean;
 };
 
-/** Keeps G14. The leader loads the open escalations, follows their changes, and starts a task for all that is due. */
+/** Keeps G14 and G16. The leader loads the open escalations, follows their changes, and starts a task for all that is due. */
 export class EscalationJob {
   private readonly job: Job;
   private readonly notified: NotifiedPeople;
@@ -134,32 +142,105 @@ export class EscalationJob {
     });
   }
 
-  /** Each channel has its own retries, so that a hanging one delays no other. */
   private async deliver(target: UrgentTarget, attempt: Attempt): Promise<boolean> {
-    const { context, escalations, channels } = this.parts;
-    const { signal } = this.job;
-    const seen = { isOver: false };
-    const channel = async (name: string, send: (audience: Audience) => Promise<boolean>): Promise<boolean> =>
-      this.retry(async (isLast) => {
-        if (this.isReplaced(target, attempt)) return true;
-        const audience = await escalations.audience(target);
-        seen.isOver ||= !audience;
-        if (!audience || (await send(audience))) return true;
-        if (isLast)
-          context.logger.warn({ attempt: attempt.id, channel: name }, 'an urgent notification was given up');
-        return isLast;
-      });
-    const sends = [channel('push', async (audience) => this.push(attempt, audience))];
-    if (attempt.email)
-      sends.push(channel('email', async (audience) => channels.email(attempt, audience, signal)));
-    if (attempt.hook !== undefined)
-      sends.push(channel('hook', async (audience) => channels.hook(attempt, audience, signal)));
-    // The attempt stays begun for the next leader.
-    if ((await Promise.all(sends)).includes(false)) return true;
-    if (!seen.isOver) await escalations.finish(target, attempt.number);
-    else if (!(await withReadBarrier(async () => escalations.begin(target))))
+    const { escalations } = this.parts;
+    const isOver =
+      attempt.kind === 'notice'
+        ? !(await escalations.tellUnreached(target, attempt.number))
+        : await this.notify(target, attempt);
+    if (isOver && !(await withReadBarrier(async () => escalations.begin(target))))
       this.changes?.push({ ...target, open: undefined });
     return true;
+  }
+
+  /** Each method has its own retries, so that a hanging one delays no other. True if the message has ended. */
+  private async notify(target: UrgentTarget, attempt: Attempt): Promise<boolean> {
+    const { context, escalations, channels } = this.parts;
+    const { signal } = this.job;
+    const methods: DeliveryMethod[] = ['push', 'app'];
+    if (attempt.email) methods.push('email');
+    if (attempt.hook !== undefined) methods.push('hook');
+    const results = new AttemptResults(methods);
+    const seen = { isOver: false };
+    let first: readonly number[] | undefined;
+    const send = async (method: DeliveryMethod, isLast: boolean): Promise<boolean> => {
+      if (this.isReplaced(target, attempt)) return true;
+      const audience = await escalations.audience(target, attempt, first);
+      seen.isOver ||= !audience;
+      if (!audience) return true;
+      // A retry must not ring the people of later steps once more.
+      first ??= [...audience.numbers.values()];
+      // All get the time of the try, because the moment of a result could reveal a block.
+      const common = { ...labelOf(attempt), time: context.now() };
+      const report = ({ result, ...rest }: Report): void =>
+        results.add({ ...common, ...rest, result: isLast && result === 'failed' ? 'givenUp' : result });
+      const one = { attempt, audience, signal, report };
+      const isDone = await (method === 'push' ? this.push(one) : channels[method](one));
+      results.tried(method);
+      if (isLast && !isDone)
+        context.logger.warn({ attempt: attempt.id, channel: method }, 'an urgent notification was given up');
+      return isDone || isLast;
+    };
+    const sends = Promise.all(
+      methods.map(async (method) => this.retry(async (isLast) => send(method, isLast))),
+    );
+    const isFollowed = await this.follow(target, attempt, results, sends);
+    // The attempt stays begun for the next leader.
+    if ((await sends).includes(false) || !isFollowed) return false;
+    if (!seen.isOver) await escalations.finish(target, attempt.number);
+    return seen.isOver;
+  }
+
+  /** Commits the verdict and the timeline while the sends go on. False if this node stops leading first. */
+  private async follow(
+    target: UrgentTarget,
+    attempt: Attempt,
+    results: AttemptResults,
+    sends: Promise<unknown>,
+  ): Promise<boolean> {
+    const { context, escalations } = this.parts;
+    const deadline = context.elapsed() + verdictTimeout;
+    const ended = sends.then(() => true);
+    let aim: Aim | undefined;
+    let committed: string | undefined;
+    const state = (): string =>
+      `${aim && results.outcome(aim, context.elapsed() >= deadline)} ${results.reach}`;
+    const isNews = (): boolean => committed !== state();
+    const judge = async (): Promise<boolean> => {
+      const isJudged = attempt.needsVerdict && (await escalations.hasTimeline());
+      if (isJudged) aim ??= await escalations.aimOf(target, attempt);
+      const [current, { reach }] = [state(), results];
+      const outcome = aim && results.outcome(aim, context.elapsed() >= deadline);
+      // The sends also fail when the node closes, which says nothing about the people.
+      if (aim && isNews() && (outcome ?? reach !== 'none') && !this.job.closed)
+        await escalations.judge(target, { attempt: attempt.number, reach, outcome });
+      committed = current;
+      return true;
+    };
+    for (;;) {
+      const hasEnded = await Promise.race([ended, this.job.sleep(resultsInterval)]);
+      // Without news, a look costs no read.
+      if ((hasEnded || this.job.closed || isNews()) && !(await this.retry(judge))) return false;
+      if (hasEnded) return this.retry(async (isLast) => (await this.record(target, results)) || isLast);
+      await withReadBarrier(async () => this.record(target, results));
+    }
+  }
+
+  /** Never throws, because a timeline that cannot be written must hold back no step. */
+  private async record(target: UrgentTarget, { unrecorded }: AttemptResults): Promise<boolean> {
+    const { context, escalations } = this.parts;
+    const deliveries = [...unrecorded];
+    try {
+      if (deliveries.length > 0 && (await escalations.hasTimeline()))
+        await escalations.record(target, deliveries);
+      unrecorded.splice(0, deliveries.length);
+      return true;
+    } catch (error) {
+      if (!this.job.closed)
+        context.logger.warn({ err: error }, 'the timeline of an urgent message is behind');
+      await this.job.sleep(2 * interval);
+      return false;
+    }
   }
 
   /** A repeat replaces an unfinished one, but no step. */
@@ -168,14 +249,14 @@ export class EscalationJob {
     return step === 0 && begun.some((one) => one.step === 0 && one.number > number);
   }
 
-  private async push(attempt: Attempt, audience: Audience): Promise<boolean> {
-    const { channels } = this.parts;
-    const target = audience.message;
-    const pushes = await channels.pushesOf(attempt, audience);
-    if (pushes.length === 0) return true;
-    const ids = [...new Set(pushes.map(({ to }) => to.accountId))];
-    await this.notified.add(target, ids);
-    const isDone = await channels.push(pushes);
+  private async push(one: Try): Promise<boolean> {
+    const target = one.audience.message;
+    const ids: string[] = [];
+    const isDone = await this.parts.channels.push(one, async (accountIds) => {
+      ids.push(...accountIds);
+      if (ids.length > 0) await this.notified.add(target, ids);
+    });
+    if (ids.length === 0) return isDone;
     // A silencing push may have overtaken these.
     for (const id of ids) this.silencing.delete(personKey(target, id));
     if (!this.job.closed) await this.notified.add(target, ids);

@@ -25,10 +25,10 @@ export class Reachability {
     private readonly devicePush: DevicePush,
   ) {}
 
-  /** Tells the sender each recipient's reach. */
+  /** Tells the sender and the channel's owners each recipient's reach. */
   async details(caller: Caller, target: UrgentTarget): Promise<UrgentDetails> {
-    const { message, ...details } = await this.urgent.get(caller, target);
-    if (message.senderId !== caller.accountId || details.urgent.state !== 'open') return details;
+    const { message, seesDeliveries, ...details } = await this.urgent.get(caller, target);
+    if (!seesDeliveries || details.urgent.state !== 'open') return details;
     const reachOf = async (id: string): Promise<UrgentReach> => {
       if (!(await this.mayRing(id, message))) return 'quietHours';
       if ((await this.devicePush.devices(id)).length > 0) return 'push';

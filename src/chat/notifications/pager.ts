@@ -40,6 +40,8 @@ export type PushContent = {
   /** Seconds for which a push service keeps the notification. */
   readonly lifetime: number;
   readonly payload: (to: PushDevice) => Promise<PushPayload>;
+  /** Default: all devices. */
+  readonly only?: (to: PushDevice) => boolean;
   /** Gets the people whose devices are about to be notified. */
   readonly before?: (accountIds: readonly string[]) => Promise<void>;
 };
@@ -73,13 +75,18 @@ export class Pager {
   }
 
   /** A person's result is the best one among their devices. */
-  async push(round: PageRound, { lifetime, payload, before }: PushContent): Promise<boolean> {
+  async push(
+    round: PageRound,
+    { lifetime, payload, before, only = () => true }: PushContent,
+  ): Promise<boolean> {
     const { devicePush } = this.parts;
     const people = await Promise.all(
       round.accountIds.map(async (accountId) => ({
         accountId,
         isMuted: round.muted?.has(accountId) === true,
-        devices: (await round.mayRing(accountId)) ? await devicePush.devices(accountId) : undefined,
+        devices: (await round.mayRing(accountId))
+          ? (await devicePush.devices(accountId)).filter(only)
+          : undefined,
       })),
     );
     await before?.(people.flatMap((one) => (one.devices?.length && !one.isMuted ? one.accountId : [])));

@@ -1,3 +1,5 @@
+import type { AttemptLabel } from '../../model/content/urgent-timeline.js';
+import { urgentLimits } from '../../model/content/urgent.js';
 import { isPolicyStep } from './policy-records.js';
 import type { PolicyStep } from './policy-records.js';
 import type { Time } from '../context/types.js';
@@ -5,10 +7,23 @@ import { defineRecord, kinds } from './record.js';
 import { fieldsOf } from './stored-content.js';
 import { timelineEntry } from './timeline-records.js';
 
-const { text, number, listOf } = kinds;
+const { text, number, listOf, oneOf } = kinds;
+
+/** The two steps that follow a policy's last one if that reaches nobody: a page to the channel's owners, and a notice. */
+export const ownersStep = urgentLimits.maxSteps + 1;
+export const noticeStep = ownersStep + 1;
+
+/** 'app': only an open app has rung. 'delivered': a push service, the mail server or a hook has accepted it. */
+export type Reach = 'none' | 'app' | 'delivered';
 
 /** One round of notifications. `number` counts from 1. `step`: from 1; 0: the send or a repeat. */
-export type StoredAttempt = { readonly number: number; readonly step: number; readonly dueTime: Time };
+export type StoredAttempt = {
+  readonly number: number;
+  readonly step: number;
+  readonly dueTime: Time;
+  /** It is known whether the attempt has reached somebody. */
+  readonly isJudged?: true;
+};
 
 /** Partition conversation: exists exactly while its urgent message is open. People are given by their numbers. */
 export type EscalationRecord = {
@@ -28,11 +43,21 @@ export type EscalationRecord = {
   /** Those whom steps have added, until they acknowledge. */
   readonly added: readonly number[];
   readonly acknowledged: readonly number[];
+  /** Milliseconds by which the remaining steps come earlier. This and the next two need schema 7, and are set together. */
+  readonly shift?: number | undefined;
+  readonly reach?: Reach | undefined;
+  /** The last one that has begun. */
+  readonly fallback?: 'none' | 'owners' | 'notice' | undefined;
 };
 
-export function nextStepTime({ startTime, steps, stepsBegun }: EscalationRecord): Time | undefined {
+export function nextStepTime({
+  startTime,
+  steps,
+  stepsBegun,
+  shift = 0,
+}: EscalationRecord): Time | undefined {
   const step = steps[stepsBegun];
-  return step && startTime + step.afterSeconds * 1_000;
+  return step && startTime + step.afterSeconds * 1_000 - shift;
 }
 
 /** When the next step, repeat or the expiry is due. */
@@ -46,25 +71,49 @@ export function waitingIn({ addressed, added }: EscalationRecord): readonly numb
   return [...addressed, ...added];
 }
 
+/** Whether only the expiry is left. It waits for steps that are still being delivered. */
+export function isExhausted(row: EscalationRecord): boolean {
+  return (
+    nextStepTime(row) === undefined && row.repeatsLeft === 0 && row.begun.every(({ step }) => step === 0)
+  );
+}
+
+export function labelOf({ number: attempt, step }: Pick<StoredAttempt, 'number' | 'step'>): AttemptLabel {
+  if (step >= ownersStep) return { attempt, stage: 'owners', step: 0 };
+  return { attempt, stage: step > 0 ? 'step' : attempt === 1 ? 'send' : 'repeat', step };
+}
+
 function isAttempt(value: unknown): value is StoredAttempt {
   const fields = fieldsOf(value);
   return [fields.number, fields.step, fields.dueTime].every(number);
 }
 
 export const urgentRecords = {
-  escalation: defineRecord<EscalationRecord>('escalation', 1, {
-    startTime: number,
-    steps: listOf(isPolicyStep),
-    stepsBegun: number,
-    repeatSeconds: number,
-    repeatsLeft: number,
-    repeatTime: number,
-    lastAttempt: number,
-    begun: listOf(isAttempt),
-    addressed: listOf(number),
-    added: listOf(number),
-    acknowledged: listOf(number),
-  }),
+  escalation: defineRecord<EscalationRecord>(
+    'escalation',
+    2,
+    {
+      startTime: number,
+      steps: listOf(isPolicyStep),
+      stepsBegun: number,
+      repeatSeconds: number,
+      repeatsLeft: number,
+      repeatTime: number,
+      lastAttempt: number,
+      begun: listOf(isAttempt),
+      addressed: listOf(number),
+      added: listOf(number),
+      acknowledged: listOf(number),
+      shift: number,
+      reach: oneOf('none', 'app', 'delivered'),
+      fallback: oneOf('none', 'owners', 'notice'),
+    },
+    {
+      shift: { since: 2, before: undefined },
+      reach: { since: 2, before: undefined },
+      fallback: { since: 2, before: undefined },
+    },
+  ),
   /** Partition conversation: those whom the send or one step has newly addressed. */
   urgentRecipients: defineRecord<{ readonly numbers: readonly number[] }>('list of recipients', 1, {
     numbers: listOf(number),

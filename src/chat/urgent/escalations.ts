@@ -1,8 +1,12 @@
+import { isBot } from '../../model/bots.js';
+import { deliveryMethods } from '../../model/content/urgent-timeline.js';
+import type { DeliveryMethod } from '../../model/content/urgent-timeline.js';
+import { urgentLimits } from '../../model/content/urgent.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Change } from '../../storage/kv/store.js';
 import type { BlockCache } from '../blocking/block-cache.js';
-import type { Advance, Escalate } from '../commits/messages/message-operations.js';
+import type { Advance, Escalate, Verdict } from '../commits/messages/message-operations.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import { isGroupId } from '../context/ids.js';
@@ -16,13 +20,24 @@ import { toMessage } from '../message-log/to-message.js';
 import { isReadable } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
 import type { HeadRecord, MessageRecord } from '../records/records.js';
-import { dueTimeOf, nextStepTime, waitingIn } from '../records/urgent-records.js';
+import {
+  dueTimeOf,
+  isExhausted,
+  nextStepTime,
+  noticeStep,
+  ownersStep,
+  waitingIn,
+} from '../records/urgent-records.js';
 import type { EscalationRecord, StoredAttempt } from '../records/urgent-records.js';
+import { readSuspensions } from '../service/suspension.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { readAll } from '../store-access/read-all.js';
+import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
 import { keys } from '../store-keys/keys.js';
 import { urgentKeys } from '../store-keys/urgent-keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
+import { DeliveryLog } from './delivery-log.js';
+import type { LoggedDelivery } from './delivery-log.js';
 import { dropIdlePointers, readPointers } from './escalation-pointers.js';
 import { isOutdated } from './is-outdated.js';
 import { activePeople, departedAmong, membersNumbered, membersOfStep } from './recipients.js';
@@ -30,7 +45,9 @@ import { activePeople, departedAmong, membersNumbered, membersOfStep } from './r
 export type Attempt = StoredAttempt & {
   /** The same on every node. It has the time of the send, because numbers of messages are used again after a rewind. */
   readonly id: string;
-  readonly kind: 'first' | 'step' | 'repeat';
+  readonly kind: 'first' | 'step' | 'repeat' | 'owners' | 'notice';
+  /** False for a repeat of a message that has been delivered: its outcome changes nothing. */
+  readonly needsVerdict: boolean;
   readonly email: boolean;
   /** The id of the step's hook. */
   readonly hook: string | undefined;
@@ -50,11 +67,31 @@ export type Audience = {
   readonly recipients: readonly Member[];
   /** The recipients and the people who block the sender. For anything that the sender may get to see. */
   readonly waiting: readonly Member[];
+  /** The numbers of all people who have not answered, by account id, whether they are notified or not. */
+  readonly numbers: ReadonlyMap<string, number>;
 };
+
+/** An attempt has reached somebody if one of these methods has notified one of these people. */
+export type Aim = {
+  readonly accountIds: readonly string[];
+  readonly methods: readonly DeliveryMethod[];
+  /** One of the step's people has acknowledged already. */
+  readonly isAnswered: boolean;
+};
+
+type PageNotice = UrgentTarget & { readonly id: string; readonly kind: 'page-unreached' | 'page-unanswered' };
+
+/** The part of `Notices` that escalations need. */
+export interface PageNotices {
+  tell(accountIds: readonly string[], notice: PageNotice): Promise<unknown>;
+  channelOwners(conversationId: string): Promise<readonly string[]>;
+  workspaceOwners(): Promise<readonly string[]>;
+}
 
 type Dependencies = {
   readonly context: ChatContext;
   readonly blockCache: BlockCache;
+  readonly notices: PageNotices;
   readonly people: GroupPeople;
   readonly writers: ConversationWriters;
 };
@@ -64,6 +101,8 @@ type Loaded = {
   readonly record: MessageRecord;
   readonly people: MemberLookup;
   readonly directHead?: HeadRecord;
+  /** Numbers of the group's owners. */
+  readonly owners: readonly number[];
   /** The group is archived, or the account of the sender or of the only recipient is deleted. */
   readonly isStopped: boolean;
   readonly isOutdated: boolean;
@@ -84,23 +123,39 @@ export function escalationChange(
   };
 }
 
+function kindOf({ step, number }: StoredAttempt): Attempt['kind'] {
+  if (step >= ownersStep) return step === noticeStep ? 'notice' : 'owners';
+  return step > 0 ? 'step' : number === 1 ? 'first' : 'repeat';
+}
+
 function toOpen({ conversationId, seq }: UrgentTarget, row: EscalationRecord): OpenEscalation {
   const begun = row.begun.map((attempt): Attempt => {
     const step = row.steps[attempt.step - 1];
+    const kind = kindOf(attempt);
     return {
       ...attempt,
       id: `${conversationId}-${seq}-${row.startTime}-${attempt.number}`,
-      kind: step ? 'step' : attempt.number === 1 ? 'first' : 'repeat',
-      email: step?.email ?? false,
+      kind,
+      needsVerdict: kind !== 'repeat' || row.reach !== 'delivered',
+      email: step?.email ?? kind === 'owners',
       hook: step?.hookId === '' ? undefined : step?.hookId,
     };
   });
   return { conversationId, seq, dueTime: dueTimeOf(row), stepTime: nextStepTime(row), begun };
 }
 
-/** The open urgent messages, for the job that notifies people (G14). Several nodes may call it at once. */
+/** The open urgent messages, for the job that notifies people (G14, G16). Several nodes may call it at once. */
 export class Escalations {
-  constructor(private readonly parts: Dependencies) {}
+  private readonly log: DeliveryLog;
+
+  constructor(private readonly parts: Dependencies) {
+    this.log = new DeliveryLog(parts.context.store);
+  }
+
+  /** Whether attempts are recorded and fall through. Older nodes could not read the rows. */
+  async hasTimeline(): Promise<boolean> {
+    return hasSchema(this.parts.context.store, firstSchemaWith.urgentTimeline);
+  }
 
   async list(): Promise<readonly OpenEscalation[]> {
     const { store } = this.parts.context;
@@ -122,22 +177,27 @@ export class Escalations {
     return after && toOpen(target, after.record);
   }
 
-  /** Whom an attempt notifies now: all who have not acknowledged, except leavers and blockers. Undefined after the end. */
-  async audience(target: UrgentTarget): Promise<Audience | undefined> {
+  /**
+   * Whom an attempt notifies now: all who have not acknowledged, except leavers and blockers. The owners' attempt
+   * notifies only them. `among`: leaves out all people with other numbers. Undefined after the end.
+   */
+  async audience(
+    target: UrgentTarget,
+    attempt?: Attempt,
+    among?: readonly number[],
+  ): Promise<Audience | undefined> {
     const { context, blockCache } = this.parts;
     const { conversationId: id, seq } = target;
-    const loaded = await this.load(target);
-    if (!loaded || loaded.isStopped || loaded.isOutdated || !urgentIn(loaded.record)) return undefined;
-    const { row, record, people, directHead } = loaded;
+    const loaded = await this.loadOpen(target);
+    if (!loaded) return undefined;
+    const { row, record, people, directHead, owners } = loaded;
     const message = toMessage(id, seq, record, people);
-    const numbers = waitingIn(row);
-    const readers: readonly Member[] = directHead
-      ? (await activePeople(context.store, numbers.map(people))).filter(({ accountId }) =>
-          isReadable(readableBy(directHead, accountId), seq),
-        )
-      : (await membersNumbered(context.store, id, numbers))
-          .filter(({ readable }) => isReadable(readable, seq))
-          .map(({ accountId, username }) => ({ accountId, username, deleted: false }));
+    const allowed = new Set(among ?? (attempt?.kind === 'owners' ? owners : waitingIn(row)));
+    const meant = waitingIn(row).filter((one) => allowed.has(one));
+    const present = await this.present(target, loaded, meant);
+    const readers: readonly Member[] = present
+      .filter(({ accountId }) => !directHead || isReadable(readableBy(directHead, accountId), seq))
+      .map(({ accountId, username }) => ({ accountId, username, deleted: false }));
     const ids = readers.map(({ accountId }) => accountId);
     const blockers = await blockCache.blocking(message.senderId, ids);
     // People who have deleted the message for themselves could not find it to acknowledge it.
@@ -146,7 +206,61 @@ export class Escalations {
       ids.map((one) => ({ key: keys.hidden(one, id, seq) })),
     );
     const waiting = readers.filter((_, i) => !hidden[i]?.[0]);
-    return { message, waiting, recipients: waiting.filter(({ accountId }) => !blockers.has(accountId)) };
+    return {
+      message,
+      waiting,
+      recipients: waiting.filter(({ accountId }) => !blockers.has(accountId)),
+      numbers: new Map(present.map(({ accountId, number }) => [accountId, number])),
+    };
+  }
+
+  /** A step must reach its own people, although it notifies the earlier ones again. Undefined after the end. */
+  async aimOf(target: UrgentTarget, { kind, step: at }: Attempt): Promise<Aim | undefined> {
+    const loaded = await this.loadOpen(target);
+    if (!loaded) return undefined;
+    const { row, owners } = loaded;
+    const step = row.steps[at - 1];
+    const hasNames = step !== undefined && step.people.length + step.teams.length > 0;
+    const members = hasNames
+      ? await membersOfStep(this.parts.context.store, target.conversationId, step)
+      : [];
+    const named = new Set(kind === 'owners' ? owners : members.map(({ number }) => number));
+    const meant = waitingIn(row).filter((one) => named.has(one) || (!hasNames && kind !== 'owners'));
+    return {
+      accountIds: (await this.present(target, loaded, meant)).map(({ accountId }) => accountId),
+      // A step without names exists only for its email or its hook.
+      methods: step && !hasNames ? ['email', 'hook'] : deliveryMethods,
+      isAnswered: hasNames && row.acknowledged.some((one) => named.has(one)),
+    };
+  }
+
+  /** Commits what an attempt has achieved. If it has reached nobody, the next step or fallback becomes due. */
+  async judge(target: UrgentTarget, verdict: Pick<Verdict, 'attempt' | 'reach' | 'outcome'>): Promise<void> {
+    const hasFailed = verdict.outcome !== undefined && verdict.outcome !== 'reached';
+    const loaded = hasFailed ? await this.loadOpen(target) : undefined;
+    if (hasFailed && !loaded) return;
+    const others = loaded?.owners.filter((one) => one !== loaded.record.sender) ?? [];
+    const present = loaded ? await this.present(target, loaded, others) : [];
+    const owners = present.slice(0, urgentLimits.maxNames).map(({ number }) => number);
+    await this.commit(target, { type: 'verdict', ...verdict, owners, time: this.parts.context.now() });
+  }
+
+  /** Adds to the message's timeline, also after its end. Does nothing once the message is erased. */
+  async record(
+    { conversationId: id, seq }: UrgentTarget,
+    deliveries: readonly LoggedDelivery[],
+  ): Promise<void> {
+    const place = { prefix: urgentKeys.timelinePrefix(id, seq), guard: urgentKeys.recipients(id, seq, 0) };
+    await this.log.add(place, deliveries);
+  }
+
+  /** Delivers and finishes an attempt of the kind 'notice'. False if the message has ended. */
+  async tellUnreached(target: UrgentTarget, attempt: number): Promise<boolean> {
+    const loaded = await this.loadOpen(target);
+    if (!loaded) return false;
+    const told = await this.tell(target, loaded, 'page-unreached');
+    await this.commit(target, { type: 'finish', attempt, told });
+    return true;
   }
 
   /** Marks the attempt with this number as delivered. */
@@ -158,25 +272,74 @@ export class Escalations {
     await dropIdlePointers(this.parts.context);
   }
 
-  private async advanceOf(
-    { conversationId: id, seq }: UrgentTarget,
-    { row, record }: Loaded,
-  ): Promise<Advance> {
+  /** Tells of an expiry before it is committed, because no row would be left to remind the next leader. */
+  private async advanceOf(target: UrgentTarget, loaded: Loaded): Promise<Advance> {
     const { context } = this.parts;
+    const { conversationId: id, seq } = target;
+    const { row, record } = loaded;
     const time = context.now();
     const step = (nextStepTime(row) ?? Infinity) <= time ? row.steps[row.stepsBegun] : undefined;
-    const members = step ? await membersOfStep(context.store, id, step) : [];
+    const members = step && (await membersOfStep(context.store, id, step));
     const dropsLeavers = isGroupId(id) && urgentIn(record)?.mode === 'each';
+    const hasTimeline = await this.hasTimeline();
+    const mayExpire = isExhausted(row) && Number.isFinite(confirmedTime(context));
+    const isUnanswered = mayExpire && hasTimeline && row.acknowledged.length === 0;
     return {
       type: 'advance',
       time,
       lastAttempt: row.lastAttempt,
       people: members
-        .filter((one) => one.number !== record.sender && isReadable(one.readable, seq))
+        ?.filter((one) => one.number !== record.sender && isReadable(one.readable, seq))
         .map(({ number }) => number),
       departed: dropsLeavers ? await departedAmong(context.store, id, row.addressed) : [],
-      mayExpire: Number.isFinite(confirmedTime(context)),
+      mayExpire,
+      isExpiryTold: isUnanswered && (await this.tell(target, loaded, 'page-unanswered')) !== undefined,
+      hasTimeline,
     };
+  }
+
+  /** Idempotent. Undefined if there is nobody to tell, which `notices` reports to the operators. */
+  private async tell(
+    { conversationId, seq }: UrgentTarget,
+    { row, record, people, directHead }: Loaded,
+    kind: PageNotice['kind'],
+  ): Promise<'ownersTold' | 'senderTold' | undefined> {
+    const { notices } = this.parts;
+    const sender = people(record.sender);
+    const person = isBot(sender.username) ? [] : [sender.accountId];
+    const owners =
+      directHead && person.length > 0
+        ? []
+        : [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];
+    const id = `${kind}-${conversationId}-${seq}-${row.startTime}`;
+    await notices.tell([...new Set([...owners, ...person])], { id, kind, conversationId, seq });
+    return owners.length > 0 ? 'ownersTold' : person.length > 0 ? 'senderTold' : undefined;
+  }
+
+  /** The people among these numbers who could answer. A block does not count, since that would reveal it. */
+  private async present(
+    { conversationId: id, seq }: UrgentTarget,
+    { directHead, people }: Loaded,
+    numbers: readonly number[],
+  ): Promise<readonly { readonly accountId: string; readonly username: string; readonly number: number }[]> {
+    const { store } = this.parts.context;
+    const found = directHead
+      ? await activePeople(
+          store,
+          numbers.map((number) => ({ ...people(number), number })),
+        )
+      : (await membersNumbered(store, id, numbers)).filter(({ readable }) => isReadable(readable, seq));
+    const suspended = await readSuspensions(
+      store,
+      found.map(({ accountId }) => accountId),
+    );
+    return found.filter(({ accountId }) => !suspended.has(accountId));
+  }
+
+  /** Undefined also if the message must notify nobody any more. */
+  private async loadOpen(target: UrgentTarget): Promise<Loaded | undefined> {
+    const loaded = await this.load(target);
+    return loaded && !loaded.isStopped && !loaded.isOutdated && urgentIn(loaded.record) ? loaded : undefined;
   }
 
   private async commit({ conversationId, seq }: UrgentTarget, change: Escalate['change']): Promise<void> {
@@ -202,15 +365,12 @@ export class Escalations {
       const info = records.info.decode(about);
       if (info.memberDeleted.every(Boolean)) return undefined;
       const directHead = records.head.decode(head);
-      return { ...common, people: directMembers(info), directHead, isStopped: directHead.closed };
+      return { ...common, people: directMembers(info), directHead, owners: [], isStopped: directHead.closed };
     }
     const { closed, changes } = records.groupHead.decode(head);
     if (closed) return undefined;
     const people = await this.parts.people.of(id, [record], [], changes);
-    return {
-      ...common,
-      people,
-      isStopped: records.group.decode(about).readOnly || people(record.sender).deleted,
-    };
+    const { owners, readOnly } = records.group.decode(about);
+    return { ...common, people, owners, isStopped: readOnly || people(record.sender).deleted };
   }
 }

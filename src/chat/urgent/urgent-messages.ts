@@ -15,9 +15,8 @@ import type { Accesses } from '../membership/access.js';
 import { toMessage } from '../message-log/to-message.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import type { Usernames } from '../people/usernames.js';
-import { isReadable } from '../records/readable-ranges.js';
 import { records } from '../records/records.js';
-import { nextStepTime, waitingIn } from '../records/urgent-records.js';
+import { nextStepTime, ownersStep, waitingIn } from '../records/urgent-records.js';
 import { readAll, readRange } from '../store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { keys } from '../store-keys/keys.js';
@@ -25,7 +24,7 @@ import { urgentKeys } from '../store-keys/urgent-keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { readPointers } from './escalation-pointers.js';
 import { isOutdated } from './is-outdated.js';
-import { readTimeline } from './read-timeline.js';
+import { readTimeline, readableUrgent, seesDeliveries } from './read-timeline.js';
 import { departedAmong } from './recipients.js';
 
 /** An acknowledgement looks for leavers among so many recipients. The next attempt looks at all. */
@@ -75,7 +74,7 @@ export class UrgentMessages {
   async get(
     caller: Caller,
     { conversationId: id, seq }: UrgentTarget,
-  ): Promise<UrgentDetails & { readonly message: Message }> {
+  ): Promise<UrgentDetails & { readonly message: Message; readonly seesDeliveries: boolean }> {
     const { accesses, context } = this.parts;
     checkConversationId(id);
     const { access, results } = await accesses.read(caller, id, [
@@ -84,9 +83,7 @@ export class UrgentMessages {
       urgentKeys.recipientsOf(id, seq),
     ]);
     const [[stored] = [], [open] = [], lists = []] = results;
-    if (!stored || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-    const record = records.message.decode(stored.value);
-    if (record.text === null) throw new ChatError('MESSAGE_DELETED');
+    const record = readableUrgent(access, seq, stored);
     const steps = stepsIn(lists);
     const rows = await readRange(context.store, urgentKeys.acknowledgementsOf(id, seq));
     const times = new Map(
@@ -96,19 +93,22 @@ export class UrgentMessages {
     const people = await accesses.membersIn(access, [record], numbers);
     const message = toMessage(id, seq, record, people);
     if (message.content?.type !== 'urgent') throw new ChatError('NOT_URGENT');
+    const { stepsBegun } = message.content;
     const recipients = numbers.flatMap((number): UrgentRecipient[] => {
       const { accountId, username, deleted } = people(number);
       const acknowledgeTime = times.get(number);
       const step = steps.get(number) ?? 0;
+      const since = step === ownersStep ? ({ step: stepsBegun, asOwner: true } as const) : { step };
       return deleted
         ? []
-        : [{ accountId, username, step, ...(acknowledgeTime !== undefined && { acknowledgeTime }) }];
+        : [{ accountId, username, ...since, ...(acknowledgeTime !== undefined && { acknowledgeTime }) }];
     });
     const next = open && nextStepTime(records.escalation.decode(open.value));
     return {
       message,
       urgent: message.content,
       recipients,
+      seesDeliveries: seesDeliveries(access, record),
       ...(next !== undefined && { nextStepTime: next }),
     };
   }

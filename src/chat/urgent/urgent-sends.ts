@@ -11,11 +11,12 @@ import { ChatError } from '../errors/chat-error.js';
 import type { Accesses, GroupAccess } from '../membership/access.js';
 import { authorize, mayMentionAll } from '../membership/group-permissions.js';
 import { memberPages } from '../membership/member-pages.js';
+import { readTeams } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
 import type { MemberRecord } from '../records/group-records.js';
 import { records } from '../records/records.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
+import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
 import { keys } from '../store-keys/keys.js';
 import { urgentKeys } from '../store-keys/urgent-keys.js';
 import { writePointer } from './escalation-pointers.js';
@@ -49,7 +50,8 @@ export class UrgentSends {
         ? this.inGroup(caller, id, send)
         : this.inDirect(caller, id, send));
       const addressedCount = escalation.addressed.length;
-      if (addressedCount === 0) throw new ChatError('URGENT_NO_RECIPIENTS');
+      if (addressedCount === 0 && !(isGroupId(id) && (await this.fallsThrough())))
+        throw new ChatError('URGENT_NO_RECIPIENTS');
       if (addressedCount > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
       // The commit checks this again. A refusal here costs no rate.
       if ((await store.count(urgentKeys.escalations(id))) >= urgentLimits.maxOpen)
@@ -89,6 +91,11 @@ export class UrgentSends {
     return { people, count: addressed.length };
   }
 
+  /** Whether a message that addresses nobody goes on to the later steps and the owners (G16). */
+  private async fallsThrough(): Promise<boolean> {
+    return hasSchema(this.context.store, firstSchemaWith.urgentTimeline);
+  }
+
   private async inDirect(
     { accountId }: Caller,
     id: string,
@@ -121,7 +128,7 @@ export class UrgentSends {
     return { addressed, steps: policy.steps, repeatSeconds: policy.repeatSeconds };
   }
 
-  /** Refuses a name that stands for nobody, so that a typing error leaves nobody out. */
+  /** Refuses a name that stands for nobody, so that a typing error leaves nobody out. An empty team is no such error. */
   private async named(
     { guest }: Caller,
     access: GroupAccess,
@@ -130,14 +137,21 @@ export class UrgentSends {
     // A guest could find out who is in any team by addressing it.
     const knowsTeams = !guest || isBot(access.member.username);
     const members: MemberRecord[] = [];
+    let hasTeam = false;
     for (const name of names) {
       if (name.length > maxNameLength || !namePattern.test(name)) throw new ChatError('URGENT_NO_RECIPIENTS');
       const wanted = { people: [name], teams: knowsTeams ? [name] : [] };
       const found = await membersNamed(this.context.store, access.id, wanted);
-      if (found.length === 0) throw new ChatError('URGENT_NO_RECIPIENTS', { about: name });
+      const isTeam =
+        (await this.fallsThrough()) &&
+        (await readTeams(this.context.store, wanted.teams.map(foldUsername))).length > 0;
+      hasTeam ||= isTeam;
+      if (found.length === 0 && !isTeam) throw new ChatError('URGENT_NO_RECIPIENTS', { about: name });
       members.push(...found);
     }
-    return othersAmong(members, access);
+    const others = othersAmong(members, access);
+    if (others.length === 0 && !hasTeam) throw new ChatError('URGENT_NO_RECIPIENTS');
+    return others;
   }
 
   private async implied(
@@ -154,14 +168,18 @@ export class UrgentSends {
       (aliasesOfAll.includes(name) && !members.some((one) => foldUsername(one.username) === name));
     if (isPerson && mentioned.some(meansAll)) return this.everybody(access);
     const named = othersAmong(members, access);
-    // A mistyped mention must not wake the whole group. An alert must reach somebody, whatever its text has.
-    if (named.length > 0 || (isPerson && (people.length > 0 || teams))) return named;
+    // A word that names no other member is just text. A team without members here must not wake the whole group.
+    if (named.length > 0 || (isPerson && teams)) return named;
     // A refusal because of an empty or huge team would prevent the later steps.
     for (const step of steps) {
       const onCall = othersAmong(await membersOfStep(store, access.id, step), access);
       if (onCall.length > 0) return onCall.slice(0, urgentLimits.maxRecipients);
     }
-    return this.everybody(access);
+    // Where all members would be too many, the owners take their place.
+    const mayGoOn = (!isPerson || steps.length > 0) && (await this.fallsThrough());
+    if (mayGoOn && isPerson && !mayMentionAll(access.member, access.head.memberCount)) return [];
+    const all = await this.everybody(access);
+    return mayGoOn && all.length > urgentLimits.maxRecipients ? [] : all;
   }
 
   private async everybody(access: GroupAccess): Promise<readonly number[]> {

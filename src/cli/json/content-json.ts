@@ -1,5 +1,6 @@
 import type { Button, Content } from '../../model/content/content.js';
 import type { FileKind } from '../../model/content/file-kind.js';
+import type { UrgentTimeline } from '../../model/content/urgent-timeline.js';
 import type { Urgent, UrgentDetails } from '../../model/content/urgent.js';
 import { iso } from './iso-time.js';
 
@@ -24,19 +25,33 @@ export function fileKindJson(kind: FileKind) {
     : { sticker: { id: kind.id, mood: kind.mood ?? '' } };
 }
 
-const reachNames = { push: 'push', connected: 'connected', quietHours: 'quiet_hours', noDevice: 'no_device' };
-
 export function urgentDetailsJson({ urgent, nextStepTime, recipients }: UrgentDetails) {
   return {
     ...urgentJson(urgent),
     next_step_time: nextStepTime === undefined ? null : iso(nextStepTime),
-    recipients: recipients.map(({ username, step, acknowledgeTime, reach }) => ({
+    recipients: recipients.map(({ username, step, asOwner = false, acknowledgeTime, reach }) => ({
       username,
       step,
+      as_owner: asOwner,
       acknowledge_time: acknowledgeTime === undefined ? null : iso(acknowledgeTime),
-      reach: reach ? reachNames[reach] : null,
+      reach: reach ? snakeCase(reach) : null,
     })),
   };
+}
+
+export function timelineJson({ entries, deliveriesWithheld }: UrgentTimeline) {
+  const timeline = entries.map((entry) => {
+    const common = { time: iso(entry.time), attempt: entry.attempt, stage: entry.stage, step: entry.step };
+    if (entry.type === 'event') return { ...common, event: snakeCase(entry.event) };
+    const { username, hookId = null, method, result, count, lastTime } = entry;
+    const recipient = { username: username || null, hook_id: hookId };
+    return { ...common, ...recipient, method, result: snakeCase(result), count, last_time: iso(lastTime) };
+  });
+  return { timeline, deliveries_withheld: deliveriesWithheld };
+}
+
+function snakeCase(name: string): string {
+  return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
 function urgentJson(urgent: Urgent) {
@@ -46,6 +61,7 @@ function urgentJson(urgent: Urgent) {
     addressed_count: urgent.addressedCount,
     acknowledged_count: urgent.acknowledgedCount,
     steps_begun: urgent.stepsBegun,
+    reached_nobody: urgent.reachedNobody === true,
     ended_by: urgent.endedBy ?? null,
     end_time: urgent.endTime === undefined ? null : iso(urgent.endTime),
   };

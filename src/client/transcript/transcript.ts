@@ -3,13 +3,14 @@ import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
 import { senderText } from '../display-text/people-text.js';
 import { UrgentClient } from '../rpc/urgent-client.js';
+import type { UrgentTarget } from '../rpc/urgent-client.js';
 import type { Message, Target } from '../types.js';
 import { writers } from './formats.js';
 import type { Field, TranscriptFormat } from './formats.js';
 import { messageFields, timeTextIn } from './message-fields.js';
 import { messagesIn } from './period.js';
 import type { Period } from './period.js';
-import { urgentFields } from './urgent-fields.js';
+import { timelineFields, urgentFields } from './urgent-fields.js';
 
 export type TranscriptRequest = Period & {
   readonly target: Target;
@@ -43,6 +44,18 @@ export async function* transcript(
   } = await read(() => client.getConversation(request.target, { signal }));
   const { generation } = rewinds;
 
+  async function urgencyOf(name: UrgentTarget): Promise<readonly Field[]> {
+    const urgent = UrgentClient.of(client);
+    const fields = [...urgentFields(await read(() => urgent.get(name, options)), at)];
+    for (let token = ''; ;) {
+      const pageToken = token;
+      const page = await read(() => urgent.listTimeline(name, pageToken, options));
+      token = page.nextPageToken;
+      fields.push(...timelineFields(page, token === '', at));
+      if (token === '') return fields;
+    }
+  }
+
   async function entryOf(message: Message, notes: readonly Field[] = []): Promise<string> {
     const { seq, createTime, editTime, deleted, content, threadSeq } = message;
     const name = { conversationId, seq };
@@ -51,8 +64,7 @@ export async function* transcript(
       const versions =
         editTime === undefined || deleted ? [] : await read(() => client.changes.listVersions(name, options));
       fields.push(...messageFields(message, versions, at));
-      if (content?.type === 'urgent')
-        fields.push(...urgentFields(await read(() => UrgentClient.of(client).get(name, options)), at));
+      if (content?.type === 'urgent') fields.push(...(await urgencyOf(name)));
     } catch (error) {
       if (!(error instanceof ClientError && error.final)) throw error;
       const [now] = await read(() => client.changes.get({ conversationId, seqs: [seq] }, options));

@@ -1,4 +1,6 @@
+import type { UrgentTimeline } from '../../model/content/urgent-timeline.js';
 import type { UrgentDetails } from '../../model/content/urgent.js';
+import { timelineText, withheldNote } from '../display-text/timeline-text.js';
 import type { Field } from './formats.js';
 import type { TimeText } from './message-fields.js';
 
@@ -8,12 +10,23 @@ export function* urgentFields({ urgent, recipients }: UrgentDetails, at: TimeTex
   const end = endTime === undefined ? '' : ` ${at(endTime)}`;
   const label = `Urgent, for ${mode === 'any' ? 'anyone' : 'everyone'} to acknowledge: ${state}${end}`;
   yield endedBy ? { label: `${label} by`, value: endedBy } : { label };
-  for (const { username, step, acknowledgeTime } of recipients) {
+  if (urgent.reachedNobody) yield { label: 'It reached nobody.' };
+  for (const { username, step, asOwner, acknowledgeTime } of recipients) {
     const outcome =
       acknowledgeTime === undefined ? 'Not acknowledged' : `Acknowledged ${at(acknowledgeTime)}`;
     yield {
-      label: `${outcome}${step > 0 ? ` (step ${step})` : ''} by`,
+      label: `${outcome}${asOwner ? ' (as an owner)' : step > 0 ? ` (step ${step})` : ''} by`,
       value: username || '(deleted account)',
     };
   }
+}
+
+/** Every attempt to notify people. `isLast`: no page follows. */
+export function* timelineFields(page: UrgentTimeline, isLast: boolean, at: TimeText): Generator<Field> {
+  for (const entry of page.entries) {
+    const { stage, what, recipient } = timelineText(entry, at);
+    const label = `${at(entry.time)} · ${stage} · ${what}`;
+    yield recipient ? { label: `${label} · to`, value: recipient } : { label };
+  }
+  if (isLast && page.deliveriesWithheld) yield { label: withheldNote };
 }

@@ -9,7 +9,7 @@ import { allRows } from './group-audit.js';
 export async function auditUrgent(store: Store): Promise<string[]> {
   const pointers = await readPointers(store);
   const rows = await allRows(store, keys.conversations());
-  const beside = rows.filter(({ parts }) => ['ua', 'ue', 'ur'].includes(String(parts[2])));
+  const beside = rows.filter(({ parts }) => ['ua', 'ue', 'ur', 'ut'].includes(String(parts[2])));
   const wrong: string[] = [];
   for (const { parts, value } of rows.filter((row) => row.parts[2] === 'm')) {
     const [, id, , seq] = parts;

@@ -1,3 +1,4 @@
+import type { Reach } from '../../records/urgent-records.js';
 import type { PolicyRecord } from '../../records/policy-records.js';
 import type { ContentInput } from '../../../model/content/content.js';
 import type { EditBase } from '../../../model/edit-base.js';
@@ -134,10 +135,27 @@ export type Advance = Pick<AnswerUrgent, 'departed'> & {
   readonly type: 'advance';
   readonly time: Time;
   readonly lastAttempt: number;
-  /** Numbers of the people of the step that is due. */
-  readonly people: readonly number[];
-  /** The time is not in doubt (G13). */
+  /** Numbers of the people of the step that is due. Undefined if none is. */
+  readonly people: readonly number[] | undefined;
+  /** Nothing else is left, the time is not in doubt (G13), and the people who must know have been told (G16). */
   readonly mayExpire: boolean;
+  /** A notice of the expiry is stored. */
+  readonly isExpiryTold: boolean;
+  /** The schema permits a timeline. */
+  readonly hasTimeline: boolean;
+};
+
+/** What a begun attempt has achieved. Needs schema 7. */
+export type Verdict = {
+  readonly type: 'verdict';
+  readonly attempt: number;
+  readonly time: Time;
+  /** Among all recipients. */
+  readonly reach: Reach;
+  /** Among the attempt's own people. Only the first outcome counts. Undefined: not known yet. */
+  readonly outcome: 'reached' | 'reachedNobody' | 'noRecipients' | undefined;
+  /** Numbers of the channel's owners who can be paged. */
+  readonly owners: readonly number[];
 };
 
 /** The service's own change to an open urgent message. */
@@ -145,7 +163,12 @@ export type Escalate = Pick<Pin, 'seq' | 'resolve' | 'reject'> & {
   readonly type: 'escalate';
   readonly change:
     | Advance
-    | { readonly type: 'finish'; readonly attempt: number }
+    | Verdict
+    | {
+        readonly type: 'finish';
+        readonly attempt: number;
+        readonly told?: 'ownersTold' | 'senderTold' | undefined;
+      }
     | { readonly type: 'stop'; readonly state: 'cancelled' | 'expired' };
 };
 

@@ -1,4 +1,5 @@
 import { isBot } from '../../../model/bots.js';
+import type { UrgentEventKind } from '../../../model/content/urgent-timeline.js';
 import { urgentLimits } from '../../../model/content/urgent.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
 import type { Time } from '../../context/types.js';
@@ -6,11 +7,21 @@ import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
 import { records } from '../../records/records.js';
 import type { StoredUrgent } from '../../records/stored-content.js';
-import { dueTimeOf, nextStepTime, waitingIn } from '../../records/urgent-records.js';
-import type { EscalationRecord } from '../../records/urgent-records.js';
+import { eventRecord, timelinePosition } from '../../records/timeline-records.js';
+import {
+  dueTimeOf,
+  isExhausted,
+  labelOf,
+  nextStepTime,
+  noticeStep,
+  ownersStep,
+  waitingIn,
+} from '../../records/urgent-records.js';
+import type { EscalationRecord, StoredAttempt } from '../../records/urgent-records.js';
 import { urgentKeys } from '../../store-keys/urgent-keys.js';
+import { dependsOn, fallThrough, isRepeat, reachAfter } from './fall-through.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
-import type { Advance, AnswerUrgent, Escalate, NewEscalation } from './message-operations.js';
+import type { Advance, AnswerUrgent, Escalate, NewEscalation, Verdict } from './message-operations.js';
 import { acknowledgementName } from './referenced-messages.js';
 import type { ReferencedMessages } from './referenced-messages.js';
 
@@ -80,12 +91,54 @@ export class UrgentChanges {
     if (!row) return;
     if (urgentIn(this.messages.get(seq).record)?.state !== 'open') this.set(seq, undefined);
     else if (change.type === 'stop') this.end(seq, change.state);
-    else if (change.type === 'finish')
-      this.set(seq, { ...row, begun: row.begun.filter(({ number }) => number !== change.attempt) });
-    else if (change.lastAttempt === row.lastAttempt && dueTimeOf(row) <= change.time) {
+    else if (change.type === 'verdict') this.judge(seq, row, change);
+    else if (change.type === 'finish') {
+      const attempt = row.begun.find(({ number }) => number === change.attempt);
+      if (attempt && change.told) this.putEvent(seq, attempt, change.told);
+      this.set(seq, { ...row, begun: row.begun.filter((one) => one !== attempt) });
+    } else if (change.lastAttempt === row.lastAttempt && dueTimeOf(row) <= change.time) {
       const left = this.summary(seq).mode === 'each' ? this.settle(seq, row, change.departed) : row;
       if (left) this.advance(seq, left, change);
     }
+  }
+
+  private judge(seq: number, before: EscalationRecord, verdict: Verdict): void {
+    const attempt = before.begun.find(({ number }) => number === verdict.attempt);
+    if (!attempt) return;
+    const outcome = attempt.isJudged ? undefined : verdict.outcome;
+    const reach = reachAfter(before, attempt, { ...verdict, outcome });
+    if (!outcome && reach === (before.reach ?? 'none')) return;
+    const begun = before.begun.map((one): StoredAttempt =>
+      outcome && one === attempt ? { ...one, isJudged: true } : one,
+    );
+    let row: EscalationRecord = {
+      ...before,
+      shift: before.shift ?? 0,
+      fallback: before.fallback ?? 'none',
+      reach,
+      begun,
+    };
+    if (outcome && outcome !== 'reached') {
+      const goesOn = dependsOn(row, attempt);
+      if (goesOn || !isRepeat(attempt)) this.putEvent(seq, attempt, outcome);
+      if (goesOn) row = fallThrough(row, verdict);
+    }
+    if (row.fallback === 'owners' && before.fallback !== 'owners') {
+      this.putRecipients(seq, ownersStep, without(row.added, before.added));
+      this.putEvent(seq, { number: row.lastAttempt, step: ownersStep }, 'ownersPaged');
+      // The change makes the owners' apps ask what waits for them.
+      this.update(seq, {});
+    }
+    this.setReachedNobody(
+      seq,
+      row.fallback === 'notice' && reach === 'none' && row.acknowledged.length === 0,
+    );
+    this.set(seq, row);
+  }
+
+  private setReachedNobody(seq: number, isSo: boolean): void {
+    const { reachedNobody = false, ...rest } = this.summary(seq);
+    if (reachedNobody !== isSo) this.update(seq, isSo ? { reachedNobody: true } : {}, rest);
   }
 
   /** Only for the record: the message keeps its end. */
@@ -130,11 +183,14 @@ export class UrgentChanges {
     return undefined;
   }
 
-  private advance(seq: number, row: EscalationRecord, { time, people, mayExpire }: Advance): void {
+  private advance(seq: number, row: EscalationRecord, change: Advance): void {
+    const { time, people } = change;
     const number = row.lastAttempt + 1;
     const stepTime = nextStepTime(row);
     const next = { ...row, repeatTime: time + row.repeatSeconds * 1_000 };
     if (stepTime !== undefined && stepTime <= time) {
+      // A verdict has brought the step forward since the caller looked. The caller comes back with its people.
+      if (!people) return;
       const step = row.stepsBegun + 1;
       const known = [...waitingIn(row), ...row.acknowledged];
       // Large teams must leave room for the people of later steps.
@@ -146,6 +202,7 @@ export class UrgentChanges {
       const added = without(people, known).slice(0, room);
       const begun = [...row.begun, { number, step, dueTime: stepTime }];
       if (added.length > 0) this.putRecipients(seq, step, added);
+      if (change.hasTimeline) this.putEvent(seq, { number, step }, 'stepBegun');
       this.update(seq, { stepsBegun: step });
       this.set(seq, {
         ...next,
@@ -161,8 +218,11 @@ export class UrgentChanges {
         { number, step: 0, dueTime: row.repeatTime },
       ];
       this.set(seq, { ...next, repeatsLeft: row.repeatsLeft - 1, lastAttempt: number, begun });
-    } else if (mayExpire && row.begun.every(({ step }) => step === 0)) this.end(seq, 'expired');
-    else this.set(seq, next);
+    } else if (change.mayExpire && isExhausted(row)) {
+      if (change.isExpiryTold)
+        this.putEvent(seq, { number: row.lastAttempt, step: noticeStep }, 'expiryTold');
+      this.end(seq, 'expired');
+    } else this.set(seq, next);
   }
 
   private end(seq: number, state: UrgentState, endedBy?: number): void {
@@ -176,8 +236,7 @@ export class UrgentChanges {
     return urgent;
   }
 
-  private update(seq: number, change: Partial<StoredUrgent>): void {
-    const before = this.summary(seq);
+  private update(seq: number, change: Partial<StoredUrgent>, before = this.summary(seq)): void {
     this.messages.rewrite(this.messages.get(seq), {
       content: { ...before, ...change, version: before.version + 1 },
     });
@@ -200,9 +259,20 @@ export class UrgentChanges {
     this.messages.put(key, records.urgentRecipients.encode({ numbers }));
   }
 
+  private putEvent(
+    seq: number,
+    attempt: Pick<StoredAttempt, 'number' | 'step'>,
+    event: UrgentEventKind,
+  ): void {
+    const record = eventRecord(labelOf(attempt), event, this.base.now);
+    const key = urgentKeys.timelineEntry(this.base.conversationId, seq, timelinePosition(record));
+    this.messages.put(key, records.timelineEntry.encode(record));
+  }
+
   private putAcknowledgement(seq: number, person: number): void {
     const key = urgentKeys.acknowledgement(this.base.conversationId, seq, person);
     this.acknowledged.add(acknowledgementName(seq, person));
+    this.setReachedNobody(seq, false);
     this.messages.put(key, records.acknowledgement.encode({ time: this.base.now }));
   }
 }

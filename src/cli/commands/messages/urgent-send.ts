@@ -47,6 +47,10 @@ export async function printSentUrgent(
   output.print(`Sent, number ${message.seq}.`, { ...messageJson(message), unreachable });
   const note = unreachableNote(people);
   if (note !== undefined) output.note(note);
+  if (message.content.addressedCount === 0)
+    output.note(
+      'It names no other member of the channel, so it goes to the next step, and then to the owners.',
+    );
 }
 
 /** Waits for the acknowledgement, and prints it. Throws CliError if none comes. */

@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import { recipientLine, urgentSummary } from '../../../client-node/urgent-text.js';
+import { recipientLine, timelineLines, urgentSummary } from '../../../client-node/urgent-text.js';
 import { UrgentClient } from '../../../client/rpc/urgent-client.js';
 import type { UrgentTarget } from '../../../client/rpc/urgent-client.js';
 import { numberHelp, seqFrom } from '../../arguments/message-number.js';
 import { conversationOf, whoHelp } from '../../arguments/target.js';
 import { messageJson } from '../../json/chat-json.js';
-import { urgentDetailsJson } from '../../json/content-json.js';
+import { timelineJson, urgentDetailsJson } from '../../json/content-json.js';
 import { namesOf } from '../../output/conversation-names.js';
 import { localTime, messageLine } from '../../output/lines.js';
 import { act, examples } from '../../session/command.js';
@@ -42,7 +42,9 @@ export function addUrgentCommands(program: Command): void {
     );
 
   onMessage(command.command('show'), show)
-    .description('print who has acknowledged an urgent message, and who has not')
+    .description(
+      'print who has acknowledged an urgent message, who has not, and every attempt to notify them',
+    )
     .addHelpText('after', examples("holdfast urgent show '#ops' 12"));
 
   onMessage(command.command('cancel'), async (session, urgent, target) =>
@@ -69,16 +71,18 @@ function onMessage(command: Command, action: MessageAction): Command {
 }
 
 async function show({ output }: CliSession, urgent: UrgentClient, target: UrgentTarget): Promise<void> {
-  const details = await urgent.get(target);
+  const [details, timeline] = await Promise.all([urgent.get(target), urgent.timeline(target)]);
   const { nextStepTime, recipients } = details;
   const lines = [
     `Message ${target.seq}: ${urgentSummary(details.urgent)}.`,
     ...recipients.map((one) => `  ${recipientLine(one, localTime)}`),
     ...(nextStepTime === undefined ? [] : [`Next step: ${localTime(nextStepTime)}`]),
+    ...timelineLines(timeline, localTime),
   ];
   output.print(lines.join('\n'), {
     conversation_id: target.conversationId,
     seq: target.seq,
     ...urgentDetailsJson(details),
+    ...timelineJson(timeline),
   });
 }

@@ -3,6 +3,7 @@ import { records } from '../../../chat/records/records.js';
 import type { MessageRecord } from '../../../chat/records/records.js';
 import type { LegalHoldList, IsHeld } from '../../../chat/service/legal-hold-list.js';
 import { keys, latestFirst } from '../../../chat/store-keys/keys.js';
+import { ownersStep } from '../../../chat/records/urgent-records.js';
 import { urgentKeys } from '../../../chat/store-keys/urgent-keys.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
@@ -53,7 +54,9 @@ async function* urgentLines(reader: MomentReader, id: string, seq: number): Asyn
   const common = { conversation_id: id, seq };
   for await (const { key, value } of reader.entries(urgentKeys.recipientsOf(id, seq))) {
     const { numbers } = records.urgentRecipients.decode(value);
-    yield { type: 'recipients', ...common, step: Number(decodeKey(key)[4]), numbers: [...numbers] };
+    const step = Number(decodeKey(key)[4]);
+    // The fallback to the owners belongs to the timeline, which exports leave out.
+    if (step !== ownersStep) yield { type: 'recipients', ...common, step, numbers: [...numbers] };
   }
   for await (const { key, value } of reader.entries(urgentKeys.acknowledgementsOf(id, seq))) {
     const { time } = records.acknowledgement.decode(value);

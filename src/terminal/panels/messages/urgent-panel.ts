@@ -1,6 +1,6 @@
-import { recipientLine, urgentSummary } from '../../../client-node/urgent-text.js';
+import { recipientLine, timelineLines, urgentSummary } from '../../../client-node/urgent-text.js';
 import { printable } from '../../../client/display-text/printable.js';
-import type { UrgentClient, UrgentDetails } from '../../../client/rpc/urgent-client.js';
+import type { UrgentClient, UrgentDetails, UrgentTimeline } from '../../../client/rpc/urgent-client.js';
 import type { Message } from '../../../client/types.js';
 import { clockTime } from '../../render/dates.js';
 import { cut } from '../../render/text.js';
@@ -16,14 +16,17 @@ type UrgentPanelOptions = {
   readonly say: (text: string) => void;
 };
 
-/** Shows who has acknowledged an urgent message. Acknowledging and cancelling do not wait for that list. */
+/** Shows who has acknowledged an urgent message, and its timeline. Acknowledging and cancelling do not wait for them. */
 export function showUrgentPanel(host: PanelOpener, message: Message, options: UrgentPanelOptions): void {
   const { urgent, accountId, moderates, say } = options;
   const isOwn = message.senderId === accountId;
   const isOpen = message.content?.type === 'urgent' && message.content.state === 'open';
   let lines: readonly string[] = ['Loading …'];
   const load = async () => {
-    lines = await urgent.get(message).then(detailLines, (error: unknown) => [sentence(error)]);
+    lines = await Promise.all([urgent.get(message), urgent.timeline(message)]).then(
+      detailLines,
+      (error: unknown) => [sentence(error)],
+    );
     host.redraw();
   };
   const change = (verb: 'acknowledge' | 'cancel') => async () => {
@@ -45,10 +48,12 @@ export function showUrgentPanel(host: PanelOpener, message: Message, options: Ur
   void load();
 }
 
-function detailLines({ urgent, nextStepTime, recipients }: UrgentDetails): readonly string[] {
+function detailLines([details, timeline]: readonly [UrgentDetails, UrgentTimeline]): readonly string[] {
+  const { urgent, nextStepTime, recipients } = details;
   const next = nextStepTime === undefined ? '' : `, next step at ${clockTime(nextStepTime)}`;
   return [
     `State: ${urgentSummary(urgent)}${next}`,
     ...recipients.map((one) => recipientLine(one, clockTime)),
+    ...timelineLines(timeline, clockTime),
   ];
 }

@@ -1,0 +1,53 @@
+import type {
+  DeliveryMethod,
+  DeliveryResult,
+  TimelineEntry,
+  UrgentEventKind,
+} from '../../model/content/urgent-timeline.js';
+
+export const withheldNote = "Only the sender and the channel's owners see the deliveries to other people.";
+
+const methods: Readonly<Record<DeliveryMethod, string>> = {
+  app: 'open app',
+  push: 'push',
+  email: 'email',
+  hook: 'hook',
+};
+
+const results: Readonly<Record<DeliveryResult, string>> = {
+  accepted: 'accepted',
+  refused: 'refused',
+  failed: 'failed, retrying',
+  givenUp: 'given up',
+  quietHours: 'in quiet hours',
+  noDevice: 'no device',
+  noAddress: 'no email address',
+  noMailServer: 'no mail server',
+};
+
+const events: Readonly<Record<UrgentEventKind, string>> = {
+  stepBegun: 'began',
+  noRecipients: 'nobody in the channel to notify',
+  reachedNobody: 'reached nobody',
+  ownersPaged: "the channel's owners were paged",
+  ownersTold: 'the owners were told that it reached nobody',
+  senderTold: 'the sender was told that it reached nobody',
+  expiryTold: 'expired unacknowledged, and a notice was sent',
+};
+
+/** An entry of an urgent message's timeline in English. Only `recipient` has text that people chose. */
+export function timelineText(
+  entry: TimelineEntry,
+  timeText: (time: number) => string,
+): { readonly stage: string; readonly what: string; readonly recipient?: string } {
+  const stage =
+    entry.stage === 'step' ? `step ${entry.step}` : entry.stage === 'owners' ? 'fallback' : entry.stage;
+  if (entry.type === 'event') return { stage, what: events[entry.event] };
+  const { method, result, count, lastTime, hookId, username } = entry;
+  const repeats = count > 1 ? ` (${count} times, last ${timeText(lastTime)})` : '';
+  return {
+    stage,
+    what: `${methods[method]}: ${method === 'app' ? 'rang' : results[result]}${repeats}`,
+    recipient: hookId ?? (username || '(deleted account)'),
+  };
+}

@@ -23,6 +23,7 @@ import type { BotGuard } from './bots/accounts/bot-guard.js';
 import type { BotReads } from './bots/accounts/bot-reads.js';
 import type { Bots } from './bots/accounts/bots.js';
 import type { BotEvents } from './bots/event-queue/bot-events.js';
+import type { StormJob } from './bots/incoming-webhooks/storm-job.js';
 import type { Webhooks } from './bots/incoming-webhooks/webhooks.js';
 import type { ButtonPresses } from './bots/interactions/button-presses.js';
 import type { EphemeralReplies } from './bots/interactions/ephemeral-replies.js';
@@ -164,6 +165,7 @@ export interface Chat {
   readonly commands: SlashCommands;
   readonly escalationHooks: EscalationHooks;
   readonly botGuard: Pick<BotGuard, 'count' | 'countPost' | 'requireNoLoop'>;
+  readonly stormJob: Pick<StormJob, 'advance'>;
   readonly botReads: Pick<BotReads, 'note' | 'follow'>;
   readonly webhooks: Pick<Webhooks, 'post' | 'enqueue' | 'inspect' | 'edit' | 'delete'>;
   /** The reports for the service's administrators. */

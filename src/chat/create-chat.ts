@@ -14,6 +14,7 @@ import { ChunkFetcher } from './blob-replication/chunk-fetcher.js';
 import { createBlocking } from './blocking/create-blocking.js';
 import { createBots } from './bots/create-bots.js';
 import type { HookOptions } from './bots/create-bots.js';
+import { StormJob } from './bots/incoming-webhooks/storm-job.js';
 import { Calls } from './calls/calls.js';
 import type { CallOptions } from './calls/calls.js';
 import type { Chat } from './chat.js';
@@ -209,6 +210,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       notifications.pushJob?.take(batch);
       hookJob?.take(batch);
       notices.job.take(batch);
+      stormJob.take(batch);
       escalationJob.take(batch);
     },
   };
@@ -250,6 +252,10 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     escalations,
     channels,
     isMyTurn: isEscalating,
+  });
+  const stormJob = new StormJob({
+    ...core,
+    isMyTurn: () => core.isMyTurn() || options.standsIn?.() === true,
   });
   const moderation = createModeration(core);
   const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
@@ -313,6 +319,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     reminders,
     reminderJob,
     notices,
+    stormJob,
     drills,
     emoji,
     calls: new Calls(context, accesses, async (signal) => live.spread(signal), options.calls),
@@ -342,6 +349,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       if (options.search?.index) indexer.start(incarnation);
       notifications.pushJob?.start();
       hookJob?.start();
+      stormJob.start();
       await escalationJob.start();
       notifications.mailJob?.start();
       scheduler.start();
@@ -374,6 +382,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         indexer.close(),
         notifications.pushJob?.close(),
         hookJob?.close(),
+        stormJob.close(),
         escalationJob.close(),
         notifications.mailJob?.close(),
         scheduler.close(),

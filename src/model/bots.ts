@@ -113,3 +113,15 @@ export const botLimits = {
   /** Requests to webhooks, and Slack's `chat.postMessage` and `chat.update`. */
   posts: { burst: 3_000, perMinute: 120 },
 };
+
+/** When the alerts of a bot share a page. Times are in milliseconds. */
+export const stormLimits = {
+  /** Further alerts are merged. */
+  ownPages: { most: 10, within: 10 * 60_000 },
+  /** With this many open urgent messages in the group, all alerts are merged. The rest is left for storms and people. */
+  maxOpen: 50,
+  /** Between two pages of a storm. */
+  pageInterval: 60_000,
+  /** Storms of one bot in a group, each for the alerts that mention the same people. */
+  maxAudiences: 10,
+};

@@ -67,6 +67,24 @@ it('a message reaches a device on which nothing is open, once', async () => {
   expect(await told(phone, 2)).toEqual(['the pumps have stopped', 'again']);
 });
 
+it("a flood of a bot's messages notifies a device at a slow pace, and of the newest", async () => {
+  const { chat, clock, ben, phone, told } = await world();
+  const named = { conversationId: (await group(chat, ben)).id, name: 'alerts' };
+  await chat.bots.create(ben, named);
+  const { token } = await chat.bots.createToken(ben, { ...named, scope: 'post', label: '' });
+  const bot = await chat.sessions.authenticate(token);
+  const fromBot = () => phone.texts.filter((text) => text.startsWith('alert'));
+  for (let i = 1; i <= 30; i += 1) {
+    await chat.webhooks.post(bot, { payload: { text: `alert ${i}` } });
+    if (i <= 20) await eventually('the device is notified', () => fromBot().length === i);
+  }
+  const before = phone.texts.length;
+  await say(chat, ben, 'ann', 'hello');
+  expect((await told(phone, before + 1)).slice(before)).toEqual(['hello']);
+  clock.now += 10_000;
+  expect((await told(phone, before + 2)).slice(before)).toEqual(['hello', 'alert 30']);
+});
+
 it('after a rewind, a device learns that the numbers are of another history', async () => {
   const { chat, store, ben, phone, told } = await world();
   await markRewound(store, 5, 7);

@@ -126,12 +126,6 @@ it('an alert that has expired unacknowledged rings again', async () => {
   expect(await states()).toEqual(['expired', 'open']);
 });
 
-it('all alerts of a storm ring', async () => {
-  const { post, states } = await world();
-  await Promise.all(Array.from({ length: 40 }, async (_, i) => post({ ...alerts('a'), groupKey: `k${i}` })));
-  expect(await states()).toHaveLength(40);
-});
-
 it.each([
   { senders: 'members', messages: 1, firing: ['open'], ended: ['resolved'] },
   { senders: 'nobody', messages: 2, firing: [], ended: [] },

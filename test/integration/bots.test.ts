@@ -8,6 +8,7 @@ import { eventually } from '../../harness/deadline.js';
 import { freePorts } from '../../harness/free-port.js';
 import { BotClient } from '../../src/client/rpc/bot-client.js';
 import type { BotScope } from '../../src/client/rpc/bot-client.js';
+import { botLimits } from '../../src/model/bots.js';
 import { methodsOfScopes } from '../../src/server/auth/bot-scopes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
@@ -107,6 +108,10 @@ it('a webhook takes JSON and forms whatever their type says, and answers as Slac
 
 it('a sender that is too fast gets the status on which it tries again', async () => {
   const { url } = await world('ben');
+  const { posts } = botLimits;
+  const { burst } = posts;
+  posts.burst = 10;
+  onTestFinished(() => void (posts.burst = burst));
   const flood = async (agent: string) => {
     for (;;) {
       const response = await fetch(url, { method: 'POST', body: '{}', headers: { 'user-agent': agent } });

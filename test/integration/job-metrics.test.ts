@@ -12,6 +12,7 @@ it('has the same metrics for all jobs from their start, and counts their runs', 
   const names = [
     'admin_orders_retry',
     'admin_orders_sweep',
+    'alert_storms',
     'audit_log_pruning',
     'blob_copies',
     'blob_fetch',

@@ -52,6 +52,11 @@ const limits = {
     ['Urgent messages of a person in an hour', 'urgentLimits.sendsPerHour'],
     ['Urgent messages of a bot in an hour', 'urgentLimits.botSendsPerHour'],
   ],
+  'src/model/bots.ts': [
+    ['Alerts of a bot in ten minutes that get their own page', 'stormLimits.ownPages.most'],
+    ['Posts of a bot token at once, on each node', 'botLimits.posts.burst'],
+    ['Posts of a bot token in a minute after that', 'botLimits.posts.perMinute'],
+  ],
   'src/model/drill.ts': [
     ['Kept reports of drills', 'drillLimits.kept'],
     ['Named people and teams of a drill', 'drillLimits.names'],
@@ -98,8 +103,9 @@ export async function render() {
   for (const [path, entries] of Object.entries(limits)) {
     const constants = await importSource(path);
     for (const [description, name, unit = 1] of entries) {
-      const [constant = '', field] = name.split('.');
-      const value = field ? constants[constant][field] : constants[constant];
+      /** @type {any} */
+      let value = constants;
+      for (const field of name.split('.')) value = value[field];
       if (typeof value !== 'number') throw new Error(`${path} exports no number ${name}`);
       rows.push([description, (value / unit).toLocaleString('en')]);
     }

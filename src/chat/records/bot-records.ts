@@ -48,7 +48,7 @@ export type HookRecord = HookSettings & {
 export type AlertUrgency = {
   /** What the record's step has yet to do: make its message or reply urgent, or resolve `urgentSeq`. */
   readonly urgentAction: '' | 'ring' | 'resolve';
-  /** The latest urgent message; 0: none. No earlier one is open. */
+  /** The latest urgent or merged message; 0: none. No earlier one is open. */
   readonly urgentSeq: number;
   /** The alerts that need not ring again: hashes of their ids or, if the sender has none, their number. */
   readonly urgentIds: readonly string[];
@@ -83,6 +83,24 @@ export type PostRecord = Partial<AlertUrgency> & {
   readonly wakeTime: Time;
 };
 
+/** Partition bots: the page that a bot's merged alerts share. */
+export type StormRecord = {
+  /** The group's last message when the page was planned. */
+  readonly knownSeq: number;
+  /** Number of the page; 0: not sent yet. */
+  readonly pageSeq: number;
+  /** The page stands for the merged alerts up to this message; 0: no page is planned or open. */
+  readonly lastSeq: number;
+  /** The numbers that the page shows: all its alerts, and those that have not recovered. */
+  readonly count: number;
+  readonly firing: number;
+  /** The `lastSeq` of the latest page that nobody answered. */
+  readonly expiredSeq: number;
+  /** Time of the latest page, and of the last change to this record. */
+  readonly pageTime: Time;
+  readonly time: Time;
+};
+
 /** Partition user, of a bot: who has made the bot, the token or the hook with this id and time. */
 export type BotMakerRecord = { readonly id: string; readonly createTime: Time; readonly makerId: string };
 
@@ -92,6 +110,12 @@ export const botRecords = {
     createTime: number,
     makerId: text,
   }),
+  storm: defineRecord<StormRecord>('storm of alerts', 1, {
+    ...{ knownSeq: number, pageSeq: number, lastSeq: number, count: number, firing: number },
+    ...{ expiredSeq: number, pageTime: number, time: number },
+  }),
+  /** Partition bots: an alert that waits for a storm's page, or whose page is open. The key says all. */
+  merged: defineRecord<object>('merged alert', 1, {}),
   botUse: defineRecord<{ readonly time: Time }>('last use of a bot', 1, { time: number }),
   bot: defineRecord<BotRecord>(
     'bot',

@@ -52,6 +52,7 @@ export const firstSchemaWith = {
   signingKeys: 7,
   processTokens: 7,
   botReads: 7,
+  alertStorms: 7,
   urgentTimeline: 7,
   urgentTokens: 7,
 } as const;

@@ -9,8 +9,24 @@ import { urgentKeys } from '../store-keys/urgent-keys.js';
 
 const hour = 3_600_000;
 
-/** Counts an urgent send, once for each `name`, on all nodes together. Throws URGENT_RATE_EXCEEDED. */
-export async function chargeUrgentSend(context: ChatContext, accountId: string, name: string): Promise<void> {
+/** With a later `knownSeq`, the same id can be a new message. */
+export function urgentSendName(
+  conversationId: string,
+  { clientMessageId, knownSeq }: { readonly clientMessageId: string; readonly knownSeq: number | undefined },
+): string {
+  return `${conversationId} ${clientMessageId} ${knownSeq ?? ''}`;
+}
+
+/**
+ * Counts an urgent send, once for each `name`, on all nodes together. `burst`: a further limit, within so many milliseconds.
+ * Throws URGENT_RATE_EXCEEDED.
+ */
+export async function chargeUrgentSend(
+  context: ChatContext,
+  accountId: string,
+  name: string,
+  burst = { most: Infinity, within: 0 },
+): Promise<void> {
   const { store } = context;
   const key = urgentKeys.rate(accountId);
   await optimistically(async () => {
@@ -23,7 +39,8 @@ export async function chargeUrgentSend(context: ChatContext, accountId: string, 
     const isRecent = (_: unknown, i: number): boolean => Math.abs(now - (times[i] ?? 0)) < hour;
     const after = { names: [...names.filter(isRecent), name], times: [...times.filter(isRecent), now] };
     const limit = isBot(profile.record.username) ? urgentLimits.botSendsPerHour : urgentLimits.sendsPerHour;
-    if (after.names.length > limit) throw new ChatError('URGENT_RATE_EXCEEDED');
+    const inBurst = after.times.filter((time) => Math.abs(now - time) < burst.within).length;
+    if (after.names.length > limit || inBurst > burst.most) throw new ChatError('URGENT_RATE_EXCEEDED');
     const checks = [{ key, revision: stored?.revision ?? null }, profileCheck(accountId, profile)];
     const value = records.urgentRate.encode(after);
     return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }], reserve: true }));

@@ -23,7 +23,7 @@ import { writePointer } from './escalation-pointers.js';
 import { readPolicy } from '../membership/read-policy.js';
 import type { PolicyRecord } from '../records/policy-records.js';
 import { activePeople, membersNamed, membersNumbered, membersOfStep } from './recipients.js';
-import { chargeUrgentSend } from './urgent-rate.js';
+import { chargeUrgentSend, urgentSendName } from './urgent-rate.js';
 
 type Send = Pick<Append, 'clientMessageId' | 'mentioned' | 'teams' | 'opening'> &
   UrgentInput & { readonly knownSeq: number | undefined };
@@ -56,12 +56,7 @@ export class UrgentSends {
       // The commit checks this again. A refusal here costs no rate.
       if ((await store.count(urgentKeys.escalations(id))) >= urgentLimits.maxOpen)
         throw new ChatError('URGENT_OPEN_TOO_MANY');
-      // With a later `knownSeq`, the same id can be a new message.
-      await chargeUrgentSend(
-        this.context,
-        caller.accountId,
-        `${id} ${send.clientMessageId} ${send.knownSeq ?? ''}`,
-      );
+      await chargeUrgentSend(this.context, caller.accountId, urgentSendName(id, send));
       await writePointer(store, id);
       const counts = { addressedCount, acknowledgedCount: 0, stepsBegun: 0, version: 1 };
       return { escalation, content: { type: 'urgent', mode: send.mode, state: 'open', ...counts } };

@@ -161,6 +161,8 @@ const kinds: readonly BackupKind[] = [
   { name: 'in', part: 'sign-in', record: records.notice },
   { name: 'bb', part: 'bots', record: records.bot },
   { name: 'bh', part: 'bots', record: records.hook },
+  { name: 'bs', part: 'bots', record: records.storm },
+  { name: 'bm', part: 'bots', record: records.merged },
   // A restored press could be carried out twice, and a backup would keep a reply for longer than its day.
   { name: 'uip', part: 'none', record: records.press },
   { name: 'uipn', part: 'none', record: records.interactionHead },

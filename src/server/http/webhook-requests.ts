@@ -5,6 +5,7 @@ import type { Reason, StatusCode } from '../../chat/errors/chat-error.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import type { RequestLog } from '../rpc/request-log.js';
 import type { RequestContext } from '../rpc/route.js';
+import { isRetrying } from '../slack/retrying-senders.js';
 import { chunksOf } from './request-stream.js';
 import { payloadIn } from './webhook-body.js';
 import type { WebhookRelay } from './webhook-relay.js';
@@ -12,8 +13,6 @@ import type { WebhookRelay } from './webhook-relay.js';
 /** Followed by a bot's token, and for an edit or a deletion by a slash and the number of a message. */
 export const webhookPath = '/hooks/';
 const mostBytes = 1_024 * 1_024;
-/** These repeat a request after status 5xx or silence, and give up after 429. */
-const retrying = /^(Alertmanager|Grafana)\b/;
 
 export type WebhookContext = {
   readonly call: RequestContext;
@@ -58,7 +57,7 @@ export async function handleWebhook(
     return;
   }
   const userAgent = request.headers['user-agent'] ?? '';
-  const retries = retrying.test(userAgent);
+  const retries = isRetrying(userAgent);
   const running = log.begin('Webhook');
   try {
     const target = token === '' ? undefined : await relay?.targetFor(request);

@@ -3,6 +3,7 @@
 
 import { PayloadError } from '../../chat/bots/incoming-webhooks/incoming-post.js';
 import type { WebhookRequest } from '../../chat/bots/incoming-webhooks/webhooks.js';
+import { isGroupId } from '../../chat/context/ids.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { maxPageSize } from '../../chat/paging/paging.js';
 import type { Message } from '../../model/types.js';
@@ -22,11 +23,15 @@ export async function postOrAlert(request: SlackCall): Promise<object> {
   const { isAlert, mayPage } = await call.chat.webhooks.inspect(caller, post);
   // A webhook's message can't have buttons.
   const fitsWebhook = async () => isAlert || (await parsePost(request)).buttons.length === 0;
-  if (caller.scope !== 'post' && !(mayPage && conversation.id === caller.homeId && (await fitsWebhook()))) {
+  if (caller.scope !== 'post' && !(mayPage && conversation.group && (await fitsWebhook()))) {
     await call.chat.botGuard.countPost(caller);
     return postMessage(request, { conversation, isAlert });
   }
-  const more = { thread: await parentOf(request, conversation), requestId: args.text('client_msg_id') };
+  const more = {
+    conversationId: conversation.id,
+    thread: await parentOf(request, conversation),
+    requestId: args.text('client_msg_id'),
+  };
   const seq = await call.chat.webhooks.post(caller, { ...post, ...more }).catch(inSlackForm);
   const [message] = await afterCommit(async () =>
     call.chat.changes.get(caller, { conversationId: conversation.id, seqs: [seq] }),
@@ -41,9 +46,9 @@ export async function updateOrAlert(request: SlackCall): Promise<object> {
   const message = await messageAt(request, 'ts');
   const post = await webhookRequestOf(request);
   const { isTracked, mayPage } = await webhooks.inspect(caller, post);
-  const isOwn = message.senderId === caller.accountId && message.conversationId === caller.homeId;
+  const isOwn = message.senderId === caller.accountId && isGroupId(message.conversationId);
   if (isTracked && isOwn && (mayPage || caller.scope === 'post'))
-    await webhooks.post(caller, post).catch(inSlackForm);
+    await webhooks.post(caller, { ...post, conversationId: message.conversationId }).catch(inSlackForm);
   else if (caller.scope === 'post') await webhooks.edit(caller, message.seq, post.payload).catch(inSlackForm);
   else {
     await botGuard.countPost(caller);

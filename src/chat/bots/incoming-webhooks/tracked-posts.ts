@@ -21,7 +21,7 @@ import { fitText } from './fit-text.js';
 import type { IncomingPost } from './incoming-post.js';
 import { hashOf, hour, isAbout, postLifetime, stepFor } from './post-steps.js';
 import type { Step, Tracking } from './post-steps.js';
-import { lacksUrgency, UrgentAlerts } from './urgent-alerts.js';
+import { UrgentAlerts } from './urgent-alerts.js';
 
 export type WebhookDependencies = {
   readonly context: ChatContext;
@@ -79,7 +79,8 @@ export class TrackedPosts {
         stepFor(before, { text, tracking, now: now(), resolves }) ?? firstRing(poster, post, before);
       if (!step) return before?.seq;
       const { isNew, ...state } = step;
-      if (isNew && !post.alert && !post.monitoring) await guard.requireNoLoop(caller, groupId, '');
+      if (isNew && !poster.pages && !post.alert && !post.monitoring)
+        await guard.requireNoLoop(caller, groupId, '');
       // A step that can never be done would block its subject.
       if (isNew && thread > 0) await unlessUnreadable(this.requireThread(poster, thread));
       const knownSeq = (await accesses.require(caller, groupId)).head.seq;
@@ -218,17 +219,18 @@ export class TrackedPosts {
     const { urgentSeq = 0 } = record;
     let urgency: Partial<PostRecord> = urgentAction === undefined ? {} : { urgentAction: '' };
     if (urgentAction === 'resolve') await this.urgent.resolve(caller, groupId, urgentSeq);
-    const sender = urgentAction === 'ring' ? this.urgent : this.parts.messages;
     const id = `hook:${record.id}:${record.step}`;
     const send = async (words: string, clientMessageId: string, replyTo = 0) => {
       const request = { target: { conversationId: groupId }, text: words, clientMessageId, knownSeq };
       const into = async (threadSeq: number, instead = {}) => {
-        const sent = await sender.send(caller, { ...request, replyTo, threadSeq, ...instead });
-        if (sent.content?.type === 'urgent') {
+        const placed = { ...request, replyTo, threadSeq, ...instead };
+        if (urgentAction !== 'ring') return (await this.parts.messages.send(caller, placed)).seq;
+        const { message: sent, pages } = await this.urgent.send(caller, placed);
+        if (pages) {
           // No later request can resolve the message that this one replaces.
           await this.urgent.resolve(caller, groupId, urgentSeq);
           urgency = { ...urgency, urgentSeq: sent.seq };
-        } else if (urgentAction === 'ring' && lacksUrgency(sent)) urgency = { ...urgency, ...unannounced };
+        } else if (!sent.deleted) urgency = { ...urgency, ...unannounced };
         return sent.seq;
       };
       return into(thread).catch(async (error: unknown) => {

@@ -1,3 +1,4 @@
+import { stormLimits } from '../../../model/bots.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Message } from '../../context/types.js';
@@ -5,9 +6,13 @@ import { ChatError } from '../../errors/chat-error.js';
 import type { Reason } from '../../errors/chat-error.js';
 import { unlessUnreadable } from '../../errors/unreadable-pack.js';
 import type { MessageChanges } from '../../messages/message-changes.js';
-import type { Messages } from '../../messages/messages.js';
+import type { Messages, SendRequest } from '../../messages/messages.js';
+import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
+import { urgentKeys } from '../../store-keys/urgent-keys.js';
 import { isUrgencyRefused } from '../../urgent/urgent-messages.js';
 import type { UrgentMessages } from '../../urgent/urgent-messages.js';
+import { chargeUrgentSend, urgentSendName } from '../../urgent/urgent-rate.js';
+import { MergedAlerts } from './merged-alerts.js';
 
 type UrgentAlertsDependencies = {
   readonly context: ChatContext;
@@ -16,7 +21,10 @@ type UrgentAlertsDependencies = {
   readonly urgent: Pick<UrgentMessages, 'resolve' | 'acknowledgeAtSource'>;
 };
 
-type SendRequest = Parameters<Messages['send']>[1];
+type AlertRequest = SendRequest & { readonly target: { readonly conversationId: string } };
+
+/** `pages`: the message is urgent, or merged into a storm's page. */
+export type SentAlert = { readonly message: Message; readonly pages: boolean };
 
 const warning = '⚠️ This alert could not be sent as urgent, so it does not ring or escalate.';
 const causes: Partial<Record<Reason, string>> = {
@@ -27,60 +35,150 @@ const causes: Partial<Record<Reason, string>> = {
   URGENT_OPEN_TOO_MANY: 'Too many urgent messages are open here: acknowledge or cancel some.',
 };
 
-/** Sends and resolves the urgent messages of webhooks. Each method can be repeated. */
+/**
+ * Sends and ends the pages of webhooks. An alert is known by the number of its message, whether that is urgent or merged into
+ * a storm's page. Each method can be repeated.
+ */
 export class UrgentAlerts {
-  constructor(private readonly parts: UrgentAlertsDependencies) {}
+  private readonly merged: MergedAlerts;
+  /** By bot: the sends that are being counted on this node. */
+  private readonly charging = new Map<string, Set<string>>();
 
-  /** If the urgency is refused, sends an ordinary message and a warning below it. */
-  async send(bot: Caller, request: SendRequest): Promise<Message> {
+  constructor(private readonly parts: UrgentAlertsDependencies) {
+    this.merged = new MergedAlerts(parts.context);
+  }
+
+  /** In a storm, merges the alert. If its urgency is refused for another reason, a warning follows the ordinary message. */
+  async send(bot: Caller, request: AlertRequest): Promise<SentAlert> {
     const { context, messages } = this.parts;
-    let cause: string | undefined;
-    let sent: Message;
+    const canMerge = await hasSchema(context.store, firstSchemaWith.alertStorms);
+    let message: Message;
     try {
-      sent = await messages.send(bot, { ...request, content: { type: 'urgent', mode: 'any' } });
+      const isAlone = !canMerge || (await this.reservePage(bot, request));
+      message = await messages.send(
+        bot,
+        isAlone ? { ...request, content: { type: 'urgent', mode: 'any' } } : request,
+      );
     } catch (error) {
       if (!(error instanceof ChatError && isUrgencyRefused(error))) throw error;
-      context.logger.warn({ err: error }, 'an alert is posted without its urgency');
-      cause = causes[error.reason];
-      sent = await messages.send(bot, request);
+      if (!canMerge || !isLimit(error)) {
+        context.logger.warn({ err: error }, 'an alert is posted without its urgency');
+        // Under the same id, a repeated send could not tell this message from a merged one.
+        const clientMessageId = `${request.clientMessageId}${canMerge ? ':plain' : ''}`;
+        return this.warn(
+          bot,
+          request,
+          await messages.send(bot, { ...request, clientMessageId }),
+          error.reason,
+        );
+      }
+      message = await messages.send(bot, request);
     }
+    if (!lacksUrgency(message)) return { message, pages: !message.deleted };
     // A repeated send returns the ordinary message of an earlier try, without the refusal.
-    if (lacksUrgency(sent)) await this.warn(bot, { ...request, replyTo: sent.seq }, cause);
-    return sent;
+    if (!canMerge) return this.warn(bot, request, message);
+    await this.merged.add(message);
+    return { message, pages: true };
   }
 
   /** Undefined if the message is gone, or `seq` is 0. One in an unreadable pack counts as expired, so its alert rings again. */
   async stateOf(bot: Caller, conversationId: string, seq: number): Promise<UrgentState | undefined> {
     if (seq === 0) return undefined;
-    const found = await unlessUnreadable(this.parts.changes.get(bot, { conversationId, seqs: [seq] }));
+    const found = await this.find(bot, conversationId, seq);
     if (!found) return 'expired';
     const [message] = found;
-    return message?.content?.type === 'urgent' && !message.deleted ? message.content.state : undefined;
+    if (!message || message.deleted) return undefined;
+    if (message.content?.type === 'urgent') return message.content.state;
+    return this.merged.stateOf(conversationId, bot.accountId, seq);
   }
 
-  /** Does nothing if the message has ended or is gone. */
   async resolve(bot: Caller, conversationId: string, seq: number): Promise<void> {
-    if ((await this.stateOf(bot, conversationId, seq)) === 'open')
-      await this.parts.urgent.resolve(bot, { conversationId, seq });
+    await this.end(bot, conversationId, seq, 'resolve');
   }
 
-  /** Does nothing if the message has ended or is gone. */
   async acknowledge(bot: Caller, conversationId: string, seq: number): Promise<void> {
-    if ((await this.stateOf(bot, conversationId, seq)) === 'open')
-      await this.parts.urgent.acknowledgeAtSource(bot, { conversationId, seq });
+    await this.end(bot, conversationId, seq, 'acknowledgeAtSource');
   }
 
-  private async warn(bot: Caller, request: SendRequest, cause = ''): Promise<void> {
-    const [text, clientMessageId] = [`${warning} ${cause}`.trimEnd(), `${request.clientMessageId}:warning`];
+  /** Does nothing if the page has ended or is gone. A storm's page goes on for its other alerts. */
+  private async end(
+    bot: Caller,
+    conversationId: string,
+    seq: number,
+    action: 'resolve' | 'acknowledgeAtSource',
+  ): Promise<void> {
+    if (seq === 0) return;
+    const [message] = (await this.find(bot, conversationId, seq)) ?? [];
+    if (message?.content?.type !== 'urgent') await this.merged.remove(conversationId, bot.accountId, seq);
+    else if (message.content.state === 'open' && !message.deleted)
+      await this.parts.urgent[action](bot, { conversationId, seq });
+  }
+
+  private async find(
+    bot: Caller,
+    conversationId: string,
+    seq: number,
+  ): Promise<readonly Message[] | undefined> {
+    return unlessUnreadable(this.parts.changes.get(bot, { conversationId, seqs: [seq] }));
+  }
+
+  /** Whether the alert gets a page of its own. Throws URGENT_RATE_EXCEEDED if other sends have used up the bot's pages. */
+  private async reservePage({ accountId }: Caller, request: AlertRequest): Promise<boolean> {
+    const { context } = this.parts;
+    const { conversationId } = request.target;
+    if ((await context.store.count(urgentKeys.escalations(conversationId))) >= stormLimits.maxOpen)
+      return false;
+    const name = urgentSendName(conversationId, request);
+    const names = this.charging.get(accountId) ?? new Set<string>();
+    // These will use up the pages, and a whole burst would contend for one record.
+    if (names.size >= stormLimits.ownPages.most && !names.has(name)) return false;
+    this.charging.set(accountId, names.add(name));
     try {
-      await this.parts.messages.send(bot, { ...request, text, clientMessageId });
-    } catch (error) {
-      // Another try has sent the warning with another cause.
-      if (!(error instanceof ChatError && error.reason === 'CLIENT_MESSAGE_ID_REUSED')) throw error;
+      await chargeUrgentSend(context, accountId, name, stormLimits.ownPages);
+      return true;
+    } finally {
+      if (names.delete(name) && names.size === 0) this.charging.delete(accountId);
     }
+  }
+
+  private async warn(
+    bot: Caller,
+    request: SendRequest,
+    message: Message,
+    reason?: Reason,
+  ): Promise<SentAlert> {
+    if (lacksUrgency(message))
+      await sendWarning(
+        this.parts.messages,
+        bot,
+        { ...request, text: warning, replyTo: message.seq },
+        reason,
+      );
+    return { message, pages: message.content?.type === 'urgent' };
   }
 }
 
-export function lacksUrgency({ content, deleted }: Message): boolean {
+/** Whether a refusal of urgency passes by itself. */
+export function isLimit({ reason }: ChatError): boolean {
+  return reason === 'URGENT_RATE_EXCEEDED' || reason === 'URGENT_OPEN_TOO_MANY';
+}
+
+/** Sends the request's text with the cause of a refusal, once for the request's id. */
+export async function sendWarning(
+  messages: Pick<Messages, 'send'>,
+  bot: Caller,
+  request: SendRequest,
+  reason: Reason | undefined,
+): Promise<void> {
+  const text = `${request.text} ${(reason && causes[reason]) ?? ''}`.trimEnd();
+  try {
+    await messages.send(bot, { ...request, text, clientMessageId: `${request.clientMessageId}:warning` });
+  } catch (error) {
+    // Another try has sent the warning with another cause.
+    if (!(error instanceof ChatError && error.reason === 'CLIENT_MESSAGE_ID_REUSED')) throw error;
+  }
+}
+
+function lacksUrgency({ content, deleted }: Message): boolean {
   return content?.type !== 'urgent' && !deleted;
 }

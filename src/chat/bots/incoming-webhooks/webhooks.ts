@@ -107,8 +107,8 @@ export class Webhooks {
   }
 
   /**
-   * What `post` would make of a request. `isAlert`: a monitoring tool has sent it. `isTracked`: it names its alert, so it finds
-   * that alert's message. `mayPage`: the token has an urgent setting.
+   * What `post` would make of a request. `isAlert`: a monitoring tool has sent it, or every post of the token pages.
+   * `isTracked`: it names its alert, so it finds that alert's message. `mayPage`: the token has an urgent setting.
    */
   async inspect(
     { accountId, sessionId }: Caller,
@@ -118,8 +118,8 @@ export class Webhooks {
     // The method that takes the request reports what is wrong with it.
     const post = await postIn(request.payload, request.userAgent).catch(() => undefined);
     const isTracked = post?.alert !== undefined;
-    const mayPage = tokensIn(results[0])[0]?.urgentAlerts ?? false;
-    return { isAlert: isTracked || post?.monitoring === true, isTracked, mayPage };
+    const { urgent = false, urgentAlerts: mayPage = false } = tokensIn(results[0])[0] ?? {};
+    return { isAlert: urgent || isTracked || post?.monitoring === true, isTracked, mayPage };
   }
 
   /** Replaces the text of one of the bot's messages. */
@@ -144,9 +144,12 @@ export class Webhooks {
   }
 
   /** Posts an ordinary message that no later request concerns. */
-  private async send({ caller, groupId, headSeq }: Webhook, { text, thread }: IncomingPost): Promise<number> {
+  private async send(
+    { caller, groupId, headSeq }: Webhook,
+    { text, thread, monitoring }: IncomingPost,
+  ): Promise<number> {
     const { messages, guard } = this.parts;
-    await guard.requireNoLoop(caller, groupId, '');
+    if (!monitoring) await guard.requireNoLoop(caller, groupId, '');
     const sent = {
       text,
       clientMessageId: this.newId(),

@@ -1,6 +1,8 @@
+import { isBot } from '../../../model/bots.js';
 import type { PushPayload } from '../../../model/push-payload.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { Write } from '../../../storage/kv/store.js';
+import { RateLimit } from '../../concurrency/rate-limit.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
 import { isGroupId } from '../../context/ids.js';
@@ -28,6 +30,8 @@ const lifetime = 86_400_000;
 const mostNews = 50;
 /** Milliseconds after which work that still waits is stored, so that it does not hold up the position. */
 const patience = 45_000;
+/** Notifications of bots' messages in one group, for one device. Push services throttle a flood, and urgent pushes with it. */
+const botRate = { burst: 20, perMinute: 6 };
 
 /** Something that one device may have to be told about one conversation. */
 type Task = {
@@ -75,9 +79,11 @@ export class PushSender {
   private slots = 0;
   private slowCalls = 0;
   private readonly pace: PushThrottle;
+  private readonly botPushes: RateLimit;
 
   constructor(private readonly parts: PushSenderDependencies) {
     this.pace = new PushThrottle(parts.context.elapsed);
+    this.botPushes = new RateLimit(botRate, parts.context.elapsed, 10_000);
   }
 
   start(): void {
@@ -237,6 +243,11 @@ export class PushSender {
     const waited = context.elapsed() - task.since;
     const mayWait = isNew && message.content?.type !== 'call';
     if (mayWait && waited < courtesy && isActive(device.accountId)) return courtesy - waited;
+    if (isNew && isGroupId(conversationId) && isBot(message.sender)) {
+      const delay = this.botPushes.delay(nameOf(device, conversationId));
+      if (delay > 0) return delay;
+      this.botPushes.take(nameOf(device, conversationId));
+    }
     const quiet = isNew ? {} : { quiet: true as const };
     // It may replace a message that the device has not received yet.
     const outcome = await this.send(task, subscription, { ...payload, ...quiet }, true, ringsFor);

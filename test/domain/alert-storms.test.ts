@@ -1,0 +1,157 @@
+import { expect, it } from 'vitest';
+import { eventually } from '../../harness/deadline.js';
+import type { Chat } from '../../src/chat/chat.js';
+import type { Message } from '../../src/chat/context/types.js';
+import { botKeys } from '../../src/chat/store-keys/bot-keys.js';
+import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
+import { allPages, startChat } from '../testkit/domain/test-chat.js';
+import { dyingAfter } from '../testkit/store/faulty-store.js';
+
+/** No node runs the jobs. */
+const retention = { isMyTurn: () => false };
+
+const stateOf = ({ content }: Message) => (content?.type === 'urgent' ? content.state : undefined);
+const range = (count: number) => Array.from({ length: count }, (_, i) => i);
+
+async function world(options = { retention }) {
+  const all = await startBotWorld(options);
+  const { chat, ann, ben, id: conversationId, clock } = all;
+  const { named } = await all.addBot('alerts');
+  const settings = { scope: 'post', label: '', urgentAlerts: true } as const;
+  const bot = await chat.sessions.authenticate(
+    (await chat.bots.createToken(ann, { ...named, ...settings })).token,
+  );
+  const fire = async (name: string, node: Chat = chat, text = '') =>
+    node.webhooks.post(bot, { payload: titled(`[FIRING:1] ${name}`, text) });
+  const recover = async (name: string) => chat.webhooks.post(bot, { payload: titled(`[RESOLVED] ${name}`) });
+  const messages = async () => {
+    const request = { target: { conversationId }, afterSeq: 0, beforeSeq: undefined, pageSize: 200 };
+    return allPages(async (pageToken) => chat.messages.list(ann, { ...request, pageToken }));
+  };
+  const stormPages = async () => (await messages()).filter(({ text }) => text.includes('Alert storm'));
+  /** Lets time pass and runs the job until it has nothing to do. Returns the storm's pages. */
+  const after = async (milliseconds: number) => {
+    clock.now += milliseconds;
+    for (let i = 0; i < 3; i += 1) await chat.stormJob.advance();
+    return (await stormPages()).map((page) => `${stateOf(page)}: ${/storm: (.*)\*/.exec(page.text)?.[1]}`);
+  };
+  const acknowledge = async () => chat.urgent.acknowledge(ben, (await stormPages()).at(-1) ?? expect.fail());
+  const useOwnPages = async () => Promise.all(range(10).map(async (i) => fire(`own${i}`)));
+  return { ...all, named, bot, fire, recover, messages, stormPages, after, acknowledge, useOwnPages };
+}
+
+it('a burst on several nodes is merged into few pages, and no alert is lost', async () => {
+  const { chat, store, clock, fire, messages, after } = await world();
+  const nodes = [chat, (await startChat({ store, clock, retention })).chat];
+  await Promise.all(range(320).map(async (i) => fire(`Service${i}`, nodes[i % 2])));
+  expect(await after(0)).toEqual(['open: 310 alerts']);
+  const alerts = (await messages()).filter(({ text }) => text.includes('Service'));
+  expect([alerts.length, alerts.filter(stateOf).length]).toEqual([320, 10]);
+});
+
+it('the page goes on until all its alerts have recovered', async () => {
+  const { fire, recover, after, useOwnPages } = await world();
+  await useOwnPages();
+  await fire('a');
+  expect(await after(0)).toEqual(['open: 1 alert']);
+  for (const name of ['b', 'c', 'a']) await fire(name);
+  expect(await after(2_000)).toEqual(['open: 3 alerts']);
+  for (const name of ['own0', 'a', 'b']) await recover(name);
+  expect(await after(2_000)).toEqual(['open: 3 alerts, 1 still open']);
+  await recover('c');
+  expect(await after(0)).toEqual(['resolved: 3 alerts, none still open']);
+});
+
+it('an acknowledgement covers what the page has counted, and the rest pages a minute after the last page', async () => {
+  const { fire, after, acknowledge, useOwnPages } = await world();
+  await useOwnPages();
+  await fire('counted');
+  await after(0);
+  await fire('uncounted');
+  await acknowledge();
+  await fire('later');
+  expect(await after(minute - 1)).toEqual(['acknowledged: 1 alert']);
+  await fire('counted', undefined, 'a repeat');
+  expect(await after(1)).toEqual(['acknowledged: 1 alert', 'open: 2 alerts']);
+  await acknowledge();
+  expect(await after(minute)).toHaveLength(2);
+});
+
+it('alerts that mention other people get another page', async () => {
+  const { chat, ann, fire, stormPages, after, useOwnPages } = await world();
+  await useOwnPages();
+  await fire('a', chat, '@ben');
+  await after(0);
+  await Promise.all([fire('b'), fire('c', chat, '@ben')]);
+  expect(await after(2_000)).toEqual(['open: 2 alerts', 'open: 1 alert']);
+  const details = await Promise.all((await stormPages()).map(async (page) => chat.urgent.get(ann, page)));
+  expect(details.map(({ recipients }) => recipients.map(({ username }) => username).join())).toEqual([
+    'ben',
+    'ann,ben',
+  ]);
+});
+
+it('the group learns that a storm cannot page, and a later repeat pages', async () => {
+  const { chat, ann, id, fire, after, texts, messages, useOwnPages } = await world();
+  await useOwnPages();
+  await chat.escalationPolicies.set(ann, id, { senders: 'nobody', repeatSeconds: 120, steps: [] });
+  await fire('a');
+  expect(await after(0)).toEqual([]);
+  expect((await texts()).at(-1)).toMatch(/do not ring.*allows no urgent/);
+  await chat.escalationPolicies.set(ann, id, { senders: 'admins', repeatSeconds: 120, steps: [] });
+  await after(20 * minute);
+  await fire('a', chat, 'a repeat');
+  expect((await messages()).filter(stateOf)).toHaveLength(11);
+});
+
+it('a storm waits, and says so, while the group has too many open urgent messages', async () => {
+  const { chat, ann, id, addBot, fire, after, texts } = await world();
+  const { caller } = await addBot('other', 'write');
+  const urgent = {
+    target: { conversationId: id },
+    text: 'x',
+    content: { type: 'urgent', mode: 'any' },
+  } as const;
+  let last: Message | undefined;
+  for (const i of range(100))
+    last = await chat.messages.send(caller, { ...urgent, clientMessageId: `m${i}`, knownSeq: 0 });
+  await fire('a');
+  expect(await after(0)).toEqual([]);
+  await chat.urgent.acknowledge(ann, last ?? expect.fail());
+  expect(await after(0)).toEqual(['open: 1 alert']);
+  expect((await texts()).filter((text) => text.includes('as soon as there is room'))).toHaveLength(1);
+});
+
+it('a merged alert pages once, wherever a node dies', async () => {
+  const { store, clock, fire, recover, messages, after, useOwnPages } = await world();
+  await useOwnPages();
+  for (let commits = 0, deaths = 1; deaths > 0; commits += 1) {
+    const dying = async (work: (chat: Chat) => Promise<unknown>) =>
+      work((await startChat({ store: dyingAfter(store, commits), clock, retention })).chat).then(
+        () => 0,
+        () => 1,
+      );
+    const name = `alert${commits}`;
+    clock.now += minute;
+    deaths = await dying(async (chat) => fire(name, chat));
+    await fire(name);
+    deaths += await dying(async (chat) => chat.stormJob.advance());
+    expect((await after(0)).slice(commits)).toEqual(['open: 1 alert']);
+    expect((await messages()).filter(({ text }) => text.includes(name))).toHaveLength(1);
+    await recover(name);
+    await after(0);
+  }
+});
+
+it('the job pages by itself, and leaves nothing behind', async () => {
+  const { chat, store, clock, ann, named, fire, stormPages, useOwnPages } = await world({
+    retention: { isMyTurn: () => true },
+  });
+  await useOwnPages();
+  await fire('a');
+  await eventually('the storm pages', async () => (await stormPages()).length === 1);
+  await chat.bots.remove(ann, named);
+  clock.now += hour;
+  for (let i = 0; i < 2; i += 1) await chat.stormJob.advance();
+  expect((await store.read([botKeys.storms(), botKeys.allMerged()])).results.flat()).toEqual([]);
+});

@@ -1,12 +1,14 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { records } from '../../src/chat/records/records.js';
 import { urgentKeys } from '../../src/chat/store-keys/urgent-keys.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
+import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { startPaging } from '../testkit/domain/paging-world.js';
-import { any, each, expectRefusal, hour, step } from '../testkit/domain/urgent-group.js';
+import { startChat } from '../testkit/domain/test-chat.js';
+import { any, each, expectRefusal, hour, retention, step } from '../testkit/domain/urgent-group.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
 
 const emptyStep = { ...step, people: [], teams: ['empty'] };
@@ -176,6 +178,34 @@ it('a message to an empty team or an empty channel is stored, and goes to the ow
   await send('fire', {}, ann);
   await settle();
   expect(await told('page-unreached')).toBe('ann,olga');
+});
+
+it('an alert goes to the owners where all members would be too many', async () => {
+  const { outside, send, addBot, addPhone, settle } = await world();
+  const { maxRecipients } = urgentLimits;
+  onTestFinished(() => void Object.assign(urgentLimits, { maxRecipients }));
+  urgentLimits.maxRecipients = 2;
+  for (const name of ['ann', 'cat'] as const) await addPhone(name);
+  await send('fire', {}, (await addBot()).bot);
+  await settle();
+  expect(outside.notified).toEqual(['push ann']);
+});
+
+it('a backup has the timeline, and what is left to do', async () => {
+  const { store, folder } = await storeInFolder();
+  const { chat, join, clock } = await startChat({ store, retention });
+  const [ann] = [await join('ann'), await join('ben')];
+  const request = { text: 'fire', content: any, clientMessageId: 'a', knownSeq: undefined };
+  const sent = await chat.messages.send(ann, { ...request, target: { username: 'ben' } });
+  await chat.escalations.judge(sent, { attempt: 1, reach: 'none', outcome: 'reachedNobody' });
+  const copy = await openStore();
+  await restoreText(copy, await backupOf(folder));
+  const restored = (await startChat({ store: copy, clock, retention })).chat;
+  const { entries } = await restored.urgent.timeline(ann, sent, { pageSize: 0, pageToken: '' });
+  expect(entries).toMatchObject([{ event: 'reachedNobody' }]);
+  expect(await restored.escalations.list()).toMatchObject([
+    { begun: [{ kind: 'first' }, { kind: 'notice' }] },
+  ]);
 });
 
 it('begins no step without its people when a verdict overtakes a repeat', async () => {

@@ -4,6 +4,9 @@ import type { Reach } from '../records/urgent-records.js';
 import type { Aim } from '../urgent/escalations.js';
 import type { LoggedDelivery } from '../urgent/delivery-log.js';
 
+/** Milliseconds after which an attempt that has notified nobody falls through, although a hanging service may still take it. */
+const verdictTimeout = 10_000;
+
 /** A delivery, with the people who were notified if it was accepted. A hook can stand for many, or for none. */
 export type Report = Pick<LoggedDelivery, 'recipient' | 'method' | 'result'> & {
   readonly accountIds: readonly string[];
@@ -16,6 +19,7 @@ export class AttemptResults {
   private readonly notified = new Map<DeliveryMethod, Set<string>>();
   /** The methods whose first try has not ended. */
   private readonly untried: Set<DeliveryMethod>;
+  private deadline = Infinity;
 
   constructor(methods: readonly DeliveryMethod[]) {
     this.untried = new Set(methods);
@@ -24,6 +28,11 @@ export class AttemptResults {
   get reach(): Reach {
     const methods = [...this.notified.keys()];
     return methods.some((one) => one !== 'app') ? 'delivered' : methods.length > 0 ? 'app' : 'none';
+  }
+
+  /** A try begins. The wait for the store before the first one says nothing about the people. `now`: monotonic. */
+  begin(now: number): void {
+    this.deadline = Math.min(this.deadline, now + verdictTimeout);
   }
 
   add({ accountIds, ...delivery }: Report & LoggedDelivery): void {
@@ -39,11 +48,13 @@ export class AttemptResults {
   }
 
   /** Undefined while a first try may still reach somebody. It never waits for retries. */
-  outcome({ accountIds, methods, isAnswered }: Aim, isOverdue: boolean): Verdict['outcome'] {
+  outcome({ accountIds, methods, isAnswered }: Aim, now: number): Verdict['outcome'] {
     if (isAnswered) return 'reached';
     if (accountIds.length === 0) return 'noRecipients';
     if (methods.some((method) => accountIds.some((id) => this.notified.get(method)?.has(id))))
       return 'reached';
-    return isOverdue || !methods.some((method) => this.untried.has(method)) ? 'reachedNobody' : undefined;
+    return now >= this.deadline || !methods.some((method) => this.untried.has(method))
+      ? 'reachedNobody'
+      : undefined;
   }
 }

@@ -19,8 +19,6 @@ import type { Try, UrgentChannels } from './urgent-channels.js';
 const interval = 500;
 const sweepInterval = 3_600_000;
 const retryDelays = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000, 120_000];
-/** An attempt that has notified nobody by then falls through, although a service that hangs may still take it. */
-const verdictTimeout = 10_000;
 /** Between two looks at the results of an attempt. */
 const resultsInterval = 250;
 /** Repeats that one run begins. Steps have no limit, so they overtake a backlog. */
@@ -170,6 +168,7 @@ export class EscalationJob {
       if (!audience) return true;
       // A retry must not ring the people of later steps once more.
       first ??= [...audience.numbers.values()];
+      results.begin(context.elapsed());
       // All get the time of the try, because the moment of a result could reveal a block.
       const common = { ...labelOf(attempt), time: context.now() };
       const report = ({ result, ...rest }: Report): void =>
@@ -199,18 +198,16 @@ export class EscalationJob {
     sends: Promise<unknown>,
   ): Promise<boolean> {
     const { context, escalations } = this.parts;
-    const deadline = context.elapsed() + verdictTimeout;
     const ended = sends.then(() => true);
     let aim: Aim | undefined;
     let committed: string | undefined;
-    const state = (): string =>
-      `${aim && results.outcome(aim, context.elapsed() >= deadline)} ${results.reach}`;
+    const state = (): string => `${aim && results.outcome(aim, context.elapsed())} ${results.reach}`;
     const isNews = (): boolean => committed !== state();
     const judge = async (): Promise<boolean> => {
       const isJudged = attempt.needsVerdict && (await escalations.hasTimeline());
       if (isJudged) aim ??= await escalations.aimOf(target, attempt);
       const [current, { reach }] = [state(), results];
-      const outcome = aim && results.outcome(aim, context.elapsed() >= deadline);
+      const outcome = aim && results.outcome(aim, context.elapsed());
       // The sends also fail when the node closes, which says nothing about the people.
       if (aim && isNews() && (outcome ?? reach !== 'none') && !this.job.closed)
         await escalations.judge(target, { attempt: attempt.number, reach, outcome });

@@ -119,13 +119,17 @@ it("addresses a group's first step, and tells the sender who cannot be reached",
   await cat.field('Crew').fill('@all Help');
   await button(cat, 'Urgent').click();
   await page.getByText('Alerts until acknowledged: dan, eli').waitFor();
-  await cat.field('Crew').fill('The disk is full');
+  await cat.field('Crew').fill('Logs lost their @timestamp field');
   await page.getByText(/Alerts until acknowledged: dan$/).waitFor();
   expect(await violations(cat)).toEqual([]);
   await cat.field('Crew').press('Enter');
   await status(cat).getByText('Cannot be reached: dan').waitFor();
-  await status(cat).getByText('Next step').waitFor();
+  await status(cat).getByText('Reached nobody').waitFor();
   expect(await violations(cat)).toEqual([]);
+  await button(cat, 'Timeline').click();
+  const chapters = page.getByRole('dialog', { name: 'Timeline' }).getByRole('listitem');
+  await chapters.getByText('Push notification · No device').first().waitFor();
+  await chapters.filter({ hasText: 'Step 2' }).getByText('This attempt reached nobody.').waitFor();
 });
 
 it('rings in one tab when a later step adds the user, also in a thread, and falls silent without a server', async () => {
@@ -138,7 +142,10 @@ it('rings in one tab when a later step adds the user, also in a thread, and fall
     hal,
   );
   const conversationId = conversation?.id ?? '';
-  const steps = [{ afterSeconds: 1, people: ['gus'] }];
+  const steps = [
+    { afterSeconds: 1, people: ['gus'] },
+    { afterSeconds: 3_600, people: ['ida'] },
+  ];
   await client.urgent.setEscalationPolicy(
     { conversationId, policy: { senders: UrgentSenders.MEMBERS, repeatSeconds: 120, steps } },
     hal,
@@ -164,7 +171,7 @@ it('rings in one tab when a later step adds the user, also in a thread, and fall
     );
   await expect.poll(alarms).toEqual([1, 1]);
   await bannerIn(gus.page).getByRole('link').click();
-  await status(gus).waitFor();
+  await status(gus).getByText('Next step').waitFor();
 
   const release = await gus.hold('AcknowledgeMessage');
   await bannerIn(gus.page).getByRole('button').click();

@@ -37,6 +37,19 @@ it('addresses those named, else those mentioned, else the first step, else every
   await expectRefusal(send('fire'), 'URGENT_DENIED');
 });
 
+it('previews the people whom a send addresses', async () => {
+  const { chat, id, ben, send, setPolicy, notified } = await startUrgent();
+  await chat.teams.create(operator, { name: 'oncall', usernames: ['ben', 'cat'] });
+  await setPolicy({ steps: [step] });
+  for (const text of ['fire', '@timestamp', '@ben', '@ann @oncall @typo', '@channel', '`@ann`']) {
+    const { people } = await chat.messages.previewUrgent(ben, id, text);
+    const names = people.map(({ username }) => username);
+    expect(names.sort().join(), text).toBe(await notified(await send(text)));
+  }
+  await setPolicy({ senders: 'admins' });
+  await expectRefusal(chat.messages.previewUrgent(ben, id, ''), 'URGENT_DENIED');
+});
+
 it('is refused before schema 6', async () => {
   await expectRefusal((await startUrgent({}, 5)).send('fire'), 'UPGRADE_UNFINISHED');
 });

@@ -190,14 +190,17 @@ function Unanswered({
 }) {
   const waiting = recipients.filter(({ acknowledgeTime }) => acknowledgeTime === undefined);
   if (waiting.length === 0) return null;
+  const reachable = waiting.filter(({ reach = 'push' }) => !isOpen || reach === 'push');
   return (
     <div className={styles.unanswered}>
       <p>
         <strong>{t('urgent.noAnswer')}</strong>
       </p>
-      <p>
-        <People people={waiting} />
-      </p>
+      {reachable.length > 0 && (
+        <p>
+          <People people={reachable} />
+        </p>
+      )}
       {(['noDevice', 'quietHours', 'connected'] as const).map((reach) => {
         const people = isOpen ? waiting.filter((one) => one.reach === reach) : [];
         return (

@@ -35,8 +35,10 @@ export function UrgentControls({ message, urgent }: UrgentControlsProps) {
           {t('urgent.nobodyNote')}
         </p>
       )}
-      {group && waiting.length > 0 && <p>{t('urgent.waitingFor', { names: fewNames(waiting, nameOf) })}</p>}
-      {unreached.length > 0 && !urgent.reachedNobody && (
+      {group && waiting.length > unreached.length && (
+        <p>{t('urgent.waitingFor', { names: fewNames(waiting, nameOf) })}</p>
+      )}
+      {unreached.length > 0 && (
         <p role="status" className={styles.problem}>
           {t('urgent.unreached', { names: fewNames(unreached, nameOf) })}
         </p>

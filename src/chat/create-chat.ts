@@ -230,7 +230,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   const { devicePush } = notifications;
   const notices = new Notices({ ...core, devicePush, mail: options.mail, isMyTurn: isEscalating });
   const pager = new Pager({ context, live, devicePush, mail: options.mail });
-  const drills = createDrills(core, notifications.devicePush, options.mail);
+  const drills = createDrills({ ...core, devicePush, pager, services: options.push, mail: options.mail });
   const { indexer, suggest, ...search } = createSearch(core, options.search);
   const { hookJob, ...bots } = createBots({ ...core, files }, options.hooks);
   const acknowledgeTokens = new AcknowledgeTokens(context, core.urgent);
@@ -389,6 +389,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         reminderJob.close(),
         notices.job.close(),
         ...drills.jobs.map(async (job) => job.close()),
+        drills.sender.close(),
         sso.sessionReconciler?.close(),
         sso.directoryReconciler?.close(),
         sso.outageMonitor.close(),

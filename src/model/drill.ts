@@ -1,3 +1,5 @@
+import type { UrgentDelivery } from './content/urgent-timeline.js';
+
 export const drillLimits = {
   /** Drills whose reports are kept. */
   kept: 24,
@@ -25,14 +27,20 @@ export type DrillSchedule = {
   readonly nextTime: number;
   /** 0: once. */
   readonly intervalDays: number;
+  /** Also sends an email. */
+  readonly email?: boolean | undefined;
 };
 
 export type DrillList = { readonly drills: readonly Drill[]; readonly schedule: DrillSchedule | undefined };
+
+export type DrillDelivery = Pick<UrgentDelivery, 'method' | 'result' | 'count'>;
 
 export type DrillResult = {
   readonly username: string;
   readonly reach: DrillReach;
   readonly answerTime: number | null;
+  /** Those of one method are in the order of time. */
+  readonly deliveries: readonly DrillDelivery[];
 };
 
 /** Null without an answer. */

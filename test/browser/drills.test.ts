@@ -37,6 +37,7 @@ it('an owner sends a drill, which is answered in the page and from a notificatio
   await page.getByRole('button', { name: /^Account/ }).click();
   await page.getByRole('menuitem', { name: 'Administration' }).click();
   await page.getByRole('link', { name: 'Drills' }).click();
+  await page.getByLabel('Also send email').check();
   await page.getByRole('button', { name: 'Send drill now' }).click();
   await page.getByText('Answered: 0/2').waitFor();
   const banner = page.getByRole('region', { name: 'Urgent messages' });
@@ -95,4 +96,14 @@ it('an owner sends a drill, which is answered in the page and from a notificatio
     `dispatchEvent(Object.assign(new Event('notificationclick'), { notification, action: 'acknowledge', waitUntil() {} }))`,
   );
   await page.getByText('Answered: 2/2').waitFor();
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: 'ben' })
+    .getByText('Push notification · Accepted')
+    .waitFor();
+  await page.getByText('Email · No mail server').first().waitFor();
+  await page.getByText('App was open').first().waitFor();
+  // The link in an email has the same kind of token.
+  const link = `${webAddress}/acknowledge/${pushed()?.check?.token ?? ''}`;
+  expect((await fetch(link, { method: 'POST' })).status).toBe(200);
 });

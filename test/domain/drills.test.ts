@@ -1,10 +1,17 @@
 import { expect, it } from 'vitest';
 import type { Email, MailResult } from '../../src/chat/notifications/email/mail-service.js';
-import type { PushOutcome, PushServices } from '../../src/chat/notifications/push/push-service.js';
+import { retryDelays } from '../../src/chat/notifications/pager.js';
+import type {
+  PushMessage,
+  PushOutcome,
+  PushServices,
+} from '../../src/chat/notifications/push/push-service.js';
 import { drillKeys } from '../../src/chat/store-keys/drill-keys.js';
 import { drillLimits } from '../../src/model/drill.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
-
+import { MemoryStore } from '../testkit/store/memory-store.js';
+import { exportText, importText, openStore } from '../testkit/data/transfer.js';
+import { setSchema } from '../testkit/store/set-schema.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
 import { Subscriber, password, startChat } from '../testkit/domain/test-chat.js';
 
@@ -15,6 +22,7 @@ const retention = { isMyTurn: () => false };
 
 async function start(outcomes: PushOutcome[] = [], options: Parameters<typeof startChat>[0] = {}) {
   const tokens: string[] = [];
+  const pushes: (PushMessage & { readonly payload: PushPayload })[] = [];
   const bytes = new Uint8Array(1);
   const push: PushServices = {
     accepts: () => true,
@@ -23,9 +31,10 @@ async function start(outcomes: PushOutcome[] = [], options: Parameters<typeof st
     pause: () => 0,
     close: () => undefined,
     newKeyPair: () => ({ publicKey: bytes, privateKey: bytes }),
-    send: async (_, { text }) => {
-      const { check } = JSON.parse(text) as PushPayload;
-      if (check) tokens.push(check.token);
+    send: async (_, message) => {
+      const payload = JSON.parse(message.text) as PushPayload;
+      pushes.push({ ...message, payload });
+      if (payload.check?.token) tokens.push(payload.check.token);
       return Promise.resolve(outcomes.shift() ?? 'accepted');
     },
   };
@@ -36,7 +45,28 @@ async function start(outcomes: PushOutcome[] = [], options: Parameters<typeof st
     secret: bytes,
     withText: true,
   });
-  return { ...world, ...world.chat.drills, tokens };
+  const { admin } = world.chat.drills;
+  /** Each person's deliveries, as "method result count". */
+  const report = async (id: string) =>
+    Object.fromEntries(
+      (await admin.results(operator, id)).results.map(({ username, deliveries }) => [
+        username,
+        deliveries.map(({ method, result, count }) => `${method} ${result} ${count}`),
+      ]),
+    );
+  return { ...world, ...world.chat.drills, tokens, pushes, report };
+}
+
+function mailServer(results: MailResult[]) {
+  const emails: Email[] = [];
+  const send = async (email: Email) => {
+    emails.push(email);
+    return Promise.resolve({ result: results.shift() ?? 'accepted', answer: '' });
+  };
+  return {
+    emails,
+    mail: { service: { send, close: () => undefined }, pages: () => ['https://chat.example'] },
+  };
 }
 
 it.each([
@@ -73,13 +103,18 @@ it('starts one drill after downtime, even with two leaders', async () => {
 
 it('forgets old drills and deleted accounts', async () => {
   const { chat, admin, sender, store, clock, ben } = await start();
-  for (let i = 0; i <= drillLimits.kept; i += 1, clock.now += 1)
+  for (let i = 0; i <= drillLimits.kept; i += 1, clock.now += 1) {
     await admin.start(operator, `d${i}`, ['ben']);
+    if (i === 0) await sender.round();
+  }
   await sender.round();
+  expect(await store.count(drillKeys.deliveries('d0'))).toBe(0);
   expect(await store.count(drillKeys.drills())).toBe(drillLimits.kept);
   expect(await store.count(drillKeys.results('d0'))).toBe(0);
+  expect(await store.count(drillKeys.deliveries('d1'))).toBe(1);
   await chat.accounts.delete(ben, { password });
   await expect.poll(async () => store.count(drillKeys.results('d1'))).toBe(0);
+  expect(await store.count(drillKeys.deliveries('d1'))).toBe(0);
 });
 
 it('warns twice, and an answer renews only a live login', async () => {
@@ -103,24 +138,118 @@ it('warns twice, and an answer renews only a live login', async () => {
     await expect(answers.answerWith(token)).rejects.toMatchObject({ reason: 'DRILL_NOT_FOUND' });
 });
 
-it('retries a push service that does not respond', async () => {
-  const { admin, sender, tokens } = await start([1_000]);
+it('pushes like a page, repeats for ten minutes, and can be answered for a day', async () => {
+  const { chat, admin, answers, sender, clock, ann, ben, pushes, report } = await start();
+  await admin.start(operator, 'one', ['ann', 'ben']);
+  for (let minute = 0; minute < 15; minute += 1, clock.now += 60_000) {
+    chat.live.receive({
+      present: [{ accountId: ben.accountId, activeFor: 0, connectedFor: 60_000 }],
+      typing: [],
+    });
+    await sender.round();
+  }
+  expect(new Set(pushes.map(({ payload }) => payload.seq)).size).toBe(5);
+  expect(pushes).toMatchObject(Array.from({ length: 5 }, () => ({ urgent: true, skipsBackoff: true })));
+  expect(await report('one')).toEqual({
+    ann: ['push accepted 5'],
+    ben: ['app accepted 5', 'push noDevice 5'],
+  });
+  expect(await admin.list(operator)).toMatchObject({ drills: [{ state: 'sent' }] });
+  expect(await answers.pending(ann)).toMatchObject({ ringSeconds: 0 });
+  clock.now += day;
+  expect(await answers.pending(ann)).toBeUndefined();
+});
+
+it('takes the notification off the devices after an answer, and does not repeat it', async () => {
+  const { admin, answers, sender, clock, ann, pushes } = await start();
   await admin.start(operator, 'one', ['ann']);
-  for (const reach of ['unreachable', 'pushed', 'pushed']) {
+  const { now } = clock;
+  await sender.round();
+  await answers.answer(ann);
+  for (let minute = 0; minute < 5; minute += 1, clock.now += 60_000) await sender.round();
+  expect(pushes.map(({ payload }) => [payload.id, payload.seq])).toEqual([
+    [`drill-${now}`, now + 1],
+    [`drill-${now}`, 0],
+  ]);
+});
+
+it('retries a push service that does not respond', async () => {
+  const { admin, sender, clock, tokens, report } = await start([1_000]);
+  await admin.start(operator, 'one', ['ann']);
+  for (const reach of ['unreachable', 'unreachable', 'pushed', 'pushed']) {
     await sender.round();
     expect((await admin.results(operator, 'one')).results).toMatchObject([{ reach }]);
+    clock.now += 500;
   }
   expect(tokens).toHaveLength(2);
+  expect(await report('one')).toEqual({ ann: ['push failed 1', 'push accepted 1'] });
+});
+
+it('sends a drill that downtime has delayed, and gives up after the retries of a page', async () => {
+  const { admin, sender, clock, tokens, report } = await start(Array.from({ length: 20 }, () => 1_000));
+  await admin.start(operator, 'one', ['ann']);
+  clock.now += day / 2;
+  for (let i = 0; i < 12; i += 1, clock.now += 120_000) await sender.round();
+  expect(tokens).toHaveLength(retryDelays.length + 1);
+  expect(await report('one')).toEqual({ ann: ['push failed 1', 'push givenUp 1'] });
+});
+
+it('emails once, also with a new leader, and the link answers', async () => {
+  const { emails, mail } = mailServer(['accepted', 'later']);
+  const { chat, admin, answers, sender, store, clock, ben, report } = await start([], { mail });
+  await chat.mail.set(ben, { address: 'ben@example.org', withText: false, language: 'en' });
+  await chat.mail.confirm(ben, /\d{6,}/.exec(emails.pop()?.text ?? '')?.[0] ?? '');
+  await admin.setSchedule(operator, {
+    to: ['ann', 'ben'],
+    nextTime: clock.now + 1,
+    intervalDays: 0,
+    email: true,
+  });
+  const next = (await startChat({ store, clock, retention, mail })).chat.drills.sender;
+  for (const leader of [sender, sender, next]) {
+    clock.now += 1_000;
+    await leader.round();
+    await leader.settled();
+  }
+  expect(emails).toHaveLength(2);
+  const { ann: toAnn, ben: toBen } = await report((await admin.list(operator)).drills[0]?.id ?? '');
+  expect(toAnn).toContain('email noAddress 1');
+  expect(toBen).toEqual(['push noDevice 1', 'email failed 1', 'email accepted 1']);
+  expect(await answers.redeem('wrong')).toBe(false);
+  expect(await answers.redeem(/acknowledge\/(.*)\?/.exec(emails[1]?.text ?? '')?.[1] ?? '')).toBe(true);
+  expect(await answers.pending(ben)).toBeUndefined();
+});
+
+it('exports email drills as version 7', async () => {
+  const { chat, store } = await startChat({ retention });
+  await chat.drills.admin.start(operator, 'one', [], true);
+  const [text, copy] = [await exportText(store), await openStore()];
+  expect(text).toContain('"version":7');
+  await importText(copy, text);
+  expect(await exportText(copy)).toContain('"email":true');
+});
+
+it('stores nothing new while older nodes may run', async () => {
+  const store = new MemoryStore();
+  await setSchema(store, 6);
+  const { admin, sender } = await start([], { store });
+  await expect(admin.start(operator, 'one', ['ann'], true)).rejects.toMatchObject({
+    reason: 'UPGRADE_UNFINISHED',
+  });
+  await admin.start(operator, 'one', ['ann']);
+  await sender.round();
+  expect((await admin.results(operator, 'one')).results).toMatchObject([{ reach: 'pushed', deliveries: [] }]);
 });
 
 it('passes quiet hours only if urgent messages do, while a warning waits for their end', async () => {
-  const { chat, admin, sender, warnings, clock, ann, tokens } = await start();
+  const { chat, admin, answers, sender, warnings, clock, ann, tokens } = await start();
   clock.now += 80 * day;
   for (const reach of ['quiet', 'pushed']) {
     await chat.quiet.update(ann, { until: clock.now + day, urgent: reach === 'pushed' });
     await admin.start(operator, reach, ['ann']);
     await sender.round();
     expect((await admin.results(operator, reach)).results).toMatchObject([{ reach }]);
+    expect(await answers.pending(ann)).toMatchObject({ ringSeconds: reach === 'quiet' ? 0 : 600 });
   }
   for (const count of [1, 2]) {
     await warnings.round();
@@ -158,13 +287,7 @@ it('neither starts nor warns while the time is in doubt (G13)', async () => {
 });
 
 it('repeats a warning by email until the mail server accepts it', async () => {
-  const results: MailResult[] = ['accepted', 'later'];
-  const emails: Email[] = [];
-  const send = async (email: Email) => {
-    emails.push(email);
-    return Promise.resolve({ result: results.shift() ?? 'accepted', answer: '' });
-  };
-  const mail = { service: { send, close: () => undefined }, pages: () => ['https://chat.example'] };
+  const { emails, mail } = mailServer(['accepted', 'later']);
   const { chat, warnings, clock, ben } = await start([], { mail });
   await chat.mail.set(ben, { address: 'ben@example.org', withText: false, language: 'en' });
   await chat.mail.confirm(ben, /\d{6,}/.exec(emails.pop()?.text ?? '')?.[0] ?? '');

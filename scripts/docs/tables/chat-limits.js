@@ -60,6 +60,7 @@ const limits = {
   'src/model/drill.ts': [
     ['Kept reports of drills', 'drillLimits.kept'],
     ['Named people and teams of a drill', 'drillLimits.names'],
+    ['Minutes for which a drill rings', 'drillLimits.ringPeriod', 60_000],
     ['Hours to answer a drill', 'drillLimits.answerPeriod', hour],
   ],
   'src/model/break-glass.ts': [

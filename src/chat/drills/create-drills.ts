@@ -1,11 +1,13 @@
 import { Job } from '../../platform/jobs/job.js';
-import type { JobResult } from '../../platform/jobs/job.js';
+import type { JobOptions, JobResult } from '../../platform/jobs/job.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { MailOptions } from '../notifications/create-notifications.js';
+import type { Pager } from '../notifications/pager.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
+import type { PushServices } from '../notifications/push/push-service.js';
 import type { ServiceStore } from '../service/service-store.js';
-import { CheckPush } from './check-push.js';
 import { DrillAnswers } from './drill-answers.js';
+import { DrillChannels } from './drill-channels.js';
 import { DrillSender } from './drill-sender.js';
 import { DrillStore } from './drill-store.js';
 import { ExpiryWarnings } from './expiry-warnings.js';
@@ -13,6 +15,10 @@ import { ExpiryWarnings } from './expiry-warnings.js';
 type DrillsDependencies = {
   readonly context: ChatContext;
   readonly service: ServiceStore;
+  readonly pager: Pager;
+  readonly devicePush: DevicePush;
+  readonly services: PushServices | undefined;
+  readonly mail: MailOptions | undefined;
   readonly isMyTurn: () => boolean;
 };
 
@@ -24,16 +30,12 @@ export type Drills = {
   readonly jobs: readonly Job[];
 };
 
-export function createDrills(
-  { context, service, isMyTurn }: DrillsDependencies,
-  devicePush: DevicePush,
-  mail: MailOptions | undefined,
-): Drills {
+export function createDrills(parts: DrillsDependencies): Drills {
+  const { context, service, devicePush, mail, isMyTurn } = parts;
   const answers = new DrillAnswers(context);
-  const push = new CheckPush(context, answers, devicePush);
-  const sender = new DrillSender(context, push);
-  const warnings = new ExpiryWarnings(context, push, mail);
-  const jobOf = (name: string, interval: number, work: DrillSender | ExpiryWarnings): Job => {
+  const sender = new DrillSender(context, new DrillChannels({ ...parts, answers }));
+  const warnings = new ExpiryWarnings(context, answers, devicePush, mail);
+  const jobOf = (name: string, interval: JobOptions['interval'], work: DrillSender | ExpiryWarnings): Job => {
     const job: Job = new Job({
       name,
       interval,
@@ -47,6 +49,9 @@ export function createDrills(
     });
     return job;
   };
-  const jobs = [jobOf('drills', 5_000, sender), jobOf('expiry_warnings', 3_600_000, warnings)];
+  const jobs = [
+    jobOf('drills', () => Math.min(5_000, sender.retryDelay), sender),
+    jobOf('expiry_warnings', 3_600_000, warnings),
+  ];
   return { admin: new DrillStore(context, service), answers, sender, warnings, jobs };
 }

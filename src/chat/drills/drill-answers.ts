@@ -6,13 +6,13 @@ import { encodeSession, lifetime } from '../auth/sessions/session-renewal.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { mayRing } from '../notifications/quiet-hours/may-ring.js';
 import { callerProfile } from '../people/account-lookup.js';
 import { records } from '../records/records.js';
 import { isSuspended } from '../service/suspension.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { drillKeys } from '../store-keys/drill-keys.js';
 import { keys } from '../store-keys/keys.js';
-import { isQuiet } from './check-push.js';
 import { drillsOf, updateRow } from './drill-rows.js';
 
 type Device = Pick<Caller, 'accountId' | 'sessionId'>;
@@ -35,14 +35,14 @@ export class DrillAnswers {
     if (!newest) return undefined;
     const { createTime } = newest.drill;
     const left = Math.min(createTime - this.context.now(), 0) + drillLimits.ringPeriod;
-    const rings = left > 0 && !(await isQuiet(this.context, accountId, 'drill'));
+    const rings = left > 0 && (await mayRing(this.context, accountId));
     return { createTime, ringSeconds: rings ? Math.ceil(left / 1_000) : 0 };
   }
 
   /** Renews the login and answers all open drills. Returns whether there are any. */
   async answer(device: Device): Promise<boolean> {
     const { store, now } = this.context;
-    await this.renew(device);
+    if (device.sessionId !== '') await this.renew(device);
     const open = await this.openDrills(device.accountId);
     for (const { drill } of open)
       await updateRow(
@@ -54,7 +54,7 @@ export class DrillAnswers {
     return open.length > 0;
   }
 
-  /** Lets a notification call `answer` for its device, and nothing else. */
+  /** Lets a notification call `answer` for its device, and nothing else. An email's token has no session id. */
   async token({ accountId, sessionId }: Device, expireTime: Time): Promise<string> {
     return this.tokens.seal(purpose, [accountId, sessionId, expireTime]);
   }
@@ -68,6 +68,16 @@ export class DrillAnswers {
     await callerProfile(store, accountId);
     if (await isSuspended(store, accountId)) throw new ChatError('SESSION_ENDED');
     return this.answer({ accountId, sessionId });
+  }
+
+  /** For the link in an email. False if the token is wrong or old, or its person has lost access. */
+  async redeem(token: string): Promise<boolean> {
+    try {
+      return await this.answerWith(token);
+    } catch (error) {
+      if (error instanceof ChatError && ['NOT_FOUND', 'UNAUTHENTICATED'].includes(error.code)) return false;
+      throw error;
+    }
   }
 
   private async openDrills(accountId: string) {

@@ -10,6 +10,7 @@ import { records } from '../records/records.js';
 import type { AccountRecord } from '../records/records.js';
 import { applied, optimistically } from '../store-access/optimistic.js';
 import { readPages } from '../store-access/read-pages.js';
+import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { drillKeys } from '../store-keys/drill-keys.js';
 import { accountRange } from '../store-keys/keys.js';
 import { updateRow } from './drill-rows.js';
@@ -22,8 +23,13 @@ export async function* activePeople(store: Store): AsyncGenerator<readonly Accou
       .filter(({ state, username }) => state === 'active' && !isBot(username));
 }
 
-/** Throws DRILL_INVALID or ACCOUNT_NOT_FOUND. */
-export async function resolveAudience(store: Store, to: readonly string[]): Promise<DrillAudience> {
+/** Throws DRILL_INVALID, ACCOUNT_NOT_FOUND or UPGRADE_UNFINISHED. */
+export async function resolveAudience(
+  store: Store,
+  to: readonly string[],
+  email: boolean,
+): Promise<DrillAudience> {
+  if (email) await requireSchema(store, firstSchemaWith.drillDeliveries);
   if (to.length > drillLimits.names || to.some((name) => name.length > 64))
     throw new ChatError('DRILL_INVALID');
   const names = [...new Set(to.map((name) => foldUsername(name.replace(/^@/, ''))))];
@@ -37,7 +43,7 @@ export async function resolveAudience(store: Store, to: readonly string[]): Prom
         return account.record.id;
       }),
   );
-  return { everybody: to.length === 0, accountIds, teams };
+  return { everybody: to.length === 0, accountIds, teams, ...(email && { email }) };
 }
 
 /** Undefined if all who were named have left, because an empty list means everybody. */

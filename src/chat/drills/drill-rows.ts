@@ -1,3 +1,4 @@
+import type { DrillDelivery } from '../../model/drill.js';
 import type { Store, Key } from '../../storage/kv/store.js';
 import type { DrillRecord, DrillResultRecord, DrillAudience } from '../records/drill-records.js';
 import type { RecordType } from '../records/record.js';
@@ -52,7 +53,37 @@ export async function forgetDrills(store: Store, accountId: string): Promise<voi
   const without = ({ accountIds }: DrillAudience) =>
     accountIds.includes(accountId) ? { accountIds: accountIds.filter((id) => id !== accountId) } : undefined;
   await updateRow(store, drillKeys.schedule(), records.drillSchedule, without);
-  const results = (await readDrills(store)).map(({ id }) => ({ key: drillKeys.result(id, accountId) }));
-  for (const { key } of (await readAll(store, [...results, drillKeys.warningsOf(accountId)])).flat())
+  for (const { drill } of await drillsOf(store, accountId)) await forgetResult(store, drill.id, accountId);
+  for (const { key } of await readRange(store, drillKeys.warningsOf(accountId)))
     await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
+}
+
+export async function forgetResult(store: Store, id: string, accountId: string): Promise<void> {
+  await store.commit({
+    reserve: true,
+    checks: [],
+    writes: [
+      { type: 'delete', key: drillKeys.result(id, accountId) },
+      { type: 'deleteRange', ...drillKeys.deliveriesTo(id, accountId) },
+    ],
+  });
+}
+
+/** The deliveries to a page of a drill's people, oldest first, by account id. */
+export async function readDeliveries(
+  store: Reader,
+  id: string,
+  page: readonly DrillResultRecord[],
+): Promise<ReadonlyMap<string, readonly DrillDelivery[]>> {
+  const deliveries = new Map<string, DrillDelivery[]>();
+  const [first, last] = [page[0], page.at(-1)];
+  if (!first || !last) return deliveries;
+  const { start } = drillKeys.deliveriesTo(id, first.accountId);
+  const { end } = drillKeys.deliveriesTo(id, last.accountId);
+  for (const { value } of await readRange(store, { start, end })) {
+    const { recipient, method, result, count } = records.timelineEntry.decode(value);
+    const known = deliveries.get(String(recipient)) ?? [];
+    if (method && result) deliveries.set(String(recipient), [...known, { method, result, count }]);
+  }
+  return deliveries;
 }

@@ -1,44 +1,65 @@
 import { drillLimits } from '../../model/drill.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
-import { findProfile } from '../people/account-lookup.js';
-import type { DrillRecord, DrillResultRecord } from '../records/drill-records.js';
+import type { DrillRecord } from '../records/drill-records.js';
 import { records } from '../records/records.js';
 import { clearRange } from '../store-access/clear-range.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { readPages } from '../store-access/read-pages.js';
 import { drillKeys } from '../store-keys/drill-keys.js';
-import type { CheckPush } from './check-push.js';
 import { listAudience } from './drill-audience.js';
+import type { DrillChannels } from './drill-channels.js';
 import { readDrills, updateRow } from './drill-rows.js';
+import { DrillRun } from './drill-run.js';
 
 const day = 24 * 3_600_000;
 
-/** Milliseconds for which a push service that does not respond is tried again. */
-const retryPeriod = 15 * 60_000;
-
-/** Starts scheduled drills, pushes drills, and deletes old ones. The next leader can repeat every step. */
+/** Starts scheduled drills, sends drills, and deletes old ones. The next leader can repeat every step. */
 export class DrillSender {
+  private readonly runs = new Map<string, DrillRun>();
+  /** Emails can queue for minutes, so no round waits for them. By the drill's id. */
+  private readonly mailing = new Map<string, Promise<void>>();
+  private readonly closing = new AbortController();
+
   constructor(
     private readonly context: ChatContext,
-    private readonly push: CheckPush,
+    private readonly channels: DrillChannels,
   ) {}
+
+  /** Milliseconds until the next retry. Infinity: none is ahead. */
+  get retryDelay(): number {
+    const delays = [...this.runs.values()].map(({ retryTime }) => retryTime - this.context.now());
+    return Math.min(...delays.filter((delay) => delay > 0));
+  }
 
   async round(isWanted: () => boolean = () => true): Promise<void> {
     const { store } = this.context;
     await this.startScheduled();
     const drills = await readDrills(store);
-    for (const drill of drills.slice(0, drillLimits.kept))
-      if (drill.state !== 'sent') await this.send(drill, isWanted);
+    const open = drills.slice(0, drillLimits.kept).filter(({ state }) => state !== 'sent');
+    for (const id of this.runs.keys()) if (!open.some((drill) => drill.id === id)) this.runs.delete(id);
+    // Sessions are restored last, so an earlier attempt would find no device.
+    if (open.length > 0 && (await importUnfinished(store))) return;
+    for (const drill of open) await this.send(drill, isWanted);
     for (const { id } of drills.slice(drillLimits.kept)) {
       await clearRange(store, drillKeys.results(id), () => undefined);
+      await clearRange(store, drillKeys.deliveries(id), () => undefined);
       await store.commit({
         reserve: true,
         checks: [],
         writes: [{ type: 'delete', key: drillKeys.drill(id) }],
       });
     }
+  }
+
+  /** Waits for the emails that are under way. */
+  async settled(): Promise<void> {
+    await Promise.all(this.mailing.values());
+  }
+
+  async close(): Promise<void> {
+    this.closing.abort();
+    await this.settled();
   }
 
   /** One commit starts the drill and moves the schedule past all missed times. */
@@ -73,40 +94,23 @@ export class DrillSender {
     const { store } = this.context;
     await listAudience(store, drill);
     if (confirmedTime(this.context) < drill.createTime + drillLimits.answerPeriod) {
-      let isDone = true;
-      for await (const { entries } of readPages(store, drillKeys.results(drill.id), 100)) {
-        if (!isWanted()) return;
-        const done = await Promise.all(
-          entries.map(async ({ value }) => this.sendTo(drill, records.drillResult.decode(value))),
+      const run = this.runs.get(drill.id) ?? new DrillRun(this.context, this.channels, drill);
+      this.runs.set(drill.id, run);
+      if (drill.email && !this.mailing.has(drill.id) && isWanted())
+        this.mailing.set(
+          drill.id,
+          run
+            .advance('email', isWanted, this.closing.signal)
+            .catch((error: unknown) => {
+              if (isWanted())
+                this.context.logger.warn({ err: error }, "a drill's emails have to be tried again");
+            })
+            .finally(() => this.mailing.delete(drill.id)),
         );
-        isDone &&= done.every(Boolean);
-      }
-      if (!isDone) return;
+      await run.advance('push', isWanted, this.closing.signal);
+      await run.silenceAnswered();
+      if (!run.isOver) return;
     }
     await updateRow(store, drillKeys.drill(drill.id), records.drill, () => ({ state: 'sent' as const }));
-  }
-
-  /** False if the person has to be tried again. */
-  private async sendTo(drill: DrillRecord, result: DrillResultRecord): Promise<boolean> {
-    const isRetry =
-      result.reach === 'unreachable' &&
-      result.answerTime === null &&
-      confirmedTime(this.context) < drill.createTime + retryPeriod;
-    if (result.reach !== 'pending' && !isRetry) return true;
-    if (!(await findProfile(this.context.store, result.accountId))) {
-      // The account's deletion may have come before this row was written.
-      const key = drillKeys.result(drill.id, result.accountId);
-      await this.context.store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
-      return true;
-    }
-    const reach = await this.push.drill(result.accountId, drill);
-    if (reach !== result.reach)
-      await updateRow(
-        this.context.store,
-        drillKeys.result(drill.id, result.accountId),
-        records.drillResult,
-        () => ({ reach }),
-      );
-    return reach !== 'unreachable';
   }
 }

@@ -13,7 +13,7 @@ import { readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import { drillKeys } from '../store-keys/drill-keys.js';
 import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';
-import { readDrills } from './drill-rows.js';
+import { readDeliveries, readDrills } from './drill-rows.js';
 
 const idPattern = /^[\w-]{1,64}$/;
 const pageSize = 1_000;
@@ -27,11 +27,11 @@ export class DrillStore {
   ) {}
 
   /** Idempotent by `id`. The leader's job pushes the drill. */
-  async start(actor: Actor, id: string, to: readonly string[]): Promise<void> {
+  async start(actor: Actor, id: string, to: readonly string[], email = false): Promise<void> {
     const { store } = this.context;
     await this.admit(actor);
     if (!idPattern.test(id)) throw new ChatError('DRILL_INVALID');
-    const audience = await resolveAudience(store, to);
+    const audience = await resolveAudience(store, to, email);
     const key = drillKeys.drill(id);
     const drill = await this.service.change({
       reads: [key],
@@ -74,7 +74,13 @@ export class DrillStore {
     const to = stored && (await audienceNames(store, stored));
     return {
       drills,
-      schedule: stored && to && { to, nextTime: stored.nextTime, intervalDays: stored.intervalDays },
+      schedule: stored &&
+        to && {
+          to,
+          nextTime: stored.nextTime,
+          intervalDays: stored.intervalDays,
+          email: stored.email === true,
+        },
     };
   }
 
@@ -92,15 +98,19 @@ export class DrillStore {
     const start = pageToken === '' ? range.start : keyAfter(drillKeys.result(id, pageToken));
     const [entries = []] = (await store.read([{ ...range, start, limit: pageSize }])).results;
     const results = entries.map(({ value }) => records.drillResult.decode(value));
-    return { results, nextPageToken: results[pageSize - 1]?.accountId ?? '' };
+    const deliveries = await readDeliveries(store, id, results);
+    return {
+      results: results.map((one) => ({ ...one, deliveries: deliveries.get(one.accountId) ?? [] })),
+      nextPageToken: results[pageSize - 1]?.accountId ?? '',
+    };
   }
 
-  private async encodeSchedule({ to, nextTime, intervalDays }: DrillSchedule): Promise<Uint8Array> {
+  private async encodeSchedule({ to, nextTime, intervalDays, email }: DrillSchedule): Promise<Uint8Array> {
     const daysAhead = (nextTime - this.context.now()) / day;
     if (daysAhead <= 0 || daysAhead > drillLimits.intervalDays + 1 || intervalDays > drillLimits.intervalDays)
       throw new ChatError('DRILL_INVALID');
     return records.drillSchedule.encode({
-      ...(await resolveAudience(this.context.store, to)),
+      ...(await resolveAudience(this.context.store, to, email === true)),
       nextTime,
       intervalDays,
     });

@@ -3,6 +3,8 @@ import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import type { MailOptions } from '../notifications/create-notifications.js';
 import { expiryEmail } from '../notifications/email/email-templates.js';
+import type { DevicePush } from '../notifications/push/device-push.js';
+import { QuietPeriods } from '../notifications/quiet-hours/quiet-periods.js';
 import { records } from '../records/records.js';
 import type { SessionRecord } from '../records/records.js';
 import { isSuspended } from '../service/suspension.js';
@@ -13,11 +15,14 @@ import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
 import { drillKeys } from '../store-keys/drill-keys.js';
 import { keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
-import type { CheckPush } from './check-push.js';
+import type { DrillAnswers } from './drill-answers.js';
 import { activePeople } from './drill-audience.js';
 
 /** Milliseconds before the expiry at which a warning is due. */
 const leads = [14, 3].map((days) => days * 24 * 3_600_000);
+
+/** Workers of 0.3 show this. */
+const fallback = { sender: 'Holdfast', text: 'Your login expires soon.' };
 
 type Login = SessionRecord & {
   readonly accountId: string;
@@ -29,7 +34,8 @@ type Login = SessionRecord & {
 export class ExpiryWarnings {
   constructor(
     private readonly context: ChatContext,
-    private readonly push: CheckPush,
+    private readonly answers: DrillAnswers,
+    private readonly devicePush: DevicePush,
     private readonly mail: MailOptions | undefined,
   ) {}
 
@@ -67,10 +73,23 @@ export class ExpiryWarnings {
     const stored = (await readRecord(store, key, records.expiryWarning))?.record;
     const last = stored?.expireTime === expireTime ? stored : { pushed: 0, mailed: 0 };
     if (Math.min(last.pushed, last.mailed) >= due || (await isSuspended(store, accountId))) return;
-    const pushed = last.pushed < due && (await this.push.expiry(login, expireTime, due)) ? due : last.pushed;
+    const pushed = last.pushed < due && (await this.push(login, due)) ? due : last.pushed;
     const mailed = last.mailed < due && (await this.email(login, due)) ? due : last.mailed;
     const value = records.expiryWarning.encode({ expireTime, pushed, mailed });
     await store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
+  }
+
+  /** False if it has to be tried again, as in quiet hours. */
+  private async push({ accountId, sessionId, expireTime }: Login, number: number): Promise<boolean> {
+    const device = (await this.devicePush.devices(accountId)).find((one) => one.sessionId === sessionId);
+    if (!device) return true;
+    const quiet = (await readRecord(this.context.store, keys.quiet(accountId), records.quiet))?.record;
+    const now = this.context.now();
+    if (quiet && new QuietPeriods(quiet, now, now).of(quiet.hours).length > 0) return false;
+    const check = { kind: 'expiry', token: await this.answers.token(device, expireTime) } as const;
+    const payload = { ...fallback, id: 'expiry', seq: expireTime + number, check };
+    const lifetime = Math.max(60, Math.round((expireTime - now) / 1_000));
+    return typeof (await this.devicePush.send(device, payload, { urgent: false, lifetime })) !== 'number';
   }
 
   /** False if it has to be tried again. */

@@ -7,6 +7,7 @@ import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { labelOf } from '../records/urgent-records.js';
+import { retryDelays } from '../notifications/pager.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { escalationChange } from '../urgent/escalations.js';
 import type { Aim, Attempt, Escalations, OpenEscalation } from '../urgent/escalations.js';
@@ -18,7 +19,6 @@ import type { Try, UrgentChannels } from './urgent-channels.js';
 /** Milliseconds. */
 const interval = 500;
 const sweepInterval = 3_600_000;
-const retryDelays = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000, 120_000];
 /** Between two looks at the results of an attempt. */
 const resultsInterval = 250;
 /** Repeats that one run begins. Steps have no limit, so they overtake a backlog. */

@@ -5,15 +5,11 @@ import type {
   UrgentTarget,
 } from '../../model/content/urgent.js';
 import type { PendingUrgent } from '../../model/types.js';
-import { quietEffect } from '../../model/quiet-hours.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Message } from '../context/types.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
-import { quietRules } from '../notifications/quiet-hours/quiet-periods.js';
+import { mayRing } from '../notifications/quiet-hours/may-ring.js';
 import type { PresenceTracker } from '../presence/presence-tracker.js';
-import { records } from '../records/records.js';
-import { readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import type { UrgentMessages } from '../urgent/urgent-messages.js';
 
 /** Whether and where an urgent message can reach a person. */
@@ -48,15 +44,7 @@ export class Reachability {
     );
   }
 
-  /** Unlike other messages, an urgent one rings once the quiet hours are over. */
   async mayRing(accountId: string, message: Message): Promise<boolean> {
-    const { store } = this.context;
-    const quiet = (await readRecord(store, keys.quiet(accountId), records.quiet))?.record;
-    if (!quiet || quiet.urgent === true) return true;
-    const now = this.context.now();
-    const username =
-      (await readRecord(store, keys.profile(accountId), records.profile))?.record.username ?? '';
-    const rules = quietRules(quiet, now, now, message.conversationId);
-    return quietEffect(rules, { ...message, editTime: now }, { username, now }) !== 'silent';
+    return mayRing(this.context, accountId, message);
   }
 }

@@ -16,6 +16,9 @@ import type { DevicePush, PushDevice } from './push/device-push.js';
 const maxPushes = 64;
 const maxEmails = 3;
 
+/** Milliseconds before each retry of a method. After the last retry, the method is given up. */
+export const retryDelays: readonly number[] = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000, 120_000];
+
 export type MailBox = ReturnType<typeof records.mailBox.decode>;
 export type PageResult = {
   readonly accountId: string;

@@ -9,36 +9,49 @@ export type DrillAudience = {
   readonly everybody: boolean;
   readonly accountIds: readonly string[];
   readonly teams: readonly string[];
+  /** They get an email too. Since schema 7. */
+  readonly email?: boolean | undefined;
 };
 
-/** 'listing': the rows of its people are being written. 'sending': some are yet to be pushed. */
+/** 'listing': the rows of its people are being written. 'sending': it still rings, or is being retried. */
 export type DrillRecord = Drill & DrillAudience & { readonly state: 'listing' | 'sending' | 'sent' };
 
-export type DrillResultRecord = DrillResult & { readonly accountId: string };
+export type DrillResultRecord = Omit<DrillResult, 'deliveries'> & { readonly accountId: string };
 
 /** Per channel, how many of the warnings about this expiry are dealt with. */
 type ExpiryWarning = { readonly expireTime: Time; readonly pushed: number; readonly mailed: number };
 
-const audience = { everybody: flag, accountIds: listOf(text), teams: listOf(text) };
+const audience = { everybody: flag, accountIds: listOf(text), teams: listOf(text), email: flag };
+const added = { email: { since: 2, before: undefined } };
 
 export const drillRecords = {
-  drill: defineRecord<DrillRecord>('drill', 1, {
-    id: text,
-    createTime: number,
-    state: oneOf('listing', 'sending', 'sent'),
-    ...audience,
-  }),
+  drill: defineRecord<DrillRecord>(
+    'drill',
+    2,
+    {
+      id: text,
+      createTime: number,
+      state: oneOf('listing', 'sending', 'sent'),
+      ...audience,
+    },
+    added,
+  ),
   drillResult: defineRecord<DrillResultRecord>('drill result', 1, {
     accountId: text,
     username: text,
     reach: oneOf(...drillReaches),
     answerTime: maybe(number),
   }),
-  drillSchedule: defineRecord<Omit<DrillSchedule, 'to'> & DrillAudience>('drill schedule', 1, {
-    nextTime: number,
-    intervalDays: number,
-    ...audience,
-  }),
+  drillSchedule: defineRecord<Omit<DrillSchedule, 'to'> & DrillAudience>(
+    'drill schedule',
+    2,
+    {
+      nextTime: number,
+      intervalDays: number,
+      ...audience,
+    },
+    added,
+  ),
   expiryWarning: defineRecord<ExpiryWarning>('expiry warning', 1, {
     expireTime: number,
     pushed: number,

@@ -25,6 +25,7 @@ export const firstSchemaWith = {
   suspensions: 6,
   breakGlass: 6,
   drills: 6,
+  drillDeliveries: 7,
   botAdministration: 6,
   preferences: 6,
   content: 6,

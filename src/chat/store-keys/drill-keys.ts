@@ -7,6 +7,16 @@ export const drillKeys = {
   drills: (): KeyRange => rangeOf(['s', 'service', 'dr']),
   result: (id: string, accountId: string): Key => encodeKey(['s', 'service', 'drp', id, accountId]),
   results: (id: string): KeyRange => rangeOf(['s', 'service', 'drp', id]),
+  /** The first parts of the keys of a person's deliveries, which are rows as in an urgent message's timeline. */
+  deliveryPrefix: (id: string, accountId: string): readonly string[] => [
+    's',
+    'service',
+    'drt',
+    id,
+    accountId,
+  ],
+  deliveriesTo: (id: string, accountId: string): KeyRange => rangeOf(['s', 'service', 'drt', id, accountId]),
+  deliveries: (id: string): KeyRange => rangeOf(['s', 'service', 'drt', id]),
   schedule: (): Key => encodeKey(['s', 'service', 'drs']),
   warning: (accountId: string, sessionId: string): Key =>
     encodeKey(['s', 'service', 'drw', accountId, sessionId]),

@@ -50,7 +50,7 @@ export function timelineJson({ entries, deliveriesWithheld }: UrgentTimeline) {
   return { timeline, deliveries_withheld: deliveriesWithheld };
 }
 
-function snakeCase(name: string): string {
+export function snakeCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 

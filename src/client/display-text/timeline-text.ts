@@ -2,6 +2,7 @@ import type {
   DeliveryMethod,
   DeliveryResult,
   TimelineEntry,
+  UrgentDelivery,
   UrgentEventKind,
 } from '../../model/content/urgent-timeline.js';
 
@@ -35,6 +36,10 @@ const events: Readonly<Record<UrgentEventKind, string>> = {
   expiryTold: 'expired unacknowledged, and a notice was sent',
 };
 
+export function deliveryText({ method, result }: Pick<UrgentDelivery, 'method' | 'result'>): string {
+  return `${methods[method]}: ${method === 'app' ? 'rang' : results[result]}`;
+}
+
 /** An entry of an urgent message's timeline in English. Only `recipient` has text that people chose. */
 export function timelineText(
   entry: TimelineEntry,
@@ -43,11 +48,11 @@ export function timelineText(
   const stage =
     entry.stage === 'step' ? `step ${entry.step}` : entry.stage === 'owners' ? 'fallback' : entry.stage;
   if (entry.type === 'event') return { stage, what: events[entry.event] };
-  const { method, result, count, lastTime, hookId, username } = entry;
+  const { count, lastTime, hookId, username } = entry;
   const repeats = count > 1 ? ` (${count} times, last ${timeText(lastTime)})` : '';
   return {
     stage,
-    what: `${methods[method]}: ${method === 'app' ? 'rang' : results[result]}${repeats}`,
+    what: `${deliveryText(entry)}${repeats}`,
     recipient: hookId ?? (username || '(deleted account)'),
   };
 }

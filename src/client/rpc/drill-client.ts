@@ -2,13 +2,32 @@ import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { createClient } from '@connectrpc/connect';
 import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import { DrillService } from '../../api/holdfast/v1/drill_pb.js';
+import type * as api from '../../api/holdfast/v1/drill_pb.js';
+import { deliveryMethods } from '../../model/content/urgent-timeline.js';
 import { drillReaches } from '../../model/drill.js';
 import type { DrillList, DrillResult, DrillSchedule, PendingDrill } from '../../model/drill.js';
+import { methodNames, resultNames } from '../../wire/urgent-timeline.js';
 import { decodeTime } from '../codec/decode-time.js';
 import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
 
 export { secondsToAnswer } from '../../model/drill.js';
-export type { Drill, DrillList, DrillResult, DrillSchedule, PendingDrill } from '../../model/drill.js';
+export { drillTag, isDrillTag } from '../../model/push-payload.js';
+export type {
+  Drill,
+  DrillDelivery,
+  DrillList,
+  DrillResult,
+  DrillSchedule,
+  PendingDrill,
+} from '../../model/drill.js';
+
+const pushResults = {
+  pushed: 'accepted',
+  noDevice: 'noDevice',
+  refused: 'refused',
+  unreachable: 'givenUp',
+  quiet: 'quietHours',
+} as const;
 
 /** Drills. Only `pending`, `isPending` and `answer` are not for administrators alone. Methods throw as those of `ChatClient`. */
 export class DrillClient {
@@ -24,9 +43,12 @@ export class DrillClient {
   }
 
   /** `to`: people and teams; empty: everybody. Returns the drill's id. */
-  async start(to: readonly string[], options: RequestOptions = {}): Promise<string> {
+  async start(
+    to: readonly string[],
+    { email = false, ...options }: RequestOptions & { readonly email?: boolean } = {},
+  ): Promise<string> {
     const id = Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(36)).join('');
-    await this.repeat((service, call) => service.startDrill({ id, to: [...to] }, call), options);
+    await this.repeat((service, call) => service.startDrill({ id, to: [...to], email }, call), options);
     return id;
   }
 
@@ -37,6 +59,7 @@ export class DrillClient {
           schedule: {
             ...schedule,
             to: [...schedule.to],
+            email: schedule.email === true,
             nextTime: timestampFromMs(Math.round(schedule.nextTime)),
           },
         }
@@ -52,6 +75,7 @@ export class DrillClient {
         to: schedule.to,
         nextTime: decodeTime(schedule.nextTime),
         intervalDays: schedule.intervalDays,
+        ...(schedule.email && { email: true }),
       },
     };
   }
@@ -62,12 +86,7 @@ export class DrillClient {
     const request = { id, pageToken: '' };
     do {
       const page = await this.repeat((service, call) => service.listDrillResults(request, call), options);
-      for (const { username, reach, answerTime } of page.results)
-        all.push({
-          username,
-          reach: drillReaches.at(reach) ?? 'pending',
-          answerTime: answerTime ? decodeTime(answerTime) : null,
-        });
+      all.push(...page.results.map(decodeResult));
       request.pageToken = page.nextPageToken;
     } while (request.pageToken !== '');
     return all.sort(
@@ -102,4 +121,17 @@ export class DrillClient {
       rules,
     );
   }
+}
+
+function decodeResult({ username, answerTime, ...given }: api.DrillResult): DrillResult {
+  const reach = drillReaches.at(given.reach) ?? 'pending';
+  const deliveries = given.deliveries.flatMap((one) => {
+    const [method, result] = [methodNames.nameOf(one.method), resultNames.nameOf(one.result)];
+    return method && result ? [{ method, result, count: one.count }] : [];
+  });
+  deliveries.sort((a, b) => deliveryMethods.indexOf(a.method) - deliveryMethods.indexOf(b.method));
+  // Older and imported drills have only the summary.
+  if (deliveries.length === 0 && reach !== 'pending')
+    deliveries.push({ method: 'push', result: pushResults[reach], count: 1 });
+  return { username, reach, answerTime: answerTime ? decodeTime(answerTime) : null, deliveries };
 }

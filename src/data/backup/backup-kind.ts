@@ -136,6 +136,7 @@ const kinds: readonly BackupKind[] = [
   { name: 'stm', part: 'service', record: records.team },
   { name: 'sdr', part: 'service', record: records.drill },
   { name: 'sdrp', part: 'service', record: records.drillResult },
+  { name: 'sdrt', part: 'service', record: records.timelineEntry },
   { name: 'sdrs', part: 'service', record: records.drillSchedule },
   { name: 'sdrw', part: 'none', record: records.expiryWarning },
   { name: 'sbg', part: 'service', record: records.breakGlassGrant },

@@ -4,7 +4,7 @@ import { acknowledgePath } from '../../model/push-payload.js';
 import type { ServerContext } from '../rpc/route.js';
 import { sendPlainPage } from './plain-page.js';
 
-/** Only POST acknowledges an urgent message, because mail scanners open all links. */
+/** Only POST acknowledges an urgent message or a drill, because mail scanners open all links. */
 export async function handleAcknowledgeLink(
   base: Pick<ServerContext, 'chat'>,
   request: IncomingMessage,
@@ -26,7 +26,9 @@ export async function handleAcknowledgeLink(
     send(200, t('urgent.request'), button);
   } else if (request.method === 'POST') {
     try {
-      if (await base.chat.acknowledgeTokens.redeem(path.slice(acknowledgePath.length)))
+      const { acknowledgeTokens, drills } = base.chat;
+      const token = path.slice(acknowledgePath.length);
+      if ((await acknowledgeTokens.redeem(token)) || (await drills.answers.redeem(token)))
         send(200, t('urgent.done'));
       else send(410, t('urgent.old'));
     } catch {

@@ -1,18 +1,21 @@
 import { useEffect, useState } from 'react';
 import { DrillClient, secondsToAnswer } from '../../../src/client/rpc/drill-client.js';
-import type { Drill, DrillList, DrillResult } from '../../../src/client/rpc/drill-client.js';
+import type { Drill, DrillDelivery, DrillList, DrillResult } from '../../../src/client/rpc/drill-client.js';
 import { t } from '../i18n/translate.js';
+import { deliveryText } from '../model/messages/delivery-text.js';
 import { useSession } from '../session/session-context.js';
 import { Button } from '../ui/controls/button.js';
 import { TextField } from '../ui/controls/text-field.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';
+import { AlertIcon, CheckIcon } from '../ui/icons/icons.js';
 import { forNames } from '../ui/input/typing.js';
 import { Section } from '../ui/layout/section.js';
 import { exactTime } from '../ui/time/times.js';
 
 import rows from '../ui/styles/settings-row.module.css';
-import styles from './fields.module.css';
+import styles from './drills-tab.module.css';
+import fields from './fields.module.css';
 
 /** Milliseconds between two reads of the report that is shown. */
 const refreshInterval = 5_000;
@@ -24,6 +27,7 @@ export function DrillsTab() {
   const [list, setList] = useState<DrillList>();
   const [chosen, setChosen] = useState<Drill>();
   const [names, setNames] = useState('');
+  const [email, setEmail] = useState(false);
   const [time, setTime] = useState('');
   const [days, setDays] = useState('');
   const { busy, problem, run } = useAction();
@@ -36,16 +40,25 @@ export function DrillsTab() {
       setChosen(undefined);
     });
   const to = names.split(/[\s,]+/).filter(Boolean);
-  const wanted = { to, nextTime: new Date(time).getTime(), intervalDays: Number(days) };
+  const wanted = { to, email, nextTime: new Date(time).getTime(), intervalDays: Number(days) };
   const { drills = [], schedule } = list ?? {};
   const shown = chosen ?? drills[0];
   return (
     <>
       <Section title={t('admin.parts.drills')} lead={t('drills.lead')}>
-        <div className={styles.fields}>
+        <div className={fields.fields}>
           <TextField label={t('drills.to')} {...forNames} value={names} onValue={setNames} />
+          <label className={styles.choice}>
+            <input
+              type="checkbox"
+              className={rows.check}
+              checked={email}
+              onChange={({ target }) => setEmail(target.checked)}
+            />
+            {t('urgent.email')}
+          </label>
           <div>
-            <Button disabled={busy} onClick={() => change(async () => calls.start(to))}>
+            <Button disabled={busy} onClick={() => change(async () => calls.start(to, { email }))}>
               {t('drills.send')}
             </Button>
           </div>
@@ -67,6 +80,7 @@ export function DrillsTab() {
           <div className={rows.row}>
             <div className={rows.text}>
               <p className={rows.name}>{[exactTime(schedule.nextTime), ...schedule.to].join(' · ')}</p>
+              {schedule.email && <p className={rows.note}>{t('urgent.email')}</p>}
               {schedule.intervalDays > 0 && (
                 <p className={rows.note}>{`${t('drills.interval')}: ${schedule.intervalDays}`}</p>
               )}
@@ -112,14 +126,28 @@ function DrillReport({ calls, drill }: { readonly calls: DrillClient; readonly d
           <li key={result.username} className={rows.row}>
             <div className={rows.text}>
               <p className={rows.name}>{result.username}</p>
-              <p
-                className={rows.note}
-              >{`${answerText(secondsToAnswer(drill, result))} · ${t(`drills.reach.${result.reach}`)}`}</p>
+              {result.deliveries.length === 0 && <p className={rows.note}>{t('drills.sending')}</p>}
+              {result.deliveries.map((one) => (
+                <DeliveryLine key={`${one.method} ${one.result}`} {...one} />
+              ))}
             </div>
+            <p className={styles.answer} data-answered={result.answerTime !== null}>
+              {answerText(secondsToAnswer(drill, result))}
+            </p>
           </li>
         ))}
       </ul>
     </Section>
+  );
+}
+
+function DeliveryLine({ method, result }: DrillDelivery) {
+  const isAccepted = result === 'accepted';
+  return (
+    <p className={styles.delivery} data-accepted={isAccepted}>
+      {isAccepted ? <CheckIcon size={15} /> : <AlertIcon size={15} />}
+      {deliveryText({ method, result })}
+    </p>
   );
 }
 

@@ -6,13 +6,15 @@ import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobu
 import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
 import type { Timestamp } from "@bufbuild/protobuf/wkt";
 import { file_google_protobuf_timestamp } from "@bufbuild/protobuf/wkt";
+import type { DeliveryMethod, DeliveryResult } from "./urgent_pb.js";
+import { file_holdfast_v1_urgent } from "./urgent_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 
 /**
  * Describes the file holdfast/v1/drill.proto.
  */
 export const file_holdfast_v1_drill: GenFile = /*@__PURE__*/
-  fileDesc("Chdob2xkZmFzdC92MS9kcmlsbC5wcm90bxILaG9sZGZhc3QudjEiRAoFRHJpbGwSCgoCaWQYASABKAkSLwoLY3JlYXRlX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wImEKDURyaWxsU2NoZWR1bGUSCgoCdG8YASADKAkSLQoJbmV4dF90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIVCg1pbnRlcnZhbF9kYXlzGAMgASgNIngKC0RyaWxsUmVzdWx0EhAKCHVzZXJuYW1lGAEgASgJEiYKBXJlYWNoGAIgASgOMhcuaG9sZGZhc3QudjEuRHJpbGxSZWFjaBIvCgthbnN3ZXJfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXAiKwoRU3RhcnREcmlsbFJlcXVlc3QSCgoCaWQYASABKAkSCgoCdG8YAiADKAkiFAoSU3RhcnREcmlsbFJlc3BvbnNlIkcKF1NldERyaWxsU2NoZWR1bGVSZXF1ZXN0EiwKCHNjaGVkdWxlGAEgASgLMhouaG9sZGZhc3QudjEuRHJpbGxTY2hlZHVsZSIaChhTZXREcmlsbFNjaGVkdWxlUmVzcG9uc2UiEwoRTGlzdERyaWxsc1JlcXVlc3QiZgoSTGlzdERyaWxsc1Jlc3BvbnNlEiIKBmRyaWxscxgBIAMoCzISLmhvbGRmYXN0LnYxLkRyaWxsEiwKCHNjaGVkdWxlGAIgASgLMhouaG9sZGZhc3QudjEuRHJpbGxTY2hlZHVsZSI5ChdMaXN0RHJpbGxSZXN1bHRzUmVxdWVzdBIKCgJpZBgBIAEoCRISCgpwYWdlX3Rva2VuGAIgASgJIl4KGExpc3REcmlsbFJlc3VsdHNSZXNwb25zZRIpCgdyZXN1bHRzGAEgAygLMhguaG9sZGZhc3QudjEuRHJpbGxSZXN1bHQSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIhgKFkdldFBlbmRpbmdEcmlsbFJlcXVlc3QicQoXR2V0UGVuZGluZ0RyaWxsUmVzcG9uc2USDwoHcGVuZGluZxgBIAEoCBIvCgtjcmVhdGVfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASFAoMcmluZ19zZWNvbmRzGAMgASgNIigKEkFuc3dlckRyaWxsUmVxdWVzdBISCgpwdXNoX3Rva2VuGAEgASgJIicKE0Fuc3dlckRyaWxsUmVzcG9uc2USEAoIYW5zd2VyZWQYASABKAgqqQEKCkRyaWxsUmVhY2gSGwoXRFJJTExfUkVBQ0hfVU5TUEVDSUZJRUQQABIWChJEUklMTF9SRUFDSF9QVVNIRUQQARIZChVEUklMTF9SRUFDSF9OT19ERVZJQ0UQAhIXChNEUklMTF9SRUFDSF9SRUZVU0VEEAMSGwoXRFJJTExfUkVBQ0hfVU5SRUFDSEFCTEUQBBIVChFEUklMTF9SRUFDSF9RVUlFVBAFMp4ECgxEcmlsbFNlcnZpY2USTQoKU3RhcnREcmlsbBIeLmhvbGRmYXN0LnYxLlN0YXJ0RHJpbGxSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuU3RhcnREcmlsbFJlc3BvbnNlEl8KEFNldERyaWxsU2NoZWR1bGUSJC5ob2xkZmFzdC52MS5TZXREcmlsbFNjaGVkdWxlUmVxdWVzdBolLmhvbGRmYXN0LnYxLlNldERyaWxsU2NoZWR1bGVSZXNwb25zZRJNCgpMaXN0RHJpbGxzEh4uaG9sZGZhc3QudjEuTGlzdERyaWxsc1JlcXVlc3QaHy5ob2xkZmFzdC52MS5MaXN0RHJpbGxzUmVzcG9uc2USXwoQTGlzdERyaWxsUmVzdWx0cxIkLmhvbGRmYXN0LnYxLkxpc3REcmlsbFJlc3VsdHNSZXF1ZXN0GiUuaG9sZGZhc3QudjEuTGlzdERyaWxsUmVzdWx0c1Jlc3BvbnNlElwKD0dldFBlbmRpbmdEcmlsbBIjLmhvbGRmYXN0LnYxLkdldFBlbmRpbmdEcmlsbFJlcXVlc3QaJC5ob2xkZmFzdC52MS5HZXRQZW5kaW5nRHJpbGxSZXNwb25zZRJQCgtBbnN3ZXJEcmlsbBIfLmhvbGRmYXN0LnYxLkFuc3dlckRyaWxsUmVxdWVzdBogLmhvbGRmYXN0LnYxLkFuc3dlckRyaWxsUmVzcG9uc2ViBnByb3RvMw", [file_google_protobuf_timestamp]);
+  fileDesc("Chdob2xkZmFzdC92MS9kcmlsbC5wcm90bxILaG9sZGZhc3QudjEiRAoFRHJpbGwSCgoCaWQYASABKAkSLwoLY3JlYXRlX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wInAKDURyaWxsU2NoZWR1bGUSCgoCdG8YASADKAkSLQoJbmV4dF90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIVCg1pbnRlcnZhbF9kYXlzGAMgASgNEg0KBWVtYWlsGAQgASgIIngKDURyaWxsRGVsaXZlcnkSKwoGbWV0aG9kGAEgASgOMhsuaG9sZGZhc3QudjEuRGVsaXZlcnlNZXRob2QSKwoGcmVzdWx0GAIgASgOMhsuaG9sZGZhc3QudjEuRGVsaXZlcnlSZXN1bHQSDQoFY291bnQYAyABKA0iqAEKC0RyaWxsUmVzdWx0EhAKCHVzZXJuYW1lGAEgASgJEiYKBXJlYWNoGAIgASgOMhcuaG9sZGZhc3QudjEuRHJpbGxSZWFjaBIvCgthbnN3ZXJfdGltZRgDIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASLgoKZGVsaXZlcmllcxgEIAMoCzIaLmhvbGRmYXN0LnYxLkRyaWxsRGVsaXZlcnkiOgoRU3RhcnREcmlsbFJlcXVlc3QSCgoCaWQYASABKAkSCgoCdG8YAiADKAkSDQoFZW1haWwYAyABKAgiFAoSU3RhcnREcmlsbFJlc3BvbnNlIkcKF1NldERyaWxsU2NoZWR1bGVSZXF1ZXN0EiwKCHNjaGVkdWxlGAEgASgLMhouaG9sZGZhc3QudjEuRHJpbGxTY2hlZHVsZSIaChhTZXREcmlsbFNjaGVkdWxlUmVzcG9uc2UiEwoRTGlzdERyaWxsc1JlcXVlc3QiZgoSTGlzdERyaWxsc1Jlc3BvbnNlEiIKBmRyaWxscxgBIAMoCzISLmhvbGRmYXN0LnYxLkRyaWxsEiwKCHNjaGVkdWxlGAIgASgLMhouaG9sZGZhc3QudjEuRHJpbGxTY2hlZHVsZSI5ChdMaXN0RHJpbGxSZXN1bHRzUmVxdWVzdBIKCgJpZBgBIAEoCRISCgpwYWdlX3Rva2VuGAIgASgJIl4KGExpc3REcmlsbFJlc3VsdHNSZXNwb25zZRIpCgdyZXN1bHRzGAEgAygLMhguaG9sZGZhc3QudjEuRHJpbGxSZXN1bHQSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIhgKFkdldFBlbmRpbmdEcmlsbFJlcXVlc3QicQoXR2V0UGVuZGluZ0RyaWxsUmVzcG9uc2USDwoHcGVuZGluZxgBIAEoCBIvCgtjcmVhdGVfdGltZRgCIAEoCzIaLmdvb2dsZS5wcm90b2J1Zi5UaW1lc3RhbXASFAoMcmluZ19zZWNvbmRzGAMgASgNIigKEkFuc3dlckRyaWxsUmVxdWVzdBISCgpwdXNoX3Rva2VuGAEgASgJIicKE0Fuc3dlckRyaWxsUmVzcG9uc2USEAoIYW5zd2VyZWQYASABKAgqqQEKCkRyaWxsUmVhY2gSGwoXRFJJTExfUkVBQ0hfVU5TUEVDSUZJRUQQABIWChJEUklMTF9SRUFDSF9QVVNIRUQQARIZChVEUklMTF9SRUFDSF9OT19ERVZJQ0UQAhIXChNEUklMTF9SRUFDSF9SRUZVU0VEEAMSGwoXRFJJTExfUkVBQ0hfVU5SRUFDSEFCTEUQBBIVChFEUklMTF9SRUFDSF9RVUlFVBAFMp4ECgxEcmlsbFNlcnZpY2USTQoKU3RhcnREcmlsbBIeLmhvbGRmYXN0LnYxLlN0YXJ0RHJpbGxSZXF1ZXN0Gh8uaG9sZGZhc3QudjEuU3RhcnREcmlsbFJlc3BvbnNlEl8KEFNldERyaWxsU2NoZWR1bGUSJC5ob2xkZmFzdC52MS5TZXREcmlsbFNjaGVkdWxlUmVxdWVzdBolLmhvbGRmYXN0LnYxLlNldERyaWxsU2NoZWR1bGVSZXNwb25zZRJNCgpMaXN0RHJpbGxzEh4uaG9sZGZhc3QudjEuTGlzdERyaWxsc1JlcXVlc3QaHy5ob2xkZmFzdC52MS5MaXN0RHJpbGxzUmVzcG9uc2USXwoQTGlzdERyaWxsUmVzdWx0cxIkLmhvbGRmYXN0LnYxLkxpc3REcmlsbFJlc3VsdHNSZXF1ZXN0GiUuaG9sZGZhc3QudjEuTGlzdERyaWxsUmVzdWx0c1Jlc3BvbnNlElwKD0dldFBlbmRpbmdEcmlsbBIjLmhvbGRmYXN0LnYxLkdldFBlbmRpbmdEcmlsbFJlcXVlc3QaJC5ob2xkZmFzdC52MS5HZXRQZW5kaW5nRHJpbGxSZXNwb25zZRJQCgtBbnN3ZXJEcmlsbBIfLmhvbGRmYXN0LnYxLkFuc3dlckRyaWxsUmVxdWVzdBogLmhvbGRmYXN0LnYxLkFuc3dlckRyaWxsUmVzcG9uc2ViBnByb3RvMw", [file_google_protobuf_timestamp, file_holdfast_v1_urgent]);
 
 /**
  * @generated from message holdfast.v1.Drill
@@ -58,6 +60,13 @@ export type DrillSchedule = Message<"holdfast.v1.DrillSchedule"> & {
    * @generated from field: uint32 interval_days = 3;
    */
   intervalDays: number;
+
+  /**
+   * Also sends an email.
+   *
+   * @generated from field: bool email = 4;
+   */
+  email: boolean;
 };
 
 /**
@@ -66,6 +75,35 @@ export type DrillSchedule = Message<"holdfast.v1.DrillSchedule"> & {
  */
 export const DrillScheduleSchema: GenMessage<DrillSchedule> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_drill, 1);
+
+/**
+ * Attempts with the same method and result.
+ *
+ * @generated from message holdfast.v1.DrillDelivery
+ */
+export type DrillDelivery = Message<"holdfast.v1.DrillDelivery"> & {
+  /**
+   * @generated from field: holdfast.v1.DeliveryMethod method = 1;
+   */
+  method: DeliveryMethod;
+
+  /**
+   * @generated from field: holdfast.v1.DeliveryResult result = 2;
+   */
+  result: DeliveryResult;
+
+  /**
+   * @generated from field: uint32 count = 3;
+   */
+  count: number;
+};
+
+/**
+ * Describes the message holdfast.v1.DrillDelivery.
+ * Use `create(DrillDeliverySchema)` to create a new message.
+ */
+export const DrillDeliverySchema: GenMessage<DrillDelivery> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_drill, 2);
 
 /**
  * @generated from message holdfast.v1.DrillResult
@@ -77,6 +115,8 @@ export type DrillResult = Message<"holdfast.v1.DrillResult"> & {
   username: string;
 
   /**
+   * Sums up the pushes.
+   *
    * @generated from field: holdfast.v1.DrillReach reach = 2;
    */
   reach: DrillReach;
@@ -87,6 +127,13 @@ export type DrillResult = Message<"holdfast.v1.DrillResult"> & {
    * @generated from field: google.protobuf.Timestamp answer_time = 3;
    */
   answerTime?: Timestamp | undefined;
+
+  /**
+   * Oldest first. Empty for an imported drill, and for one from before the upgrade from 0.4.
+   *
+   * @generated from field: repeated holdfast.v1.DrillDelivery deliveries = 4;
+   */
+  deliveries: DrillDelivery[];
 };
 
 /**
@@ -94,7 +141,7 @@ export type DrillResult = Message<"holdfast.v1.DrillResult"> & {
  * Use `create(DrillResultSchema)` to create a new message.
  */
 export const DrillResultSchema: GenMessage<DrillResult> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 2);
+  messageDesc(file_holdfast_v1_drill, 3);
 
 /**
  * @generated from message holdfast.v1.StartDrillRequest
@@ -113,6 +160,13 @@ export type StartDrillRequest = Message<"holdfast.v1.StartDrillRequest"> & {
    * @generated from field: repeated string to = 2;
    */
   to: string[];
+
+  /**
+   * Also sends an email.
+   *
+   * @generated from field: bool email = 3;
+   */
+  email: boolean;
 };
 
 /**
@@ -120,7 +174,7 @@ export type StartDrillRequest = Message<"holdfast.v1.StartDrillRequest"> & {
  * Use `create(StartDrillRequestSchema)` to create a new message.
  */
 export const StartDrillRequestSchema: GenMessage<StartDrillRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 3);
+  messageDesc(file_holdfast_v1_drill, 4);
 
 /**
  * @generated from message holdfast.v1.StartDrillResponse
@@ -133,7 +187,7 @@ export type StartDrillResponse = Message<"holdfast.v1.StartDrillResponse"> & {
  * Use `create(StartDrillResponseSchema)` to create a new message.
  */
 export const StartDrillResponseSchema: GenMessage<StartDrillResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 4);
+  messageDesc(file_holdfast_v1_drill, 5);
 
 /**
  * @generated from message holdfast.v1.SetDrillScheduleRequest
@@ -152,7 +206,7 @@ export type SetDrillScheduleRequest = Message<"holdfast.v1.SetDrillScheduleReque
  * Use `create(SetDrillScheduleRequestSchema)` to create a new message.
  */
 export const SetDrillScheduleRequestSchema: GenMessage<SetDrillScheduleRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 5);
+  messageDesc(file_holdfast_v1_drill, 6);
 
 /**
  * @generated from message holdfast.v1.SetDrillScheduleResponse
@@ -165,7 +219,7 @@ export type SetDrillScheduleResponse = Message<"holdfast.v1.SetDrillScheduleResp
  * Use `create(SetDrillScheduleResponseSchema)` to create a new message.
  */
 export const SetDrillScheduleResponseSchema: GenMessage<SetDrillScheduleResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 6);
+  messageDesc(file_holdfast_v1_drill, 7);
 
 /**
  * @generated from message holdfast.v1.ListDrillsRequest
@@ -178,7 +232,7 @@ export type ListDrillsRequest = Message<"holdfast.v1.ListDrillsRequest"> & {
  * Use `create(ListDrillsRequestSchema)` to create a new message.
  */
 export const ListDrillsRequestSchema: GenMessage<ListDrillsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 7);
+  messageDesc(file_holdfast_v1_drill, 8);
 
 /**
  * @generated from message holdfast.v1.ListDrillsResponse
@@ -200,7 +254,7 @@ export type ListDrillsResponse = Message<"holdfast.v1.ListDrillsResponse"> & {
  * Use `create(ListDrillsResponseSchema)` to create a new message.
  */
 export const ListDrillsResponseSchema: GenMessage<ListDrillsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 8);
+  messageDesc(file_holdfast_v1_drill, 9);
 
 /**
  * @generated from message holdfast.v1.ListDrillResultsRequest
@@ -222,7 +276,7 @@ export type ListDrillResultsRequest = Message<"holdfast.v1.ListDrillResultsReque
  * Use `create(ListDrillResultsRequestSchema)` to create a new message.
  */
 export const ListDrillResultsRequestSchema: GenMessage<ListDrillResultsRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 9);
+  messageDesc(file_holdfast_v1_drill, 10);
 
 /**
  * @generated from message holdfast.v1.ListDrillResultsResponse
@@ -244,7 +298,7 @@ export type ListDrillResultsResponse = Message<"holdfast.v1.ListDrillResultsResp
  * Use `create(ListDrillResultsResponseSchema)` to create a new message.
  */
 export const ListDrillResultsResponseSchema: GenMessage<ListDrillResultsResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 10);
+  messageDesc(file_holdfast_v1_drill, 11);
 
 /**
  * @generated from message holdfast.v1.GetPendingDrillRequest
@@ -257,7 +311,7 @@ export type GetPendingDrillRequest = Message<"holdfast.v1.GetPendingDrillRequest
  * Use `create(GetPendingDrillRequestSchema)` to create a new message.
  */
 export const GetPendingDrillRequestSchema: GenMessage<GetPendingDrillRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 11);
+  messageDesc(file_holdfast_v1_drill, 12);
 
 /**
  * @generated from message holdfast.v1.GetPendingDrillResponse
@@ -288,7 +342,7 @@ export type GetPendingDrillResponse = Message<"holdfast.v1.GetPendingDrillRespon
  * Use `create(GetPendingDrillResponseSchema)` to create a new message.
  */
 export const GetPendingDrillResponseSchema: GenMessage<GetPendingDrillResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 12);
+  messageDesc(file_holdfast_v1_drill, 13);
 
 /**
  * @generated from message holdfast.v1.AnswerDrillRequest
@@ -307,7 +361,7 @@ export type AnswerDrillRequest = Message<"holdfast.v1.AnswerDrillRequest"> & {
  * Use `create(AnswerDrillRequestSchema)` to create a new message.
  */
 export const AnswerDrillRequestSchema: GenMessage<AnswerDrillRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 13);
+  messageDesc(file_holdfast_v1_drill, 14);
 
 /**
  * @generated from message holdfast.v1.AnswerDrillResponse
@@ -326,7 +380,7 @@ export type AnswerDrillResponse = Message<"holdfast.v1.AnswerDrillResponse"> & {
  * Use `create(AnswerDrillResponseSchema)` to create a new message.
  */
 export const AnswerDrillResponseSchema: GenMessage<AnswerDrillResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_drill, 14);
+  messageDesc(file_holdfast_v1_drill, 15);
 
 /**
  * @generated from enum holdfast.v1.DrillReach

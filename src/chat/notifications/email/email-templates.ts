@@ -105,6 +105,15 @@ export function urgentEmail(
   return { to: to.address, id: to.id, subject, text: paragraphs.filter(Boolean).join('\n\n') };
 }
 
+export function drillEmail(
+  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  acknowledgeLinks: readonly string[],
+): Email {
+  const { t } = serverMessages[to.language];
+  const text = [t('drill.request'), ...acknowledgeLinks].join('\n');
+  return { to: to.address, id: to.id, subject: t('drill.subject'), text };
+}
+
 export function testEmail(to: string): Email {
   const text = 'This message is a test: the mail settings of Holdfast work.';
   return { to, subject: 'Holdfast can send mail', text };

@@ -1,10 +1,12 @@
 import type { Command } from 'commander';
 import { printable } from '../../../client/display-text/printable.js';
+import { deliveryText } from '../../../client/display-text/timeline-text.js';
 import { DrillClient, secondsToAnswer } from '../../../client/rpc/drill-client.js';
 import { serverClock } from '../../../client/transport/server-clock.js';
 import type { DrillSchedule } from '../../../client/rpc/drill-client.js';
 import { duration } from '../../arguments/duration.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
+import { snakeCase } from '../../json/content-json.js';
 import { iso } from '../../json/iso-time.js';
 import { localTime, table } from '../../output/lines.js';
 import { administrate, commandsOf } from '../../session/admin-session.js';
@@ -15,19 +17,13 @@ type ScheduleOptions = {
   readonly to?: readonly string[];
   readonly at?: string;
   readonly every?: number;
+  readonly email?: boolean;
   readonly off?: boolean;
 };
 
 const day = 24 * 3_600_000;
 const toHelp = 'people and teams (default: everybody)';
-const reachTexts = {
-  pending: 'being sent',
-  pushed: 'pushed',
-  noDevice: 'no device',
-  refused: 'refused by the push service',
-  unreachable: 'the push service does not respond',
-  quiet: 'quiet hours',
-} as const;
+const emailHelp = 'also send an email';
 
 /** Adds `drill` to `admin`. */
 export function addDrillCommands(admin: Command): void {
@@ -39,11 +35,14 @@ export function addDrillCommands(admin: Command): void {
   );
   command('send', 'send a drill now', 'drill send', 'drill send --to oncall ann')
     .option('--to <names...>', toHelp)
+    .option('--email', emailHelp)
     .action(
-      administrate<Pick<ScheduleOptions, 'to'>>(async ({ client, session }, _, { to = [] }) => {
-        const id = await DrillClient.of(client).start(to);
-        session.output.print(`Drill ${id} has started.`, { id });
-      }),
+      administrate<Pick<ScheduleOptions, 'to' | 'email'>>(
+        async ({ client, session }, _, { to = [], email = false }) => {
+          const id = await DrillClient.of(client).start(to, { email });
+          session.output.print(`Drill ${id} has started.`, { id });
+        },
+      ),
     );
   command(
     'schedule',
@@ -53,6 +52,7 @@ export function addDrillCommands(admin: Command): void {
     .option('--to <names...>', toHelp)
     .option('--at <time>', 'the first drill (default: after one interval)')
     .option('--every <interval>', 'whole days, such as 30d or 4w (default: once)', duration)
+    .option('--email', emailHelp)
     .option('--off', 'remove the schedule')
     .action(
       administrate<ScheduleOptions>(async ({ client, session }, _, options) => {
@@ -62,7 +62,12 @@ export function addDrillCommands(admin: Command): void {
         const { schedule } = await calls.list();
         session.output.print(schedule ? scheduleText(schedule) : 'No drill is scheduled.', {
           schedule: schedule
-            ? { to: schedule.to, next_time: iso(schedule.nextTime), interval_days: schedule.intervalDays }
+            ? {
+                to: schedule.to,
+                next_time: iso(schedule.nextTime),
+                interval_days: schedule.intervalDays,
+                email: schedule.email === true,
+              }
             : null,
         });
       }),
@@ -76,7 +81,7 @@ export function addDrillCommands(admin: Command): void {
       });
     }),
   );
-  command('report', 'show who has answered, and who has no working device', 'drill report')
+  command('report', 'show who has answered, and the result of each way of notifying them', 'drill report')
     .option('--id <id>', 'the drill (default: the newest)')
     .action(
       administrate<{ readonly id?: string }>(async ({ client, session }, _, { id }) => {
@@ -86,12 +91,13 @@ export function addDrillCommands(admin: Command): void {
         const people = (await calls.results(drill.id)).map((one) => ({
           username: one.username,
           reach: one.reach,
+          deliveries: one.deliveries,
           seconds: secondsToAnswer(drill, one),
         }));
-        const rows = people.map(({ username, reach, seconds }) => [
+        const rows = people.map(({ username, deliveries, seconds }) => [
           printable(username),
           seconds === null ? 'no answer' : `${seconds} s`,
-          reachTexts[reach],
+          deliveries.map(deliveryText).join('; ') || 'being sent',
         ]);
         const answered = people.filter(({ seconds }) => seconds !== null).length;
         session.output.print(
@@ -103,7 +109,11 @@ export function addDrillCommands(admin: Command): void {
             create_time: iso(drill.createTime),
             people: people.map((one) => ({
               ...one,
-              reach: one.reach === 'noDevice' ? 'no_device' : one.reach,
+              reach: snakeCase(one.reach),
+              deliveries: one.deliveries.map((delivery) => ({
+                ...delivery,
+                result: snakeCase(delivery.result),
+              })),
             })),
           },
         );
@@ -111,8 +121,8 @@ export function addDrillCommands(admin: Command): void {
     );
 }
 
-function scheduleOf({ to, at, every, off }: ScheduleOptions): DrillSchedule | undefined {
-  if ((to ?? at ?? every) === undefined) return undefined;
+function scheduleOf({ to, at, every, email, off }: ScheduleOptions): DrillSchedule | undefined {
+  if ((to ?? at ?? every ?? email) === undefined) return undefined;
   if (off || (at ?? every) === undefined)
     throw new CliError(exitStatus.usage, 'give --at or --every, or only --off');
   const interval = every ?? 0;
@@ -122,10 +132,11 @@ function scheduleOf({ to, at, every, off }: ScheduleOptions): DrillSchedule | un
     to: to ?? [],
     nextTime: at === undefined ? now + interval : sendTimeOf(at, now),
     intervalDays: interval / day,
+    email,
   };
 }
 
-function scheduleText({ to, nextTime, intervalDays }: DrillSchedule): string {
+function scheduleText({ to, nextTime, intervalDays, email }: DrillSchedule): string {
   const repeat = intervalDays > 0 ? `, then every ${intervalDays}d` : '';
-  return `Next drill for ${printable(to.join(', ')) || 'everybody'}: ${localTime(nextTime)}${repeat}.`;
+  return `Next drill for ${printable(to.join(', ')) || 'everybody'}: ${localTime(nextTime)}${repeat}${email ? ', also by email' : ''}.`;
 }

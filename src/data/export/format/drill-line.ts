@@ -16,6 +16,8 @@ const audience = z.strictObject({
   everybody: z.boolean(),
   account_ids: z.array(id).max(drillLimits.names),
   teams: z.array(z.string().refine(isTeamName)).max(drillLimits.names),
+  /** Since version 7. */
+  email: z.literal(true).optional(),
 });
 
 /** Since version 6. */
@@ -40,6 +42,12 @@ export type DrillLine = z.infer<(typeof drillLines)[number]>;
 
 export function isDrillLine(line: { readonly type: string }): line is DrillLine {
   return line.type === 'drill_schedule' || line.type === 'drill' || line.type === 'drill_result';
+}
+
+export async function hasEmailDrill(reader: MomentReader): Promise<boolean> {
+  for await (const { value } of reader.entries(drillKeys.drills()))
+    if (records.drill.decode(value).email) return true;
+  return (await readRecord(reader, drillKeys.schedule(), records.drillSchedule))?.record.email === true;
 }
 
 /** The schedule comes first, then each drill by id, followed by its results by account. */
@@ -93,7 +101,12 @@ export function drillRow(line: DrillLine): NewEntry {
     });
     return { key: drillKeys.result(line.drill_id, line.account_id), value };
   }
-  const to = { everybody: line.everybody, accountIds: line.account_ids, teams: line.teams };
+  const to = {
+    everybody: line.everybody,
+    accountIds: line.account_ids,
+    teams: line.teams,
+    email: line.email,
+  };
   if (line.type === 'drill_schedule') {
     const schedule = { ...to, nextTime: Date.parse(line.next_time), intervalDays: line.interval_days };
     return { key: drillKeys.schedule(), value: records.drillSchedule.encode(schedule) };
@@ -103,6 +116,6 @@ export function drillRow(line: DrillLine): NewEntry {
   return { key: drillKeys.drill(drill.id), value: records.drill.encode({ ...drill, state: 'sent' }) };
 }
 
-function describeAudience({ everybody, accountIds, teams }: DrillAudience): z.infer<typeof audience> {
-  return { everybody, account_ids: [...accountIds], teams: [...teams] };
+function describeAudience({ everybody, accountIds, teams, email }: DrillAudience): z.infer<typeof audience> {
+  return { everybody, account_ids: [...accountIds], teams: [...teams], ...(email && { email }) };
 }

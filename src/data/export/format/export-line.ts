@@ -259,6 +259,7 @@ export function isGroupLine(line: ExportLine): line is GroupLine {
 /** The oldest version of the format that has this line. */
 export function versionOf(line: ExportLine): FormatVersion {
   if (line.type === 'account' && botNeedsVersion7(line.bot)) return 7;
+  if ((line.type === 'drill' || line.type === 'drill_schedule') && line.email) return 7;
   if (line.type === 'emoji' || line.type === 'reminder' || isDrillLine(line)) return 6;
   if (line.type === 'account' && (line.quiet?.urgent ?? botNeedsVersion6(line.bot))) return 6;
   if (line.type === 'account' && line.layout) return 6;

@@ -17,7 +17,7 @@ import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { botNeedsVersion6, botNeedsVersion7, readBots } from '../format/bot-field.js';
-import { exportDrills } from '../format/drill-line.js';
+import { exportDrills, hasEmailDrill } from '../format/drill-line.js';
 import type { FormatVersion } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
 import { readServiceLine } from '../format/service-line.js';
@@ -29,6 +29,7 @@ import { readServiceLine } from '../format/service-line.js';
 /** The version that the store's data needs. */
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if (await hasVersion7Bot(reader)) return 7;
+  if (await hasEmailDrill(reader)) return 7;
   if ((await reader.page(breakGlassKeys.grants(), 1)).entries.length > 0) return 6;
   if ((await reader.page(breakGlassKeys.refusals(), 1)).entries.length > 0) return 6;
   if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;

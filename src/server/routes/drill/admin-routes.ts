@@ -1,5 +1,6 @@
 import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
 import { DrillReach, DrillService } from '../../../api/holdfast/v1/drill_pb.js';
+import { methodNames, resultNames } from '../../../wire/urgent-timeline.js';
 import { actorOf } from '../../auth/admin-actor.js';
 import { unary } from '../../rpc/route.js';
 import type { Route } from '../../rpc/route.js';
@@ -17,8 +18,8 @@ const reaches = {
 
 /** The methods of DrillService for administrators. */
 export const drillAdminRoutes: readonly Route[] = [
-  unary(method.startDrill, 'change', async (call, { id, to }) => {
-    await call.chat.drills.admin.start(await actorOf(call), id, to);
+  unary(method.startDrill, 'change', async (call, { id, to, email }) => {
+    await call.chat.drills.admin.start(await actorOf(call), id, to, email);
     return {};
   }),
   unary(method.setDrillSchedule, 'change', async (call, { schedule }) => {
@@ -31,15 +32,25 @@ export const drillAdminRoutes: readonly Route[] = [
     return {
       drills: drills.map(({ id, createTime }) => ({ id, createTime: timestampFromMs(createTime) })),
       ...(schedule && {
-        schedule: { ...schedule, to: [...schedule.to], nextTime: timestampFromMs(schedule.nextTime) },
+        schedule: {
+          ...schedule,
+          to: [...schedule.to],
+          email: schedule.email === true,
+          nextTime: timestampFromMs(schedule.nextTime),
+        },
       }),
     };
   }),
   unary(method.listDrillResults, 'read', async (call, { id, pageToken }) => {
     const page = await call.chat.drills.admin.results(await actorOf(call), id, pageToken);
-    const results = page.results.map(({ username, reach, answerTime }) => ({
+    const results = page.results.map(({ username, reach, answerTime, deliveries }) => ({
       username,
       reach: reaches[reach],
+      deliveries: deliveries.map((one) => ({
+        method: methodNames.valueOf(one.method),
+        result: resultNames.valueOf(one.result),
+        count: one.count,
+      })),
       ...(answerTime !== null && { answerTime: timestampFromMs(answerTime) }),
     }));
     return { results, nextPageToken: page.nextPageToken };

@@ -4,6 +4,7 @@ import type { Urgent, UrgentRecipient } from '../../../../src/client/rpc/urgent-
 import { isFoundIn } from '../../../../src/client/rules/name-match.js';
 import type { Message, Time } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
+import { deliveryText } from '../../model/messages/delivery-text.js';
 import { saidIn } from '../../model/messages/preview.js';
 import { UrgentBadge, urgentLook } from '../../model/messages/urgent-badge.js';
 import type { UrgentTone } from '../../model/messages/urgent-badge.js';
@@ -152,18 +153,11 @@ function AttemptLines({ attempt: { added, outcomes, miss } }: { readonly attempt
 
 function OutcomeLine({ method, result, people, count, lastTime }: Outcome) {
   const isAccepted = result === 'accepted';
-  const resultText =
-    result === 'quietHours' || result === 'noDevice'
-      ? t(`urgent.reach.${result}`)
-      : t(`urgent.story.result.${result}`);
   return (
     <div className={styles.outcome} data-accepted={isAccepted}>
       {isAccepted ? <CheckIcon size={15} /> : <AlertIcon size={15} />}
       <p>
-        <span className={styles.result}>
-          {t(`urgent.story.method.${method}`)}
-          {(method !== 'app' || !isAccepted) && ` · ${resultText}`}
-        </span>
+        <span className={styles.result}>{deliveryText({ method, result })}</span>
         {count > 1 && (
           <span className={styles.soft}>
             {' '}

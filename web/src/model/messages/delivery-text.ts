@@ -1,0 +1,13 @@
+import type { UrgentDelivery } from '../../../../src/model/content/urgent-timeline.js';
+import { t } from '../../i18n/translate.js';
+
+/** A method and its result, for the timeline of an urgent message and the report of a drill. */
+export function deliveryText({ method, result }: Pick<UrgentDelivery, 'method' | 'result'>): string {
+  const methodText = t(`urgent.story.method.${method}`);
+  if (method === 'app' && result === 'accepted') return methodText;
+  const resultText =
+    result === 'quietHours' || result === 'noDevice'
+      ? t(`urgent.reach.${result}`)
+      : t(`urgent.story.result.${result}`);
+  return `${methodText} · ${resultText}`;
+}

@@ -420,6 +420,14 @@ export type MessageArguments = {
   'urgent.nextStep': { time: string };
   'urgent.step': { count: number };
   'urgent.addressed': { names: string };
+  'notices.page-unreached': { count: number };
+  'notices.page-unanswered': { count: number };
+  'notices.step-emptied': { count: number };
+  'notices.more': { count: number };
+  'reach.omitted': { count: number };
+  'push.page-unreached': { count: number };
+  'push.page-unanswered': { count: number };
+  'push.step-emptied': { count: number };
   'push.added': { name: string };
   'push.thread': { group: string };
   'push.picture': { count: number };

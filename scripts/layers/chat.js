@@ -43,7 +43,7 @@ export const layers = {
     ['drills'],
     ['account-export', 'activity', 'bots', 'imports', 'moderation', 'packs', 'retention', 'single-sign-on'],
     // Creating an account needs invitations, and deleting one clears the data of other features.
-    ['accounts', 'blob-replication', 'escalation', 'row-merging'],
+    ['accounts', 'blob-replication', 'escalation', 'policy-reach', 'row-merging'],
 
     ['.'],
   ],

@@ -53,6 +53,8 @@ import type { Quiet } from './notifications/quiet-hours/quiet.js';
 import type { Packer } from './packs/packer.js';
 import type { PreferenceStore } from './people/preference-store.js';
 import type { Profiles } from './people/profiles.js';
+import type { PolicyPreviews } from './policy-reach/policy-previews.js';
+import type { PolicyWatch } from './policy-reach/policy-watch.js';
 import type { LiveSignals } from './presence/live-signals.js';
 import type { ReminderJob } from './reminders/reminder-job.js';
 import type { ReminderStore } from './reminders/reminder-store.js';
@@ -137,6 +139,9 @@ export interface Chat {
   readonly keywords: Pick<KeywordStore, 'list' | 'update'>;
   readonly teams: TeamStore;
   readonly escalationPolicies: EscalationPolicies;
+  readonly policyPreviews: PolicyPreviews;
+  /** Warns of escalation steps that reach nobody. A started node does this by itself. */
+  readonly policyWatch: Pick<PolicyWatch, 'round'>;
   readonly stickers: Stickers;
   readonly preferences: Pick<PreferenceStore, 'get' | 'setLayout'>;
   readonly folders: Folders;

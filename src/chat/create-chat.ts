@@ -51,6 +51,8 @@ import type { PacksOptions } from './packs/packs.js';
 import { ScanLimiter } from './paging/scan-limiter.js';
 import { createPeople } from './people/create-people.js';
 import { PreferenceStore } from './people/preference-store.js';
+import { PolicyPreviews } from './policy-reach/policy-previews.js';
+import { PolicyWatch } from './policy-reach/policy-watch.js';
 import type { LiveShare } from './presence/live-signals.js';
 import { PresenceTracker } from './presence/presence-tracker.js';
 import { ReminderJob } from './reminders/reminder-job.js';
@@ -127,6 +129,8 @@ export type ChatOptions = {
   readonly outages?: OutageOptions;
   /** Whether this node escalates urgent messages in place of a leader that hangs. */
   readonly standsIn?: () => boolean;
+  /** Milliseconds from a change to the check of the escalation steps that depend on it. Default: 3,000. */
+  readonly policyDelay?: number;
   /** Default: calls work between devices that can reach each other directly. */
   readonly calls?: CallOptions | undefined;
   /** Default: links have no previews. */
@@ -211,6 +215,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       hookJob?.take(batch);
       notices.job.take(batch);
       stormJob.take(batch);
+      policyWatch.take(batch);
       escalationJob.take(batch);
     },
   };
@@ -257,6 +262,8 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     ...core,
     isMyTurn: () => core.isMyTurn() || options.standsIn?.() === true,
   });
+  const withMethods = { ...core, devicePush, mail: options.mail, hooks: options.hooks };
+  const policyWatch = new PolicyWatch({ ...withMethods, notices, delay: options.policyDelay });
   const moderation = createModeration(core);
   const { holds, retention } = createRetention({ ...core, collector, stickers }, options.retention);
   const sso = createSingleSignOn(
@@ -300,6 +307,8 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       store: context.store,
       hooks: bots.escalationHooks,
     }),
+    policyPreviews: new PolicyPreviews(withMethods),
+    policyWatch,
     teams: new TeamStore(context, core.service, accesses, core.groups),
     files,
     stickers,
@@ -355,6 +364,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
       scheduler.start();
       reminderJob.start();
       notices.job.start();
+      policyWatch.start();
       for (const job of drills.jobs) job.start();
       sso.sessionReconciler?.start();
       sso.directoryReconciler?.start();
@@ -388,6 +398,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
         scheduler.close(),
         reminderJob.close(),
         notices.job.close(),
+        policyWatch.close(),
         ...drills.jobs.map(async (job) => job.close()),
         drills.sender.close(),
         sso.sessionReconciler?.close(),

@@ -38,6 +38,7 @@ import { addThreadCommands } from './commands/messages/thread.js';
 import { addActivityCommands } from './commands/notifications/activity.js';
 import { addDrillCommand } from './commands/notifications/drill.js';
 import { addMuteCommands } from './commands/notifications/mute.js';
+import { addNoticesCommand } from './commands/notifications/notices.js';
 import { addQuietCommand } from './commands/notifications/quiet.js';
 import { addCertsCommand } from './commands/servers/certs.js';
 import { addClusterCommand } from './commands/servers/cluster.js';
@@ -114,6 +115,7 @@ export function createProgram(output: { readonly json: boolean }): Command {
   addReminderCommands(program);
   addEmojiCommands(program);
   addActivityCommands(program);
+  addNoticesCommand(program);
   addMuteCommands(program);
   addQuietCommand(program);
   addDrillCommand(program);

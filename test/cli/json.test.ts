@@ -170,6 +170,7 @@ it('every command prints one object a line with --json, and nothing else', async
   await walkHere('group revoke', ['#ops', 'all'], ['revoked']);
   const token = ['bot', 'id', 'scope', 'label', 'create_time', 'token', 'webhook_urls'];
   const hook = ['id', 'url', 'events', 'command', 'with_bots', 'last_number', 'problem', 'stopped', 'secret'];
+  await walkHere('notices', ['--dismiss', 'all'], ['dismissed']);
   await walkHere('escalation', ['#ops'], ['conversation_id', 'senders', 'repeat_seconds', 'steps']);
   const [urgent] = objects((await people.cat.run(['--json', 'send', 'ann', '--urgent', 'Fire'])).out);
   await walkHere('urgent list', [], [...message, 'content']);

@@ -46,6 +46,9 @@ it("changes a part of a group's policy, and the choice for quiet hours", async (
   for (const step of ['ben', '5m', '5m +sms', '5m team:', '5m hook:a hook:b'])
     expect((await policy('--step', step)).status).toBe(2);
   await policy('--step', '0s @ben', '--step', '5m ana,ben +email');
+  expect((await policy('--step', '0s ben zoe +email', '--dry-run')).out).toMatch(
+    /step 1 reaches nobody\.\n.*notifications: ben\n.*not in this channel: zoe\n.*has no mail server/,
+  );
   expect((await policy('--senders', 'admins')).out).toMatch(/step 1 +0s ben\nstep 2 +5m ana ben \+email/);
   expect((await ben.run(['send', '#ops', '--urgent', 'Fire'])).err).toContain('URGENT_DENIED');
   expect((await policy('--clear-steps')).out).toMatch(/admins\nrepeat +2m\nsteps +none/);

@@ -621,6 +621,11 @@ const rules: Record<string, Rule> = {
     group: true,
     request: (_, conversationId) => ({ conversationId }),
   },
+  'holdfast.v1.UrgentService.PreviewEscalationPolicy': {
+    may: members,
+    group: true,
+    request: (_, conversationId) => ({ conversationId }),
+  },
   'holdfast.v1.UrgentService.SetEscalationPolicy': {
     may: members,
     group: true,

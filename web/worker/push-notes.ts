@@ -1,6 +1,7 @@
 // Shows what the servers send while no page is open (docs/development/decisions/push.md). The page shows notifications of its own while
 // it is open (web/src/notifications/system-notifications.ts), with the same tags, so that there is one for each conversation.
 import { summaryText } from '../../src/model/content/content-summary.js';
+import { isNoticeKind } from '../../src/model/notice.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { pushMessages } from './push-messages.js';
 
@@ -35,10 +36,7 @@ async function show(payload: PushPayload): Promise<void> {
   // An edit can replace a message that the push service still had, and then it is the first that the device gets.
   const isNew = seq > last;
   if (seq === 0) for (const note of shown) note.close();
-  else if (
-    (isNew ? payload.check !== undefined || !(await isWatched()) : quiet && shown.length > 0) ||
-    isApple
-  ) {
+  else if ((isNew ? isAlwaysShown(payload) || !(await isWatched()) : quiet && shown.length > 0) || isApple) {
     // A message that is repeated must not take the place of a later one. A quiet one must: the later one is deleted.
     const later = quiet ? undefined : shown.find((note) => seqOf(note) > seq);
     const { title, body } = later ?? textOf(payload);
@@ -67,6 +65,11 @@ export async function noteShown({ tag, seq }: ShownByPage): Promise<void> {
   await navigator.locks.request('holdfast-notes', async () => lastShown(tag, seq));
 }
 
+/** Other notifications are left to a page that somebody looks at. */
+function isAlwaysShown({ check, notice, rings }: PushPayload): boolean {
+  return check !== undefined || (notice !== undefined && rings === true);
+}
+
 function buttonOf({ check }: PushPayload) {
   return check && { actions: [{ action: 'answer', title: t('push.expiryAnswer') }] };
 }
@@ -78,6 +81,11 @@ function seqOf(note: Notification): number {
 export function textOf(payload: PushPayload): { title: string; body: string } {
   if (payload.check?.kind === 'drill') return { title: t('push.drill'), body: t('push.drillAsk') };
   if (payload.check) return { title: t('push.expiry'), body: '' };
+  if (payload.notice) {
+    const { kind, count } = payload.notice;
+    const title = isNoticeKind(kind) ? t(`push.${kind}`, { count }) : (payload.sender ?? '');
+    return { title, body: payload.text ?? '' };
+  }
   if (payload.reminder) {
     const hasContent = (payload.text ?? payload.files ?? payload.summary) !== undefined;
     return { title: t('push.reminder'), body: hasContent ? saidIn(payload) : '' };
@@ -104,11 +112,14 @@ function apart(text: string): string {
 }
 
 /** As `formatRoute` in web/src/navigation/route.ts. */
-function hashOf({ id, check, thread, device, reminder, with: username = '' }: PushPayload): string {
+function hashOf({ id, check, thread, device, reminder, notice, with: username = '' }: PushPayload): string {
   if (check) return '#/';
   if (device) return '#/settings/devices';
-  if (reminder)
-    return `#/conversation/${reminder.conversationId}/${thread ? `thread/${thread}/` : ''}${reminder.seq}`;
+  const message = reminder ?? notice?.message;
+  if (message)
+    return `#/conversation/${message.conversationId}/${thread ? `thread/${thread}/` : ''}${message.seq}`;
+  // Every view shows the banner.
+  if (notice) return '#/';
   if (thread) return `#/conversation/${id}/thread/${thread}`;
   return username === '' ? `#/conversation/${id}` : `#/with/${encodeURIComponent(username)}`;
 }

@@ -43,6 +43,7 @@ const limits = {
   ],
   'src/model/custom-emoji.ts': [['Custom emoji of the service', 'maxCustomEmoji']],
   'src/model/reminder.ts': [['Reminders of a person', 'maxReminders']],
+  'src/model/notice.ts': [['Notices of a person', 'maxNotices']],
   'src/model/content/urgent.ts': [
     ['People whom an urgent message or one step addresses', 'urgentLimits.maxRecipients'],
     ['People whom it addresses with all steps', 'urgentLimits.maxTotalRecipients'],

@@ -82,6 +82,14 @@ export class NoticeRows {
     return batch.done;
   }
 
+  /** Like `update`, with a commit of its own, so that a request's read barrier applies. */
+  async updateAlone(
+    accountId: string,
+    change: (rows: Rows) => void,
+  ): Promise<ReadonlyMap<string, NoticeRecord>> {
+    return optimistically(async () => this.commit(accountId, [change]));
+  }
+
   private begin(accountId: string): Batch {
     const changes: Batch['changes'] = [];
     const done = (this.last.get(accountId) ?? Promise.resolve()).then(async () => {

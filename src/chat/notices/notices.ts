@@ -134,7 +134,7 @@ export class Notices {
     await callerProfile(this.context.store, accountId);
     const seen = new Map(ids.map((id) => [id.split('-')[0], Number(/^\w+-(\d{1,15})$/.exec(id)?.[1] ?? 0)]));
     let changed: string[] = [];
-    const after = await this.rows.update(accountId, (all) => {
+    const after = await this.rows.updateAlone(accountId, (all) => {
       changed = [];
       for (const [subject, row] of all) {
         const dismissed = Math.min(seen.get(subject) ?? 0, row.total);

@@ -15,6 +15,8 @@ import type {
   UrgentTarget,
 } from '../../model/content/urgent.js';
 import type { PendingUrgent } from '../../model/types.js';
+import type { PolicyReach } from '../../model/policy-reach.js';
+import { decodePolicyReach } from '../../wire/policy-reach.js';
 import { decodeUrgent } from '../../wire/content.js';
 import { decodeTimelineEntry } from '../../wire/urgent-timeline.js';
 import { decodePolicy, encodePolicy, urgentReaches } from '../../wire/urgent.js';
@@ -28,6 +30,7 @@ import type { Message } from '../types.js';
 export { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
 export { urgentTag } from '../../model/push-payload.js';
 export type { PendingUrgent } from '../../model/types.js';
+export type { PolicyReach, StepReach } from '../../model/policy-reach.js';
 export type {
   EscalationPolicy,
   EscalationStep,
@@ -166,6 +169,20 @@ export class UrgentClient {
       options,
     );
     return decodePolicy(requiredField(response.policy));
+  }
+
+  /** Whom each step would notify now. For the group's owners. `policy`: an unsaved one. Default: the saved one. */
+  async previewPolicy(
+    conversationId: string,
+    policy?: EscalationPolicy,
+    options: RequestOptions = {},
+  ): Promise<PolicyReach> {
+    const request = { conversationId, ...(policy && { policy: encodePolicy(policy) }) };
+    const response = await this.repeat(
+      (service, call) => service.previewEscalationPolicy(request, call),
+      options,
+    );
+    return decodePolicyReach(requiredField(response.reach));
   }
 
   private async repeat<T>(

@@ -16,7 +16,7 @@ export const breakGlassMethods: ReadonlySet<string> = new Set([
   ...['MarkUnread', 'MarkAllRead', 'SetSection', 'SaveDraft', 'ListDrafts', 'SaveMessage', 'ListSaved'],
   ...['ListActivity', 'ListKeywords', 'ListEmoji', 'ListStickers', 'ListFolders', 'GetLinkPreview'],
   ...['PressButton', 'ListEphemeral', 'DismissEphemeral', 'ListCommands'],
-  ...['ListNotices', 'DismissNotices'],
+  ...['ListNotices', 'DismissNotices', 'PreviewEscalationPolicy'],
   ...['SetReminder', 'ListReminders', 'RemoveReminder', 'ListScheduled', 'CancelScheduled', 'MoveMessage'],
   ...['GetPreferences', 'SetLayout', 'GetQuietHours', 'UpdateQuietHours', 'GetCallSettings', 'SignalCall'],
   ...['GetPush', 'SetPushSubscription', 'RemovePushSubscription', 'GetPendingDrill', 'AnswerDrill'],

@@ -21,6 +21,7 @@ import { PersonalPanels } from './messages/personal-panels.js';
 import { ScheduledPanels } from './messages/scheduled-panels.js';
 import { ThreadPanels } from './messages/thread-panels.js';
 import { DrillNotice } from './notifications/drill-notice.js';
+import { NoticeLine } from './notifications/notice-line.js';
 import { QuietPanel } from './notifications/quiet-panel.js';
 import { PeoplePanel } from './people/people-panel.js';
 
@@ -43,6 +44,7 @@ export class Panels {
   private readonly groups: GroupPanels;
   private readonly personal: PersonalPanels;
   readonly drill: DrillNotice;
+  readonly notices: NoticeLine;
   readonly lost: LostMessages;
   readonly threads: ThreadPanels;
   readonly scheduled: ScheduledPanels;
@@ -53,6 +55,7 @@ export class Panels {
   ) {
     this.account = new AccountPanels(navigation.panelOpener, { ...parts, people: navigation.people });
     this.drill = new DrillNotice(parts.session.client, parts.model, parts.say);
+    this.notices = new NoticeLine(parts.session.client, parts.model);
     this.lost = new LostMessages(parts.session.client, parts.session.sent);
     this.threads = new ThreadPanels(navigation, parts);
     this.groups = new GroupPanels(navigation, {
@@ -76,6 +79,9 @@ export class Panels {
         ...(this.drill.isPending
           ? [{ key: 'y', label: 'acknowledge the drill', run: () => void this.drill.answer() }]
           : []),
+        ...(this.notices.all.length > 0
+          ? [{ key: 'n', label: 'notices', run: () => this.showNotices() }]
+          : []),
         { key: 'f', label: 'search messages', run: () => this.showSearch() },
         { key: 'g', label: 'groups', run: () => this.showGroups() },
         { key: 't', label: 'threads that you follow', run: () => this.threads.showFollowed() },
@@ -96,6 +102,11 @@ export class Panels {
         { key: 'q', label: 'quit', run: () => this.parts.quit() },
       ]),
     );
+  }
+
+  private showNotices(): void {
+    const { navigation } = this;
+    this.notices.show(navigation.panelOpener, (message) => navigation.openMessage(message));
   }
 
   private showLost(): void {

@@ -209,6 +209,9 @@ function header(workspace: Workspace, { columns, isWide, messages }: Layout): Ro
 }
 
 function footer(workspace: Workspace, columns: number): Row {
+  // An open panel needs its hints.
+  const standing = workspace.navigation.panel ? undefined : workspace.panels.notices.row;
+  if (standing && !workspace.notice) return cutRow(standing, columns);
   if (!workspace.notice) return hintRow(workspace.hints, columns, workspace.lastHints);
   const { text, tone } = workspace.notice;
   return cutRow([{ text: ` ${text}`, bold: true, tone }], columns);

@@ -169,6 +169,7 @@ export class Workspace {
     this.ephemeral.start(this.data.model, 'ephemeralChanged');
     this.panels.drill.start({ ring: this.parts.ring, isPaged: () => this.urgent.hasPending });
     this.urgent.start();
+    this.panels.notices.start(() => this.parts.redraw());
     this.data.start();
     this.newDevices.start();
     const { navigation, data, panels, parts } = this;
@@ -200,6 +201,7 @@ export class Workspace {
     this.ephemeral.close();
     this.panels.drill.close();
     this.urgent.close();
+    this.panels.notices.close();
     this.alarm.close();
     this.newDevices.close();
     this.stop.abort();

@@ -55,7 +55,8 @@ export async function startChat(
       alone: options.alone ?? false,
       ...options.context,
     },
-    options,
+    // Most tests give their people no devices, and expect no warnings about that.
+    { policyDelay: Infinity, ...options },
   );
   await chat.start();
   onTestFinished(async () => {

@@ -32,6 +32,7 @@ const AdminPage = lazy(async () => (await import('../admin/admin-page.js')).Admi
 const ClusterPage = lazy(async () => (await import('../cluster/cluster-page.js')).ClusterPage);
 const JoinPage = lazy(async () => (await import('../groups/join-page.js')).JoinPage);
 const NewGroupPage = lazy(async () => (await import('../groups/new-group-page.js')).NewGroupPage);
+const NoticeBanner = lazy(async () => (await import('../conversation/urgent/notice-banner.js')).NoticeBanner);
 const Notifications = lazy(async () => (await import('../notifications/notifications.js')).Notifications);
 const OpenGroupsPage = lazy(async () => (await import('../groups/open-groups-page.js')).OpenGroupsPage);
 const ReauthenticationDialog = lazy(
@@ -75,6 +76,9 @@ export function Workspace() {
     <>
       <LazyBoundary>
         <UrgentBanner />
+      </LazyBoundary>
+      <LazyBoundary>
+        <NoticeBanner />
       </LazyBoundary>
       <main className={classes(styles.workspace, route.page !== 'home' && styles.inside)}>
         <Sidebar onShortcuts={() => setShortcuts(true)} />

@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file holdfast/v1/urgent.proto.
  */
 export const file_holdfast_v1_urgent: GenFile = /*@__PURE__*/
-  fileDesc("Chhob2xkZmFzdC92MS91cmdlbnQucHJvdG8SC2hvbGRmYXN0LnYxIrYBCg9VcmdlbnRSZWNpcGllbnQSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIMCgRzdGVwGAMgASgNEjQKEGFja25vd2xlZGdlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEicKBXJlYWNoGAUgASgOMhguaG9sZGZhc3QudjEuVXJnZW50UmVhY2gSEAoIYXNfb3duZXIYBiABKAgi3wEKDlVyZ2VudERlbGl2ZXJ5EhIKCmFjY291bnRfaWQYASABKAkSEAoIdXNlcm5hbWUYAiABKAkSDwoHaG9va19pZBgDIAEoCRIrCgZtZXRob2QYBCABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeU1ldGhvZBIrCgZyZXN1bHQYBSABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeVJlc3VsdBINCgVjb3VudBgGIAEoDRItCglsYXN0X3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIvABChNVcmdlbnRUaW1lbGluZUVudHJ5EigKBHRpbWUYASABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEg8KB2F0dGVtcHQYAiABKA0SKAoFc3RhZ2UYAyABKA4yGS5ob2xkZmFzdC52MS5BdHRlbXB0U3RhZ2USDAoEc3RlcBgEIAEoDRIvCghkZWxpdmVyeRgFIAEoCzIbLmhvbGRmYXN0LnYxLlVyZ2VudERlbGl2ZXJ5SAASLQoFZXZlbnQYBiABKA4yHC5ob2xkZmFzdC52MS5VcmdlbnRFdmVudEtpbmRIAEIGCgR0eXBlIkgKDVBlbmRpbmdVcmdlbnQSJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USEAoIbWF5X3JpbmcYAiABKAgigwEKEEVzY2FsYXRpb25Qb2xpY3kSKwoHc2VuZGVycxgBIAEoDjIaLmhvbGRmYXN0LnYxLlVyZ2VudFNlbmRlcnMSFgoOcmVwZWF0X3NlY29uZHMYAiABKA0SKgoFc3RlcHMYAyADKAsyGy5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uU3RlcCJ+Cg5Fc2NhbGF0aW9uU3RlcBIVCg1hZnRlcl9zZWNvbmRzGAEgASgNEg4KBnBlb3BsZRgCIAMoCRINCgV0ZWFtcxgDIAMoCRINCgVlbWFpbBgEIAEoCBIPCgdob29rX2lkGAUgASgJEhYKDnRlYW1zX3dpdGhoZWxkGAYgASgIIkEKGUFja25vd2xlZGdlTWVzc2FnZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCJDChpBY2tub3dsZWRnZU1lc3NhZ2VSZXNwb25zZRIlCgdtZXNzYWdlGAEgASgLMhQuaG9sZGZhc3QudjEuTWVzc2FnZSI7ChNDYW5jZWxVcmdlbnRSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQiPQoUQ2FuY2VsVXJnZW50UmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiOAoQR2V0VXJnZW50UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEIp4BChFHZXRVcmdlbnRSZXNwb25zZRIjCgZ1cmdlbnQYASABKAsyEy5ob2xkZmFzdC52MS5VcmdlbnQSMgoObmV4dF9zdGVwX3RpbWUYAiABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEjAKCnJlY2lwaWVudHMYAyADKAsyHC5ob2xkZmFzdC52MS5VcmdlbnRSZWNpcGllbnQiaAoZTGlzdFVyZ2VudFRpbWVsaW5lUmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIoUBChpMaXN0VXJnZW50VGltZWxpbmVSZXNwb25zZRIxCgdlbnRyaWVzGAEgAygLMiAuaG9sZGZhc3QudjEuVXJnZW50VGltZWxpbmVFbnRyeRIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSGwoTZGVsaXZlcmllc193aXRoaGVsZBgDIAEoCCI9ChRQcmV2aWV3VXJnZW50UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSDAoEdGV4dBgCIAEoCSJYChVQcmV2aWV3VXJnZW50UmVzcG9uc2USMAoKcmVjaXBpZW50cxgBIAMoCzIcLmhvbGRmYXN0LnYxLlVyZ2VudFJlY2lwaWVudBINCgVjb3VudBgCIAEoDSIaChhMaXN0UGVuZGluZ1VyZ2VudFJlcXVlc3QiSAoZTGlzdFBlbmRpbmdVcmdlbnRSZXNwb25zZRIrCgdwZW5kaW5nGAEgAygLMhouaG9sZGZhc3QudjEuUGVuZGluZ1VyZ2VudCI1ChpHZXRFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkiTAobR2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEi0KBnBvbGljeRgBIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kiZAoaU2V0RXNjYWxhdGlvblBvbGljeVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEi0KBnBvbGljeRgCIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kiTAobU2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEi0KBnBvbGljeRgBIAEoCzIdLmhvbGRmYXN0LnYxLkVzY2FsYXRpb25Qb2xpY3kqmAEKC1VyZ2VudFJlYWNoEhwKGFVSR0VOVF9SRUFDSF9VTlNQRUNJRklFRBAAEhUKEVVSR0VOVF9SRUFDSF9QVVNIEAESGgoWVVJHRU5UX1JFQUNIX0NPTk5FQ1RFRBACEhwKGFVSR0VOVF9SRUFDSF9RVUlFVF9IT1VSUxADEhoKFlVSR0VOVF9SRUFDSF9OT19ERVZJQ0UQBCqBAQoNVXJnZW50U2VuZGVycxIeChpVUkdFTlRfU0VOREVSU19VTlNQRUNJRklFRBAAEhoKFlVSR0VOVF9TRU5ERVJTX01FTUJFUlMQARIZChVVUkdFTlRfU0VOREVSU19BRE1JTlMQAhIZChVVUkdFTlRfU0VOREVSU19OT0JPRFkQAyqZAQoORGVsaXZlcnlNZXRob2QSHwobREVMSVZFUllfTUVUSE9EX1VOU1BFQ0lGSUVEEAASFwoTREVMSVZFUllfTUVUSE9EX0FQUBABEhgKFERFTElWRVJZX01FVEhPRF9QVVNIEAISGQoVREVMSVZFUllfTUVUSE9EX0VNQUlMEAMSGAoUREVMSVZFUllfTUVUSE9EX0hPT0sQBCqqAgoORGVsaXZlcnlSZXN1bHQSHwobREVMSVZFUllfUkVTVUxUX1VOU1BFQ0lGSUVEEAASHAoYREVMSVZFUllfUkVTVUxUX0FDQ0VQVEVEEAESGwoXREVMSVZFUllfUkVTVUxUX1JFRlVTRUQQAhIaChZERUxJVkVSWV9SRVNVTFRfRkFJTEVEEAMSHAoYREVMSVZFUllfUkVTVUxUX0dJVkVOX1VQEAQSHwobREVMSVZFUllfUkVTVUxUX1FVSUVUX0hPVVJTEAUSHQoZREVMSVZFUllfUkVTVUxUX05PX0RFVklDRRAGEh4KGkRFTElWRVJZX1JFU1VMVF9OT19BRERSRVNTEAcSIgoeREVMSVZFUllfUkVTVUxUX05PX01BSUxfU0VSVkVSEAgqkQEKDEF0dGVtcHRTdGFnZRIdChlBVFRFTVBUX1NUQUdFX1VOU1BFQ0lGSUVEEAASFgoSQVRURU1QVF9TVEFHRV9TRU5EEAESGAoUQVRURU1QVF9TVEFHRV9SRVBFQVQQAhIWChJBVFRFTVBUX1NUQUdFX1NURVAQAxIYChRBVFRFTVBUX1NUQUdFX09XTkVSUxAEKq4CCg9VcmdlbnRFdmVudEtpbmQSIQodVVJHRU5UX0VWRU5UX0tJTkRfVU5TUEVDSUZJRUQQABIgChxVUkdFTlRfRVZFTlRfS0lORF9TVEVQX0JFR1VOEAESIwofVVJHRU5UX0VWRU5UX0tJTkRfTk9fUkVDSVBJRU5UUxACEiQKIFVSR0VOVF9FVkVOVF9LSU5EX1JFQUNIRURfTk9CT0RZEAMSIgoeVVJHRU5UX0VWRU5UX0tJTkRfT1dORVJTX1BBR0VEEAQSIQodVVJHRU5UX0VWRU5UX0tJTkRfT1dORVJTX1RPTEQQBRIhCh1VUkdFTlRfRVZFTlRfS0lORF9TRU5ERVJfVE9MRBAGEiEKHVVSR0VOVF9FVkVOVF9LSU5EX0VYUElSWV9UT0xEEAcyjgYKDVVyZ2VudFNlcnZpY2USZQoSQWNrbm93bGVkZ2VNZXNzYWdlEiYuaG9sZGZhc3QudjEuQWNrbm93bGVkZ2VNZXNzYWdlUmVxdWVzdBonLmhvbGRmYXN0LnYxLkFja25vd2xlZGdlTWVzc2FnZVJlc3BvbnNlElMKDENhbmNlbFVyZ2VudBIgLmhvbGRmYXN0LnYxLkNhbmNlbFVyZ2VudFJlcXVlc3QaIS5ob2xkZmFzdC52MS5DYW5jZWxVcmdlbnRSZXNwb25zZRJKCglHZXRVcmdlbnQSHS5ob2xkZmFzdC52MS5HZXRVcmdlbnRSZXF1ZXN0Gh4uaG9sZGZhc3QudjEuR2V0VXJnZW50UmVzcG9uc2USZQoSTGlzdFVyZ2VudFRpbWVsaW5lEiYuaG9sZGZhc3QudjEuTGlzdFVyZ2VudFRpbWVsaW5lUmVxdWVzdBonLmhvbGRmYXN0LnYxLkxpc3RVcmdlbnRUaW1lbGluZVJlc3BvbnNlElYKDVByZXZpZXdVcmdlbnQSIS5ob2xkZmFzdC52MS5QcmV2aWV3VXJnZW50UmVxdWVzdBoiLmhvbGRmYXN0LnYxLlByZXZpZXdVcmdlbnRSZXNwb25zZRJiChFMaXN0UGVuZGluZ1VyZ2VudBIlLmhvbGRmYXN0LnYxLkxpc3RQZW5kaW5nVXJnZW50UmVxdWVzdBomLmhvbGRmYXN0LnYxLkxpc3RQZW5kaW5nVXJnZW50UmVzcG9uc2USaAoTR2V0RXNjYWxhdGlvblBvbGljeRInLmhvbGRmYXN0LnYxLkdldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0GiguaG9sZGZhc3QudjEuR2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEmgKE1NldEVzY2FsYXRpb25Qb2xpY3kSJy5ob2xkZmFzdC52MS5TZXRFc2NhbGF0aW9uUG9saWN5UmVxdWVzdBooLmhvbGRmYXN0LnYxLlNldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZWIGcHJvdG8z", [file_google_protobuf_timestamp, file_holdfast_v1_content, file_holdfast_v1_conversation]);
+  fileDesc("Chhob2xkZmFzdC92MS91cmdlbnQucHJvdG8SC2hvbGRmYXN0LnYxIrYBCg9VcmdlbnRSZWNpcGllbnQSEgoKYWNjb3VudF9pZBgBIAEoCRIQCgh1c2VybmFtZRgCIAEoCRIMCgRzdGVwGAMgASgNEjQKEGFja25vd2xlZGdlX3RpbWUYBCABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEicKBXJlYWNoGAUgASgOMhguaG9sZGZhc3QudjEuVXJnZW50UmVhY2gSEAoIYXNfb3duZXIYBiABKAgi3wEKDlVyZ2VudERlbGl2ZXJ5EhIKCmFjY291bnRfaWQYASABKAkSEAoIdXNlcm5hbWUYAiABKAkSDwoHaG9va19pZBgDIAEoCRIrCgZtZXRob2QYBCABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeU1ldGhvZBIrCgZyZXN1bHQYBSABKA4yGy5ob2xkZmFzdC52MS5EZWxpdmVyeVJlc3VsdBINCgVjb3VudBgGIAEoDRItCglsYXN0X3RpbWUYByABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wIvABChNVcmdlbnRUaW1lbGluZUVudHJ5EigKBHRpbWUYASABKAsyGi5nb29nbGUucHJvdG9idWYuVGltZXN0YW1wEg8KB2F0dGVtcHQYAiABKA0SKAoFc3RhZ2UYAyABKA4yGS5ob2xkZmFzdC52MS5BdHRlbXB0U3RhZ2USDAoEc3RlcBgEIAEoDRIvCghkZWxpdmVyeRgFIAEoCzIbLmhvbGRmYXN0LnYxLlVyZ2VudERlbGl2ZXJ5SAASLQoFZXZlbnQYBiABKA4yHC5ob2xkZmFzdC52MS5VcmdlbnRFdmVudEtpbmRIAEIGCgR0eXBlIkgKDVBlbmRpbmdVcmdlbnQSJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2USEAoIbWF5X3JpbmcYAiABKAgigwEKEEVzY2FsYXRpb25Qb2xpY3kSKwoHc2VuZGVycxgBIAEoDjIaLmhvbGRmYXN0LnYxLlVyZ2VudFNlbmRlcnMSFgoOcmVwZWF0X3NlY29uZHMYAiABKA0SKgoFc3RlcHMYAyADKAsyGy5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uU3RlcCJ+Cg5Fc2NhbGF0aW9uU3RlcBIVCg1hZnRlcl9zZWNvbmRzGAEgASgNEg4KBnBlb3BsZRgCIAMoCRINCgV0ZWFtcxgDIAMoCRINCgVlbWFpbBgEIAEoCBIPCgdob29rX2lkGAUgASgJEhYKDnRlYW1zX3dpdGhoZWxkGAYgASgIIu4BCglTdGVwUmVhY2gSFgoOcmVhY2hlc19ub2JvZHkYASABKAgSDAoEcHVzaBgCIAMoCRINCgVlbWFpbBgDIAMoCRINCgVxdWlldBgEIAMoCRIRCglub19kZXZpY2UYBSADKAkSEgoKbm9fYWRkcmVzcxgGIAMoCRIOCgZhYnNlbnQYByADKAkSEAoIaW5hY3RpdmUYCCADKAkSEwoLZW1wdHlfdGVhbXMYCSADKAkSFQoNb21pdHRlZF9jb3VudBgKIAEoDRIoCgRob29rGAsgASgOMhouaG9sZGZhc3QudjEuU3RlcEhvb2tTdGF0ZSJJCgtQb2xpY3lSZWFjaBIlCgVzdGVwcxgBIAMoCzIWLmhvbGRmYXN0LnYxLlN0ZXBSZWFjaBITCgttYWlsX3NlcnZlchgCIAEoCCJBChlBY2tub3dsZWRnZU1lc3NhZ2VSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRILCgNzZXEYAiABKAQiQwoaQWNrbm93bGVkZ2VNZXNzYWdlUmVzcG9uc2USJQoHbWVzc2FnZRgBIAEoCzIULmhvbGRmYXN0LnYxLk1lc3NhZ2UiOwoTQ2FuY2VsVXJnZW50UmVxdWVzdBIXCg9jb252ZXJzYXRpb25faWQYASABKAkSCwoDc2VxGAIgASgEIj0KFENhbmNlbFVyZ2VudFJlc3BvbnNlEiUKB21lc3NhZ2UYASABKAsyFC5ob2xkZmFzdC52MS5NZXNzYWdlIjgKEEdldFVyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBCKeAQoRR2V0VXJnZW50UmVzcG9uc2USIwoGdXJnZW50GAEgASgLMhMuaG9sZGZhc3QudjEuVXJnZW50EjIKDm5leHRfc3RlcF90aW1lGAIgASgLMhouZ29vZ2xlLnByb3RvYnVmLlRpbWVzdGFtcBIwCgpyZWNpcGllbnRzGAMgAygLMhwuaG9sZGZhc3QudjEuVXJnZW50UmVjaXBpZW50ImgKGUxpc3RVcmdlbnRUaW1lbGluZVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgsKA3NlcRgCIAEoBBIRCglwYWdlX3NpemUYAyABKAUSEgoKcGFnZV90b2tlbhgEIAEoCSKFAQoaTGlzdFVyZ2VudFRpbWVsaW5lUmVzcG9uc2USMQoHZW50cmllcxgBIAMoCzIgLmhvbGRmYXN0LnYxLlVyZ2VudFRpbWVsaW5lRW50cnkSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEhsKE2RlbGl2ZXJpZXNfd2l0aGhlbGQYAyABKAgiPQoUUHJldmlld1VyZ2VudFJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJEgwKBHRleHQYAiABKAkiWAoVUHJldmlld1VyZ2VudFJlc3BvbnNlEjAKCnJlY2lwaWVudHMYASADKAsyHC5ob2xkZmFzdC52MS5VcmdlbnRSZWNpcGllbnQSDQoFY291bnQYAiABKA0iGgoYTGlzdFBlbmRpbmdVcmdlbnRSZXF1ZXN0IkgKGUxpc3RQZW5kaW5nVXJnZW50UmVzcG9uc2USKwoHcGVuZGluZxgBIAMoCzIaLmhvbGRmYXN0LnYxLlBlbmRpbmdVcmdlbnQiNQoaR2V0RXNjYWxhdGlvblBvbGljeVJlcXVlc3QSFwoPY29udmVyc2F0aW9uX2lkGAEgASgJIkwKG0dldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZRItCgZwb2xpY3kYASABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5ImQKGlNldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRItCgZwb2xpY3kYAiABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5InUKG1NldEVzY2FsYXRpb25Qb2xpY3lSZXNwb25zZRItCgZwb2xpY3kYASABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5EicKBXJlYWNoGAIgASgLMhguaG9sZGZhc3QudjEuUG9saWN5UmVhY2giaAoeUHJldmlld0VzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0EhcKD2NvbnZlcnNhdGlvbl9pZBgBIAEoCRItCgZwb2xpY3kYAiABKAsyHS5ob2xkZmFzdC52MS5Fc2NhbGF0aW9uUG9saWN5IkoKH1ByZXZpZXdFc2NhbGF0aW9uUG9saWN5UmVzcG9uc2USJwoFcmVhY2gYASABKAsyGC5ob2xkZmFzdC52MS5Qb2xpY3lSZWFjaCqYAQoLVXJnZW50UmVhY2gSHAoYVVJHRU5UX1JFQUNIX1VOU1BFQ0lGSUVEEAASFQoRVVJHRU5UX1JFQUNIX1BVU0gQARIaChZVUkdFTlRfUkVBQ0hfQ09OTkVDVEVEEAISHAoYVVJHRU5UX1JFQUNIX1FVSUVUX0hPVVJTEAMSGgoWVVJHRU5UX1JFQUNIX05PX0RFVklDRRAEKoEBCg1VcmdlbnRTZW5kZXJzEh4KGlVSR0VOVF9TRU5ERVJTX1VOU1BFQ0lGSUVEEAASGgoWVVJHRU5UX1NFTkRFUlNfTUVNQkVSUxABEhkKFVVSR0VOVF9TRU5ERVJTX0FETUlOUxACEhkKFVVSR0VOVF9TRU5ERVJTX05PQk9EWRADKpkBCg5EZWxpdmVyeU1ldGhvZBIfChtERUxJVkVSWV9NRVRIT0RfVU5TUEVDSUZJRUQQABIXChNERUxJVkVSWV9NRVRIT0RfQVBQEAESGAoUREVMSVZFUllfTUVUSE9EX1BVU0gQAhIZChVERUxJVkVSWV9NRVRIT0RfRU1BSUwQAxIYChRERUxJVkVSWV9NRVRIT0RfSE9PSxAEKqoCCg5EZWxpdmVyeVJlc3VsdBIfChtERUxJVkVSWV9SRVNVTFRfVU5TUEVDSUZJRUQQABIcChhERUxJVkVSWV9SRVNVTFRfQUNDRVBURUQQARIbChdERUxJVkVSWV9SRVNVTFRfUkVGVVNFRBACEhoKFkRFTElWRVJZX1JFU1VMVF9GQUlMRUQQAxIcChhERUxJVkVSWV9SRVNVTFRfR0lWRU5fVVAQBBIfChtERUxJVkVSWV9SRVNVTFRfUVVJRVRfSE9VUlMQBRIdChlERUxJVkVSWV9SRVNVTFRfTk9fREVWSUNFEAYSHgoaREVMSVZFUllfUkVTVUxUX05PX0FERFJFU1MQBxIiCh5ERUxJVkVSWV9SRVNVTFRfTk9fTUFJTF9TRVJWRVIQCCqRAQoMQXR0ZW1wdFN0YWdlEh0KGUFUVEVNUFRfU1RBR0VfVU5TUEVDSUZJRUQQABIWChJBVFRFTVBUX1NUQUdFX1NFTkQQARIYChRBVFRFTVBUX1NUQUdFX1JFUEVBVBACEhYKEkFUVEVNUFRfU1RBR0VfU1RFUBADEhgKFEFUVEVNUFRfU1RBR0VfT1dORVJTEAQqrgIKD1VyZ2VudEV2ZW50S2luZBIhCh1VUkdFTlRfRVZFTlRfS0lORF9VTlNQRUNJRklFRBAAEiAKHFVSR0VOVF9FVkVOVF9LSU5EX1NURVBfQkVHVU4QARIjCh9VUkdFTlRfRVZFTlRfS0lORF9OT19SRUNJUElFTlRTEAISJAogVVJHRU5UX0VWRU5UX0tJTkRfUkVBQ0hFRF9OT0JPRFkQAxIiCh5VUkdFTlRfRVZFTlRfS0lORF9PV05FUlNfUEFHRUQQBBIhCh1VUkdFTlRfRVZFTlRfS0lORF9PV05FUlNfVE9MRBAFEiEKHVVSR0VOVF9FVkVOVF9LSU5EX1NFTkRFUl9UT0xEEAYSIQodVVJHRU5UX0VWRU5UX0tJTkRfRVhQSVJZX1RPTEQQByqEAQoNU3RlcEhvb2tTdGF0ZRIfChtTVEVQX0hPT0tfU1RBVEVfVU5TUEVDSUZJRUQQABIbChdTVEVQX0hPT0tfU1RBVEVfV09SS0lORxABEhsKF1NURVBfSE9PS19TVEFURV9GQUlMSU5HEAISGAoUU1RFUF9IT09LX1NUQVRFX0dPTkUQAzKEBwoNVXJnZW50U2VydmljZRJlChJBY2tub3dsZWRnZU1lc3NhZ2USJi5ob2xkZmFzdC52MS5BY2tub3dsZWRnZU1lc3NhZ2VSZXF1ZXN0GicuaG9sZGZhc3QudjEuQWNrbm93bGVkZ2VNZXNzYWdlUmVzcG9uc2USUwoMQ2FuY2VsVXJnZW50EiAuaG9sZGZhc3QudjEuQ2FuY2VsVXJnZW50UmVxdWVzdBohLmhvbGRmYXN0LnYxLkNhbmNlbFVyZ2VudFJlc3BvbnNlEkoKCUdldFVyZ2VudBIdLmhvbGRmYXN0LnYxLkdldFVyZ2VudFJlcXVlc3QaHi5ob2xkZmFzdC52MS5HZXRVcmdlbnRSZXNwb25zZRJlChJMaXN0VXJnZW50VGltZWxpbmUSJi5ob2xkZmFzdC52MS5MaXN0VXJnZW50VGltZWxpbmVSZXF1ZXN0GicuaG9sZGZhc3QudjEuTGlzdFVyZ2VudFRpbWVsaW5lUmVzcG9uc2USVgoNUHJldmlld1VyZ2VudBIhLmhvbGRmYXN0LnYxLlByZXZpZXdVcmdlbnRSZXF1ZXN0GiIuaG9sZGZhc3QudjEuUHJldmlld1VyZ2VudFJlc3BvbnNlEmIKEUxpc3RQZW5kaW5nVXJnZW50EiUuaG9sZGZhc3QudjEuTGlzdFBlbmRpbmdVcmdlbnRSZXF1ZXN0GiYuaG9sZGZhc3QudjEuTGlzdFBlbmRpbmdVcmdlbnRSZXNwb25zZRJoChNHZXRFc2NhbGF0aW9uUG9saWN5EicuaG9sZGZhc3QudjEuR2V0RXNjYWxhdGlvblBvbGljeVJlcXVlc3QaKC5ob2xkZmFzdC52MS5HZXRFc2NhbGF0aW9uUG9saWN5UmVzcG9uc2USaAoTU2V0RXNjYWxhdGlvblBvbGljeRInLmhvbGRmYXN0LnYxLlNldEVzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0GiguaG9sZGZhc3QudjEuU2V0RXNjYWxhdGlvblBvbGljeVJlc3BvbnNlEnQKF1ByZXZpZXdFc2NhbGF0aW9uUG9saWN5EisuaG9sZGZhc3QudjEuUHJldmlld0VzY2FsYXRpb25Qb2xpY3lSZXF1ZXN0GiwuaG9sZGZhc3QudjEuUHJldmlld0VzY2FsYXRpb25Qb2xpY3lSZXNwb25zZWIGcHJvdG8z", [file_google_protobuf_timestamp, file_holdfast_v1_content, file_holdfast_v1_conversation]);
 
 /**
  * @generated from message holdfast.v1.UrgentRecipient
@@ -280,6 +280,122 @@ export const EscalationStepSchema: GenMessage<EscalationStep> = /*@__PURE__*/
   messageDesc(file_holdfast_v1_urgent, 5);
 
 /**
+ * Whom a step would notify now, by username. It depends on nobody's presence or blocks. A step without people and teams
+ * has empty lists: its email goes to the earlier recipients.
+ *
+ * @generated from message holdfast.v1.StepReach
+ */
+export type StepReach = Message<"holdfast.v1.StepReach"> & {
+  /**
+   * The step would send no push, no email and no request to a hook, whatever the time of day.
+   *
+   * @generated from field: bool reaches_nobody = 1;
+   */
+  reachesNobody: boolean;
+
+  /**
+   * Members with a device that gets push notifications.
+   *
+   * @generated from field: repeated string push = 2;
+   */
+  push: string[];
+
+  /**
+   * Members who get the step's email.
+   *
+   * @generated from field: repeated string email = 3;
+   */
+  email: string[];
+
+  /**
+   * Members in `push` or `email` whose quiet hours silence urgent messages now.
+   *
+   * @generated from field: repeated string quiet = 4;
+   */
+  quiet: string[];
+
+  /**
+   * Members without a device that gets push notifications.
+   *
+   * @generated from field: repeated string no_device = 5;
+   */
+  noDevice: string[];
+
+  /**
+   * Members without an address, if the step sends email.
+   *
+   * @generated from field: repeated string no_address = 6;
+   */
+  noAddress: string[];
+
+  /**
+   * Named people and members of the teams who are not in the group.
+   *
+   * @generated from field: repeated string absent = 7;
+   */
+  absent: string[];
+
+  /**
+   * Named members who are disabled, or bots.
+   *
+   * @generated from field: repeated string inactive = 8;
+   */
+  inactive: string[];
+
+  /**
+   * Teams that have no active members, or do not exist.
+   *
+   * @generated from field: repeated string empty_teams = 9;
+   */
+  emptyTeams: string[];
+
+  /**
+   * People beyond the first 200 members and the first 200 absent people.
+   *
+   * @generated from field: uint32 omitted_count = 10;
+   */
+  omittedCount: number;
+
+  /**
+   * @generated from field: holdfast.v1.StepHookState hook = 11;
+   */
+  hook: StepHookState;
+};
+
+/**
+ * Describes the message holdfast.v1.StepReach.
+ * Use `create(StepReachSchema)` to create a new message.
+ */
+export const StepReachSchema: GenMessage<StepReach> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 6);
+
+/**
+ * @generated from message holdfast.v1.PolicyReach
+ */
+export type PolicyReach = Message<"holdfast.v1.PolicyReach"> & {
+  /**
+   * In the order of the policy's steps.
+   *
+   * @generated from field: repeated holdfast.v1.StepReach steps = 1;
+   */
+  steps: StepReach[];
+
+  /**
+   * False: the server has no mail server, so no step sends email.
+   *
+   * @generated from field: bool mail_server = 2;
+   */
+  mailServer: boolean;
+};
+
+/**
+ * Describes the message holdfast.v1.PolicyReach.
+ * Use `create(PolicyReachSchema)` to create a new message.
+ */
+export const PolicyReachSchema: GenMessage<PolicyReach> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 7);
+
+/**
  * @generated from message holdfast.v1.AcknowledgeMessageRequest
  */
 export type AcknowledgeMessageRequest = Message<"holdfast.v1.AcknowledgeMessageRequest"> & {
@@ -299,7 +415,7 @@ export type AcknowledgeMessageRequest = Message<"holdfast.v1.AcknowledgeMessageR
  * Use `create(AcknowledgeMessageRequestSchema)` to create a new message.
  */
 export const AcknowledgeMessageRequestSchema: GenMessage<AcknowledgeMessageRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 6);
+  messageDesc(file_holdfast_v1_urgent, 8);
 
 /**
  * @generated from message holdfast.v1.AcknowledgeMessageResponse
@@ -316,7 +432,7 @@ export type AcknowledgeMessageResponse = Message<"holdfast.v1.AcknowledgeMessage
  * Use `create(AcknowledgeMessageResponseSchema)` to create a new message.
  */
 export const AcknowledgeMessageResponseSchema: GenMessage<AcknowledgeMessageResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 7);
+  messageDesc(file_holdfast_v1_urgent, 9);
 
 /**
  * @generated from message holdfast.v1.CancelUrgentRequest
@@ -338,7 +454,7 @@ export type CancelUrgentRequest = Message<"holdfast.v1.CancelUrgentRequest"> & {
  * Use `create(CancelUrgentRequestSchema)` to create a new message.
  */
 export const CancelUrgentRequestSchema: GenMessage<CancelUrgentRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 8);
+  messageDesc(file_holdfast_v1_urgent, 10);
 
 /**
  * @generated from message holdfast.v1.CancelUrgentResponse
@@ -355,7 +471,7 @@ export type CancelUrgentResponse = Message<"holdfast.v1.CancelUrgentResponse"> &
  * Use `create(CancelUrgentResponseSchema)` to create a new message.
  */
 export const CancelUrgentResponseSchema: GenMessage<CancelUrgentResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 9);
+  messageDesc(file_holdfast_v1_urgent, 11);
 
 /**
  * @generated from message holdfast.v1.GetUrgentRequest
@@ -377,7 +493,7 @@ export type GetUrgentRequest = Message<"holdfast.v1.GetUrgentRequest"> & {
  * Use `create(GetUrgentRequestSchema)` to create a new message.
  */
 export const GetUrgentRequestSchema: GenMessage<GetUrgentRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 10);
+  messageDesc(file_holdfast_v1_urgent, 12);
 
 /**
  * @generated from message holdfast.v1.GetUrgentResponse
@@ -406,7 +522,7 @@ export type GetUrgentResponse = Message<"holdfast.v1.GetUrgentResponse"> & {
  * Use `create(GetUrgentResponseSchema)` to create a new message.
  */
 export const GetUrgentResponseSchema: GenMessage<GetUrgentResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 11);
+  messageDesc(file_holdfast_v1_urgent, 13);
 
 /**
  * @generated from message holdfast.v1.ListUrgentTimelineRequest
@@ -440,7 +556,7 @@ export type ListUrgentTimelineRequest = Message<"holdfast.v1.ListUrgentTimelineR
  * Use `create(ListUrgentTimelineRequestSchema)` to create a new message.
  */
 export const ListUrgentTimelineRequestSchema: GenMessage<ListUrgentTimelineRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 12);
+  messageDesc(file_holdfast_v1_urgent, 14);
 
 /**
  * @generated from message holdfast.v1.ListUrgentTimelineResponse
@@ -471,7 +587,7 @@ export type ListUrgentTimelineResponse = Message<"holdfast.v1.ListUrgentTimeline
  * Use `create(ListUrgentTimelineResponseSchema)` to create a new message.
  */
 export const ListUrgentTimelineResponseSchema: GenMessage<ListUrgentTimelineResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 13);
+  messageDesc(file_holdfast_v1_urgent, 15);
 
 /**
  * @generated from message holdfast.v1.PreviewUrgentRequest
@@ -495,7 +611,7 @@ export type PreviewUrgentRequest = Message<"holdfast.v1.PreviewUrgentRequest"> &
  * Use `create(PreviewUrgentRequestSchema)` to create a new message.
  */
 export const PreviewUrgentRequestSchema: GenMessage<PreviewUrgentRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 14);
+  messageDesc(file_holdfast_v1_urgent, 16);
 
 /**
  * @generated from message holdfast.v1.PreviewUrgentResponse
@@ -519,7 +635,7 @@ export type PreviewUrgentResponse = Message<"holdfast.v1.PreviewUrgentResponse">
  * Use `create(PreviewUrgentResponseSchema)` to create a new message.
  */
 export const PreviewUrgentResponseSchema: GenMessage<PreviewUrgentResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 15);
+  messageDesc(file_holdfast_v1_urgent, 17);
 
 /**
  * @generated from message holdfast.v1.ListPendingUrgentRequest
@@ -532,7 +648,7 @@ export type ListPendingUrgentRequest = Message<"holdfast.v1.ListPendingUrgentReq
  * Use `create(ListPendingUrgentRequestSchema)` to create a new message.
  */
 export const ListPendingUrgentRequestSchema: GenMessage<ListPendingUrgentRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 16);
+  messageDesc(file_holdfast_v1_urgent, 18);
 
 /**
  * @generated from message holdfast.v1.ListPendingUrgentResponse
@@ -549,7 +665,7 @@ export type ListPendingUrgentResponse = Message<"holdfast.v1.ListPendingUrgentRe
  * Use `create(ListPendingUrgentResponseSchema)` to create a new message.
  */
 export const ListPendingUrgentResponseSchema: GenMessage<ListPendingUrgentResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 17);
+  messageDesc(file_holdfast_v1_urgent, 19);
 
 /**
  * @generated from message holdfast.v1.GetEscalationPolicyRequest
@@ -566,7 +682,7 @@ export type GetEscalationPolicyRequest = Message<"holdfast.v1.GetEscalationPolic
  * Use `create(GetEscalationPolicyRequestSchema)` to create a new message.
  */
 export const GetEscalationPolicyRequestSchema: GenMessage<GetEscalationPolicyRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 18);
+  messageDesc(file_holdfast_v1_urgent, 20);
 
 /**
  * @generated from message holdfast.v1.GetEscalationPolicyResponse
@@ -583,7 +699,7 @@ export type GetEscalationPolicyResponse = Message<"holdfast.v1.GetEscalationPoli
  * Use `create(GetEscalationPolicyResponseSchema)` to create a new message.
  */
 export const GetEscalationPolicyResponseSchema: GenMessage<GetEscalationPolicyResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 19);
+  messageDesc(file_holdfast_v1_urgent, 21);
 
 /**
  * @generated from message holdfast.v1.SetEscalationPolicyRequest
@@ -605,7 +721,7 @@ export type SetEscalationPolicyRequest = Message<"holdfast.v1.SetEscalationPolic
  * Use `create(SetEscalationPolicyRequestSchema)` to create a new message.
  */
 export const SetEscalationPolicyRequestSchema: GenMessage<SetEscalationPolicyRequest> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 20);
+  messageDesc(file_holdfast_v1_urgent, 22);
 
 /**
  * @generated from message holdfast.v1.SetEscalationPolicyResponse
@@ -615,6 +731,13 @@ export type SetEscalationPolicyResponse = Message<"holdfast.v1.SetEscalationPoli
    * @generated from field: holdfast.v1.EscalationPolicy policy = 1;
    */
   policy?: EscalationPolicy | undefined;
+
+  /**
+   * A policy is saved even if a step reaches nobody. Show that to the user.
+   *
+   * @generated from field: holdfast.v1.PolicyReach reach = 2;
+   */
+  reach?: PolicyReach | undefined;
 };
 
 /**
@@ -622,7 +745,48 @@ export type SetEscalationPolicyResponse = Message<"holdfast.v1.SetEscalationPoli
  * Use `create(SetEscalationPolicyResponseSchema)` to create a new message.
  */
 export const SetEscalationPolicyResponseSchema: GenMessage<SetEscalationPolicyResponse> = /*@__PURE__*/
-  messageDesc(file_holdfast_v1_urgent, 21);
+  messageDesc(file_holdfast_v1_urgent, 23);
+
+/**
+ * @generated from message holdfast.v1.PreviewEscalationPolicyRequest
+ */
+export type PreviewEscalationPolicyRequest = Message<"holdfast.v1.PreviewEscalationPolicyRequest"> & {
+  /**
+   * @generated from field: string conversation_id = 1;
+   */
+  conversationId: string;
+
+  /**
+   * Unset: the saved policy. Unknown names are reported in the response instead of being refused.
+   *
+   * @generated from field: holdfast.v1.EscalationPolicy policy = 2;
+   */
+  policy?: EscalationPolicy | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.PreviewEscalationPolicyRequest.
+ * Use `create(PreviewEscalationPolicyRequestSchema)` to create a new message.
+ */
+export const PreviewEscalationPolicyRequestSchema: GenMessage<PreviewEscalationPolicyRequest> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 24);
+
+/**
+ * @generated from message holdfast.v1.PreviewEscalationPolicyResponse
+ */
+export type PreviewEscalationPolicyResponse = Message<"holdfast.v1.PreviewEscalationPolicyResponse"> & {
+  /**
+   * @generated from field: holdfast.v1.PolicyReach reach = 1;
+   */
+  reach?: PolicyReach | undefined;
+};
+
+/**
+ * Describes the message holdfast.v1.PreviewEscalationPolicyResponse.
+ * Use `create(PreviewEscalationPolicyResponseSchema)` to create a new message.
+ */
+export const PreviewEscalationPolicyResponseSchema: GenMessage<PreviewEscalationPolicyResponse> = /*@__PURE__*/
+  messageDesc(file_holdfast_v1_urgent, 25);
 
 /**
  * @generated from enum holdfast.v1.UrgentReach
@@ -903,6 +1067,43 @@ export const UrgentEventKindSchema: GenEnum<UrgentEventKind> = /*@__PURE__*/
   enumDesc(file_holdfast_v1_urgent, 5);
 
 /**
+ * @generated from enum holdfast.v1.StepHookState
+ */
+export enum StepHookState {
+  /**
+   * The step has no hook.
+   *
+   * @generated from enum value: STEP_HOOK_STATE_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: STEP_HOOK_STATE_WORKING = 1;
+   */
+  WORKING = 1,
+
+  /**
+   * Its last request has failed.
+   *
+   * @generated from enum value: STEP_HOOK_STATE_FAILING = 2;
+   */
+  FAILING = 2,
+
+  /**
+   * The hook or its bot is deleted or disabled, or the server may not call its URL.
+   *
+   * @generated from enum value: STEP_HOOK_STATE_GONE = 3;
+   */
+  GONE = 3,
+}
+
+/**
+ * Describes the enum holdfast.v1.StepHookState.
+ */
+export const StepHookStateSchema: GenEnum<StepHookState> = /*@__PURE__*/
+  enumDesc(file_holdfast_v1_urgent, 6);
+
+/**
  * Messages that were sent with Content.urgent. Every change of their summary arrives as a change of the message.
  * Changes are refused with UPGRADE_UNFINISHED while a node of the cluster runs a version without this service.
  *
@@ -991,6 +1192,17 @@ export const UrgentService: GenService<{
     methodKind: "unary";
     input: typeof SetEscalationPolicyRequestSchema;
     output: typeof SetEscalationPolicyResponseSchema;
+  },
+  /**
+   * Shows whom each step of a saved or unsaved policy would notify now. For the group's owners. Guests can't name teams
+   * (ESCALATION_TEAMS_DENIED), and don't see the teams of a saved policy or their members.
+   *
+   * @generated from rpc holdfast.v1.UrgentService.PreviewEscalationPolicy
+   */
+  previewEscalationPolicy: {
+    methodKind: "unary";
+    input: typeof PreviewEscalationPolicyRequestSchema;
+    output: typeof PreviewEscalationPolicyResponseSchema;
   },
 }> = /*@__PURE__*/
   serviceDesc(file_holdfast_v1_urgent, 0);

@@ -1,13 +1,20 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
+import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { TeamClient } from '../../../client/rpc/team-client.js';
 import { UrgentClient } from '../../../client/rpc/urgent-client.js';
-import type { EscalationPolicy, EscalationStep, UrgentSenders } from '../../../client/rpc/urgent-client.js';
+import type {
+  EscalationPolicy,
+  EscalationStep,
+  PolicyReach,
+  UrgentSenders,
+} from '../../../client/rpc/urgent-client.js';
 import { seconds, secondsText } from '../../arguments/duration.js';
 import { formatStep, parseStep, separateTeams } from '../../arguments/escalation-step.js';
 import { groupFrom, groupHelp } from '../../arguments/group-argument.js';
 import { table } from '../../output/lines.js';
+import { reachJson, reachLines } from '../../output/reach-lines.js';
 import { act, examples } from '../../session/command.js';
 
 type PolicyOptions = {
@@ -15,6 +22,7 @@ type PolicyOptions = {
   readonly repeat?: number;
   readonly step?: readonly EscalationStep[];
   readonly clearSteps?: boolean;
+  readonly dryRun?: boolean;
 };
 
 export function addEscalationCommand(program: Command): void {
@@ -35,7 +43,8 @@ export function addEscalationCommand(program: Command): void {
       appendStep,
     )
     .addOption(new Option('--clear-steps', 'remove all steps').conflicts('step'))
-    .description("print a group's policy for urgent messages; as an owner, change it")
+    .option('--dry-run', 'show whom the changed policy would reach, without saving it')
+    .description("print a group's policy for urgent messages; as an owner, see whom it reaches and change it")
     .addHelpText(
       'after',
       examples(
@@ -46,7 +55,7 @@ export function addEscalationCommand(program: Command): void {
     )
     .action(
       act<PolicyOptions>(
-        async (session, [group = ''], { senders, repeat, step, clearSteps }) => {
+        async (session, [group = ''], { senders, repeat, step, clearSteps, dryRun = false }) => {
           const { client } = await session.loggedIn();
           const { id } = await groupFrom(client, group);
           const urgent = UrgentClient.of(client);
@@ -58,13 +67,31 @@ export function addEscalationCommand(program: Command): void {
             ...(steps && { steps }),
           };
           const before = await urgent.getPolicy(id);
-          const policy =
-            Object.keys(change).length === 0 ? before : await urgent.setPolicy(id, { ...before, ...change });
-          session.output.print(policyLines(policy), { conversation_id: id, ...policyJson(policy) });
+          const wanted = { ...before, ...change };
+          const isChanged = Object.keys(change).length > 0;
+          const policy = isChanged && !dryRun ? await urgent.setPolicy(id, wanted) : wanted;
+          const reach = dryRun
+            ? await urgent.previewPolicy(id, isChanged ? wanted : undefined)
+            : await savedReach(urgent, id);
+          const details = reach && reach.steps.length > 0 ? ['', ...reachLines(policy.steps, reach)] : [];
+          session.output.print([policyLines(policy), ...details].join('\n'), {
+            conversation_id: id,
+            ...policyJson(policy, reach),
+          });
+          if (dryRun) session.output.note('Nothing was saved.');
         },
         ([group], _options, reason) => (reason.startsWith('GROUP_') ? group : undefined),
       ),
     );
+}
+
+/** Undefined for members who are not owners, and from servers that have no previews. */
+async function savedReach(urgent: UrgentClient, id: string): Promise<PolicyReach | undefined> {
+  return urgent.previewPolicy(id).catch((error: unknown) => {
+    const reasons = ['OWNERS_ONLY', 'BOT_SCOPE_DENIED', 'UNIMPLEMENTED'];
+    if (error instanceof ClientError && reasons.includes(error.reason)) return undefined;
+    throw error;
+  });
 }
 
 function appendStep(text: string, previous: readonly EscalationStep[] = []): readonly EscalationStep[] {
@@ -80,17 +107,19 @@ function policyLines({ senders, repeatSeconds, steps }: EscalationPolicy): strin
   ]);
 }
 
-function policyJson({ senders, repeatSeconds, steps }: EscalationPolicy) {
+function policyJson({ senders, repeatSeconds, steps }: EscalationPolicy, reach: PolicyReach | undefined) {
   return {
     senders,
     repeat_seconds: repeatSeconds,
-    steps: steps.map(({ afterSeconds, people, teams, teamsWithheld, email, hookId = null }) => ({
+    steps: steps.map(({ afterSeconds, people, teams, teamsWithheld, email, hookId = null }, i) => ({
       after_seconds: afterSeconds,
       people,
       teams,
       ...(teamsWithheld && { teams_withheld: true }),
       email,
       hook_id: hookId,
+      ...(reach?.steps[i] && { reach: reachJson(reach.steps[i]) }),
     })),
+    ...(reach && { mail_server: reach.hasMailServer }),
   };
 }

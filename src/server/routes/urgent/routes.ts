@@ -4,6 +4,7 @@ import { cancelUrgent } from './cancel-urgent.js';
 import { getEscalationPolicy } from './get-escalation-policy.js';
 import { getUrgent } from './get-urgent.js';
 import { listPendingUrgent } from './list-pending-urgent.js';
+import { previewEscalationPolicy } from './preview-escalation-policy.js';
 import { listUrgentTimeline } from './list-urgent-timeline.js';
 import { previewUrgent } from './preview-urgent.js';
 import { setEscalationPolicy } from './set-escalation-policy.js';
@@ -15,6 +16,7 @@ export const urgentRoutes: readonly Route[] = [
   getEscalationPolicy,
   getUrgent,
   listPendingUrgent,
+  previewEscalationPolicy,
   listUrgentTimeline,
   previewUrgent,
   setEscalationPolicy,

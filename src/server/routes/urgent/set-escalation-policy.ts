@@ -1,5 +1,7 @@
 import { UrgentSenders, UrgentService } from '../../../api/holdfast/v1/urgent_pb.js';
+import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
+import { encodePolicyReach } from '../../../wire/policy-reach.js';
 import { decodePolicy, encodePolicy } from '../../../wire/urgent.js';
 import { authenticate } from '../../auth/authenticate.js';
 import { unary } from '../../rpc/route.js';
@@ -13,6 +15,7 @@ export const setEscalationPolicy = unary(
     if (!policy || !(policy.senders in UrgentSenders)) throw new ChatError('ESCALATION_POLICY_INVALID');
     call.limits.send(caller, 0);
     const stored = await call.chat.escalationPolicies.set(caller, conversationId, decodePolicy(policy));
-    return { policy: encodePolicy(stored) };
+    const reach = await afterCommit(async () => call.chat.policyPreviews.get(caller, conversationId));
+    return { policy: encodePolicy(stored), reach: encodePolicyReach(reach) };
   },
 );

@@ -5,16 +5,21 @@ import type { EscalationPolicy, UrgentSenders } from '../../../../src/client/rpc
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
+import { IconButton } from '../../ui/controls/icon-button.js';
 import { RadioGroup } from '../../ui/controls/radio-group.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { useLoaded } from '../../ui/feedback/use-loaded.js';
+import { PlusIcon } from '../../ui/icons/icons.js';
+import { TrashIcon } from '../../ui/icons/secondary-icons.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import form from '../../ui/styles/form.module.css';
 import styles from './escalation-dialog.module.css';
 import { draftOf, minutesOf, nextDraft, secondsOf, stepOf } from './step-draft.js';
 import { MinutesField, StepFields } from './step-fields.js';
+import { StepReach } from './step-reach.js';
 import { usePolicy } from './use-policy.js';
+import { useReach } from './use-reach.js';
 
 type EscalationDialogProps = {
   readonly groupId: string;
@@ -32,7 +37,12 @@ export function EscalationDialog(props: EscalationDialogProps) {
     <Dialog title={t('urgent.escalation')} description={t('urgent.explanation')} onClose={props.onClose}>
       {props.mayEdit && hasHiddenTeams && <Notice look="plain">{t('urgent.guestCannotEdit')}</Notice>}
       {value ? (
-        <PolicyForm {...props} mayEdit={props.mayEdit && !hasHiddenTeams} policy={value} />
+        <PolicyForm
+          {...props}
+          mayEdit={props.mayEdit && !hasHiddenTeams}
+          isOwner={props.mayEdit}
+          policy={value}
+        />
       ) : (
         <Notice look={problem === '' ? 'plain' : 'bad'}>{problem || t('common.loading')}</Notice>
       )}
@@ -43,14 +53,16 @@ export function EscalationDialog(props: EscalationDialogProps) {
 function PolicyForm({
   groupId,
   mayEdit,
+  isOwner,
   policy,
   onClose,
-}: EscalationDialogProps & { readonly policy: EscalationPolicy }) {
+}: EscalationDialogProps & { readonly policy: EscalationPolicy; readonly isOwner: boolean }) {
   const { client } = useSession().session;
   const [senders, setSenders] = useState(policy.senders);
   const [repeat, setRepeat] = useState(minutesOf(policy.repeatSeconds));
   const [steps, setSteps] = useState(() => policy.steps.map(draftOf));
   const bots = useLoaded(useCallback(async () => BotClient.of(client, groupId).list(), [client, groupId]));
+  const { steps: reaches, lacksMailServer, problem: reachProblem } = useReach(groupId, steps, isOwner);
   const { busy, problem, run } = useAction();
   const save = async () => {
     await UrgentClient.of(client).setPolicy(groupId, {
@@ -82,33 +94,44 @@ function PolicyForm({
           value={repeat}
           onValue={setRepeat}
         />
-        {steps.map((step, index) => (
-          <fieldset key={step.key} className={styles.step}>
-            <legend>{t('urgent.step', { count: index + 1 })}</legend>
-            <StepFields
-              step={step}
-              bots={bots.value ?? []}
-              onChange={(change) =>
-                setSteps(steps.map((one) => (one === step ? { ...one, ...change } : one)))
-              }
-            />
-            {mayEdit && (
-              <Button onClick={() => setSteps(steps.filter((one) => one !== step))}>
-                {t('common.delete')}
-              </Button>
-            )}
-          </fieldset>
-        ))}
-      </fieldset>
-      {problem !== '' && <Notice look="bad">{problem}</Notice>}
-      {mayEdit && (
-        <div className={form.actions}>
+        {steps.map((step, index) => {
+          const reach = reaches.get(step.key);
+          return (
+            <fieldset key={step.key} className={styles.step}>
+              <legend>{t('urgent.step', { count: index + 1 })}</legend>
+              {mayEdit && (
+                <IconButton
+                  label={t('common.delete')}
+                  onClick={() => setSteps(steps.filter((one) => one !== step))}
+                >
+                  <TrashIcon size={18} />
+                </IconButton>
+              )}
+              <StepFields
+                step={step}
+                bots={bots.value ?? []}
+                lacksMailServer={lacksMailServer}
+                onChange={(change) =>
+                  setSteps(steps.map((one) => (one === step ? { ...one, ...change } : one)))
+                }
+              />
+              {reach && <StepReach draft={step} reach={reach} lacksMailServer={lacksMailServer} />}
+            </fieldset>
+          );
+        })}
+        {mayEdit && (
           <Button
             disabled={steps.length >= urgentLimits.maxSteps}
             onClick={() => setSteps([...steps, nextDraft(steps.at(-1))])}
           >
+            <PlusIcon size={18} />
             {t('urgent.addStep')}
           </Button>
+        )}
+      </fieldset>
+      {(problem || reachProblem) !== '' && <Notice look="bad">{problem || reachProblem}</Notice>}
+      {mayEdit && (
+        <div className={form.actions}>
           <Button onClick={onClose}>{t('common.cancel')}</Button>
           <Button type="submit" look="main" busy={busy}>
             {t('common.save')}

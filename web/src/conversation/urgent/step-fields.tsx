@@ -10,10 +10,11 @@ import type { StepDraft } from './step-draft.js';
 type StepFieldsProps = {
   readonly step: StepDraft;
   readonly bots: readonly Bot[];
+  readonly lacksMailServer: boolean;
   readonly onChange: (change: Partial<StepDraft>) => void;
 };
 
-export function StepFields({ step, bots, onChange }: StepFieldsProps) {
+export function StepFields({ step, bots, lacksMailServer, onChange }: StepFieldsProps) {
   const hooks = new Map(
     bots.flatMap((bot) =>
       bot.hooks
@@ -53,7 +54,10 @@ export function StepFields({ step, bots, onChange }: StepFieldsProps) {
           checked={step.email}
           onChange={({ target }) => onChange({ email: target.checked })}
         />
-        {t('urgent.email')}
+        <span>
+          {t('urgent.email')}
+          {lacksMailServer && <small className={styles.hint}>{t('reach.needsMailServer')}</small>}
+        </span>
       </label>
       {hooks.size > 0 && (
         <label className={styles.hook}>

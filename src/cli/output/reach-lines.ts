@@ -1,0 +1,55 @@
+import { printable } from '../../client/display-text/printable.js';
+import type { EscalationStep, PolicyReach, StepReach } from '../../client/rpc/urgent-client.js';
+import { reachLists } from '../../model/policy-reach.js';
+import type { HookState, ReachList } from '../../model/policy-reach.js';
+
+const labels: Readonly<Record<ReachList, string>> = {
+  push: 'by push',
+  email: 'by email',
+  quiet: 'in quiet hours now',
+  noDevice: 'no device with notifications',
+  noAddress: 'no email address',
+  absent: 'not in this channel',
+  inactive: 'disabled, or a bot',
+  emptyTeams: 'empty or unknown teams',
+};
+
+const hookLines: Readonly<Record<HookState, string>> = {
+  working: 'calls the hook',
+  failing: "calls the hook, but the hook's last request failed",
+  gone: "the hook can't be called: it or its bot was removed or disabled",
+};
+
+/** Whom each step of a policy reaches. */
+export function reachLines(
+  steps: readonly EscalationStep[],
+  { steps: reaches, hasMailServer }: PolicyReach,
+): string[] {
+  return reaches.flatMap((reach, i) => {
+    const { email = false, people = [], teams = [], teamsWithheld = false } = steps[i] ?? {};
+    const emailsEarlier = email && hasMailServer && people.length + teams.length === 0 && !teamsWithheld;
+    const details = [
+      ...reachLists
+        .filter((name) => reach[name].length > 0)
+        .map((name) => `${labels[name]}: ${reach[name].join(', ')}`),
+      ...(reach.omittedCount > 0 ? [`and ${reach.omittedCount} more`] : []),
+      ...(teamsWithheld ? ['teams are hidden from guests'] : []),
+      ...(emailsEarlier ? ['by email: everyone notified so far who has an address'] : []),
+      ...(email && !hasMailServer ? ['no email is sent, because this workspace has no mail server'] : []),
+      ...(reach.hook ? [hookLines[reach.hook]] : []),
+    ];
+    const heading = reach.reachesNobody ? `Warning: step ${i + 1} reaches nobody.` : `Step ${i + 1} reaches:`;
+    return [heading, ...details.map((line) => `  ${printable(line)}`)];
+  });
+}
+
+export function reachJson(reach: StepReach) {
+  const { push, email, quiet, absent, inactive } = reach;
+  return {
+    reaches_nobody: reach.reachesNobody,
+    ...{ push, email, quiet, no_device: reach.noDevice, no_address: reach.noAddress, absent, inactive },
+    empty_teams: reach.emptyTeams,
+    omitted_count: reach.omittedCount,
+    hook: reach.hook ?? null,
+  };
+}

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { records } from '../../src/chat/records/records.js';
+import { noticeKeys } from '../../src/chat/store-keys/notice-keys.js';
 import { urgentKeys } from '../../src/chat/store-keys/urgent-keys.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
@@ -106,12 +107,13 @@ it('tells the owners and the sender, and takes "reached nobody" back once somebo
   expect(await summary(sent)).not.toHaveProperty('reachedNobody');
 });
 
-it('tells only the sender of a direct message', async () => {
-  const { chat, cat, send, settle, expire, told, timeline } = await world();
+it('tells only the sender of a direct message, and no operator', async () => {
+  const { chat, store, cat, send, settle, expire, told, timeline } = await world();
   const sent = await send('fire', { target: { username: 'cat' } });
   await settle();
   await expire(sent);
   expect([await told('page-unreached'), await told('page-unanswered')]).toEqual(['ben', 'ben']);
+  expect(await store.count(noticeKeys.outcomes())).toBe(0);
   expect(await timeline(sent)).toEqual(expect.arrayContaining(['owners: senderTold', 'owners: expiryTold']));
   expect((await chat.urgent.acknowledge(cat, sent)).content).not.toHaveProperty('reachedNobody');
 });

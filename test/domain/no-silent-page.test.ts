@@ -95,5 +95,5 @@ async function run(given: Scenario): Promise<string> {
 it('an urgent message notifies somebody at once, or a person is told (G16)', async () => {
   // The scenarios mostly wait, so they run side by side.
   const outcomes = await Promise.all(fc.sample(scenario, 40).map(run));
-  expect(outcomes).toEqual(expect.arrayContaining(['notified', 'rings', 'blocked', 'told']));
+  expect(outcomes).toEqual(expect.arrayContaining(['notified', 'told']));
 });

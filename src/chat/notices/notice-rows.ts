@@ -24,6 +24,8 @@ export type NoticeEvent = NoticeSubject & {
   /** The same for each repetition of the event, on every node. */
   readonly id: string;
   readonly seq?: number | undefined;
+  /** It concerns only two people, so operators are not told if it notifies nobody. */
+  readonly isPersonal?: boolean;
 };
 
 /** Events of one subject whose repetition is recognized. A conversation has at most 100 open urgent messages. */

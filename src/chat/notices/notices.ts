@@ -80,7 +80,7 @@ export class Notices {
     const told = people.flat();
     const canNotify = told.some((one) => one.canNotify);
     const unsent = told.filter(({ methods }) => methods.length > 0);
-    if (told.length === 0 || (unsent.length > 0 && isUrgentKind(event.kind)))
+    if (!event.isPersonal && (told.length === 0 || (unsent.length > 0 && isUrgentKind(event.kind))))
       await this.outcomes.begin(event, canNotify);
     const value = records.noticePointer.encode({});
     await Promise.all(

@@ -79,7 +79,11 @@ export type Aim = {
   readonly isAnswered: boolean;
 };
 
-type PageNotice = UrgentTarget & { readonly id: string; readonly kind: 'page-unreached' | 'page-unanswered' };
+type PageNotice = UrgentTarget & {
+  readonly id: string;
+  readonly kind: 'page-unreached' | 'page-unanswered';
+  readonly isPersonal: boolean;
+};
 
 /** The part of `Notices` that escalations need. */
 export interface PageNotices {
@@ -307,12 +311,12 @@ export class Escalations {
     const { notices } = this.parts;
     const sender = people(record.sender);
     const person = isBot(sender.username) ? [] : [sender.accountId];
-    const owners =
-      directHead && person.length > 0
-        ? []
-        : [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];
+    const isPersonal = directHead !== undefined && person.length > 0;
+    const owners = isPersonal
+      ? []
+      : [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];
     const id = `${kind}-${conversationId}-${seq}-${row.startTime}`;
-    await notices.tell([...new Set([...owners, ...person])], { id, kind, conversationId, seq });
+    await notices.tell([...new Set([...owners, ...person])], { id, kind, conversationId, seq, isPersonal });
     return owners.length > 0 ? 'ownersTold' : person.length > 0 ? 'senderTold' : undefined;
   }
 

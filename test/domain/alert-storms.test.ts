@@ -47,6 +47,8 @@ it('a burst on several nodes is merged into few pages, and no alert is lost', as
   expect(await after(0)).toEqual(['open: 310 alerts']);
   const alerts = (await messages()).filter(({ text }) => text.includes('Service'));
   expect([alerts.length, alerts.filter(stateOf).length]).toEqual([320, 10]);
+  // The first page does not wait for the whole burst.
+  expect(alerts.findIndex(stateOf)).toBeLessThan(160);
 });
 
 it('the page goes on until all its alerts have recovered', async () => {

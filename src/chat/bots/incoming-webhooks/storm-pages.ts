@@ -89,14 +89,16 @@ export class StormPages {
       await this.save(storm, { pageSeq: seq, pageTime: context.now() });
     } catch (error) {
       // The search for an earlier copy has failed. A new plan needs none, and a second page is the smaller harm.
-      if (error instanceof UnreadablePack) return void (await this.save(storm, noPage));
+      if (error instanceof UnreadablePack) {
+        await this.save(storm, noPage);
+        return;
+      }
       if (!(error instanceof ChatError && isUrgencyRefused(error))) throw error;
       const outcome = isLimit(error) ? 'will page as soon as there is room' : 'do not ring or escalate';
       const text = `⚠️ The latest alerts could not be sent as urgent. They ${outcome}.`;
       await sendWarning(messages, bot, { ...request, text }, error.reason);
       if (!isLimit(error)) await this.close(storm, 'expired');
     }
-    return undefined;
   }
 
   private async follow(bot: Caller, storm: Storm): Promise<void> {
@@ -132,12 +134,12 @@ export class StormPages {
   ): Promise<Pick<StormRecord, 'lastSeq' | 'count' | 'firing'>> {
     const { context, accesses } = this.parts;
     const lastSeq = (await accesses.require(bot, id[0])).head.seq;
-    const firing = await context.store.count(botKeys.mergedBetween(id, 0, lastSeq));
     const added =
       lastSeq > record.lastSeq
         ? await context.store.count(botKeys.mergedBetween(id, record.lastSeq, lastSeq))
         : 0;
-    // A row follows its message, so it can also appear below the last count.
+    // A row follows its message, so it can appear below the last count, or between these two. It must not count twice.
+    const firing = await context.store.count(botKeys.mergedBetween(id, 0, lastSeq));
     return { lastSeq, firing, count: record.count + Math.max(added, firing - record.firing) };
   }
 

@@ -19,6 +19,7 @@ import { never } from '../accounts/bot-tokens.js';
 import { unannounced, urgencyFor } from './alert-urgency.js';
 import { fitText } from './fit-text.js';
 import type { IncomingPost } from './incoming-post.js';
+import { PostQueue } from './post-queue.js';
 import { hashOf, hour, isAbout, postLifetime, stepFor } from './post-steps.js';
 import type { Step, Tracking } from './post-steps.js';
 import { UrgentAlerts } from './urgent-alerts.js';
@@ -57,6 +58,7 @@ export const requestLifetime = 24 * 3_600_000;
  */
 export class TrackedPosts {
   private readonly urgent: UrgentAlerts;
+  private readonly queue = new PostQueue();
 
   constructor(private readonly parts: WebhookDependencies) {
     this.urgent = new UrgentAlerts(parts);
@@ -64,6 +66,10 @@ export class TrackedPosts {
 
   /** Returns the number of the message. */
   async post(poster: Poster, post: IncomingPost, tracking: Tracking): Promise<number> {
+    return this.queue.run(poster.caller.accountId, async () => this.apply(poster, post, tracking));
+  }
+
+  private async apply(poster: Poster, post: IncomingPost, tracking: Tracking): Promise<number> {
     const { text, thread } = post;
     const { context, accesses, guard } = this.parts;
     const { store, now, random } = context;

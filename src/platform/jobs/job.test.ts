@@ -153,6 +153,14 @@ it.each([0, Infinity])(
   },
 );
 
+it('lets many tasks sleep at once without a warning', async () => {
+  const warn = vi.spyOn(process, 'emitWarning');
+  onTestFinished(() => warn.mockRestore());
+  const { job } = start();
+  await Promise.all([...Array.from({ length: 50 }, async () => job.sleep(3_600_000)), job.close()]);
+  expect(warn).not.toHaveBeenCalled();
+});
+
 it('does not keep the process alive', () => {
   vi.useRealTimers();
   const before = process.getActiveResourcesInfo();

@@ -1,4 +1,5 @@
 import { AsyncResource } from 'node:async_hooks';
+import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** `skipped`: the work is not for this node, or not possible yet. */
@@ -56,7 +57,10 @@ export class Job {
   private due = Infinity;
   private ended = -Infinity;
 
-  constructor(private readonly options: JobOptions) {}
+  constructor(private readonly options: JobOptions) {
+    // Each concurrent task of a job listens while it sleeps or sends, so many listeners don't indicate a leak.
+    setMaxListeners(0, this.signal);
+  }
 
   /** Aborted by `close`. */
   get signal(): AbortSignal {

@@ -99,7 +99,7 @@ it('the group learns that a storm cannot page, and a later repeat pages', async 
   await chat.escalationPolicies.set(ann, id, { senders: 'nobody', repeatSeconds: 120, steps: [] });
   await fire('a');
   expect(await after(0)).toEqual([]);
-  expect((await texts()).at(-1)).toMatch(/do not ring.*allows no urgent/);
+  expect((await texts()).at(-1)).toMatch(/do not ring.*doesn't allow urgent/);
   await chat.escalationPolicies.set(ann, id, { senders: 'admins', repeatSeconds: 120, steps: [] });
   await after(20 * minute);
   await fire('a', chat, 'a repeat');

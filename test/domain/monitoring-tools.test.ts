@@ -190,12 +190,14 @@ it.each<readonly [string, Format]>([
 });
 
 it("Uptime Kuma's own webhook tells a reminder from an outage, also if a recovery was lost", async () => {
-  const { post, acknowledge } = await world(kuma);
+  const { clock, post, acknowledge } = await world(kuma);
   expect(await post(kumaWebhook('a', false), kumaWebhook('b', false))).toBe('open open');
   await acknowledge();
   expect(await post(kumaWebhook('b', false, { important: false }), kumaWebhook('a', true))).toBe(
     'resolved acknowledged',
   );
+  clock.now += 2 * hour;
+  expect(await post(kumaWebhook('b', false, { important: false }))).toBe('resolved acknowledged');
   expect(await post(kumaWebhook('b', false))).toBe('resolved acknowledged open');
 });
 

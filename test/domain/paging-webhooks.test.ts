@@ -71,17 +71,22 @@ describe("PagerDuty's events", () => {
     ]);
   });
 
-  it('end a page by an acknowledgement, which outlasts repeats', async () => {
-    const { enqueue, pages, clock } = await world();
+  it('end a page by an acknowledgement, which outlasts repeats for an hour', async () => {
+    const { enqueue, pages, states, clock } = await world();
     await enqueue('resolve', 'error', 'acknowledge', 'acknowledge');
-    clock.now += 4 * hour;
+    clock.now += hour - minute;
     await enqueue('error');
     expect(await pages()).toMatchObject([{ state: 'acknowledged', endedBy: 'alerts[bot]' }]);
+    clock.now += minute;
+    await enqueue('error');
+    expect(await states()).toEqual(['acknowledged', 'open']);
   });
 
   it('page when the severity rises, and not when it falls', async () => {
-    const { enqueue, states, acknowledge, texts } = await world({ urgent: true });
+    const { enqueue, states, acknowledge, texts, clock } = await world({ urgent: true });
     await enqueue('info', 'warning');
+    clock.now += hour;
+    await enqueue('warning');
     expect(await texts()).toEqual([expect.stringContaining('Warning (no page)')]);
     expect(await states()).toEqual([]);
     for (const [i, severities] of [['error'], ['critical'], ['error', 'warning', 'error']].entries()) {

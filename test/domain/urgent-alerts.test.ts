@@ -90,7 +90,7 @@ it('the group learns of a refused urgency, and a later repeat rings', async () =
   await post(alerts('a'));
   expect(await texts()).toEqual([
     expect.stringContaining('FIRING'),
-    expect.stringMatching(/does not ring.*allows no urgent/),
+    expect.stringMatching(/does not ring.*doesn't allow urgent/),
   ]);
   await chat.escalationPolicies.set(ann, id, { senders: 'admins', repeatSeconds: 120, steps: [] });
   clock.now += hour;
@@ -106,6 +106,20 @@ it.each([2, 240])('a sender that reports no ends rings again after %i hours', as
   clock.now += hours * hour;
   await post(titled('[FIRING:1] Hot'));
   expect(await states()).toEqual(['acknowledged', 'open']);
+});
+
+it.each(['', 'key'])("an outage after a lost recovery rings again, with the key '%s'", async (key) => {
+  const { chat, clock, ben, post, states } = await world();
+  const fire = async () => post(titled('[FIRING:1] Hot'), { key });
+  await post(titled('[RESOLVED] Other'));
+  await chat.urgent.acknowledge(ben, await fire());
+  await fire();
+  expect(await states()).toEqual(['acknowledged']);
+  for (const _ of [1, 2]) {
+    clock.now += hour;
+    await fire();
+    expect(await states()).toEqual(['acknowledged', 'open']);
+  }
 });
 
 it('an alert rings although it has first come with an ordinary token', async () => {

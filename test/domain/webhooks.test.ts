@@ -60,7 +60,7 @@ it('a sender that never reports ends can still wake people, once an hour', async
     clock.now += pause;
     await post(titled('[FIRING:1] Hot'));
   }
-  expect(await firstLines()).toEqual(['[FIRING:1] Hot', 'This is firing again, or still.']);
+  expect(await firstLines()).toEqual(['[FIRING:1] Hot', 'This alert is still firing, or has fired again.']);
 });
 
 it("Alertmanager's own form tells a new alert from a repeated one, and from a late copy", async () => {

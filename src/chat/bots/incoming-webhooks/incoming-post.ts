@@ -16,6 +16,8 @@ export type Alert = {
   readonly quiet?: boolean;
   /** What looks like a repeat can be another outage: the key is a guess, or the sender has no reminders. */
   readonly uncertain?: boolean;
+  /** The sender says that this is not a new outage. */
+  readonly reminder?: boolean;
   /** The sender rates it above an error. An alert that becomes critical pages again. */
   readonly critical?: boolean;
   /** Number of alerts that fire. */

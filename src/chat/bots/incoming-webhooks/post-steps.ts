@@ -59,7 +59,7 @@ export function stepFor(
       ? undefined
       : { ...plain, isNew: false };
   }
-  const { resolved, count, labels, ids } = tracking.alert;
+  const { resolved, quiet, count, labels, ids } = tracking.alert;
   // Without ids, the most alerts that have fired at a time stand for them.
   const firing = ids.length > 0 ? ids.slice(0, mostKnown).map(hashOf) : count > 1 ? ['several'] : [];
   const state = { ...changed, resolved, count, labels: labels.map(hashOf) };
@@ -77,12 +77,12 @@ export function stepFor(
     return begun;
   const added = Math.max(ids.length > 0 ? unknown.length : 0, count - before.count);
   const repeatTime = tracking.alert.uncertain ? retryTime : resolves ? Infinity : hour;
-  const isUnsure = !resolved && ids.length === 0 && now - before.wakeTime >= repeatTime;
+  const isUnsure = !resolved && !quiet && ids.length === 0 && now - before.wakeTime >= repeatTime;
   const reply =
     added > 0
       ? `🔴 ${added} more ${added === 1 ? 'alert is' : 'alerts are'} firing, ${count} in all.`
       : isUnsure
-        ? '🔴 This is firing again, or still.'
+        ? '🔴 This alert is still firing, or has fired again.'
         : '';
   if (changed.text === '' && reply === '' && isFresh) return undefined;
   return { ...state, reply, known: [...before.known, ...unknown].slice(-2 * mostKnown), isNew: false };

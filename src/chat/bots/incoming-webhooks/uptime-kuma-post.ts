@@ -26,7 +26,8 @@ export function uptimeKumaPost(strict: PayloadPart): IncomingPost {
   const resolved = heartbeat.text('status') === statusUp;
   // Only a change of state is important, so an outage is told from a reminder even if the last recovery was lost.
   const ids = !resolved && heartbeat.text('important') === 'true' ? [heartbeat.text('time')] : [];
-  const alert = { ...singleAlert(`monitor ${monitor.text('id')} ${monitor.text('name')}`, resolved), ids };
+  const subject = `monitor ${monitor.text('id')} ${monitor.text('name')}`;
+  const alert = { ...singleAlert(subject, resolved), ids, reminder: heartbeat.text('important') === 'false' };
   return { text, alert, monitoring: true, thread: 0 };
 }
 

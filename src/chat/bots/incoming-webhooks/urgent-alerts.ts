@@ -28,9 +28,9 @@ export type SentAlert = { readonly message: Message; readonly pages: boolean };
 
 const warning = '⚠️ This alert could not be sent as urgent, so it does not ring or escalate.';
 const causes: Partial<Record<Reason, string>> = {
-  URGENT_DENIED: 'This group allows no urgent messages.',
-  URGENT_NO_RECIPIENTS: 'There is nobody to address.',
-  URGENT_RECIPIENTS_TOO_MANY: 'It addresses too many people: name fewer in the first escalation step.',
+  URGENT_DENIED: "This channel doesn't allow urgent messages.",
+  URGENT_NO_RECIPIENTS: 'There is nobody to page.',
+  URGENT_RECIPIENTS_TOO_MANY: 'It would page too many people. Put fewer people in the first escalation step.',
   URGENT_RATE_EXCEEDED: 'This bot has sent too many urgent messages in the last hour.',
   URGENT_OPEN_TOO_MANY: 'Too many urgent messages are open here: acknowledge or cancel some.',
 };

@@ -187,7 +187,8 @@ export class Webhooks {
         writes: [{ type: 'put', key, value }],
       });
     }
-    return { caller, groupId, resolves, pages };
+    // A resolution can be lost, and a bot can serve a second tool that sends none. No page may depend on it.
+    return { caller, groupId, resolves: resolves && (!pages || alert?.reminder === true), pages };
   }
 
   /** Checks and counts the request, and finds the bot's group. */

@@ -299,7 +299,7 @@ function printToken({ output }: CliSession, username: string, made: CreatedToken
   output.note(`${use} Keep it secret: it is not shown again.`);
   if (scope === 'post' && made.urgentAlerts)
     output.note(
-      `Tools that send to PagerDuty can use ${printable(url.replace(/\/hooks\/[\w-]+$/, '/v2/enqueue'))}, with the part after /hooks/ as the integration key.`,
+      `Tools that send to PagerDuty can use ${printable(url.replace(/\/hooks\/[\w-]+$/, '/v2/enqueue'))}, with the part after /hooks/ as the integration key. Their warning and info events don't page.`,
     );
   if (scope === 'post' && others.length > 0) output.note('The same path works on every server.');
 }

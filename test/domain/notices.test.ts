@@ -155,7 +155,7 @@ it('is stored on a full store, and sent by the next leader, whose push waits for
   const dying = await startChat({ store: full, clock, retention, ...options });
   await dying.chat.notices.tell([ann.accountId], event);
   await dying.chat.close();
-  let accept = (_: MailResult): void => undefined;
+  let accept: (result: MailResult) => void = () => undefined;
   services.mail = new Promise((resolve) => (accept = resolve));
   const sending = (await startChat({ store: full, clock, retention, ...options })).chat.notices.job.round();
   try {

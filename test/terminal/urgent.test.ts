@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { NoticeClient } from '../../src/client/rpc/notice-client.js';
 import { TerminalPerson } from '../testkit/cli/terminal-person.js';
 import { putLostUrgency } from '../testkit/client/lost-urgency.js';
 import { startServer } from '../testkit/server/running-server.js';
@@ -24,6 +25,13 @@ it('sends an urgent message, which rings in a terminal that starts later and is 
   );
   await sender.shows('ben: acknowledged');
   await sender.shows('ben, push: no device');
+  await sender.answer(
+    ['Ctrl-O, n: An urgent message reached nobody. ann: Fire', escape],
+    ['Enter acknowledgements', '\u000f'],
+    ['notices', 'n'],
+    ['dismiss', 'x'],
+  );
+  await expect.poll(async () => NoticeClient.of(ann.client).list()).toEqual([]);
 });
 
 it('offers no edit of a message that has only lost its urgency, which would send it again', async () => {

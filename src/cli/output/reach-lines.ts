@@ -1,7 +1,12 @@
 import { printable } from '../../client/display-text/printable.js';
-import type { EscalationStep, PolicyReach, StepReach } from '../../client/rpc/urgent-client.js';
-import { reachLists } from '../../model/policy-reach.js';
-import type { HookState, ReachList } from '../../model/policy-reach.js';
+import { reachLists } from '../../client/rpc/urgent-client.js';
+import type {
+  EscalationStep,
+  HookState,
+  PolicyReach,
+  ReachList,
+  StepReach,
+} from '../../client/rpc/urgent-client.js';
 
 const labels: Readonly<Record<ReachList, string>> = {
   push: 'by push',

@@ -30,7 +30,8 @@ import type { Message } from '../types.js';
 export { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
 export { urgentTag } from '../../model/push-payload.js';
 export type { PendingUrgent } from '../../model/types.js';
-export type { PolicyReach, StepReach } from '../../model/policy-reach.js';
+export { reachLists } from '../../model/policy-reach.js';
+export type { HookState, PolicyReach, ReachList, StepReach } from '../../model/policy-reach.js';
 export type {
   EscalationPolicy,
   EscalationStep,

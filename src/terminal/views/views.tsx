@@ -85,6 +85,7 @@ function WorkspaceView({
           <Panes workspace={workspace} layout={layout} hasColors={hasColors} placeCursor={placeCursor} />
         )}
       </Box>
+      {workspace.noticeRow && <Rows rows={[workspace.noticeRow]} height={1} {...lines} />}
       <Rows rows={[footer(workspace, columns)]} height={1} {...lines} />
     </Box>
   );
@@ -209,9 +210,6 @@ function header(workspace: Workspace, { columns, isWide, messages }: Layout): Ro
 }
 
 function footer(workspace: Workspace, columns: number): Row {
-  // An open panel needs its hints.
-  const standing = workspace.navigation.panel ? undefined : workspace.panels.notices.row;
-  if (standing && !workspace.notice) return cutRow(standing, columns);
   if (!workspace.notice) return hintRow(workspace.hints, columns, workspace.lastHints);
   const { text, tone } = workspace.notice;
   return cutRow([{ text: ` ${text}`, bold: true, tone }], columns);

@@ -20,7 +20,7 @@ import type { Key } from '../input/key-parser.js';
 import { shortcut } from '../input/shortcut.js';
 import type { Hint } from '../input/shortcut.js';
 import type { Logins } from '../login/logins.js';
-import { layoutOf } from '../navigation/layout.js';
+import { layoutOf, smallest } from '../navigation/layout.js';
 import type { Layout } from '../navigation/layout.js';
 import { Navigation } from '../navigation/navigation.js';
 import { NewDeviceNotice } from '../panels/account/new-device-notice.js';
@@ -30,7 +30,7 @@ import { DueRemindersNotice } from '../panels/messages/due-reminders-notice.js';
 import { FilePanels } from '../panels/messages/file-panels.js';
 import { UnsentScheduledNotice } from '../panels/messages/unsent-scheduled-notice.js';
 import { Panels } from '../panels/panels.js';
-import type { Look } from '../render/row.js';
+import type { Look, Row } from '../render/row.js';
 import type { MessageBlocks } from '../timeline/message-blocks.js';
 import { sentence } from '../widgets/form.js';
 import { Attention } from './attention.js';
@@ -229,7 +229,12 @@ export class Workspace {
   get layout(): Layout {
     const { columns, rows } = this.parts.size();
     const { focus, open } = this.navigation;
-    return layoutOf(columns, rows, focus, open?.editor);
+    return layoutOf(columns, this.noticeRow ? rows - 1 : rows, focus, open?.editor);
+  }
+
+  /** Has a row of its own above the keys, if the screen has room for it. */
+  get noticeRow(): Row | undefined {
+    return this.parts.size().rows > smallest.rows ? this.panels.notices.row : undefined;
   }
 
   get hints(): readonly Hint[] {

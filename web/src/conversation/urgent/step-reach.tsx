@@ -1,5 +1,5 @@
 import type { StepReach as Reach } from '../../../../src/client/rpc/urgent-client.js';
-import { reachLists } from '../../../../src/model/policy-reach.js';
+import { reachLists } from '../../../../src/client/rpc/urgent-client.js';
 import { t } from '../../i18n/translate.js';
 import { AlertIcon, CheckIcon } from '../../ui/icons/icons.js';
 import { classes } from '../../ui/styles/classes.js';

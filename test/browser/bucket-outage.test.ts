@@ -46,7 +46,7 @@ async function start() {
   };
   const lastText = async () =>
     (await client.messages.listMessages({ target, pageSize: 1 }, ann)).messages[0].text;
-  return { server, client, bensLogin, target, send, fill, pin, loseBucket, lastText };
+  return { server, proxy, client, bensLogin, target, send, fill, pin, loseBucket, lastText };
 }
 
 it('lets people talk in a group with packed mentions, pins and threads while the bucket is silent', async () => {
@@ -114,4 +114,45 @@ it('connects a page that has missed packed messages while the bucket is silent, 
   await send('good to hear');
   await messages.getByText('good to hear').waitFor();
   await copied(page, ['good to hear']);
+});
+
+it('pages from the web app and the command line while their files wait for a silent bucket', async () => {
+  const { server, proxy, client, bensLogin, target, fill, loseBucket } = await start();
+  await fill(360n);
+  await loseBucket();
+  const pending = async () =>
+    (await client.urgent.listPendingUrgent({}, bensLogin)).pending.map(({ message }) => message.text);
+
+  const ann = await browser.person();
+  ann.foreseen = refused;
+  const { page } = ann;
+  await ann.logIn(server.webAddress, 'ann');
+  await page.getByRole('link', { name: /Ops/ }).click();
+  const file = { name: 'trace.log', mimeType: 'text/plain', buffer: Buffer.from('timeout') };
+  await ann.field('Ops').fill('The bucket is down');
+  await page.locator('input[type=file]').setInputFiles([file]);
+  await page.getByText(file.name).waitFor();
+  await page.getByRole('button', { name: 'Urgent', exact: true }).click();
+  await ann.field('Ops').press('Enter');
+  const note = page.getByText('Your urgent message was sent without waiting for these files.');
+  await note.waitFor();
+  expect(await pending()).toEqual(['The bucket is down']);
+
+  const shell = new CommandLine(await temporaryFolder(), server.address);
+  await shell.run(['login', 'ann'], password);
+  const options = ['--urgent', '--id', 'again', '--reply-to', '5', '--file', '-', '--name', 'dump.txt'];
+  const sending = shell.run(['send', `id:${target.value}`, ...options, 'Still down'], 'dump');
+  await expect.poll(pending).toEqual(['The bucket is down', 'Still down']);
+
+  proxy.heal();
+  expect(await sending).toMatchObject({
+    status: 0,
+    err: expect.stringContaining('Its files follow in a reply.'),
+  });
+  await note.waitFor({ state: 'detached' });
+  const { messages } = await client.messages.listMessages({ target, afterSeq: 360n }, bensLogin);
+  const replies = messages.flatMap(({ files, replyToSeq }) =>
+    files.map(({ name }) => `${name} ${replyToSeq}`),
+  );
+  expect(replies.sort()).toEqual(['dump.txt 362', 'trace.log 361']);
 });

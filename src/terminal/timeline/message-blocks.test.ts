@@ -115,6 +115,11 @@ it('says that a call needs a browser, unless it is over', () => {
   expect(hinted).toEqual([true, true, false, false]);
 });
 
+it('says that the files of an urgent message follow', () => {
+  const pending = [{ ...entry('sending'), followsUrgent: true }];
+  expect(shown({ hasOlder: true, pending }).join()).toContain('Urgent message sent.');
+});
+
 it('shows what is on its way, and why it was not sent', () => {
   const why = { reason: 'X', message: 'No server.\u001b[2J' };
   const all = [

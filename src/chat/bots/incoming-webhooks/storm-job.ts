@@ -54,10 +54,10 @@ export class StormJob {
 
   /** Advances each storm once, even if another one fails. Returns false if all are idle. */
   async advance(): Promise<boolean> {
-    const { store } = this.parts.context;
+    const { store, prioritize = async (work) => work() } = this.parts.context;
     const storms = (await readRange(store, botKeys.storms())).map(storedStorm);
     if (storms.length > 0 && (await importUnfinished(store))) return true;
-    const steps = storms.map(async (storm) => this.pages.advance(storm));
+    const steps = storms.map(async (storm) => prioritize(async () => this.pages.advance(storm)));
     await Promise.allSettled(steps);
     return (await Promise.all(steps)).includes(true);
   }

@@ -58,6 +58,8 @@ const operations: readonly OperationName[] = [
   'sendUrgent',
   'acknowledge',
   'lookAtUrgent',
+  'page',
+  'lookAtNotices',
   'pipelinedSend',
   'setFlag',
   'readFlag',

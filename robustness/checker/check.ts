@@ -25,6 +25,7 @@ import { checkRepairs } from './repairs.js';
 import { checkScheduled } from './scheduled.js';
 import { checkSearches } from './searches.js';
 import { checkSessions } from './sessions.js';
+import { checkSilentPages } from './silent-pages.js';
 import { checkStreams } from './streams.js';
 import { checkThreads } from './threads.js';
 import { Findings } from './violation.js';
@@ -71,5 +72,6 @@ export function checkPromises(history: History, nodes: number, findings: Finding
   checkThreads(history, findings);
   checkScheduled(history, findings);
   checkEscalations(history, findings);
+  checkSilentPages(history, findings);
   checkAdministration(history, nodes, findings);
 }

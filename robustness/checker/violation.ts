@@ -17,6 +17,7 @@ export type Violation = {
     | 'G13'
     | 'G14'
     | 'G15'
+    | 'G16'
     | 'run';
   /** A short name for this kind of violation. */
   readonly kind: string;

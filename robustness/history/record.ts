@@ -3,6 +3,7 @@ import type { BusyRequest, BusyResult } from './busy-record.js';
 import type { ChangeRequest, ChangeResult, ChangeStreamEvent } from './change-record.js';
 import type { FileRequest, FileResult } from './file-record.js';
 import type { GroupRequest, GroupResult, GroupStreamEvent } from './group-record.js';
+import type { PageRequest, PageResult } from './page-record.js';
 import type { ScheduledRequest, ScheduledResult } from './scheduled-record.js';
 import type { SearchRequest, SearchResult } from './search-record.js';
 import type { ThreadRequest, ThreadResult } from './thread-record.js';
@@ -122,6 +123,7 @@ export type Request =
   | (ThreadRequest & As)
   | (ScheduledRequest & As)
   | (UrgentRequest & As)
+  | (PageRequest & As)
   | { readonly op: 'createAccount'; readonly username: string; readonly password: string }
   | { readonly op: 'login'; readonly username: string; readonly password: string; readonly session: string }
   | ({ readonly op: 'logout' } & As)
@@ -188,6 +190,7 @@ export type Result = GroupResult &
   ThreadResult &
   ScheduledResult &
   UrgentResult &
+  PageResult &
   SearchResult & {
     readonly account?: SeenAccount;
     readonly accounts?: readonly SeenAccount[];

@@ -54,4 +54,31 @@ export const urgentMutants: readonly Mutant[] = [
     faults: ['restart'],
     edits: [{ file: changes, find: "if (state !== 'open')", replace: 'if (false)' }],
   },
+  {
+    name: 'no-fall-through',
+    does: 'waits for the next step although an attempt has reached nobody',
+    breaks: ['G16'],
+    faults: ['restart'],
+    edits: [{ file: changes, find: 'row = fallThrough(row, verdict);', replace: 'void fallThrough;' }],
+  },
+  {
+    name: 'owners-never-told',
+    does: "tells only the sender and the channel's owners of a page that reached nobody",
+    breaks: ['G16'],
+    faults: ['restart'],
+    edits: [{ file: 'chat/urgent/escalations.js', find: 'await notices.workspaceOwners()', replace: '[]' }],
+  },
+  {
+    name: 'failed-push-delivered',
+    does: 'counts a push that its service has refused as delivered',
+    breaks: ['G16'],
+    faults: ['restart'],
+    edits: [
+      {
+        file: 'chat/notifications/pager.js',
+        find: "typeof outcome === 'number' ? 'failed' : outcome === 'accepted' ? outcome : 'refused'",
+        replace: "'accepted'",
+      },
+    ],
+  },
 ];

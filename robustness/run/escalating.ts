@@ -1,22 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } from '@bufbuild/protobuf';
 import { eventually } from '../../harness/deadline.js';
 import type { PushDevice, PushService } from '../../harness/push-service.js';
 import { UrgentState } from '../../src/api/holdfast/v1/content_pb.js';
 import type { Urgent } from '../../src/api/holdfast/v1/content_pb.js';
 import { ConversationService } from '../../src/api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
-import { PushService as PushApi } from '../../src/api/holdfast/v1/push_pb.js';
 import { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import type { Login, Way } from '../clients/caller.js';
 import { NodeChoice } from '../clients/node-choice.js';
-import { endOf } from '../clients/recorder.js';
 import type { Recorder } from '../clients/recorder.js';
 import type { SeenUrgent, UrgentPush, UrgentRequest } from '../history/urgent-record.js';
 import { moment } from '../moment.js';
 import type { Random } from '../random.js';
 import { untilOk } from './people.js';
+import { addDevice, unrecorded } from './unrecorded.js';
 
 /** Milliseconds from the send to each step. */
 const delays = [3_000, 6_000];
@@ -62,18 +60,19 @@ export class Escalating {
     const [owner] = this.senders;
     if (!owner) throw new Error('nobody can send urgent messages');
     const group = { title: 'urgent', usernames: [...this.logins.keys()], clientGroupId: 'urgent' };
-    const { conversation } = await this.prepare(owner, ConversationService.method.createGroup, group);
+    const { conversation } = await unrecorded(
+      this.recorder,
+      owner,
+      ConversationService.method.createGroup,
+      group,
+    );
     this.conversationId = conversation?.id ?? '';
     const steps = delays.map((delay, i) => ({ afterSeconds: delay / 1_000, people: this.addedBy(i + 1) }));
-    await this.prepare(owner, UrgentService.method.setEscalationPolicy, {
+    await unrecorded(this.recorder, owner, UrgentService.method.setEscalationPolicy, {
       conversationId: this.conversationId,
       policy: { repeatSeconds: urgentLimits.maxRepeatSeconds, steps },
     });
-    for (const { login, device } of this.recipients) {
-      const { endpoint, key, secret, withText } = device.subscription;
-      const subscription = { endpoint, p256dh: Buffer.from(key), auth: Buffer.from(secret), withText };
-      await this.prepare(login, PushApi.method.setPushSubscription, { subscription });
-    }
+    for (const { login, device } of this.recipients) await addDevice(this.recorder, login, device);
     this.running = this.run(duration);
     // `end` reports these errors.
     this.running.catch(() => undefined);
@@ -181,20 +180,6 @@ export class Escalating {
           ? [{ step, attempt: `${payload.id} ${payload.seq}`, at: origin + time }]
           : [],
       ),
-    );
-  }
-
-  /** Not recorded, so that the checker of groups does not know this one. */
-  private async prepare<I extends DescMessage, O extends DescMessage>(
-    { token }: Login,
-    method: DescMethodUnary<I, O>,
-    request: MessageInitShape<I>,
-  ): Promise<MessageShape<O>> {
-    return untilOk<MessageShape<O>>(async ({ node, deadline }) =>
-      this.recorder
-        .connection(node)
-        .call(method, request, { token, deadline })
-        .then((reply) => ({ outcome: 'ok', reason: '', reply }), endOf),
     );
   }
 }

@@ -28,6 +28,7 @@ import { BusyGroup } from './busy-group.js';
 import { openChanging, postLast, readChanging } from './changing.js';
 import { ClientProcesses } from './client-processes.js';
 import { Escalating, escalatingPeople } from './escalating.js';
+import { FallingThrough, fallingThroughPeople } from './falling-through.js';
 import { readEverything, readFiles, sendLast } from './final-reads.js';
 import { createGroups, readGroups, sendLastToGroups } from './groups.js';
 import { Health } from './health.js';
@@ -167,11 +168,12 @@ export class Round {
     ]);
     const enrol = async (letter: string, count: number) =>
       logInAll(caller, await createPeople(caller, letter, count));
-    const [keepers, searchers, talkers, onCall, [planning], [[, busyOwner] = []]] = await Promise.all([
+    const [keepers, searchers, talkers, onCall, paged, [planning], [[, busyOwner] = []]] = await Promise.all([
       enrol('f', 1),
       enrol('w', 2),
       enrol('t', 4),
       enrol('u', escalatingPeople),
+      enrol('n', fallingThroughPeople),
       enrol('l', 1),
       enrol('b', 1),
     ]);
@@ -184,11 +186,13 @@ export class Round {
     const groups = await createGroups(groupCaller, logins);
     const changeCaller = new ChangeCaller('run', recorder);
     if (!owner) throw new Error('nobody runs the service');
-    const [changing] = await Promise.all([
+    const [changing, [[, ownerLogin] = []]] = await Promise.all([
       openChanging({ groups: groupCaller, changes: changeCaller }, editorLogins),
+      logInAll(caller, [owner]),
       makeOwner(this.cluster.node(0), owner.username),
       this.clients.launch(processes),
     ]);
+    if (!ownerLogin) throw new Error('the owner has no session');
     this.note('calls');
     const filler = new StoreFiller(caller, async () => Promise.resolve(watcher), 'p1', nodes);
     const parts = {
@@ -206,8 +210,15 @@ export class Round {
     const busyRecorder = new Recorder('busy', this.history, busyConnections);
     const busy = new BusyGroup(busyRecorder, busyOwner, random.fork('busy'), busyPause);
     const escalating = new Escalating(recorder, onCall, this.pushService, new Random(seed).fork('urgent'));
-    this.workloads.push(keeper, searching, threading, planner, packing, busy, escalating);
-    await Promise.all([busy.start(), escalating.start(duration)]);
+    const pages = new FallingThrough(
+      recorder,
+      paged,
+      ownerLogin,
+      this.pushService,
+      new Random(seed).fork('pages'),
+    );
+    this.workloads.push(keeper, searching, threading, planner, packing, busy, escalating, pages);
+    await Promise.all([busy.start(), escalating.start(duration), pages.start(duration)]);
     // Last, because their load would slow down the preparations of the others.
     await this.clients.all((index) => ({
       order: 'start',
@@ -242,9 +253,7 @@ export class Round {
     const files = await keeper.end();
     await this.clients.all(() => ({ order: 'calm' }));
     this.note('calm');
-    const ownerLogins = await logInAll(caller, [owner]);
-    for (const login of ownerLogins.values())
-      await enableAll(new AdminCaller('run', recorder), login, subjects);
+    await enableAll(new AdminCaller('run', recorder), ownerLogin, subjects);
     const conversations = await sendLast(caller, logins);
     const lasts = await sendLastToGroups(groupCaller, logins, groups);
     const changed = await postLast(changeCaller, editorLogins, changing);
@@ -264,6 +273,7 @@ export class Round {
       busy.readEverything(),
       packing.read(),
       escalating.lookAtEverything(),
+      pages.lookAtEverything(),
     ]);
     const [, unsearchable, missed, ...trouble] = await Promise.all([
       reading,

@@ -1,0 +1,22 @@
+/** Records about urgent messages whose first recipients cannot be reached. `page`: a name that is sent only once. */
+export type PageRequest =
+  | { readonly op: 'page'; readonly page: string; readonly channel: string }
+  /** By the workspace's owner, who dismisses nothing. */
+  | { readonly op: 'lookAtNotices' };
+
+/** What the suite's push service has seen. Times are those of `moment`. */
+export type SeenPushes = {
+  /** The first accepted push of each page, by its name. */
+  readonly pages: Readonly<Record<string, number>>;
+  /** The first accepted push that tells the workspace's owner of a page that reached nobody. */
+  readonly notice?: number | undefined;
+  /** Number of pushes that it has refused. */
+  readonly refused: number;
+};
+
+export type PageResult = {
+  /** Number of pages that reached nobody according to the notices, by channel. */
+  readonly unreached?: Readonly<Record<string, number>>;
+  /** Only in the last look. */
+  readonly seenPushes?: SeenPushes;
+};

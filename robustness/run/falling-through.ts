@@ -186,7 +186,11 @@ export class FallingThrough {
       if (first) pages[page] = origin + first.time;
     }
     const notice = owner.pushed.find(({ payload }) => payload.notice?.kind === unreachedKind);
-    return { pages, notice: notice && origin + notice.time, refused: refusals - refused.answers.length };
+    return {
+      pages,
+      notice: notice ? origin + notice.time : undefined,
+      refused: refusals - refused.answers.length,
+    };
   }
 
   private nameOf(recipient: Recipient): string {

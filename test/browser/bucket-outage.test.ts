@@ -145,10 +145,8 @@ it('pages from the web app and the command line while their files wait for a sil
   await expect.poll(pending).toEqual(['The bucket is down', 'Still down']);
 
   proxy.heal();
-  expect(await sending).toMatchObject({
-    status: 0,
-    err: expect.stringContaining('Its files follow in a reply.'),
-  });
+  const { status, err } = await sending;
+  expect([status, err]).toEqual([0, expect.stringContaining('Its files follow in a reply.')]);
   await note.waitFor({ state: 'detached' });
   const { messages } = await client.messages.listMessages({ target, afterSeq: 360n }, bensLogin);
   const replies = messages.flatMap(({ files, replyToSeq }) =>

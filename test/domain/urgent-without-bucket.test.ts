@@ -135,7 +135,10 @@ describe.each(['hang', 'refuse'] as const)('while reads of the bucket %s', (fail
     const results = await promptly(async () =>
       Promise.allSettled([send({}), send({ content: any, knownSeq: 200 })]),
     );
-    expect(results).toMatchObject([{ reason: expect.any(BucketFailure) }, { status: 'fulfilled' }]);
+    expect(results).toMatchObject([
+      { reason: expect.any(BucketFailure) as unknown },
+      { status: 'fulfilled' },
+    ]);
   });
 
   it('sends through a node whose writer has missed messages that are packed by now', async () => {

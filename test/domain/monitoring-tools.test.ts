@@ -190,14 +190,12 @@ it.each<readonly [string, Format]>([
 });
 
 it("Uptime Kuma's own webhook tells a reminder from an outage, also if a recovery was lost", async () => {
-  const { clock, post, acknowledge } = await world(kuma);
+  const { post, acknowledge } = await world(kuma);
   expect(await post(kumaWebhook('a', false), kumaWebhook('b', false))).toBe('open open');
   await acknowledge();
   expect(await post(kumaWebhook('b', false, { important: false }), kumaWebhook('a', true))).toBe(
     'resolved acknowledged',
   );
-  clock.now += 2 * hour;
-  expect(await post(kumaWebhook('b', false, { important: false }))).toBe('resolved acknowledged');
   expect(await post(kumaWebhook('b', false))).toBe('resolved acknowledged open');
 });
 
@@ -229,6 +227,8 @@ it.each<Row>([
     (name, isUp) => alertmanager(`${name} ist ${isUp ? 'erreichbar' : 'ausgefallen'}`, isUp),
   ],
   ['Healthchecks', 'healthchecks.io', (name, isUp) => healthchecks(isUp ? 'other' : name, isUp)],
+  ['Gatus', 'Go-http-client/1.1', (name, isUp) => gatus(isUp ? 'other' : name, isUp)],
+  ['Uptime Kuma', kuma, (name, isUp) => kumaCard(kumaLine(isUp ? 'other' : name, isUp), isUp)],
 ])('%s: an outage pages although the last recovery was not matched', async (_, userAgent, format) => {
   const { clock, post, acknowledge } = await world(userAgent);
   await post(format('a', false));

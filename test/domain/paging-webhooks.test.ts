@@ -71,15 +71,12 @@ describe("PagerDuty's events", () => {
     ]);
   });
 
-  it('end a page by an acknowledgement, which outlasts repeats for an hour', async () => {
-    const { enqueue, pages, states, clock } = await world();
+  it('end a page by an acknowledgement, which outlasts repeats', async () => {
+    const { enqueue, pages, clock } = await world();
     await enqueue('resolve', 'error', 'acknowledge', 'acknowledge');
-    clock.now += hour - minute;
+    clock.now += 4 * hour;
     await enqueue('error');
     expect(await pages()).toMatchObject([{ state: 'acknowledged', endedBy: 'alerts[bot]' }]);
-    clock.now += minute;
-    await enqueue('error');
-    expect(await states()).toEqual(['acknowledged', 'open']);
   });
 
   it('page when the severity rises, and not when it falls', async () => {

@@ -108,20 +108,6 @@ it.each([2, 240])('a sender that reports no ends rings again after %i hours', as
   expect(await states()).toEqual(['acknowledged', 'open']);
 });
 
-it.each(['', 'key'])("an outage after a lost recovery rings again, with the key '%s'", async (key) => {
-  const { chat, clock, ben, post, states } = await world();
-  const fire = async () => post(titled('[FIRING:1] Hot'), { key });
-  await post(titled('[RESOLVED] Other'));
-  await chat.urgent.acknowledge(ben, await fire());
-  await fire();
-  expect(await states()).toEqual(['acknowledged']);
-  for (const _ of [1, 2]) {
-    clock.now += hour;
-    await fire();
-    expect(await states()).toEqual(['acknowledged', 'open']);
-  }
-});
-
 it('an alert rings although it has first come with an ordinary token', async () => {
   const { chat, plain, post, states } = await world();
   await chat.webhooks.post(plain.caller, { payload: titled('[FIRING:1] Hot') });

@@ -13,7 +13,7 @@ export type BotRecord = {
   readonly accountId: string;
   readonly username: string;
   readonly createTime: Time;
-  /** The bot's webhook has reported the end of an alert, so alerts that don't page get no reply when they repeat. */
+  /** The bot's webhook has reported the end of an alert, so it is trusted to report all. */
   readonly resolves: boolean;
   /** Other groups can add the bot. */
   readonly available?: boolean;

@@ -11,5 +11,5 @@ export function gatusAlert({ card }: ToolRequest): Reading {
   const [first = '', ...description] = startOf(card, 'text').split('\n');
   const endpoint = first.slice(first.indexOf('*') + 1, Math.max(0, first.lastIndexOf('*')));
   if (endpoint === '') return resolved ? singleAlert(`gatus ${first}`, true) : 'unkeyed';
-  return singleAlert(`gatus ${endpoint}\n${description.join('\n')}`, resolved);
+  return { ...singleAlert(`gatus ${endpoint}\n${description.join('\n')}`, resolved), uncertain: true };
 }

@@ -14,10 +14,8 @@ export type Alert = {
   readonly acknowledged?: boolean;
   /** The sender rates it below an error, so it is posted without a page. */
   readonly quiet?: boolean;
-  /** What looks like a repeat can be another outage: the key is a guess, or the sender has no reminders. */
+  /** What looks like a repeat can be another outage: the key is a guess, or the sender does not retry a lost recovery. */
   readonly uncertain?: boolean;
-  /** The sender says that this is not a new outage. */
-  readonly reminder?: boolean;
   /** The sender rates it above an error. An alert that becomes critical pages again. */
   readonly critical?: boolean;
   /** Number of alerts that fire. */

@@ -34,10 +34,7 @@ export type WebhookDependencies = {
   readonly guard: BotGuard;
 };
 
-/**
- * A bot and its group. `resolves`: an alert that fires without having resolved can be taken for a repeat. `pages`: the request
- * pages unless it is a repeat or a resolution.
- */
+/** A bot and its group. `resolves`: see BotRecord. `pages`: the request pages unless it is a repeat or a resolution. */
 export type Poster = {
   readonly caller: Caller;
   readonly groupId: string;

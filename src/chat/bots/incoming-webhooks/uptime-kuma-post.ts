@@ -26,8 +26,7 @@ export function uptimeKumaPost(strict: PayloadPart): IncomingPost {
   const resolved = heartbeat.text('status') === statusUp;
   // Only a change of state is important, so an outage is told from a reminder even if the last recovery was lost.
   const ids = !resolved && heartbeat.text('important') === 'true' ? [heartbeat.text('time')] : [];
-  const subject = `monitor ${monitor.text('id')} ${monitor.text('name')}`;
-  const alert = { ...singleAlert(subject, resolved), ids, reminder: heartbeat.text('important') === 'false' };
+  const alert = { ...singleAlert(`monitor ${monitor.text('id')} ${monitor.text('name')}`, resolved), ids };
   return { text, alert, monitoring: true, thread: 0 };
 }
 
@@ -45,7 +44,7 @@ export function uptimeKumaAlert({ payload, card, sender }: ToolRequest): Reading
   const groups = at === 2 ? lines[0] : elements.find((one) => one.text('type') === 'mrkdwn')?.text('text');
   const place = page ?? (groups?.startsWith('_') ? groups : '');
   const resolved = card.has('color') ? isGreen(card) : state === up;
-  return singleAlert(`monitor ${name}${place && `\n${place}`}`, resolved);
+  return { ...singleAlert(`monitor ${name}${place && `\n${place}`}`, resolved), uncertain: true };
 }
 
 /** A custom template can have the state anywhere, or nowhere. */

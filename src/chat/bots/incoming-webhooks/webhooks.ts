@@ -187,8 +187,7 @@ export class Webhooks {
         writes: [{ type: 'put', key, value }],
       });
     }
-    // A resolution can be lost, and a bot can serve a second tool that sends none. No page may depend on it.
-    return { caller, groupId, resolves: resolves && (!pages || alert?.reminder === true), pages };
+    return { caller, groupId, resolves, pages };
   }
 
   /** Checks and counts the request, and finds the bot's group. */

@@ -421,11 +421,13 @@ export type MessageArguments = {
   'urgent.step': { count: number };
   'urgent.addressed': { names: string };
   'notices.page-unreached': { count: number };
+  'notices.page-stalled': { count: number };
   'notices.page-unanswered': { count: number };
   'notices.step-emptied': { count: number };
   'notices.more': { count: number };
   'reach.omitted': { count: number };
   'push.page-unreached': { count: number };
+  'push.page-stalled': { count: number };
   'push.page-unanswered': { count: number };
   'push.step-emptied': { count: number };
   'push.added': { name: string };
@@ -441,6 +443,7 @@ export type MessageArguments = {
   'mail.unread': { text: string };
   'mail.others': { count: number };
   'notice.page-unreached': { count: number };
+  'notice.page-stalled': { count: number };
   'notice.page-unanswered': { count: number };
   'notice.step-emptied': { count: number };
   'notice.step': { count: number };

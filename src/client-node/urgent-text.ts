@@ -28,8 +28,9 @@ export function urgentSummary(urgent: Urgent): string {
 
 function stateText({ mode, state, endedBy, addressedCount, acknowledgedCount }: Urgent): string {
   const count = `${acknowledgedCount} of ${addressedCount}`;
-  if (state === 'open') return mode === 'each' ? `${count} acknowledged so far` : 'not acknowledged yet';
-  if (state === 'acknowledged' && mode === 'each') return `acknowledged by ${count}`;
+  const hasCount = mode === 'each' && addressedCount > 0;
+  if (state === 'open') return hasCount ? `${count} acknowledged so far` : 'not acknowledged yet';
+  if (state === 'acknowledged' && hasCount) return `acknowledged by ${count}`;
   return endedBy === undefined ? state : `${state} by ${printable(endedBy)}`;
 }
 

@@ -7,6 +7,8 @@ import type { Message, Time } from './types.js';
 export const noticeKinds = {
   /** An urgent message reached nobody. */
   'page-unreached': { urgent: true },
+  /** An urgent message reached somebody, but its last step and the fallback to the owners did not. */
+  'page-stalled': { urgent: true },
   /** An urgent message expired without an acknowledgement. */
   'page-unanswered': { urgent: true },
   /** A step of an escalation policy reaches nobody. */

@@ -12,7 +12,7 @@ it('sends, lists, acknowledges and cancels urgent messages', async () => {
   expect(sent.err).toContain('Cannot be reached now: ben (no device).');
   await expect
     .poll(async () => (await ana.run(['urgent', 'show', 'ben', '1'])).out)
-    .toMatch(/send +ben, push: no device\n.*send +reached nobody\n.*the sender was told/);
+    .toMatch(/send +ben, push: no device\n.*send +reached nobody\n.*a notice was sent to the sender/);
   expect((await ben.run(['urgent'])).out).toContain(
     'ana (urgent, not acknowledged yet, reached nobody): Fire',
   );

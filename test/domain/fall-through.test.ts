@@ -11,6 +11,7 @@ import { startPaging } from '../testkit/domain/paging-world.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { any, each, expectRefusal, hour, retention, step } from '../testkit/domain/urgent-group.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
+import { markRewound } from '../testkit/store/mark-rewound.js';
 
 const emptyStep = { ...step, people: [], teams: ['empty'] };
 
@@ -105,6 +106,43 @@ it('tells the owners and the sender, and takes "reached nobody" back once somebo
   await addPhone('cat');
   await settle(120);
   expect(await summary(sent)).not.toHaveProperty('reachedNobody');
+});
+
+it('does not say "reached nobody" if only the last step did', async () => {
+  const { send, setPolicy, addPhone, settle, told } = await world();
+  await addPhone('cat');
+  await setPolicy({ steps: [emptyStep] });
+  await send('@cat fire');
+  await settle();
+  await settle(60);
+  expect([await told('page-stalled'), await told('page-unreached')]).toEqual(['ann,ben,olga', '']);
+});
+
+it('tells of the expiry of outdated messages after a restore, in one notice', async () => {
+  const { chat, store, clock, ann, send, timeline } = await world({ leads: () => false });
+  const [first, second] = [await send('@cat fire'), await send('@cat smoke')];
+  await markRewound(store, clock.now, clock.now + 2 * hour);
+  for (const one of [first, second, first]) expect(await chat.escalations.begin(one)).toBeUndefined();
+  expect(await chat.notices.list(ann)).toMatchObject([{ kind: 'page-unanswered', count: 2 }]);
+  expect(await timeline(first)).toEqual(['owners: expiryTold']);
+});
+
+it('reveals no withheld delivery through the pages of a timeline', async () => {
+  const { chat, ben, cat, dan, send, openApp, settle } = await world();
+  await chat.blocks.block(dan, 'ben');
+  openApp('dan');
+  const sent = await send('@cat @dan @ann fire');
+  await settle();
+  for (const reader of [cat, ben]) {
+    const { entries } = await chat.urgent.timeline(reader, sent, { pageSize: 200, pageToken: '' });
+    const pages: unknown[] = [];
+    for (let pageToken = ''; pages.length === 0 || pageToken !== '';) {
+      const page = await chat.urgent.timeline(reader, sent, { pageSize: 1, pageToken });
+      pages.push(page.entries);
+      pageToken = page.nextPageToken;
+    }
+    expect(pages).toEqual(entries.map((one) => [one]));
+  }
 });
 
 it('tells only the sender of a direct message, and no operator', async () => {
@@ -211,9 +249,10 @@ it('a backup has the timeline, and what is left to do', async () => {
 });
 
 it('begins no step without its people when a verdict overtakes a repeat', async () => {
-  const { chat, store, clock, send, setPolicy, notified } = await world({ leads: () => false });
-  await setPolicy({ steps: [{ ...step, afterSeconds: 600 }] });
-  const sent = await send('@cat fire');
+  const { chat, store, clock, ann, dan, id, send, setPolicy, ...more } = await world({ leads: () => false });
+  await setPolicy({ steps: [{ ...step, afterSeconds: 600, people: ['ann'] }] });
+  const sent = await send('@cat @dan fire', { content: each });
+  await chat.groups.leave(dan, id);
   clock.now += 120_000;
   const read = store.read.bind(store);
   store.read = async (...request) => {
@@ -224,7 +263,8 @@ it('begins no step without its people when a verdict overtakes a repeat', async 
   };
   await chat.escalations.begin(sent);
   await chat.escalations.begin(sent);
-  expect(await notified(sent)).toBe('cat,dan');
+  expect(await more.notified(sent)).toBe('ann,cat');
+  expect((await chat.urgent.get(ann, sent)).urgent).toMatchObject({ addressedCount: 1 });
 });
 
 it('works in a full store, and its rows go with the message', async () => {
@@ -269,7 +309,10 @@ it('folds the repeats to many people into one row each, and lists them in pages'
 });
 
 it('writes no new form and keeps the times of the steps at schema 6', async () => {
-  const { store, id, send, setPolicy, settle, summary, timeline, expire, told } = await world({ schema: 6 });
+  const { store, id, send, setPolicy, settle, summary, timeline, expire, told, ...more } = await world({
+    schema: 6,
+  });
+  await more.addPhone('olga');
   await setPolicy({ steps: [step] });
   await expectRefusal(send('@empty fire'), 'URGENT_NO_RECIPIENTS');
   const sent = await send('@cat fire');
@@ -280,4 +323,5 @@ it('writes no new form and keeps the times of the steps at schema 6', async () =
   expect(row && records.escalation.decode(row.value)).toMatchObject({ stepsBegun: 1, reach: undefined });
   await expire(sent);
   expect([await timeline(sent), await told('page-unanswered')]).toEqual([[], '']);
+  expect(more.outside.notices).toEqual(['page-unanswered olga']);
 });

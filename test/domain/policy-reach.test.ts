@@ -55,6 +55,16 @@ it('shows whom each step of an unsaved policy reaches, and whom it misses', asyn
     await expectRefusal(chat.policyPreviews.get(ann, id, [{ ...step, people }]), 'ESCALATION_POLICY_INVALID');
 });
 
+it('counts the hook of a step with names only while one of them is a member', async () => {
+  const { chat, ann, dan, id, addHook, setPolicy, warned } = await start();
+  await setPolicy({ steps: [{ ...team, hookId: await addHook() }] });
+  await chat.push.unsubscribe(dan);
+  expect(await warned()).toEqual([]);
+  await chat.groups.leave(dan, id);
+  expect((await chat.policyPreviews.get(ann, id)).steps).toMatchObject([{ reachesNobody: true }]);
+  await expect.poll(warned).toEqual([1]);
+});
+
 it('shows a guest no team and no member of one', async () => {
   const { chat, ann, id, setPolicy } = await start();
   const guest = { ...ann, guest: true } as const;
@@ -63,6 +73,8 @@ it('shows a guest no team and no member of one', async () => {
   const reach = await chat.policyPreviews.get(guest, id);
   expect(reach.steps).toMatchObject([{ reachesNobody: false }]);
   expect(JSON.stringify(reach)).not.toMatch(/leads|dan|eve/);
+  expect(await chat.messages.previewUrgent(guest, id, 'fire')).toEqual({ people: [], count: 1 });
+  expect((await chat.messages.previewUrgent(guest, id, '@cat')).people).toMatchObject([{ username: 'cat' }]);
 });
 
 it('saves email without a mail server, and reports it', async () => {

@@ -243,7 +243,7 @@ it('knows every method that returns a list of messages', () => {
   // A new one needs `PageBuilder` or `abridgerFor`, and a test above.
   expect(methods.flatMap(({ name, output }) => (hasList(output, false, []) ? name : [])).sort()).toEqual([
     ...['GetMessages', 'ListActivity', 'ListAnswers', 'ListChanges', 'ListConversations', 'ListMessages'],
-    ...['ListPendingUrgent', 'ListPinned', 'ListReminders', 'ListReports', 'ListSaved', 'ListThreads'],
-    ...['ListUnread', 'SearchMessages'],
+    ...['ListNotices', 'ListPendingUrgent', 'ListPinned', 'ListReminders', 'ListReports', 'ListSaved'],
+    ...['ListThreads', 'ListUnread', 'SearchMessages'],
   ]);
 });

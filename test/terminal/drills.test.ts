@@ -21,5 +21,5 @@ it('answers a drill that the operator has sent', async () => {
   await screen.answer(['This is a drill', ctrlO], ['acknowledge the drill', 'y']);
   await screen.shows('You have acknowledged the drill.');
   expect(screen.raw).toContain('\u0007');
-  expect((await drill('report')).out).toMatch(/1 of 1 answered.*ann +\d+ s .*(being sent|push: no device)/s);
+  expect((await drill('report')).out).toMatch(/1 of 1 answered.*ann +\d+ s .*(sending|push: no device)/s);
 });

@@ -5,6 +5,7 @@ import { outsideRequest } from '../../storage/kv/read-barrier.js';
 import type { Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Time } from '../context/types.js';
+import { ChatError } from '../errors/chat-error.js';
 import { activeProfile } from '../people/account-lookup.js';
 import type { NoticeRecord } from '../records/notice-records.js';
 import { records } from '../records/records.js';
@@ -84,12 +85,15 @@ export class NoticeRows {
     return batch.done;
   }
 
-  /** Like `update`, with a commit of its own, so that a request's read barrier applies. */
+  /**
+   * Like `update`, with a commit of its own, so that a request's read barrier applies. Throws SESSION_ENDED if the account is
+   * not active.
+   */
   async updateAlone(
     accountId: string,
     change: (rows: Rows) => void,
   ): Promise<ReadonlyMap<string, NoticeRecord>> {
-    return optimistically(async () => this.commit(accountId, [change]));
+    return optimistically(async () => this.commit(accountId, [change], true));
   }
 
   private begin(accountId: string): Batch {
@@ -106,12 +110,19 @@ export class NoticeRows {
     return { changes, done };
   }
 
-  private async commit(accountId: string, changes: Batch['changes']): Promise<Rows | undefined> {
+  private async commit(
+    accountId: string,
+    changes: Batch['changes'],
+    isCaller = false,
+  ): Promise<Rows | undefined> {
     const { store } = this.context;
     const [profileKey, headKey] = [keys.profile(accountId), noticeKeys.head(accountId)];
     const { results } = await store.read([{ key: profileKey }, { key: headKey }, noticeKeys.all(accountId)]);
     const [[profile] = [], [head] = [], entries = []] = results;
-    if (!profile || !activeProfile(profile)) return new Map();
+    if (!profile || !activeProfile(profile)) {
+      if (isCaller) throw new ChatError('SESSION_ENDED');
+      return new Map();
+    }
     const stored = entries.map(({ value }) => records.personalNotice.decode(value));
     const before: Rows = new Map(stored.map((row) => [subjectOf(row), row]));
     const changed = new Map(before);

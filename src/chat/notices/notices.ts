@@ -131,7 +131,6 @@ export class Notices {
 
   /** Ignores ids that name no notice. Returns the number of notices that it has changed. */
   async dismiss({ accountId }: Caller, ids: readonly string[]): Promise<number> {
-    await callerProfile(this.context.store, accountId);
     const seen = new Map(ids.map((id) => [id.split('-')[0], Number(/^\w+-(\d{1,15})$/.exec(id)?.[1] ?? 0)]));
     let changed: string[] = [];
     const after = await this.rows.updateAlone(accountId, (all) => {
@@ -172,7 +171,7 @@ export class Notices {
       }),
     );
     if (results.includes(true)) unreached.delete(event.kind);
-    else unreached.set(event.kind, elapsed());
+    else if (!event.isPersonal) unreached.set(event.kind, elapsed());
     return results.includes(true);
   }
 

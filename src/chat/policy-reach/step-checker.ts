@@ -55,15 +55,15 @@ export class StepChecker {
     return { ...step, people: usernames, hasNames: people.length + step.teams.length > 0 };
   }
 
-  /** Stops at the first way to reach somebody. */
+  /** Stops at the first way to reach somebody. The hook of a step with names counts only if one of them is a member. */
   async reachesNobody(step: NamedStep): Promise<boolean> {
     const { store } = this.dependencies.context;
-    if (((await this.hookOf(step)) ?? 'gone') !== 'gone') return false;
-    if (!step.hasNames) return !(step.email && (await this.hasAnyAddress()));
+    const hasHook = ((await this.hookOf(step)) ?? 'gone') !== 'gone';
+    if (!step.hasNames) return !(hasHook || (step.email && (await this.hasAnyAddress())));
     for (const { members } of await readTeams(store, step.teams))
       for (const [accountId] of members) this.accountIds.add(accountId);
     for (const { accountId } of await membersNamed(store, this.groupId, step))
-      if ((await this.hasDevice(accountId)) || (step.email && (await this.hasAddress(accountId))))
+      if (hasHook || (await this.hasDevice(accountId)) || (step.email && (await this.hasAddress(accountId))))
         return false;
     return true;
   }

@@ -81,7 +81,7 @@ export type Aim = {
 
 type PageNotice = UrgentTarget & {
   readonly id: string;
-  readonly kind: 'page-unreached' | 'page-unanswered';
+  readonly kind: 'page-unreached' | 'page-stalled' | 'page-unanswered';
   readonly isPersonal: boolean;
 };
 
@@ -173,8 +173,10 @@ export class Escalations {
     const loaded = await this.load(target);
     if (!loaded) return undefined;
     if (loaded.isStopped) await this.commit(target, { type: 'stop', state: 'cancelled' });
-    else if (loaded.isOutdated) await this.commit(target, { type: 'stop', state: 'expired' });
-    else if (dueTimeOf(loaded.row) > context.now()) return toOpen(target, loaded.row);
+    else if (loaded.isOutdated) {
+      const isExpiryTold = await this.tellExpiry(target, loaded);
+      await this.commit(target, { type: 'stop', state: 'expired', isExpiryTold });
+    } else if (dueTimeOf(loaded.row) > context.now()) return toOpen(target, loaded.row);
     else await this.commit(target, await this.advanceOf(target, loaded));
     const key = urgentKeys.escalation(target.conversationId, target.seq);
     const after = await readRecord(context.store, key, records.escalation);
@@ -262,7 +264,9 @@ export class Escalations {
   async tellUnreached(target: UrgentTarget, attempt: number): Promise<boolean> {
     const loaded = await this.loadOpen(target);
     if (!loaded) return false;
-    const told = await this.tell(target, loaded, 'page-unreached');
+    const { reach = 'none', acknowledged } = loaded.row;
+    const hasReached = reach !== 'none' || acknowledged.length > 0;
+    const told = await this.tell(target, loaded, hasReached ? 'page-stalled' : 'page-unreached');
     await this.commit(target, { type: 'finish', attempt, told });
     return true;
   }
@@ -276,7 +280,6 @@ export class Escalations {
     await dropIdlePointers(this.parts.context);
   }
 
-  /** Tells of an expiry before it is committed, because no row would be left to remind the next leader. */
   private async advanceOf(target: UrgentTarget, loaded: Loaded): Promise<Advance> {
     const { context } = this.parts;
     const { conversationId: id, seq } = target;
@@ -285,9 +288,7 @@ export class Escalations {
     const step = (nextStepTime(row) ?? Infinity) <= time ? row.steps[row.stepsBegun] : undefined;
     const members = step && (await membersOfStep(context.store, id, step));
     const dropsLeavers = isGroupId(id) && urgentIn(record)?.mode === 'each';
-    const hasTimeline = await this.hasTimeline();
     const mayExpire = isExhausted(row) && Number.isFinite(confirmedTime(context));
-    const isUnanswered = mayExpire && hasTimeline && row.acknowledged.length === 0;
     return {
       type: 'advance',
       time,
@@ -297,9 +298,18 @@ export class Escalations {
         .map(({ number }) => number),
       departed: dropsLeavers ? await departedAmong(context.store, id, row.addressed) : [],
       mayExpire,
-      isExpiryTold: isUnanswered && (await this.tell(target, loaded, 'page-unanswered')) !== undefined,
-      hasTimeline,
+      isExpiryTold: mayExpire && (await this.tellExpiry(target, loaded)),
+      hasTimeline: await this.hasTimeline(),
     };
+  }
+
+  /**
+   * Call it before the expiry is committed, because no row would be left to remind the next leader. Returns whether the
+   * timeline must record a notice.
+   */
+  private async tellExpiry(target: UrgentTarget, loaded: Loaded): Promise<boolean> {
+    if (loaded.row.acknowledged.length > 0 || urgentIn(loaded.record)?.state !== 'open') return false;
+    return (await this.tell(target, loaded, 'page-unanswered')) !== undefined && this.hasTimeline();
   }
 
   /** Idempotent. Undefined if there is nobody to tell, which `notices` reports to the operators. */

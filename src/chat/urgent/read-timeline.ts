@@ -18,6 +18,10 @@ import { keys } from '../store-keys/keys.js';
 import { urgentKeys } from '../store-keys/urgent-keys.js';
 
 type Dependencies = { readonly accesses: Accesses; readonly blockCache: BlockCache };
+type Shown = { readonly row: TimelineRecord; readonly entry: TimelineEntry };
+
+/** For the reads that fill a page from which rows were withheld. */
+const rowsPerRead = 500;
 
 /** Throws MESSAGE_NOT_FOUND, MESSAGE_DELETED or NOT_URGENT. */
 export function readableUrgent(access: Access, seq: number, stored: Entry | undefined): MessageRecord {
@@ -34,35 +38,57 @@ export function seesDeliveries(access: Access, { sender }: MessageRecord): boole
 }
 
 export async function readTimeline(
-  { accesses, blockCache }: Dependencies,
+  dependencies: Dependencies,
   caller: Caller,
   { conversationId: id, seq }: UrgentTarget,
   request: PageRequest,
 ): Promise<UrgentTimelinePage> {
   const paging = new Paging(['urgentTimeline', id, seq], request, ['number', 'number', 'number', 'number']);
   const { start, end } = urgentKeys.timeline(id, seq);
-  const after = paging.position && keyAfter(urgentKeys.timelineEntry(id, seq, paging.position));
-  const { access, results } = await accesses.read(caller, id, [
-    { key: keys.message(id, seq) },
-    { start: after ?? start, end, limit: paging.size + 1 },
-  ]);
-  const [[stored] = [], found = []] = results;
-  const seesAll = seesDeliveries(access, readableUrgent(access, seq, stored));
-  const rows = found.slice(0, paging.size).map(({ value }) => records.timelineEntry.decode(value));
-  const shown = rows.filter(({ event, recipient }) => seesAll || event !== null || recipient === access.self);
-  const numbers = shown.flatMap(({ method, recipient }) =>
+  const shown: Shown[] = [];
+  let from = paging.position ? keyAfter(urgentKeys.timelineEntry(id, seq, paging.position)) : start;
+  // Neither a token nor a short page may reveal a withheld row.
+  for (let limit = paging.size + 1; ; limit = rowsPerRead) {
+    const { access, results } = await dependencies.accesses.read(caller, id, [
+      { key: keys.message(id, seq) },
+      { start: from, end, limit },
+    ]);
+    const [[stored] = [], found = []] = results;
+    const seesAll = seesDeliveries(access, readableUrgent(access, seq, stored));
+    const rows = found
+      .map(({ value }) => records.timelineEntry.decode(value))
+      .filter(({ event, recipient }) => seesAll || event !== null || recipient === access.self);
+    shown.push(...(await show(dependencies, caller, access, rows)));
+    const last = shown.length > paging.size ? shown[paging.size - 1] : undefined;
+    const lastRead = found[limit - 1];
+    if (last || !lastRead)
+      return {
+        entries: shown.slice(0, paging.size).map(({ entry }) => entry),
+        deliveriesWithheld: !seesAll,
+        nextPageToken: last ? paging.tokenAt(positionOf(last.row)) : '',
+      };
+    from = keyAfter(lastRead.key);
+  }
+}
+
+async function show(
+  { accesses, blockCache }: Dependencies,
+  caller: Caller,
+  access: Access,
+  rows: readonly TimelineRecord[],
+): Promise<readonly Shown[]> {
+  const numbers = rows.flatMap(({ method, recipient }) =>
     method && typeof recipient === 'number' ? recipient : [],
   );
   const people = await accesses.membersIn(access, [], numbers);
-  const entries = shown.flatMap((row) => toEntry(row, people) ?? []);
+  const all = rows.flatMap((row) => {
+    const entry = toEntry(row, people);
+    return entry ? { row, entry } : [];
+  });
   // People appear offline to somebody whom they block.
-  const blockers = await blockCache.blocking(caller.accountId, entries.flatMap(appUserOf));
-  const last = found.length > paging.size ? rows.at(-1) : undefined;
-  return {
-    entries: entries.filter((entry) => !appUserOf(entry).some((one) => blockers.has(one))),
-    deliveriesWithheld: !seesAll,
-    nextPageToken: last ? paging.tokenAt(positionOf(last)) : '',
-  };
+  const appUsers = all.flatMap(({ entry }) => appUserOf(entry));
+  const blockers = await blockCache.blocking(caller.accountId, appUsers);
+  return all.filter(({ entry }) => !appUserOf(entry).some((one) => blockers.has(one)));
 }
 
 function positionOf(row: TimelineRecord): readonly [number, number, number, number] {

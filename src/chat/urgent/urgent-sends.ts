@@ -28,6 +28,9 @@ import { chargeUrgentSend, urgentSendName } from './urgent-rate.js';
 type Send = Pick<Append, 'clientMessageId' | 'mentioned' | 'teams' | 'opening'> &
   UrgentInput & { readonly knownSeq: number | undefined };
 
+/** `isFromStep`: the text names nobody, and a step of the policy has supplied the people. */
+type Addressed = { readonly addressed: readonly number[]; readonly isFromStep?: true };
+
 const maxPreviewed = 10;
 
 /** What precedes the commit of an urgent message: rights, recipients, the rate and the pointer. */
@@ -46,10 +49,11 @@ export class UrgentSends {
     const { store } = this.context;
     await requireSchema(store, firstSchemaWith.urgent);
     try {
-      const escalation = await (isGroupId(id)
+      const { addressed, steps, repeatSeconds } = await (isGroupId(id)
         ? this.inGroup(caller, id, send)
         : this.inDirect(caller, id, send));
-      const addressedCount = escalation.addressed.length;
+      const escalation = { addressed, steps, repeatSeconds };
+      const addressedCount = addressed.length;
       if (addressedCount === 0 && !(isGroupId(id) && (await this.fallsThrough())))
         throw new ChatError('URGENT_NO_RECIPIENTS');
       if (addressedCount > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
@@ -80,8 +84,10 @@ export class UrgentSends {
       opening: undefined,
       knownSeq: undefined,
     } as const;
-    const { addressed } = await this.inGroup(caller, id, { ...draft, ...mentions });
+    const { addressed, isFromStep } = await this.inGroup(caller, id, { ...draft, ...mentions });
     if (addressed.length > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
+    // A guest must not learn who is in a step's team.
+    if (isFromStep && caller.guest) return { people: [], count: addressed.length };
     const people = await membersNumbered(this.context.store, id, addressed.slice(0, maxPreviewed));
     return { people, count: addressed.length };
   }
@@ -106,7 +112,7 @@ export class UrgentSends {
     return { addressed, steps: [], repeatSeconds: defaultPolicy.repeatSeconds };
   }
 
-  private async inGroup(caller: Caller, id: string, send: Send): Promise<NewEscalation> {
+  private async inGroup(caller: Caller, id: string, send: Send): Promise<NewEscalation & Addressed> {
     const { access, results } = await this.accesses.read(caller, id, [{ key: keys.group(id) }]);
     const [[group] = []] = results;
     if (access.kind !== 'group' || !group) throw new ChatError('CONVERSATION_NOT_FOUND');
@@ -117,10 +123,10 @@ export class UrgentSends {
     const isTrusted = member.role !== 'member' || isBot(member.username);
     if (policy.senders === 'nobody' || (policy.senders === 'admins' && !isTrusted))
       throw new ChatError('URGENT_DENIED');
-    const addressed = await (send.to?.length
-      ? this.named(caller, access, send.to)
-      : this.implied(access, send, policy));
-    return { addressed, steps: policy.steps, repeatSeconds: policy.repeatSeconds };
+    const found = send.to?.length
+      ? { addressed: await this.named(caller, access, send.to) }
+      : await this.implied(access, send, policy);
+    return { ...found, steps: policy.steps, repeatSeconds: policy.repeatSeconds };
   }
 
   /** Refuses a name that stands for nobody, so that a typing error leaves nobody out. An empty team is no such error. */
@@ -153,7 +159,7 @@ export class UrgentSends {
     access: GroupAccess,
     { mentioned, teams }: Send,
     { steps }: PolicyRecord,
-  ): Promise<readonly number[]> {
+  ): Promise<Addressed> {
     const { store } = this.context;
     const isPerson = !isBot(access.member.username);
     const people = mentioned.filter((name) => name !== '');
@@ -161,20 +167,22 @@ export class UrgentSends {
     const meansAll = (name: string): boolean =>
       name === '' ||
       (aliasesOfAll.includes(name) && !members.some((one) => foldUsername(one.username) === name));
-    if (isPerson && mentioned.some(meansAll)) return this.everybody(access);
+    if (isPerson && mentioned.some(meansAll)) return { addressed: await this.everybody(access) };
     const named = othersAmong(members, access);
     // A word that names no other member is just text. A team without members here must not wake the whole group.
-    if (named.length > 0 || (isPerson && teams)) return named;
+    if (named.length > 0 || (isPerson && teams)) return { addressed: named };
     // A refusal because of an empty or huge team would prevent the later steps.
     for (const step of steps) {
       const onCall = othersAmong(await membersOfStep(store, access.id, step), access);
-      if (onCall.length > 0) return onCall.slice(0, urgentLimits.maxRecipients);
+      if (onCall.length > 0)
+        return { addressed: onCall.slice(0, urgentLimits.maxRecipients), isFromStep: true };
     }
     // Where all members would be too many, the owners take their place.
     const mayGoOn = (!isPerson || steps.length > 0) && (await this.fallsThrough());
-    if (mayGoOn && isPerson && !mayMentionAll(access.member, access.head.memberCount)) return [];
+    if (mayGoOn && isPerson && !mayMentionAll(access.member, access.head.memberCount))
+      return { addressed: [] };
     const all = await this.everybody(access);
-    return mayGoOn && all.length > urgentLimits.maxRecipients ? [] : all;
+    return { addressed: mayGoOn && all.length > urgentLimits.maxRecipients ? [] : all };
   }
 
   private async everybody(access: GroupAccess): Promise<readonly number[]> {

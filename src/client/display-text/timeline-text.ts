@@ -17,9 +17,9 @@ const methods: Readonly<Record<DeliveryMethod, string>> = {
 
 const results: Readonly<Record<DeliveryResult, string>> = {
   accepted: 'accepted',
-  refused: 'refused',
+  refused: 'rejected',
   failed: 'failed, retrying',
-  givenUp: 'given up',
+  givenUp: 'failed',
   quietHours: 'in quiet hours',
   noDevice: 'no device',
   noAddress: 'no email address',
@@ -31,8 +31,8 @@ const events: Readonly<Record<UrgentEventKind, string>> = {
   noRecipients: 'nobody in the channel to notify',
   reachedNobody: 'reached nobody',
   ownersPaged: "the channel's owners were paged",
-  ownersTold: 'the owners were told that it reached nobody',
-  senderTold: 'the sender was told that it reached nobody',
+  ownersTold: 'a notice was sent to the owners',
+  senderTold: 'a notice was sent to the sender',
   expiryTold: 'expired unacknowledged, and a notice was sent',
 };
 

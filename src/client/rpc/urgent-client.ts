@@ -114,7 +114,8 @@ export class UrgentClient {
       const entries = page.entries.flatMap((entry) => decodeTimelineEntry(entry) ?? []);
       return { entries, nextPageToken, deliveriesWithheld };
     } catch (error) {
-      if (!(error instanceof ClientError && error.reason === 'METHOD_UNKNOWN')) throw error;
+      if (!(error instanceof ClientError && ['METHOD_UNKNOWN', 'UNIMPLEMENTED'].includes(error.reason)))
+        throw error;
       return { entries: [], nextPageToken: '', deliveriesWithheld: false };
     }
   }

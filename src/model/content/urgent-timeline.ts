@@ -70,5 +70,5 @@ export type UrgentTimeline = {
   readonly deliveriesWithheld: boolean;
 };
 
-/** A page can be empty although another follows. `nextPageToken` is empty on the last one. */
+/** `nextPageToken` is empty on the last page. */
 export type UrgentTimelinePage = UrgentTimeline & { readonly nextPageToken: string };

@@ -21,5 +21,5 @@ export const breakGlassMethods: ReadonlySet<string> = new Set([
   ...['GetPreferences', 'SetLayout', 'GetQuietHours', 'UpdateQuietHours', 'GetCallSettings', 'SignalCall'],
   ...['GetPush', 'SetPushSubscription', 'RemovePushSubscription', 'GetPendingDrill', 'AnswerDrill'],
   ...['AcknowledgeMessage', 'CancelUrgent', 'GetUrgent', 'ListPendingUrgent', 'GetEscalationPolicy'],
-  'PreviewUrgent',
+  ...['PreviewUrgent', 'ListUrgentTimeline'],
 ]);

@@ -3,7 +3,7 @@ import type { Condition } from './conditions.js';
 /** `kinds`: of the notices that have reached nobody. Everybody can read a condition, so it names no channel. */
 export function noticeConditions(nodeId: string, kinds: ReadonlySet<string>): Condition[] {
   const conditions: Condition[] = [];
-  if (kinds.has('page-unreached') || kinds.has('page-unanswered'))
+  if (['page-unreached', 'page-stalled', 'page-unanswered'].some((kind) => kinds.has(kind)))
     conditions.push({
       ...{ id: 'PAGE_UNNOTICED', severity: 'critical', nodeId },
       message: 'An urgent message reached nobody or was not acknowledged, and no owner could be notified.',

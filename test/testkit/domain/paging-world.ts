@@ -17,6 +17,8 @@ class Outside {
   readonly behaviors = new Map<string, Behavior>();
   /** 'push NAME', 'email NAME' and 'hook NAME'. */
   readonly notified: string[] = [];
+  /** 'KIND NAME' for each pushed notice. */
+  readonly notices: string[] = [];
   readonly codes = new Map<string, string>();
   hanging = 0;
   release = (): void => undefined;
@@ -51,8 +53,11 @@ class Outside {
         pause: () => 0,
         close: () => undefined,
         send: async ({ endpoint }, { text }) => {
-          if (!(JSON.parse(text) as PushPayload).urgent?.token) return 'accepted';
-          const behavior = await this.take(`push ${new URL(endpoint).pathname.slice(1)}`);
+          const { urgent, notice } = JSON.parse(text) as PushPayload;
+          const name = new URL(endpoint).pathname.slice(1);
+          if (notice) this.notices.push(`${notice.kind} ${name}`);
+          if (!urgent?.token) return 'accepted';
+          const behavior = await this.take(`push ${name}`);
           return ({ works: 'accepted', refuses: 'refused', fails: 1_000 } as const)[behavior];
         },
       },

@@ -31,6 +31,7 @@ export type Notice = Message<"holdfast.v1.Notice"> & {
 
   /**
    * "page-unreached": an urgent message reached nobody. "page-unanswered": it expired without an acknowledgement.
+   * "page-stalled": it reached somebody, but could not be escalated further.
    * "step-emptied": an escalation step reaches nobody. Later versions add kinds: show `summary` for an unknown one.
    *
    * @generated from field: string kind = 2;

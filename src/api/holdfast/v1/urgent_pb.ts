@@ -618,7 +618,7 @@ export const PreviewUrgentRequestSchema: GenMessage<PreviewUrgentRequest> = /*@_
  */
 export type PreviewUrgentResponse = Message<"holdfast.v1.PreviewUrgentResponse"> & {
   /**
-   * The first 10, with only `account_id` and `username`.
+   * The first 10, with only `account_id` and `username`. Empty for a guest if they come from an escalation step.
    *
    * @generated from field: repeated holdfast.v1.UrgentRecipient recipients = 1;
    */
@@ -1039,7 +1039,7 @@ export enum UrgentEventKind {
   OWNERS_PAGED = 4,
 
   /**
-   * The workspace's owners, the channel's owners and the sender got a notice that it reached nobody.
+   * The workspace's owners, the channel's owners and the sender got a notice that it cannot escalate further.
    *
    * @generated from enum value: URGENT_EVENT_KIND_OWNERS_TOLD = 5;
    */

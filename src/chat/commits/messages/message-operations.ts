@@ -169,7 +169,7 @@ export type Escalate = Pick<Pin, 'seq' | 'resolve' | 'reject'> & {
         readonly attempt: number;
         readonly told?: 'ownersTold' | 'senderTold' | undefined;
       }
-    | { readonly type: 'stop'; readonly state: 'cancelled' | 'expired' };
+    | { readonly type: 'stop'; readonly state: 'cancelled' | 'expired'; readonly isExpiryTold?: boolean };
 };
 
 /** These operations work in a full store too. */

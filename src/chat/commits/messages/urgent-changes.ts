@@ -90,7 +90,7 @@ export class UrgentChanges {
     const row = this.get(seq);
     if (!row) return;
     if (urgentIn(this.messages.get(seq).record)?.state !== 'open') this.set(seq, undefined);
-    else if (change.type === 'stop') this.end(seq, change.state);
+    else if (change.type === 'stop') this.stop(seq, row, change.state, change.isExpiryTold);
     else if (change.type === 'verdict') this.judge(seq, row, change);
     else if (change.type === 'finish') {
       const attempt = row.begun.find(({ number }) => number === change.attempt);
@@ -190,7 +190,11 @@ export class UrgentChanges {
     const next = { ...row, repeatTime: time + row.repeatSeconds * 1_000 };
     if (stepTime !== undefined && stepTime <= time) {
       // A verdict has brought the step forward since the caller looked. The caller comes back with its people.
-      if (!people) return;
+      if (!people) {
+        // The summary no longer counts the leavers that `settle` has dropped from the row.
+        this.set(seq, row);
+        return;
+      }
       const step = row.stepsBegun + 1;
       const known = [...waitingIn(row), ...row.acknowledged];
       // Large teams must leave room for the people of later steps.
@@ -218,11 +222,13 @@ export class UrgentChanges {
         { number, step: 0, dueTime: row.repeatTime },
       ];
       this.set(seq, { ...next, repeatsLeft: row.repeatsLeft - 1, lastAttempt: number, begun });
-    } else if (change.mayExpire && isExhausted(row)) {
-      if (change.isExpiryTold)
-        this.putEvent(seq, { number: row.lastAttempt, step: noticeStep }, 'expiryTold');
-      this.end(seq, 'expired');
-    } else this.set(seq, next);
+    } else if (change.mayExpire && isExhausted(row)) this.stop(seq, row, 'expired', change.isExpiryTold);
+    else this.set(seq, next);
+  }
+
+  private stop(seq: number, row: EscalationRecord, state: UrgentState, isExpiryTold = false): void {
+    if (isExpiryTold) this.putEvent(seq, { number: row.lastAttempt, step: noticeStep }, 'expiryTold');
+    this.end(seq, state);
   }
 
   private end(seq: number, state: UrgentState, endedBy?: number): void {

@@ -97,7 +97,7 @@ export function addDrillCommands(admin: Command): void {
         const rows = people.map(({ username, deliveries, seconds }) => [
           printable(username),
           seconds === null ? 'no answer' : `${seconds} s`,
-          deliveries.map(deliveryText).join('; ') || 'being sent',
+          deliveries.map(deliveryText).join('; ') || 'sending',
         ]);
         const answered = people.filter(({ seconds }) => seconds !== null).length;
         session.output.print(

@@ -88,7 +88,7 @@ export function addEscalationCommand(program: Command): void {
 /** Undefined for members who are not owners, and from servers that have no previews. */
 async function savedReach(urgent: UrgentClient, id: string): Promise<PolicyReach | undefined> {
   return urgent.previewPolicy(id).catch((error: unknown) => {
-    const reasons = ['OWNERS_ONLY', 'BOT_SCOPE_DENIED', 'UNIMPLEMENTED'];
+    const reasons = ['OWNERS_ONLY', 'BOT_SCOPE_DENIED', 'METHOD_UNKNOWN', 'UNIMPLEMENTED'];
     if (error instanceof ClientError && reasons.includes(error.reason)) return undefined;
     throw error;
   });

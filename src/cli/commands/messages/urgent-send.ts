@@ -48,9 +48,7 @@ export async function printSentUrgent(
   const note = unreachableNote(people);
   if (note !== undefined) output.note(note);
   if (message.content.addressedCount === 0)
-    output.note(
-      'It names no other member of the channel, so it goes to the next step, and then to the owners.',
-    );
+    output.note('No one in the channel was alerted, so the message escalates now.');
 }
 
 /** Waits for the acknowledgement, and prints it. Throws CliError if none comes. */

@@ -73,7 +73,8 @@ export function headline(urgent: Urgent, nameOf: (username: string) => string): 
   const { state, mode, endedBy, acknowledgedCount: count, addressedCount } = urgent;
   if (urgent.reachedNobody && state === 'expired')
     return `${t('urgent.state.expired')} · ${t('urgent.state.nobody')}`;
-  if (mode === 'each' && !urgent.reachedNobody && (state === 'open' || state === 'acknowledged'))
+  const hasCount = mode === 'each' && addressedCount > 0 && !urgent.reachedNobody;
+  if (hasCount && (state === 'open' || state === 'acknowledged'))
     return t('urgent.progress', { count, total: String(addressedCount) });
   if (endedBy === undefined || state === 'open' || state === 'expired') return urgentLook(urgent).state;
   return t(`urgent.endedBy.${state}`, { name: isolated(nameOf(endedBy)) });

@@ -93,5 +93,7 @@ function Addressed({ id, text }: { readonly id: string; readonly text: string })
   if (typeof value === 'string') return <p role="alert">{value}</p>;
   if (problem !== '' || !isConnected) return <p>{t('urgent.addressedUnknown')}</p>;
   if (value?.count === 0) return <p role="alert">{t('urgent.addressedNobody')}</p>;
+  if (value?.people.length === 0)
+    return <p>{t('urgent.addressed', { names: t('common.members', { count: value.count }) })}</p>;
   return <p>{t('urgent.addressed', { names: value ? fewNames(value.people, nameOf, value.count) : '…' })}</p>;
 }

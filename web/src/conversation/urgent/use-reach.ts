@@ -40,7 +40,8 @@ export function useReach(groupId: string, drafts: readonly StepDraft[], isOwner:
       } catch (error) {
         if (stop.signal.aborted) return;
         if (!(error instanceof ClientError)) throw error;
-        setReach({ ...unknown, problem: error.reason === 'UNIMPLEMENTED' ? '' : readingProblem(error) });
+        const isOldServer = ['METHOD_UNKNOWN', 'UNIMPLEMENTED'].includes(error.reason);
+        setReach({ ...unknown, problem: isOldServer ? '' : readingProblem(error) });
       }
     };
     const timer = setTimeout(() => void load(), pause);

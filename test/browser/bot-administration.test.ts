@@ -30,7 +30,8 @@ it("an owner names a bot, shares it, writes to it, and revokes its maker's token
   await page.getByRole('link', { name: 'Bots and webhooks' }).click();
   await page.getByRole('button', { name: 'Add bot' }).click();
   const dialog = page.getByRole('dialog');
-  const webhook = (await dialog.locator('code').textContent()) ?? '';
+  const shown = dialog.getByRole('group', { name: 'Webhook address' });
+  const webhook = (await shown.locator('code').textContent()) ?? '';
   await page.getByRole('button', { name: 'Done' }).click();
   await page.getByRole('button', { name: 'Profile', exact: true }).click();
   await dialog.getByRole('textbox', { name: 'Name' }).fill(name);

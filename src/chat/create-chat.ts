@@ -260,7 +260,8 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
   });
   const stormJob = new StormJob({
     ...core,
-    isMyTurn: () => core.isMyTurn() || options.standsIn?.() === true,
+    notices,
+    isMyTurn: isEscalating,
   });
   const withMethods = { ...core, devicePush, mail: options.mail, hooks: options.hooks };
   const policyWatch = new PolicyWatch({ ...withMethods, notices, delay: options.policyDelay });

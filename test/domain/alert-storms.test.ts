@@ -157,3 +157,17 @@ it('the job pages by itself, and leaves nothing behind', async () => {
   for (let i = 0; i < 2; i += 1) await chat.stormJob.advance();
   expect((await store.read([botKeys.storms(), botKeys.allMerged()])).results.flat()).toEqual([]);
 });
+
+it.each([
+  [[], []],
+  [['b'], [{ kind: 'page-unreached' }]],
+])('if its bot is removed while %j wait for a page, the owners get %j', async (waiting, notices) => {
+  const { chat, ann, named, fire, after, useOwnPages } = await world();
+  await useOwnPages();
+  await fire('a');
+  expect(await after(0)).toEqual(['open: 1 alert']);
+  for (const name of waiting) await fire(name);
+  await chat.bots.remove(ann, named);
+  await after(minute);
+  expect(await chat.notices.list(ann)).toMatchObject(notices);
+});

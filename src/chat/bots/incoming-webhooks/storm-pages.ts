@@ -13,6 +13,7 @@ import { UnreadablePack, unlessUnreadable } from '../../errors/unreadable-pack.j
 import type { StormRecord } from '../../records/bot-records.js';
 import { records } from '../../records/records.js';
 import { botKeys } from '../../store-keys/bot-keys.js';
+import type { PageNotices } from '../../urgent/escalations.js';
 import { isUrgencyRefused } from '../../urgent/urgent-messages.js';
 import { botCaller } from '../accounts/bot-caller.js';
 import { noPage } from './merged-alerts.js';
@@ -26,7 +27,9 @@ const editInterval = 2_000;
 /** After one of these, the bot can't post in the group. */
 const lockedOut = ['CONVERSATION_NOT_FOUND', 'CONVERSATION_CLOSED', 'GROUP_ARCHIVED', 'SILENCED'];
 
-export type StormDependencies = Omit<WebhookDependencies, 'guard' | 'threads'>;
+export type StormDependencies = Omit<WebhookDependencies, 'guard' | 'threads'> & {
+  readonly notices: PageNotices;
+};
 
 /** Pages for merged alerts. */
 export class StormPages {
@@ -49,6 +52,7 @@ export class StormPages {
     } catch (error) {
       if (!(error instanceof ChatError && lockedOut.includes(error.reason))) throw error;
       context.logger.warn({ err: error }, 'merged alerts no longer page, because their bot cannot post');
+      await this.tellOwners(storm);
       await this.drop(storm);
     }
     return true;
@@ -163,6 +167,19 @@ export class StormPages {
     const writes = [{ type: 'put' as const, key, value: records.storm.encode(record) }, ...more];
     const result = await store.commit({ checks: [{ key, revision }], writes, reserve: true });
     return result.ok ? { id, record, revision: result.revision } : undefined;
+  }
+
+  /** Reports the alerts that no page has covered. */
+  private async tellOwners({ id, record }: Storm): Promise<void> {
+    const { context, notices } = this.parts;
+    const waiting = botKeys.mergedBetween(id, record.pageSeq === 0 ? 0 : record.lastSeq);
+    const [first] = (await context.store.read([{ ...waiting, limit: 1 }])).results.flat();
+    if (!first) return;
+    const [conversationId] = id;
+    const seq = Number(decodeKey(first.key).at(-1));
+    const owners = [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];
+    const notice = { id: `storm-${conversationId}-${seq}`, conversationId, seq, isPersonal: false };
+    await notices.tell(owners, { ...notice, kind: 'page-unreached' });
   }
 
   private async drop({ id, revision }: Storm): Promise<void> {

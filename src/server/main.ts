@@ -61,7 +61,9 @@ export async function serve(options: ServeOptions): Promise<void> {
     if (error instanceof EngineError && error.code === 'REMOVED' && config.cluster?.managed)
       await new PkiFolder(join(config.serverData, config.cluster.nodeId))
         .removeAuthorities()
-        .catch(() => undefined);
+        .catch((err: unknown) =>
+          createLogger(options.env).error({ err }, "this removed node cannot delete the CA's key"),
+        );
     throw error;
   }
 }

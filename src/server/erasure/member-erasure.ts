@@ -118,7 +118,11 @@ export class MemberErasure {
     const ledger = (this.ledger ??= await ErasureLedger.read(engine.folder.path));
     ledger.limitTimes(now());
     try {
-      await this.folder.removeAbandoned(now());
+      await this.folder
+        .removeAbandoned(now())
+        .catch((err: unknown) =>
+          logger.warn({ err }, "etcd's abandoned files, which may hold deleted data, cannot be removed"),
+        );
       const status = await memberStatus(engine.client, this.call);
       await this.noteDatabaseFile(ledger, status);
       await this.noteDeletions(ledger, status);

@@ -178,11 +178,11 @@ export function addNodeCommands(program: Command): void {
     .action(
       through(async (membership, [which = '', address], setup) => {
         if (setup.managed) throw useJoin(` --replace ${which}`);
+        const note = removalAdvice(await membership.list(), setup);
         const member = await membership.replace(which, address);
         const line =
           `${which} can now be replaced. Start the new node with an empty folder; it votes once it has caught up:\n` +
           `  ${programName()} serve CONFIG.json --node-id ${which}`;
-        const note = removalAdvice(await membership.list(), setup);
         return { line, json: { member, advice: note }, note };
       }),
     );

@@ -104,7 +104,7 @@ export function importRules(tree) {
 function arrowPatterns(folder, folders) {
   const top = isIn(folder, 'src') ? partOf(folder, 'src') : 'web';
   const arrows = top === 'web' ? ['api', 'client', 'model/content', 'model/i18n'] : (src.arrows[top] ?? []);
-  const allowed = [top, ...arrows].map((name) => `src/${name}`);
+  const allowed = [top, ...arrows, ...src.everywhere].map((name) => `src/${name}`);
   const forbidden = folders
     .filter((other) => isIn(other, 'src') && !allowed.some((one) => isIn(other, one)))
     .map((other) => {

@@ -41,9 +41,12 @@ export const arrows = {
   ],
 };
 
+/** Folders of src/ that every folder may import, the web app too. */
+export const everywhere = ['platform/retry'];
+
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
-  'src/platform': [['.'], ['folder', 'jobs', 'protobuf', 'text', 'tools']],
+  'src/platform': [['.'], ['folder', 'jobs', 'protobuf', 'retry', 'text', 'tools']],
   'src/cluster': [['certs', 'etcd-client', 'names'], ['repair'], ['etcd-supervisor'], ['launcher']],
   'src/storage': [['blobs', 'kv'], ['etcd', 'lmdb'], ['etcd-files']],
   'src/storage/blobs': [['.'], ['contract', 's3']],

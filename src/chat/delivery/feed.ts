@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Change, ChangeBatch } from '../../storage/kv/store.js';
 import type { BlockCache } from '../blocking/block-cache.js';
@@ -22,7 +23,7 @@ import { decodeChange, groupEntryOf, headsWithBlocks } from './feed-change.js';
 import { FeedListeners, Offers } from './feed-listeners.js';
 import type { FeedListener } from './feed-listeners.js';
 
-const retryDelays = [50, 200, 1_000];
+const retryDelays = [50, 200, 1_000] as const;
 const emojiHead = Buffer.from(emojiKeys.head());
 
 /**
@@ -181,9 +182,7 @@ export class Feed {
         logger.warn({ err: error }, 'the change feed broke and is resumed');
         lost = code !== 'UNAVAILABLE';
       }
-      await delay(retryDelays[Math.min(failures, retryDelays.length - 1)], undefined, { signal }).catch(
-        () => undefined,
-      );
+      await delay(backOffDelay(failures, retryDelays), undefined, { signal }).catch(() => undefined);
       if (lost) await this.skip();
     }
   }

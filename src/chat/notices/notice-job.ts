@@ -1,5 +1,6 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Change, ChangeBatch, Entry } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -15,8 +16,7 @@ import type { NoticeMethod, NoticeSender, SameKind } from './notice-sender.js';
 
 /** Milliseconds. */
 const interval = 5_000;
-const retryDelays = [1_000, 5_000, 15_000, 30_000];
-const lastDelay = 60_000;
+const retryDelays = [1_000, 5_000, 15_000, 30_000, 60_000] as const;
 /** Retries of a notification that nobody has accepted, and of one that only some devices still lack. */
 const maxRetries = { unreached: 360, reached: 3 };
 /** Milliseconds between two notifications of one kind to one person, whatever their subjects. */
@@ -158,7 +158,7 @@ export class NoticeJob {
     const due: SameKind = partly ?? [first, ...others];
     const { isReached, isDone } = await sender.send(accountId, method, due);
     if (isReached) await outcomes.reach(due);
-    const delay = retryDelays[failures] ?? lastDelay;
+    const delay = backOffDelay(failures, retryDelays);
     // Closing the services fails their requests. The next leader tries again.
     if (!isDone && (failures < maxRetries[isReached ? 'reached' : 'unreached'] || this.job.signal.aborted)) {
       this.retries.set(name, {

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Commit } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -37,7 +38,8 @@ export class RowMerger {
       name: 'row_merging',
       observer: context.jobObserver,
       // A node that takes over, or has waited for an upgrade or an import, begins soon.
-      interval: (failures) => (isDone ? interval : Math.min(interval, poll * 2 ** failures)),
+      interval: (failures) =>
+        isDone ? interval : backOffDelay(failures, { first: poll, longest: interval }),
       run: async () => {
         isDone = false;
         const result = await this.round();

@@ -1,4 +1,5 @@
 import { Job } from '../../platform/jobs/job.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { ChangeBatch, Revision } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
@@ -166,7 +167,8 @@ export class Indexer {
     this.isIdle = this.changed.size === 0 && !this.needsSurvey;
     if (this.isIdle) return this.written === 0 ? Infinity : Math.max(delay, this.untilMerge);
     // Each attempt to merge may fill the disk again.
-    return failures > 0 ? delay * Math.min(2 * 2 ** this.failedMerges, maxBackoff) : delay;
+    const schedule = { first: 2 * delay, longest: maxBackoff * delay };
+    return failures > 0 ? backOffDelay(this.failedMerges, schedule) : delay;
   }
 
   private async catchUp(): Promise<void> {

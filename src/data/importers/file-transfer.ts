@@ -3,6 +3,7 @@ import { finished } from 'node:stream/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ImportFile, ImportTarget, ImportedAccount } from '../../model/imports.js';
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
+import { retry } from '../../platform/retry/retry.js';
 import type { Archive } from './source/archive.js';
 import { SourceError } from './source/source-error.js';
 import type { SourceFile } from './source/source.js';
@@ -66,15 +67,14 @@ export class FileTransfer {
     const { sourceName: source, signal } = this.options;
     const about = { source, key: file.key, name: file.name.toWellFormed(), owner: { accountId, username } };
     if (file.path !== undefined) return this.copy(file.path, about);
-    for (const pause of this.options.pauses ?? pauses) {
-      try {
-        return await this.fetch(file, about);
-      } catch (error) {
-        if (!(error instanceof DownloadError)) throw error;
+    return retry(
+      async () => this.fetch(file, about),
+      async (error, failures) => {
+        const pause = (this.options.pauses ?? pauses)[failures];
+        if (!(error instanceof DownloadError) || pause === undefined) throw error;
         await delay(pause, undefined, { signal });
-      }
-    }
-    return this.fetch(file, about);
+      },
+    );
   }
 
   /** A dry run reads no contents, so a damaged file must not stop the import. */

@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
+import { retry } from '../../platform/retry/retry.js';
 import { S3Client } from '../../storage/blobs/s3/s3-client.js';
 import { ForeignResponse, isAbsent, messageOf } from '../../storage/blobs/s3/s3-error.js';
 import { S3Objects } from '../../storage/blobs/s3/s3-objects.js';
@@ -87,16 +88,12 @@ export class S3Target implements Target {
   private async withRetries<T>(verb: 'read' | 'written', request: () => Promise<T>): Promise<T> {
     const { signal, deadline = 30_000 } = this.options;
     const retries = new S3Retries(deadline);
-    for (;;) {
-      try {
-        return await request();
-      } catch (cause) {
-        signal?.throwIfAborted();
-        const pause = retries.pauseAfter(cause);
-        const message = `the bucket ${this.location} cannot be ${verb}: ${messageOf(cause)}`;
-        if (pause === undefined) throw new RepositoryError('TARGET', message, { cause });
-        await setTimeout(pause, undefined, { signal });
-      }
-    }
+    return retry(request, async (cause) => {
+      signal?.throwIfAborted();
+      const pause = retries.pauseAfter(cause);
+      const message = `the bucket ${this.location} cannot be ${verb}: ${messageOf(cause)}`;
+      if (pause === undefined) throw new RepositoryError('TARGET', message, { cause });
+      await setTimeout(pause, undefined, { signal });
+    });
   }
 }

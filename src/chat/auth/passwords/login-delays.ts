@@ -1,3 +1,4 @@
+import { backOffDelay } from '../../../platform/retry/back-off.js';
 import { delayOf, dueAfter } from '../../concurrency/rate-limit.js';
 import type { Rate } from '../../concurrency/rate-limit.js';
 import type { Time } from '../../context/types.js';
@@ -78,11 +79,8 @@ function ownDelay(origin: Origin, now: Time): number {
   const elapsed = now - time;
   // A time in the future comes from a clock that is wrong or was set back. Don't let anybody wait for it.
   if (failures < free || elapsed < 0 || !remembered(origin, now)) return 0;
-  const full = Math.min(
-    known ? longest.known : longest.stranger,
-    second * 2 ** Math.min(failures - free, 20),
-  );
-  return Math.max(0, full - elapsed);
+  const schedule = { first: second, longest: known ? longest.known : longest.stranger };
+  return Math.max(0, backOffDelay(failures - free, schedule) - elapsed);
 }
 
 function remembered({ time }: Origin, now: Time): boolean {

@@ -1,3 +1,4 @@
+import { backOffDelay } from '../../../platform/retry/back-off.js';
 import type { Time } from '../../context/types.js';
 import type { WrongCodes } from '../../records/factor-records.js';
 
@@ -7,8 +8,8 @@ const day = 24 * 60 * minute;
 const free = 5;
 /** Milliseconds of the wait. */
 const pause = 15 * minute;
-/** The longest wait of unknown places, which doubles each time. */
-const longest = day;
+/** The wait of unknown places doubles each time. */
+const strangerPauses = { first: pause, longest: day };
 /** Milliseconds after which wrong codes are forgotten. */
 const memory = { known: pause, strange: 7 * day };
 /** Maximum number of remembered places. */
@@ -21,7 +22,7 @@ export const strangers = '';
 export function codeDelay(all: readonly WrongCodes[], place: string, now: Time): number {
   const wrong = all.find((one) => one.place === place);
   if (!wrong || wrong.count % free !== 0 || !isRemembered(wrong, now)) return 0;
-  const wait = place === strangers ? Math.min(pause * 2 ** (wrong.count / free - 1), longest) : pause;
+  const wait = place === strangers ? backOffDelay(wrong.count / free - 1, strangerPauses) : pause;
   return Math.max(0, wrong.time + wait - now);
 }
 

@@ -1,6 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { Job } from '../../../platform/jobs/job.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
+import { backOffDelay } from '../../../platform/retry/back-off.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import { StoreError } from '../../../storage/kv/store-error.js';
@@ -25,12 +26,10 @@ import type { MailResult, MailService } from './mail-service.js';
 const minute = 60_000;
 /** Milliseconds between two looks for new messages of somebody who is away. */
 const lookPause = 10 * minute;
-/** Milliseconds before the second attempt to send a letter. Each further one waits twice as long. */
-const retryPause = 15 * minute;
-const longestRetryPause = 24 * 60 * minute;
+/** Milliseconds between attempts to send a letter. */
+const retryPauses = { first: 15 * minute, longest: 24 * 60 * minute };
 /** The same for a mail server that takes no letters at all. The first pause ends before the next round. */
-const serverPause = minute / 2;
-const longestServerPause = 60 * minute;
+const serverPauses = { first: minute / 2, longest: 60 * minute };
 /** Milliseconds between attempts while the store does not answer. */
 const storePause = 1_000;
 const together = 200;
@@ -221,8 +220,7 @@ export class MailJob {
     this.looked.delete(accountId);
     const failures = before.failures + 1;
     // A busy server says nothing about this email, unless it happens again.
-    const pause =
-      result === 'down' && failures === 1 ? 0 : Math.min(longestRetryPause, retryPause * 2 ** (failures - 1));
+    const pause = result === 'down' && failures === 1 ? 0 : backOffDelay(before.failures, retryPauses);
     const { toldTime } = before;
     const change =
       result === 'refused'
@@ -256,9 +254,9 @@ export class MailJob {
     }
     if (this.thisRound.hasFailed) return;
     this.thisRound.hasFailed = true;
-    const failures = this.server.failures + 1;
-    const pause = Math.min(longestServerPause, serverPause * 2 ** (failures - 1));
-    this.server = { failures, until: elapsed() + pause };
+    const { failures } = this.server;
+    const pause = backOffDelay(failures, serverPauses);
+    this.server = { failures: failures + 1, until: elapsed() + pause };
     logger.warn({ answer, pause }, 'the mail server takes no letters');
   }
 

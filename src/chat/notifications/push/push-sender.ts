@@ -1,5 +1,6 @@
 import { isBot } from '../../../model/bots.js';
 import type { PushPayload } from '../../../model/push-payload.js';
+import { backOffDelay } from '../../../platform/retry/back-off.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { Write } from '../../../storage/kv/store.js';
 import { RateLimit } from '../../concurrency/rate-limit.js';
@@ -26,6 +27,7 @@ const mostSlow = 192;
 const courtesy = 30_000;
 /** Milliseconds after which a notification is not worth sending any more. */
 const lifetime = 86_400_000;
+const retryPauses = { first: 2_000, longest: 300_000 };
 /** Number of new messages that are looked at for one device. It is told of the newest. */
 const mostNews = 50;
 /** Milliseconds after which work that still waits is stored, so that it does not hold up the position. */
@@ -203,7 +205,9 @@ export class PushSender {
     }
     if (task.failures === 0 && !this.stopped)
       context.logger.warn({ err: error }, 'a device could not be notified yet');
-    return context.elapsed() - task.since > lifetime ? 0 : backOff(task);
+    if (context.elapsed() - task.since > lifetime) return 0;
+    task.failures += 1;
+    return backOffDelay(task.failures - 1, retryPauses);
   }
 
   private repeat(name: string, task: Task, pause: number): void {
@@ -334,12 +338,6 @@ export class PushSender {
 /** A change in a direct conversation can be the start or the end of a call, which must not wait. */
 function wakesOnChange({ conversationId, failures }: Task): boolean {
   return failures === 0 && !isGroupId(conversationId);
-}
-
-/** Milliseconds until the next attempt, which grow with each failure. */
-function backOff(task: Task): number {
-  task.failures += 1;
-  return Math.min(1_000 * 2 ** task.failures, 300_000);
 }
 
 /** Keeps the newest messages. */

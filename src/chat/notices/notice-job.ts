@@ -1,8 +1,8 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobResult } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Change, ChangeBatch, Entry } from '../../storage/kv/store.js';
+import { decodeKey, isWithin } from '../../storage/kv/key-codec.js';
+import type { ChangeBatch, Entry } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { NoticeRecord } from '../records/notice-records.js';
 import { importUnfinished } from '../store-access/import-state.js';
@@ -39,14 +39,6 @@ export function isUnsent(row: NoticeRecord, method: NoticeMethod): boolean {
   return row.total > Math.max(row.dismissed, row[method]);
 }
 
-function isNewPointer({ type, key }: Change): boolean {
-  const { start, end } = pointers;
-  // Every change passes through here, and most are in another partition.
-  return (
-    key[1] === start[1] && type === 'put' && Buffer.compare(key, start) >= 0 && Buffer.compare(key, end) < 0
-  );
-}
-
 /**
  * Sends notices, marks them as sent, and then deletes their pointer, so the next leader can repeat each step. Each person and
  * method has a task of its own, so a hanging mail server delays no push.
@@ -77,7 +69,8 @@ export class NoticeJob {
 
   /** Undefined: the feed has missed changes. */
   take(batch: ChangeBatch | undefined): void {
-    if (!batch || batch.changes.some(isNewPointer)) this.job.wake();
+    if (!batch || batch.changes.some(({ type, key }) => type === 'put' && isWithin(key, pointers)))
+      this.job.wake();
   }
 
   async close(): Promise<void> {

@@ -1,4 +1,4 @@
-import { decodeKey, encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
+import { decodeKey, encodeKey, isWithin, rangeOf } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange } from '../../storage/kv/store.js';
 
 /** Keys of drills and of expiry warnings. */
@@ -28,6 +28,5 @@ const allResults = rangeOf(['s', 'service', 'drp']);
 
 /** The account's id, if the key is that of a person's result. */
 export function drilledAccount(key: Key): string | undefined {
-  const isResult = Buffer.compare(key, allResults.start) >= 0 && Buffer.compare(key, allResults.end) < 0;
-  return isResult ? String(decodeKey(key).at(-1)) : undefined;
+  return isWithin(key, allResults) ? String(decodeKey(key).at(-1)) : undefined;
 }

@@ -1,7 +1,7 @@
 import type { Time } from '../../chat/context/types.js';
 import type { PackFiles } from '../../chat/packs/pack-files.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';
-import { keyAfter } from '../../storage/kv/key-codec.js';
+import { isWithin, keyAfter } from '../../storage/kv/key-codec.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Entry, KeyRange, ReadRequest, Revision, Snapshot } from '../../storage/kv/store.js';
@@ -91,10 +91,8 @@ class Excerpt {
 
   private answer(request: ReadRequest): Entry[] {
     if ('key' in request) return this.entries.filter(({ key }) => Buffer.compare(key, request.key) === 0);
-    const { start, end, reverse, limit } = request;
-    const found = this.entries.filter(
-      ({ key }) => Buffer.compare(key, start) >= 0 && Buffer.compare(key, end) < 0,
-    );
+    const { reverse, limit } = request;
+    const found = this.entries.filter(({ key }) => isWithin(key, request));
     if (reverse) found.reverse();
     return found.slice(0, limit);
   }

@@ -2,6 +2,7 @@ import { readImport } from '../../chat/packs/packable-import.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import { keys } from '../../chat/store-keys/keys.js';
 import type { Rewind } from '../../model/rewind.js';
+import { isWithin } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type {
   ChangeBatch,
@@ -106,7 +107,7 @@ export class RestoreGate implements Store {
         if (markerKey.equals(key)) this.note('empty', revision);
       } else if (markerKey.equals(key)) {
         this.note(saysUnfinished({ ...change, revision }) ? 'partial' : 'whole', revision);
-      } else if (Buffer.compare(accounts.start, key) <= 0 && Buffer.compare(key, accounts.end) < 0) {
+      } else if (isWithin(key, accounts)) {
         this.hasHadAccount = true;
       }
     }

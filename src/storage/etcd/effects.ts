@@ -1,5 +1,6 @@
+import { isWithin } from '../kv/key-codec.js';
 import type { Check, Commit, Key, KeyRange, Revision } from '../kv/store.js';
-import { finalWrites, isWithin, nameOf } from './final-writes.js';
+import { finalWrites, nameOf } from './final-writes.js';
 
 /** What is known of the keys of a batch right after it was applied. */
 export class Effects {

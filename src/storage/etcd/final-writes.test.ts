@@ -2,8 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyWrite, apply, keyNames, put, range, remove, text } from '../kv/contract/fixture.js';
 import type { Model } from '../kv/contract/fixture.js';
+import { isWithin } from '../kv/key-codec.js';
 import type { Write } from '../kv/store.js';
-import { finalWrites, isWithin, nameOf } from './final-writes.js';
+import { finalWrites, nameOf } from './final-writes.js';
 
 const full = () => new Map(keyNames.map((name) => [name, { value: 'old', revision: 1 }])) as Model;
 

@@ -1,4 +1,5 @@
 import { asBuffer } from '../../platform/as-buffer.js';
+import { isWithin } from '../kv/key-codec.js';
 import type { Key, KeyRange, Write } from '../kv/store.js';
 
 /** The combined effect of a commit's writes. Each key is in only one of the three lists. */
@@ -44,10 +45,6 @@ export function finalWrites(writes: readonly Write[]): FinalWrites {
 /** Converts a key to a string that can serve as a key of a Map. */
 export function nameOf(key: Key): string {
   return asBuffer(key).toString('latin1');
-}
-
-export function isWithin(key: Key, { start, end }: KeyRange): boolean {
-  return Buffer.compare(start, key) <= 0 && Buffer.compare(key, end) < 0;
 }
 
 function united(ranges: readonly KeyRange[]): KeyRange[] {

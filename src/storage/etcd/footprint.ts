@@ -1,5 +1,6 @@
+import { isWithin } from '../kv/key-codec.js';
 import type { Commit, KeyRange } from '../kv/store.js';
-import { isWithin, nameOf } from './final-writes.js';
+import { nameOf } from './final-writes.js';
 
 /** The keys that a commit checks and writes. */
 export class Footprint {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareKeys, decodeKey, encodeKey, rangeOf, type KeyPart } from './key-codec.js';
+import { compareKeys, decodeKey, encodeKey, isWithin, rangeOf, type KeyPart } from './key-codec.js';
 
 const text = fc.string({ unit: 'binary' }).filter((s) => !s.includes('\0'));
 const part: fc.Arbitrary<KeyPart> = fc.oneof(
@@ -80,4 +80,9 @@ describe('key codec', () => {
 it('compareKeys orders like Buffer.compare', () => {
   const keys = [[], [0], [0, 0], [0, 255], [1], [127], [128], [255], [255, 0]].map((key) => Buffer.from(key));
   for (const a of keys) for (const b of keys) expect(Math.sign(compareKeys(a, b))).toBe(Buffer.compare(a, b));
+});
+
+it('a range includes its start, but not its end', () => {
+  const range = { start: encodeKey([2]), end: encodeKey([4]) };
+  expect([1, 2, 3, 4, 5].filter((number) => isWithin(encodeKey([number]), range))).toEqual([2, 3]);
 });

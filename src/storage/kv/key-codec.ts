@@ -54,6 +54,11 @@ export function compareKeys(a: Key, b: Key): number {
   return a.length - b.length;
 }
 
+/** A range includes its start, but not its end. */
+export function isWithin(key: Key, { start, end }: KeyRange): boolean {
+  return compareKeys(start, key) <= 0 && compareKeys(key, end) < 0;
+}
+
 /** Returns the parts that were passed to `encodeKey`. Throws `CORRUPT` for other bytes. */
 export function decodeKey(key: Key): KeyPart[] {
   const bytes = asBuffer(key);

@@ -1,3 +1,4 @@
+import { isWithin } from '../kv/key-codec.js';
 import type {
   Change,
   ChangeBatch,
@@ -116,9 +117,7 @@ class Overlay {
   keys({ start, end }: KeyRange): Buffer[] {
     const range = { start: toBuffer(start), end: toBuffer(end) };
     if (Buffer.compare(range.start, range.end) >= 0) return [];
-    const inRange = ({ key }: StoredWrite) =>
-      Buffer.compare(range.start, key) <= 0 && Buffer.compare(key, range.end) < 0;
-    const written = [...this.written.values()].filter(inRange).map(({ key }) => key);
+    const written = [...this.written.values()].map(({ key }) => key).filter((key) => isWithin(key, range));
     return [...this.view.keys(range), ...written];
   }
 

@@ -1,6 +1,6 @@
 import { Job } from '../../../platform/jobs/job.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
-import { compareKeys } from '../../../storage/kv/key-codec.js';
+import { isWithin } from '../../../storage/kv/key-codec.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import { importUnfinished } from '../../store-access/import-state.js';
@@ -47,9 +47,7 @@ export class StormJob {
 
   /** Undefined: the feed has missed changes. */
   take(batch: ChangeBatch | undefined): void {
-    const isMerged = (key: Uint8Array): boolean =>
-      key[1] === merged.start[1] && compareKeys(key, merged.start) >= 0 && compareKeys(key, merged.end) < 0;
-    if (!batch || batch.changes.some(({ key }) => isMerged(key))) this.idleUntil = -Infinity;
+    if (!batch || batch.changes.some(({ key }) => isWithin(key, merged))) this.idleUntil = -Infinity;
   }
 
   /** Advances each storm once, even if another one fails. Returns false if all are idle. */

@@ -4,7 +4,7 @@ import { confirmedTime } from '../context/confirmed-time.js';
 import type { MailOptions } from '../notifications/create-notifications.js';
 import { expiryEmail } from '../notifications/email/email-templates.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
-import { QuietPeriods } from '../notifications/quiet-hours/quiet-periods.js';
+import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
 import { records } from '../records/records.js';
 import type { SessionRecord } from '../records/records.js';
 import { isSuspended } from '../service/suspension.js';
@@ -83,9 +83,8 @@ export class ExpiryWarnings {
   private async push({ accountId, sessionId, expireTime }: Login, number: number): Promise<boolean> {
     const device = (await this.devicePush.devices(accountId)).find((one) => one.sessionId === sessionId);
     if (!device) return true;
-    const quiet = (await readRecord(this.context.store, keys.quiet(accountId), records.quiet))?.record;
+    if (await isQuiet(this.context, accountId, { isUrgent: false })) return false;
     const now = this.context.now();
-    if (quiet && new QuietPeriods(quiet, now, now).of(quiet.hours).length > 0) return false;
     const check = { kind: 'expiry', token: await this.answers.token(device, expireTime) } as const;
     const payload = { ...fallback, id: 'expiry', seq: expireTime + number, check };
     const lifetime = Math.max(60, Math.round((expireTime - now) / 1_000));

@@ -9,13 +9,12 @@ import { oneLine } from '../notifications/content/one-line.js';
 import type { MailOptions } from '../notifications/create-notifications.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import { pushContent } from '../notifications/push/push-content.js';
-import { QuietPeriods } from '../notifications/quiet-hours/quiet-periods.js';
+import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
 import type { MailBoxRecord } from '../records/mail-records.js';
 import type { NoticeRecord } from '../records/notice-records.js';
 import { records } from '../records/records.js';
 import { isSuspended } from '../service/suspension.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import { mailKeys } from '../store-keys/mail-keys.js';
 import { isUrgentKind } from './notice-rows.js';
 import { summaryOf } from './notice-views.js';
@@ -66,10 +65,7 @@ export class NoticeSender {
   }
 
   async isQuiet(accountId: string, kind: string): Promise<boolean> {
-    const { store, now } = this.dependencies.context;
-    const quiet = (await readRecord(store, keys.quiet(accountId), records.quiet))?.record;
-    if (!quiet || (isUrgentKind(kind) && quiet.urgent === true)) return false;
-    return new QuietPeriods(quiet, now(), now()).of(quiet.hours).length > 0;
+    return isQuiet(this.dependencies.context, accountId, { isUrgent: isUrgentKind(kind) });
   }
 
   async send(accountId: string, method: NoticeMethod, rows: SameKind): Promise<SendResult> {

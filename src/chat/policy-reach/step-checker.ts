@@ -6,7 +6,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { memberPages } from '../membership/member-pages.js';
 import type { MailOptions } from '../notifications/create-notifications.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
-import { QuietPeriods } from '../notifications/quiet-hours/quiet-periods.js';
+import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
 import { findProfile } from '../people/account-lookup.js';
 import { readTeams, teamInGroup, toTeam } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
@@ -79,7 +79,10 @@ export class StepChecker {
         username,
         push: await this.hasDevice(accountId),
         email: sendsEmail && (await this.hasAddress(accountId)),
-        isQuiet: await this.isQuiet(accountId),
+        isQuiet: await isQuiet(this.dependencies.context, accountId, {
+          isUrgent: true,
+          conversationId: this.groupId,
+        }),
       })),
     );
     const those = (test: (one: (typeof people)[number]) => boolean) =>
@@ -168,14 +171,5 @@ export class StepChecker {
     return people.filter((_, i) =>
       boxes[i]?.some(({ value }) => records.mailBox.decode(value).address !== ''),
     );
-  }
-
-  private async isQuiet(accountId: string): Promise<boolean> {
-    const { store, now } = this.dependencies.context;
-    const quiet = (await readRecord(store, keys.quiet(accountId), records.quiet))?.record;
-    if (!quiet || quiet.urgent === true) return false;
-    const periods = new QuietPeriods(quiet, now(), now());
-    const here = quiet.conversationHours[quiet.conversationIds.indexOf(this.groupId)];
-    return (here ? periods.ofConversation(here) : periods.of(quiet.hours)).length > 0;
   }
 }

@@ -1,6 +1,7 @@
 // A first message starts from the node's own replica, which may be outdated. test/round-trips counts its operations.
 import { expect, it } from 'vitest';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { BarrierStore } from '../../src/storage/kv/read-barrier.js';
 import { operator, reasonOf } from '../testkit/domain/admin.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
@@ -36,6 +37,22 @@ it('continues a conversation that the replica does not have yet, and keeps its r
   await chat.conversations.markRead(ann, await say(chat, ben, 'ann', 'hello'));
   expect(await say(lagging, ann, 'ben', 'hello')).toMatchObject({ seq: 2 });
   expect((await chat.messages.listUnread(ann, { pageSize: 0, pageToken: '' })).items).toEqual([]);
+});
+
+it('follows the first message that another node commits just before it', async () => {
+  const { store, chat, ann, ben } = await start();
+  let raced = false;
+  const slow = storeOver(store, {
+    async commit(commit) {
+      if (!raced && commit.writes.some((write) => write.type === 'put' && decodeKey(write.key)[2] === 'm')) {
+        raced = true;
+        await say(chat, ben, 'ann', 'hello');
+      }
+      return store.commit(commit);
+    },
+  });
+  const loser = await startChat({ store: slow });
+  expect(await say(loser.chat, ann, 'ben', 'hello')).toMatchObject({ seq: 2 });
 });
 
 it.each([

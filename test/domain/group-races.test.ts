@@ -78,6 +78,17 @@ it('answers by what is stored, not by what this node remembers', async () => {
   expect(await membersOf(one, ann, id)).toContain('ben moderator');
 });
 
+it('accepts a reaction from somebody who was added through another node since a refusal', async () => {
+  const { one, two, ann, dora, id } = await startTwo();
+  const { seq } = await write(two, ann, id, 'hello');
+  const reaction = { conversationId: id, seq, emoji: '👍', remove: false };
+  await expect(two.changes.react(dora, reaction)).rejects.toMatchObject({ reason: 'CONVERSATION_NOT_FOUND' });
+  await one.groups.addMembers(ann, { conversationId: id, usernames: ['dora'], allHistory: true });
+  await two.changes.react(dora, reaction);
+  const [message] = await one.changes.get(ann, { conversationId: id, seqs: [seq] });
+  expect(message?.reactions).toMatchObject([{ emoji: '👍', count: 1 }]);
+});
+
 it('keeps somebody who is removed and added again by the same commit', async () => {
   const { store, one, two, ann, cleo, id, together } = await startTwo();
   await together(

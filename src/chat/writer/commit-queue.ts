@@ -10,6 +10,7 @@ import { nothingReferenced, readReferenced } from '../commits/messages/reference
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
+import { firstState, nextState, stepWithoutCommit } from './batch-state.js';
 import { recognised } from './cached-log.js';
 import type { CachedLog } from './cached-log.js';
 import { NotApplied } from './forwarding/fence.js';
@@ -39,7 +40,10 @@ export class CommitTooLarge extends ChatError {
 /** What all operations in a queue have. */
 export type Queued = { readonly type: string; readonly reject: (error: unknown) => void };
 
-/** `operations`: those without an outcome yet. `unknown`: the error of a commit that may have applied them. */
+/**
+ * `operations`: those without an outcome yet. `unknown`: the error of a commit that may have applied them. It turns
+ * later refusals into unknown outcomes, and has no effect on the batch's state.
+ */
 type Batch<Operation> = { operations: readonly Operation[]; unknown: StoreError | undefined };
 
 /**
@@ -176,29 +180,21 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
     return batch.filter((operation) => this.passesFence(operation, false));
   }
 
+  /** Makes attempts until the operations have their outcomes. batch-state.ts has the states and transitions. */
   private async write(batch: Batch<Operation>): Promise<void> {
     const { context, conversationId, kind, log, coordinator } = this;
-    // Those who open the conversation have just looked.
-    let opens = !log.loaded && batch.operations.every((one) => isAppend(one) && one.opening !== undefined);
-    // Whether the state includes all that was acknowledged before these operations were requested.
-    let current = false;
-    // Cached messages may be out of date. A commit detects that. If nothing has to be committed, read them
-    // again.
-    let committing = true;
+    let state = firstState(!log.loaded && batch.operations.every(isOpening));
     let conflicts = 0;
     for (let i = 0; i < attempts; i += 1) {
-      const loaded = opens ? undefined : await log.load();
-      current ||= !opens && !loaded;
+      const loaded = state.head === 'absent' ? undefined : await log.load();
+      if (state.head === 'cached' && !loaded) state = nextState(state, 'readHead');
       await this.reachBack(batch.operations);
       const known = batch.operations.filter(isOfMessages);
       const named =
-        (committing ? this.recent.named(known, loaded?.revision) : undefined) ??
-        (await readReferenced(
-          context.store,
-          conversationId,
-          known,
-          committing ? loaded?.revision : undefined,
-        ));
+        state.messages === 'fresh'
+          ? await readReferenced(context.store, conversationId, known)
+          : (this.recent.named(known, loaded?.revision) ??
+            (await readReferenced(context.store, conversationId, known, loaded?.revision)));
       const unsure = batch.unknown !== undefined;
       const possible = await kind.prepare(loaded, batch.operations, named, unsure);
       batch.operations = possible.filter((operation) => this.passesFence(operation, unsure));
@@ -215,14 +211,11 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
       const reserve = !draft.changed || batch.operations.every((operation) => kind.frees(operation));
       draft.raiseEpoch(log.epoch);
       if (!draft.changed) {
-        if (committing && named !== nothingReferenced) {
-          committing = false;
-          continue;
-        }
-        if (current || (!opens && !kind.answersByCurrentState(loaded))) return draft.settle();
-        opens = false;
-        await log.reload();
-        current = true;
+        const usesMessages = named !== nothingReferenced;
+        const step = stepWithoutCommit(state, usesMessages, kind.answersByCurrentState(loaded));
+        if (step === 'settle') return draft.settle();
+        if (step === 'readHead') await log.reload();
+        state = nextState(state, step);
         continue;
       }
       const checks: Check[] = [{ key: kind.headKey, revision: loaded?.revision ?? null }];
@@ -247,9 +240,8 @@ export class CommitQueue<State extends LogState, Operation extends Queued> {
         batch.unknown ??= error;
         if (i >= 3) break;
       }
-      opens = false;
       await log.reload();
-      current = true;
+      state = nextState(state, 'readHead');
     }
     throw new ChatError('CONTENDED');
   }
@@ -298,6 +290,10 @@ export function halves<T>(all: readonly T[]): readonly (readonly T[])[] {
 
 function isAppend<T extends Queued>(operation: T): operation is T & Append {
   return operation.type === 'append';
+}
+
+function isOpening(operation: Queued): boolean {
+  return isAppend(operation) && operation.opening !== undefined;
 }
 
 /** Operations that every kind of conversation supports. */

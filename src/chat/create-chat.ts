@@ -318,7 +318,7 @@ export function createChat(given: ChatContext, options: ChatOptions = {}): Chat 
     packer: packs.packer,
     rowMerger,
     executeForwarded: async (forwarded, isExpired) =>
-      core.writers.get(forwarded.conversationId).executeForwarded(forwarded, isExpired),
+      core.writers.get(forwarded.conversationId).executor.executeForwarded(forwarded, isExpired),
     repairCopies: () => blobReconciler.retry(),
     readers: core.readers,
     blocks: core.blocks,

@@ -119,7 +119,7 @@ export class BlockStore implements Blocks {
   private async change(caller: Caller, blockedId: string, blocks: boolean): Promise<void> {
     const { accountId } = caller;
     const writer = this.writers.direct(directConversationId(accountId, blockedId));
-    await writer.change<undefined>((resolve, reject) => ({
+    await writer.executor.change<undefined>((resolve, reject) => ({
       type: 'block',
       accountId,
       blocks,

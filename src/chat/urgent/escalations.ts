@@ -357,7 +357,7 @@ export class Escalations {
   }
 
   private async commit({ conversationId, seq }: UrgentTarget, change: Escalate['change']): Promise<void> {
-    await this.parts.writers.get(conversationId).escalate(seq, change);
+    await this.parts.writers.get(conversationId).executor.escalate(seq, change);
   }
 
   /** Undefined if the escalation has ended, or its whole conversation is being deleted. */

@@ -1,6 +1,6 @@
 import { Overtaken } from '../commits/groups/group-change.js';
 import type { Change } from '../commits/groups/group-change.js';
-import type { Attempt } from './conversation-writer.js';
+import type { Attempt } from './conversation-executor.js';
 import type { GroupWriter } from './conversation-writers.js';
 
 const attempts = 20;
@@ -25,7 +25,7 @@ async function tryToChange<T>(
   attempt: Attempt | undefined,
 ): Promise<T> {
   const { names, weight = 6, frees = false, threads, prepare, apply } = change;
-  return writer.change<T>(
+  return writer.executor.change<T>(
     (resolve, reject) => ({
       type: 'change',
       names,

@@ -11,8 +11,8 @@ import { isGroupId } from '../context/ids.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { ReplicaReader } from '../store-access/replica-reader.js';
 import { changeGroup } from './change-group.js';
+import type { WriterDependencies } from './conversation-executor.js';
 import { ConversationWriter } from './conversation-writer.js';
-import type { WriterDependencies } from './conversation-writer.js';
 import { WriterCoordinator } from './forwarding/writer-coordinator.js';
 import { SendOrder } from './send-order.js';
 

@@ -6,6 +6,7 @@ import type { Chat } from '../chat/chat.js';
 import { ChatError } from '../chat/errors/chat-error.js';
 import type { Packer } from '../chat/packs/packer.js';
 import { requireInvitationsIfNew } from '../chat/service/service-settings.js';
+import { retry } from '../platform/retry/retry.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import { StoreError } from '../storage/kv/store-error.js';
@@ -376,17 +377,17 @@ export class HoldfastServer implements ServerContext {
 
   /** Repeats the start if the majority is lost meanwhile. */
   private async startChat(chat: Chat, store: Store): Promise<void> {
-    for (;;) {
-      try {
+    await retry(
+      async () => {
         if (this.options.config.cluster?.managed) await requireInvitationsIfNew(store);
         await chat.start();
-        return;
-      } catch (error) {
+      },
+      async (error) => {
         if (!isPassing(error) || this.stopping) throw error;
         this.options.logger.warn({ err: error }, 'the store does not answer yet');
         await sleep(startPause);
-      }
-    }
+      },
+    );
   }
 
   /** Records a backup that was made while this server was stopped. */

@@ -2,6 +2,8 @@ import { Agent } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import acme from 'acme-client';
 import type { Client, Order } from 'acme-client';
+import { backOffDelay } from '../../platform/retry/back-off.js';
+import { retry } from '../../platform/retry/retry.js';
 import { acmeSessions, detailOf } from './acme-http.js';
 import type { AcmeSession } from './acme-http.js';
 import { AcmeError, newPrivateKey } from './certificate-authority.js';
@@ -16,8 +18,8 @@ export type AcmeSettings = {
 };
 
 /** All in milliseconds. */
-const firstPollDelay = 250;
-const maxPollDelay = 3_000;
+const pollDelays = { first: 250, longest: 3_000 };
+const retryDelays = { first: 250, longest: Infinity };
 const pollTimeout = 180_000;
 
 /** Orders certificates by ACME (RFC 8555), with the HTTP-01 challenge. */
@@ -101,16 +103,15 @@ async function validate(
 /** An order is not given up for a transient error, because a certificate that nobody fetches counts against the CA's limits. */
 async function withRetries<T>({ signal }: AcmeSession, send: (isRetry: boolean) => Promise<T>): Promise<T> {
   const deadline = performance.now() + pollTimeout;
-  for (let retries = 0; ; retries += 1) {
-    try {
-      return await send(retries > 0);
-    } catch (error) {
+  return retry(
+    async (failures) => send(failures > 0),
+    async (error, failures) => {
       if (!(error instanceof AcmeError) || !error.isTransient) throw error;
-      const delay = Math.max(firstPollDelay * 2 ** retries, error.retryAfter);
+      const delay = Math.max(backOffDelay(failures, retryDelays), error.retryAfter);
       if (performance.now() + delay > deadline) throw error;
       await sleep(delay, undefined, { signal });
-    }
-  }
+    },
+  );
 }
 
 /** Returns the order once its status is none of `waiting`. */
@@ -121,11 +122,11 @@ async function poll(
   waiting: readonly Order['status'][],
 ): Promise<Order> {
   const deadline = performance.now() + pollTimeout;
-  for (let delay = firstPollDelay; ; delay = Math.min(2 * delay, maxPollDelay)) {
+  for (let polls = 0; ; polls += 1) {
     const { retryAfter, signal } = session;
     if (performance.now() + retryAfter > deadline)
       throw new AcmeError('REFUSED', 'the CA did not finish the order in time', { retryAfter });
-    await sleep(Math.max(delay, retryAfter), undefined, { signal });
+    await sleep(Math.max(backOffDelay(polls, pollDelays), retryAfter), undefined, { signal });
     const current = await withRetries(session, async () => client.getOrder(order));
     if (!waiting.includes(current.status)) return current;
   }

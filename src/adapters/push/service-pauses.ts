@@ -1,8 +1,8 @@
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 
 /** Milliseconds after the first failure in a row, and at most. */
-const first = 1_000;
-const longest = 300_000;
+const pauses = { first: 1_000, longest: 300_000 };
 /** Number of endpoints that fail, and none that works, before the whole service is left alone. */
 const several = 3;
 /** Milliseconds after which others ask again while one call tries a service. */
@@ -84,7 +84,7 @@ export class ServicePauses {
     const { failures, until } = before;
     // Calls that were running when the pause began tell nothing new.
     if (until > now) return { failures, until: Math.max(until, now + wanted) };
-    const pause = Math.max(wanted, Math.min(first * 2 ** failures, longest));
+    const pause = Math.max(wanted, backOffDelay(failures, pauses));
     return { failures: failures + 1, until: now + pause };
   }
 

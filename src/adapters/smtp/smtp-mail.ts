@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import type { Email, MailOutcome, MailService } from '../../chat/notifications/email/mail-service.js';
+import { withJitter } from '../../platform/retry/back-off.js';
 import { AccessTokens } from './access-tokens.js';
 import type { Sending } from './sending.js';
 import type { SmtpSettings } from './smtp-settings.js';
@@ -40,7 +41,7 @@ export class SmtpMail implements MailService {
     for (const pause of onReady ? [] : busyPauses) {
       if (!busy.test(outcome.answer)) break;
       const { signal } = this.stopping;
-      await sleep(pause * (0.5 + Math.random()), undefined, { signal }).catch(() => undefined);
+      await sleep(withJitter(pause), undefined, { signal }).catch(() => undefined);
       outcome = await this.attempt(letter);
     }
     return outcome;

@@ -1,5 +1,6 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { AlarmRequest_AlarmAction, AlarmType } from '../etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { EtcdError } from '../etcd-client/etcd-error.js';
@@ -284,7 +285,7 @@ export class Maintenance {
     const since = this.history.find((seen) => seen.revision === revision)?.at ?? Infinity;
     if (performance.now() - since <= tightHistory + 2 * poll) return false;
     if (revision > this.lastDefragmentation.revision) return true;
-    return sinceLast >= defragmentation * 2 ** this.repeated;
+    return sinceLast >= backOffDelay(this.repeated, { first: defragmentation, longest: Infinity });
   }
 
   private async defragment(revision: number, urgent: boolean): Promise<void> {

@@ -1,3 +1,4 @@
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { dataLost, portTaken, EngineError } from './engine-error.js';
 import { rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -183,7 +184,10 @@ export class Member {
         return;
       }
       if (performance.now() - began > this.timing.steady) attempt = 1;
-      const delay = Math.min(this.timing.firstDelay * 2 ** (attempt - 1), this.timing.longestDelay);
+      const delay = backOffDelay(attempt - 1, {
+        first: this.timing.firstDelay,
+        longest: this.timing.longestDelay,
+      });
       const reason = this.changing ?? describeExit(exit);
       this.enter({ name: 'restarting', reason, attempt });
       if (this.changing === undefined)

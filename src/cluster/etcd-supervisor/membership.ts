@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../../platform/retry/retry.js';
 import type { Member as EtcdMember } from '../etcd-client/api/etcdserverpb/rpc_pb.js';
 import type { EtcdClient } from '../etcd-client/etcd-client.js';
 import { EtcdError } from '../etcd-client/etcd-error.js';
@@ -268,15 +269,11 @@ export class Membership {
   /** Repeats a read, for example while a new leader is elected. */
   private async answered<T>(ask: () => Promise<T>): Promise<T> {
     const end = performance.now() + callDeadline;
-    for (;;) {
-      try {
-        return await ask();
-      } catch (cause) {
-        if (!(cause instanceof EtcdError)) throw cause;
-        if (performance.now() > end) throw toEngineError(cause);
-        await sleep(200);
-      }
-    }
+    return retry(ask, async (cause) => {
+      if (!(cause instanceof EtcdError)) throw cause;
+      if (performance.now() > end) throw toEngineError(cause);
+      await sleep(200);
+    });
   }
 
   private call() {

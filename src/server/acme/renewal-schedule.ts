@@ -1,5 +1,6 @@
 // When to order. The reasons for the numbers are in docs/development/decisions/acme.md.
 import type { Time } from '../../chat/context/types.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { OrderRecord } from './acme-records.js';
 
 export type Validity = { readonly from: Time; readonly until: Time };
@@ -40,16 +41,16 @@ export function successDelay({ from, until }: Validity): number {
 
 /** Milliseconds after a failure. */
 export function failureDelay({ kind, failures, isValidation, requested, validity }: Failure): number {
-  const doubling = (first: number) => first * 2 ** (failures - 1);
+  const doubling = (first: number, longest: number) => backOffDelay(failures - 1, { first, longest });
   // The next validation may pick a live address. One attempt is left for the operator.
   if (isValidation && (validity || requested) && failures < validationBurst - 1) return 0;
   // This name may well be private.
-  if (kind === 'node' && !validity) return Math.min(doubling(isValidation ? minute : 5_000), day);
+  if (kind === 'node' && !validity) return doubling(isValidation ? minute : 5_000, day);
   const usual = failures < 100 ? validationInterval : failures < 800 ? hour : day;
   const max = validity ? Math.min(usual, Math.ceil((validity.until - validity.from) / 20)) : usual;
-  if (!isValidation) return Math.min(doubling(5_000), max, hour);
+  if (!isValidation) return doubling(5_000, Math.min(max, hour));
   // A new cluster saves its attempts for the starts of its other nodes.
-  return kind === 'server' && !validity ? Math.min(doubling(minute), max) : max;
+  return kind === 'server' && !validity ? doubling(minute, max) : max;
 }
 
 /** Whether the CA's Retry-After has yet to pass. */

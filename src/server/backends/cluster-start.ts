@@ -6,6 +6,7 @@ import { pkiFiles } from '../../cluster/certs/pki-files.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import type { RequestAdmission } from '../../cluster/etcd-supervisor/admission-plan.js';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
+import { retry } from '../../platform/retry/retry.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import { JoinError } from '../enrolment/join-error.js';
@@ -30,15 +31,11 @@ export function admissionClient(nodeFolder: string, logger: Pick<Logger, 'warn'>
 
 /** Repeats an attempt while the store cannot be reached. */
 export async function retryStore<T>(signal: AbortSignal, attempt: () => Promise<T>): Promise<T> {
-  for (;;) {
-    try {
-      return await attempt();
-    } catch (error) {
-      const passing = error instanceof StoreError || error instanceof EtcdError;
-      if (!passing || signal.aborted) throw error;
-      await sleep(retryInterval);
-    }
-  }
+  return retry(attempt, async (error) => {
+    const passing = error instanceof StoreError || error instanceof EtcdError;
+    if (!passing || signal.aborted) throw error;
+    await sleep(retryInterval);
+  });
 }
 
 export async function awaitCondition(

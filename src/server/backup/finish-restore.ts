@@ -4,6 +4,7 @@ import type { Logger } from 'pino';
 import { checkBackup } from '../../data/backup/read-backup.js';
 import { claimStore } from '../../data/store-io/fill-store.js';
 import { TakenOverError } from '../../data/store-io/import-marker.js';
+import { retry } from '../../platform/retry/retry.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Config } from '../config/config.js';
@@ -48,18 +49,14 @@ export async function finishRestore(
 }
 
 async function runStep(backup: string, advice: string, step: () => Promise<unknown>): Promise<void> {
-  for (;;) {
-    try {
-      await step();
-      return;
-    } catch (cause) {
-      if (cause instanceof TakenOverError) return;
-      if (!(cause instanceof StoreError && (cause.retryable || cause.code === 'UNKNOWN_OUTCOME'))) {
-        throw new StartError(`${backup} cannot be restored: ${(cause as Error).message}; ${advice}`, {
-          cause,
-        });
-      }
+  try {
+    await retry(step, async (error) => {
+      if (!(error instanceof StoreError && (error.retryable || error.code === 'UNKNOWN_OUTCOME')))
+        throw error;
       await wait(retryDelay);
-    }
+    });
+  } catch (cause) {
+    if (cause instanceof TakenOverError) return;
+    throw new StartError(`${backup} cannot be restored: ${(cause as Error).message}; ${advice}`, { cause });
   }
 }

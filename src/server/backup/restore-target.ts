@@ -4,6 +4,7 @@ import { checkDataLayout } from '../../cluster/etcd-supervisor/data-layout.js';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
 import { FolderError } from '../../platform/folder/folder-error.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
+import { retry } from '../../platform/retry/retry.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { Config } from '../config/config.js';
 import { openStore } from '../operator/open-store.js';
@@ -47,15 +48,14 @@ export async function openWhenStarted(
   signal: AbortSignal,
 ): Promise<Store> {
   const deadline = performance.now() + startTimeout;
-  for (;;) {
-    try {
-      return await openStore(config);
-    } catch (error) {
+  return retry(
+    async () => openStore(config),
+    async (error) => {
       if (server !== 'running' || !(error instanceof StartError) || performance.now() > deadline) throw error;
-    }
-    await wait(retryDelay);
-    signal.throwIfAborted();
-  }
+      await wait(retryDelay);
+      signal.throwIfAborted();
+    },
+  );
 }
 
 /** Leaves a backup for the first start of a node, which cannot start meanwhile. Throws FolderError or StartError. */

@@ -1,3 +1,4 @@
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { byQuorumTime, quorumTime } from './topology.js';
 import type { Topology } from './topology.js';
 
@@ -49,7 +50,7 @@ export class PlacementPolicy {
 
   isCoolingDown(now: number): boolean {
     const { at, streak } = this.attempt;
-    return now - at < Math.min(cooldown.first * 2 ** (streak - 1), cooldown.longest);
+    return now - at < backOffDelay(streak - 1, cooldown);
   }
 
   /** A transfer pauses writing even if it fails, so every attempt counts. */

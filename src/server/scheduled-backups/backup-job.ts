@@ -9,6 +9,7 @@ import { keys } from '../../chat/store-keys/keys.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { Store } from '../../storage/kv/store.js';
 import { targetName } from '../config/backup-config.js';
 import type { BackupConfig } from '../config/backup-config.js';
@@ -37,8 +38,7 @@ export type BackupJobOptions = {
 // All in milliseconds.
 const claimTimeout = 30_000;
 const rankDelay = 2_000;
-const firstRetry = 60_000;
-const maxRetry = 3_600_000;
+const retryDelays = { first: 60_000, longest: 3_600_000 };
 const releaseTimeout = 500;
 
 const pollsPerRenewal = 5;
@@ -230,7 +230,7 @@ export class BackupJob {
   private noteOutcome({ taken, error }: BackupOutcome): void {
     const { config, elapsed, logger } = this.options;
     const { failures } = this.backoff;
-    const delay = Math.min(firstRetry * 2 ** failures, maxRetry, config.interval);
+    const delay = Math.min(backOffDelay(failures, retryDelays), config.interval);
     this.backoff = taken
       ? { failures: 0, until: -Infinity }
       : { failures: failures + 1, until: elapsed() + delay };

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../../platform/retry/retry.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import { Refusal } from '../rpc/refusal.js';
 
@@ -14,15 +15,14 @@ export async function settle<T>(
   change: () => Promise<T>,
   signal: AbortSignal = AbortSignal.timeout(timeout),
 ): Promise<T> {
-  for (let attempt = 0; ; attempt += 1) {
-    try {
-      return await (attempt === 0 ? change() : withReadBarrier(change));
-    } catch (error) {
+  return retry(
+    async (failures) => (failures === 0 ? change() : withReadBarrier(change)),
+    async (error, failures) => {
       const { code, reason, retryDelay } = Refusal.from(error).error;
       // Status 429 after an unknown outcome would also make the client repeat.
-      const isTemporary = code === 'UNAVAILABLE' || (attempt > 0 && retryDelay !== undefined);
+      const isTemporary = code === 'UNAVAILABLE' || (failures > 0 && retryDelay !== undefined);
       if (!isTemporary || reason === 'SHUTTING_DOWN' || signal.aborted) throw error;
-    }
-    await sleep(interval);
-  }
+      await sleep(interval);
+    },
+  );
 }

@@ -14,6 +14,7 @@ import { PeerClient, openTransport } from '../../cluster/etcd-supervisor/peer-cl
 import { AddressBook } from '../../cluster/names/address-book.js';
 import type { Damage } from '../../cluster/repair/repair-record.js';
 import { isForeign } from '../../platform/folder/folder-error.js';
+import { retry } from '../../platform/retry/retry.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
 import type { MemberCopy } from '../../storage/etcd-files/member-copy.js';
@@ -164,19 +165,18 @@ async function openCopy(
   record: FolderRecord,
   signal: AbortSignal | undefined,
 ): Promise<FolderCopy> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await readFolderCopy(folder, record, signal);
-    } catch (cause) {
+  return retry(
+    async () => readFolderCopy(folder, record, signal),
+    async (cause, failures) => {
       if (!(cause instanceof StoreError) || cause.code !== 'UNAVAILABLE') throw cause;
-      if (attempt === attempts)
+      if (failures + 1 === attempts)
         throw new MemberWritesError(
           `the node in ${folder} still takes writes, so it seems to have a majority`,
           { cause },
         );
       await sleep(pause, undefined, { signal });
-    }
-  }
+    },
+  );
 }
 
 async function openBlobs(

@@ -7,6 +7,7 @@ import { AuthorityService, RotationStep } from '../../../api/holdfast/internal/v
 import { JoinTokenService } from '../../../api/holdfast/internal/v1/join_token_pb.js';
 import type { JoinTokenInfo } from '../../../api/holdfast/internal/v1/join_token_pb.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { retry } from '../../../platform/retry/retry.js';
 import { programName } from '../../../platform/text/program-name.js';
 import { duration } from '../../arguments/duration.js';
 import { countFrom1 } from '../../arguments/whole-number.js';
@@ -145,28 +146,24 @@ async function idOf(typed: string): Promise<string> {
 /** A repeated creation can leave a token whose secret nobody has, which is harmless. */
 async function ask<T extends { readonly refusal: string }>(request: () => Promise<T>): Promise<T> {
   const end = performance.now() + timeoutMs;
-  for (;;) {
-    try {
-      const response = await request();
-      if (response.refusal === '') return response;
-      throw new TokenRefusal(exitStatus.refused, response.refusal);
-    } catch (cause) {
-      if (!(cause instanceof ConnectError)) throw cause;
-      if (cause.code === Code.Unimplemented)
-        throw new CliError(exitStatus.refused, 'The running server is too old for tokens: restart it.', {
-          cause,
-        });
-      if (cause.code !== Code.Unavailable && cause.code !== Code.DeadlineExceeded)
-        throw new CliError(exitStatus.refused, cause.rawMessage, { cause });
-      if (performance.now() > end)
-        throw new CliError(
-          exitStatus.unreachable,
-          'This node is starting or has no majority: try again, or use another node.',
-          { cause },
-        );
-      await sleep(500);
-    }
-  }
+  const response = await retry(request, async (cause) => {
+    if (!(cause instanceof ConnectError)) throw cause;
+    if (cause.code === Code.Unimplemented)
+      throw new CliError(exitStatus.refused, 'The running server is too old for tokens: restart it.', {
+        cause,
+      });
+    if (cause.code !== Code.Unavailable && cause.code !== Code.DeadlineExceeded)
+      throw new CliError(exitStatus.refused, cause.rawMessage, { cause });
+    if (performance.now() > end)
+      throw new CliError(
+        exitStatus.unreachable,
+        'This node is starting or has no majority: try again, or use another node.',
+        { cause },
+      );
+    await sleep(500);
+  });
+  if (response.refusal !== '') throw new TokenRefusal(exitStatus.refused, response.refusal);
+  return response;
 }
 
 function tokenJson({ id, createTime, expireTime, uses, maxUses, pendingNodes }: JoinTokenInfo): object {

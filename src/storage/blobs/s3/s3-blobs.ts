@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../../../platform/retry/retry.js';
 import { BlobError, blockBytes, chunkName } from '../blob-store.js';
 import type { BlobStore, FoundChunk, Chunk } from '../blob-store.js';
 import { S3Client } from './s3-client.js';
@@ -151,15 +152,10 @@ export class S3Blobs implements BlobStore {
   }
 
   private async repeat<T>(operation: S3Operation, act: () => Promise<T>): Promise<T> {
-    for (const retries = new S3Retries(this.deadline); ;) {
-      try {
-        const result = await act();
-        this.options.onSuccess?.(operation);
-        return result;
-      } catch (error) {
-        await this.pause(retries, error, operation);
-      }
-    }
+    const retries = new S3Retries(this.deadline);
+    const result = await retry(act, async (error) => this.pause(retries, error, operation));
+    this.options.onSuccess?.(operation);
+    return result;
   }
 
   /** Resolves when it is time for the next attempt. Throws a BlobError if there is none. */

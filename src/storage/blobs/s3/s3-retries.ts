@@ -1,8 +1,8 @@
+import { backOffDelay, withJitter } from '../../../platform/retry/back-off.js';
 import { SocketTimeout, isPassing } from './s3-error.js';
 
-/** Milliseconds before the second attempt. Each further pause is twice as long, up to the maximum. */
-const firstPause = 100;
-const maxPause = 2_000;
+/** Average milliseconds between attempts. */
+const pauses = { first: 100, longest: 2_000 };
 /** On a slow link, a single attempt to send a chunk can outlast the deadline. */
 const minAttempts = 3;
 
@@ -28,7 +28,7 @@ export class S3Retries {
     const now = this.elapsed();
     const silence = error instanceof SocketTimeout ? error.milliseconds : 0;
     if (this.failures === 0) this.failingSince = now - silence;
-    const pause = Math.min(firstPause * 2 ** this.failures, maxPause) * (0.5 + Math.random());
+    const pause = withJitter(backOffDelay(this.failures, pauses));
     this.failures += 1;
     const isLate = now + pause - this.failingSince > this.deadline;
     return isLate && (silence > 0 || this.failures >= minAttempts) ? undefined : pause;

@@ -1,4 +1,5 @@
 import type { SubscribeResponse } from '../api/holdfast/v1/message_pb.js';
+import { backOffDelay } from '../platform/retry/back-off.js';
 import { askedDelay, backOff } from './async/back-off.js';
 import { withTimeout } from './async/timeout.js';
 import { ClientError } from './client-error.js';
@@ -125,7 +126,8 @@ export class EventStream {
       if ((this.generation ?? generation) < generation) this.restart();
       let error;
       try {
-        const end = yield* this.connection(server, signal, firstDeadline * 2 ** Math.min(failures, 2));
+        const deadline = backOffDelay(failures, { first: firstDeadline, longest: 4 * firstDeadline });
+        const end = yield* this.connection(server, signal, deadline);
         error = ClientError.lost();
         if (end === 'moved' && !stopped()) {
           // Some events are not resumed, so consumers have to load again as after any other gap.

@@ -1,3 +1,4 @@
+import { backOffDelay, withJitter } from '../../platform/retry/back-off.js';
 import type { Random } from './random.js';
 
 /**
@@ -10,11 +11,10 @@ export function backOff(
   limits: { first: number; longest: number },
   random: Random,
 ): number {
-  const full = Math.min(limits.longest, limits.first * 2 ** Math.min(failures, 30));
-  return full * (1 - random.fraction() / 2);
+  return withJitter(backOffDelay(failures, limits), { from: 1, to: 0.5 }, random.fraction());
 }
 
 /** The delay that a server has asked for, plus up to a quarter at random. In milliseconds. */
 export function askedDelay(delay: number, random: Random): number {
-  return delay * (1 + random.fraction() / 4);
+  return withJitter(delay, { from: 1, to: 1.25 }, random.fraction());
 }

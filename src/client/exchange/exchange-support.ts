@@ -1,3 +1,4 @@
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { ClientError } from '../client-error.js';
 import type { Ending } from './exchange-connection.js';
 
@@ -25,7 +26,7 @@ export class ExchangeSupport {
   onExchangeEnd(ending: Ending, age: number): void {
     if (ending === 'orderly' || (ending === 'broken' && age >= shortLife)) this.reset();
     else if (ending === 'unopened' || (this.breaks += 1) >= maxBreaks) {
-      this.retryAt = performance.now() + Math.min(pauses.first * 2 ** this.failures, pauses.longest);
+      this.retryAt = performance.now() + backOffDelay(this.failures, pauses);
       this.failures += 1;
     }
   }

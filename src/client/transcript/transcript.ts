@@ -1,3 +1,4 @@
+import { retry } from '../../platform/retry/retry.js';
 import type { Clock } from '../async/clock.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
@@ -115,13 +116,10 @@ export async function* transcript(
 
 /** Waits as long as a rate limit asks, which can exceed the patience of a call. */
 async function withinRate<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
-  for (;;) {
+  signal.throwIfAborted();
+  return retry(call, async (error) => {
+    if (!(error instanceof ClientError && error.busy)) throw error;
+    await clock.wait(error.retryDelay ?? 0, signal);
     signal.throwIfAborted();
-    try {
-      return await call();
-    } catch (error) {
-      if (!(error instanceof ClientError && error.busy)) throw error;
-      await clock.wait(error.retryDelay ?? 0, signal);
-    }
-  }
+  });
 }

@@ -1,3 +1,4 @@
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { requestHeaders } from '../../wire/generation.js';
 import { createClient } from '@connectrpc/connect';
 import type { CallOptions, Client, Transport } from '@connectrpc/connect';
@@ -119,7 +120,8 @@ export class Failover {
         async (server, round) => {
           // With a single server, an early check has no use.
           if (deadline > quickDeadline && servers.all.length > 1) await this.probe(server, signal);
-          return this.attempt(server, deadline * 2 ** Math.min(round, 2), signal, call);
+          const timeout = backOffDelay(round, { first: deadline, longest: 4 * deadline });
+          return this.attempt(server, timeout, signal, call);
         },
         (error) => error.worthRepeating,
       ),

@@ -1,6 +1,7 @@
 // While an event stream is open, the client times `Ping` on its server. If that server is far, the client times the
 // other ones too, in several rounds, and moves to one that was always ready and mostly much nearer.
 import type { GetStatusResponse, PingResponse } from '../../api/holdfast/v1/cluster_pb.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { withTimeout } from '../async/timeout.js';
 import type { StatusRequester } from './status-requester.js';
 
@@ -41,13 +42,13 @@ export class NearestServer {
         // A request on the short path could overtake an earlier one on the long path.
         this.caller.whenIdle(() => {
           if (signal.aborted) return;
-          this.holdUntil = clock.now() + pauseAfter(this.moves);
+          this.holdUntil = clock.now() + backOffDelay(this.moves, pauses);
           this.moves += 1;
           servers.learn([nearer]);
           servers.moveTo(nearer);
         });
       }
-      await clock.wait(pauseAfter(comparisons), signal);
+      await clock.wait(backOffDelay(comparisons, pauses), signal);
     }
   }
 
@@ -113,8 +114,4 @@ export class NearestServer {
       () => false,
     );
   }
-}
-
-function pauseAfter(count: number): number {
-  return Math.min(pauses.first * 2 ** count, pauses.longest);
 }

@@ -1,5 +1,6 @@
 import type { CallSettings, CallSignalClient } from '../../../src/client/rpc/call-signal-client.js';
 import { ClientError } from '../../../src/client/client-error.js';
+import { backOffDelay } from '../../../src/platform/retry/back-off.js';
 
 /** Milliseconds before asking again. The pause doubles with each failure. */
 const pauses = { first: 1_000, longest: 30_000 };
@@ -28,7 +29,7 @@ export class ServiceSettings {
   }
 
   /** Never fails. Tries again while the connection lasts, except with older servers, which have no calls. */
-  async load(pause = pauses.first): Promise<void> {
+  async load(failures = 0): Promise<void> {
     clearTimeout(this.timer);
     try {
       this.known = await this.signals.settings({ patience: 0 });
@@ -37,8 +38,8 @@ export class ServiceSettings {
       const { final, sessionOver, reason, retryDelay = 0 } = ClientError.from(cause);
       if (!this.isOnline || final || sessionOver || reason === 'UNIMPLEMENTED') return;
       clearTimeout(this.timer);
-      const again = () => void this.load(Math.min(2 * pause, pauses.longest));
-      this.timer = setTimeout(again, Math.max(pause, retryDelay));
+      const pause = Math.max(backOffDelay(failures, pauses), retryDelay);
+      this.timer = setTimeout(() => void this.load(failures + 1), pause);
     }
   }
 }

@@ -1,3 +1,4 @@
+import { backOffDelay } from '../../../../src/platform/retry/back-off.js';
 import type { Description } from './signal.js';
 
 /** The part of RTCPeerConnection that the protocol needs. Descriptions contain all ICE candidates. */
@@ -31,8 +32,7 @@ export type PeerLinkDependencies<C> = {
 
 /** In milliseconds. */
 const times = {
-  firstRepeat: 2_000,
-  longestRepeat: 8_000,
+  repeat: { first: 2_000, longest: 8_000 },
   heals: 2_000,
   attempt: 12_000,
   unreachable: 20_000,
@@ -52,7 +52,7 @@ export class PeerLink<C extends PeerConnection> {
   /** The own description of this round, once it is complete. */
   private sdp: string | undefined;
   private isAnswered = false;
-  private repeat = { at: 0, pause: 0 };
+  private repeat = { at: 0, count: 0 };
   private wasConnected = false;
   /** When it was last connected, or created. */
   private goodTime: number;
@@ -126,7 +126,7 @@ export class PeerLink<C extends PeerConnection> {
     this.stepTime = this.roundTime;
     this.sdp = undefined;
     this.isAnswered = false;
-    this.repeat = { at: 0, pause: times.firstRepeat };
+    this.repeat = { at: 0, count: 0 };
     try {
       this.connection ??= this.parts.connect();
       const sdp = await make(this.connection);
@@ -142,8 +142,8 @@ export class PeerLink<C extends PeerConnection> {
   private send(): void {
     const { round, first, sdp, parts } = this;
     if (sdp === undefined || !this.connection) return;
-    const { pause } = this.repeat;
-    this.repeat = { at: parts.now() + pause, pause: Math.min(pause * 2, times.longestRepeat) };
+    const { count } = this.repeat;
+    this.repeat = { at: parts.now() + backOffDelay(count, times.repeat), count: count + 1 };
     parts.send({ type: parts.offers ? 'offer' : 'answer', round, first, sdp });
   }
 }

@@ -1,5 +1,6 @@
 import { Component, Suspense } from 'react';
 import type { ReactNode } from 'react';
+import { backOffDelay } from '../../../../src/platform/retry/back-off.js';
 import { Button } from '../controls/button.js';
 import { ChunkLoadError } from './lazy-component.js';
 import { Notice } from '../feedback/notice.js';
@@ -16,15 +17,15 @@ type LazyBoundaryProps = {
   readonly onlyWhenAsked?: boolean;
 };
 
-/** Milliseconds between attempts. The pause doubles each time. A part that has failed before is tried at once. */
-const pauses = { first: 1_000, longest: 16_000 };
+/** Milliseconds between attempts. A part that has failed before is tried at once. */
+const pauses = [0, 1_000, 2_000, 4_000, 8_000, 16_000] as const;
 
 type State = { readonly error?: unknown };
 
 /** A part of the page that loads later. If it fails, the rest of the page continues to work. */
 export class LazyBoundary extends Component<LazyBoundaryProps, State> {
   override state: State = {};
-  private pause = 0;
+  private failures = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   static getDerivedStateFromError(error: unknown): State {
@@ -33,8 +34,8 @@ export class LazyBoundary extends Component<LazyBoundaryProps, State> {
 
   override componentDidCatch(error: unknown) {
     if (!(error instanceof ChunkLoadError) || this.props.onlyWhenAsked === true) return;
-    this.timer = setTimeout(this.retry, this.pause);
-    this.pause = Math.min(this.pause * 2 || pauses.first, pauses.longest);
+    this.timer = setTimeout(this.retry, backOffDelay(this.failures, pauses));
+    this.failures += 1;
   }
 
   override componentWillUnmount() {

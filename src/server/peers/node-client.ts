@@ -15,6 +15,7 @@ import type { GetNodeResponse } from '../../api/holdfast/internal/v1/node_pb.js'
 import type { Node } from '../../api/holdfast/v1/cluster_pb.js';
 import { needsDns } from '../../cluster/names/address-book.js';
 import type { AddressBook } from '../../cluster/names/address-book.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
 import { nodeWindow } from '../limits/receive-windows.js';
 import { hostOf, isLoopback } from '../network/bind-address.js';
 import { throughBook } from './book-resolver.js';
@@ -73,8 +74,8 @@ type Connection = {
   bulk?: Connection;
   /** When it was last seen connected, or was created. */
   lastReady: number;
-  /** How long it may take to connect. */
-  patience: number;
+  /** Connections in a row before this one that have taken too long. */
+  failures: number;
   /** Set while the connection lasts on which `GetNode` has returned the expected id. `named`: its responses name it. */
   verified?: { readonly named: boolean } | undefined;
 };
@@ -264,8 +265,8 @@ export class NodeClient {
     if (known && !this.hangs(known)) return known;
     known?.client.close();
     known?.bulk?.client.close();
-    const patience = known ? Math.min(2 * known.patience, connectTime.longest) : connectTime.first;
-    const connection = { client: this.createClient(node), lastReady: this.now(), patience };
+    const failures = known ? known.failures + 1 : 0;
+    const connection = { client: this.createClient(node), lastReady: this.now(), failures };
     this.connections.set(key, connection);
     return connection;
   }
@@ -281,7 +282,7 @@ export class NodeClient {
     connection.bulk = {
       client: this.createClient(node, bulkPingTimeout),
       lastReady: this.now(),
-      patience: connectTime.first,
+      failures: 0,
     };
     return connection.bulk.client;
   }
@@ -311,9 +312,9 @@ export class NodeClient {
   private hangs(connection: Connection): boolean {
     if (stateOf(connection.client) === connectivityState.READY) {
       connection.lastReady = this.now();
-      connection.patience = connectTime.first;
+      connection.failures = 0;
     }
-    return this.now() - connection.lastReady > connection.patience;
+    return this.now() - connection.lastReady > backOffDelay(connection.failures, connectTime);
   }
 
   private authorityOf({ raftTls }: NodeAddress): Buffer | undefined {

@@ -7,6 +7,7 @@ import { ChatError } from '../chat/errors/chat-error.js';
 import type { Packer } from '../chat/packs/packer.js';
 import { requireInvitationsIfNew } from '../chat/service/service-settings.js';
 import { retry } from '../platform/retry/retry.js';
+import { errorMessage } from '../platform/text/error-message.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { BlockScheduler } from '../storage/blobs/block-scheduler.js';
 import { StoreError } from '../storage/kv/store-error.js';
@@ -513,7 +514,7 @@ async function listening(key: string, port: number, listen: () => Promise<number
   try {
     return await listen();
   } catch (cause) {
-    const text = cause instanceof Error ? cause.message : String(cause);
+    const text = errorMessage(cause);
     if (text.includes('EADDRNOTAVAIL')) {
       throw new StartError('host: is not an address of this machine: choose another one', { cause });
     }

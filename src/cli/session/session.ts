@@ -28,6 +28,7 @@ import { LostMessages } from '../../client/rewind/lost-messages.js';
 import { SentLog } from '../../client/rewind/sent-log.js';
 import { SecurityClient } from '../../client/rpc/security-client.js';
 import type { Account, SavedSession, SessionIdentity } from '../../client/types.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { nearest } from '../../platform/text/nearest.js';
 import { programName } from '../../platform/text/program-name.js';
 import type { Logins } from '../../terminal/login/logins.js';
@@ -424,8 +425,10 @@ async function following(done: string, action: () => Promise<void>): Promise<voi
   try {
     await action();
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new StateError(`${done}, but its files on this machine could not be removed: ${reason}`, { cause });
+    throw new StateError(
+      `${done}, but its files on this machine could not be removed: ${errorMessage(cause)}`,
+      { cause },
+    );
   }
 }
 

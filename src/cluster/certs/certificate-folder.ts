@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { chmod, mkdir, open, readFile, readdir, rm } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { dirname, join } from 'node:path';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { makeAuthority, makeNodeCertificate, ownMachine } from './certificate-maker.js';
 import type { Credentials } from './certificate-maker.js';
 
@@ -75,7 +76,7 @@ export class CertificateFolder {
   /** The certificates of the folder: the authority first, then by path. */
   async list(): Promise<readonly CertificateFacts[]> {
     const names = await readdir(this.path).catch((cause: unknown) => {
-      throw new CertificateError(`${this.path} cannot be read: ${reasonOf(cause)}`, { cause });
+      throw new CertificateError(`${this.path} cannot be read: ${errorMessage(cause)}`, { cause });
     });
     const paths = names.filter((name) => name.endsWith('.pem')).map((name) => join(this.path, name));
     const all = await Promise.all(paths.map((path) => readFacts(path)));
@@ -165,7 +166,7 @@ async function readText(path: string): Promise<string> {
   try {
     return await readFile(path, 'utf8');
   } catch (cause) {
-    throw new CertificateError(`${path} cannot be read: ${reasonOf(cause)}`, { cause });
+    throw new CertificateError(`${path} cannot be read: ${errorMessage(cause)}`, { cause });
   }
 }
 
@@ -186,15 +187,11 @@ async function create(path: string, text: string, mode: number): Promise<void> {
     const there = (cause as NodeJS.ErrnoException).code === 'EEXIST';
     const reason = there
       ? 'is there already, and is never overwritten'
-      : `cannot be written: ${reasonOf(cause)}`;
+      : `cannot be written: ${errorMessage(cause)}`;
     throw new CertificateError(`${path} ${reason}`, { cause });
   }
 }
 
 export function dateOf(time: Date): string {
   return time.toISOString().slice(0, 10);
-}
-
-function reasonOf(cause: unknown): string {
-  return cause instanceof Error ? cause.message : String(cause);
 }

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { JobObserver } from '../../platform/jobs/job.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { EtcdClient } from '../etcd-client/etcd-client.js';
 import { AddressBook } from '../names/address-book.js';
 import { NameFallback } from '../names/name-fallback.js';
@@ -545,8 +546,7 @@ async function readTransport(tls: PeerTls | undefined): Promise<PeerTransport> {
   try {
     return await openTransport(tls);
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    const message = `the certificates for the Raft port cannot be read: ${reason}`;
+    const message = `the certificates for the Raft port cannot be read: ${errorMessage(cause)}`;
     throw new EngineError('START_FAILED', message, { cause });
   }
 }

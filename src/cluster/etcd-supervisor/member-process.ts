@@ -1,6 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { errorMessage } from '../../platform/text/error-message.js';
 import type { MemberRoute } from '../names/name-fallback.js';
 import type { EngineLogger } from './engine-logger.js';
 import { MemberLog } from './member-log.js';
@@ -109,7 +110,7 @@ export class MemberProcess {
       const { exitCode, signalCode } = this.child;
       return { status: exitCode, signal: signalCode, reason: this.log.reason(signalCode !== null) };
     } catch (error) {
-      return { status: null, signal: null, reason: error instanceof Error ? error.message : String(error) };
+      return { status: null, signal: null, reason: errorMessage(error) };
     } finally {
       this.ended = true;
     }

@@ -1,4 +1,5 @@
 import { backOffDelay } from '../../platform/retry/back-off.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { dataLost, portTaken, EngineError } from './engine-error.js';
 import { rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -209,7 +210,7 @@ export class Member {
       const process = await this.launch();
       return (await this.readyOrEnded(process)) ?? process;
     } catch (error) {
-      return { status: null, signal: null, reason: error instanceof Error ? error.message : String(error) };
+      return { status: null, signal: null, reason: errorMessage(error) };
     }
   }
 

@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createLogUpdate } from 'log-update';
 import { makeFolder } from '../../platform/folder/make-folder.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { CertificateFolder, authorityDays } from '../certs/certificate-folder.js';
 import type { MemberStatus } from '../etcd-supervisor/member-status.js';
 import { PlanError, certificatesOf, configOf, raftCertificatesOf, webAddressOf } from './cluster-plan.js';
@@ -48,8 +49,7 @@ export class ClusterLauncher {
       await makeFolder(folder);
       writeFileSync(configPath, `${JSON.stringify(configOf(this.plan), undefined, 2)}\n`);
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
-      throw new PlanError(`--data: ${folder} cannot be written: ${reason}`, { cause });
+      throw new PlanError(`--data: ${folder} cannot be written: ${errorMessage(cause)}`, { cause });
     }
     // Only the nodes see the certificates of the Raft ports, so these last as long as the authority.
     await provideCertificates(raftCertificatesOf(this.plan), authorityDays);

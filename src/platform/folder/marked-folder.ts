@@ -1,6 +1,7 @@
 import { chmod, open, readFile, rename } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
+import { errorMessage } from '../text/error-message.js';
 import { FolderError, isForeign } from './folder-error.js';
 import { FolderLock } from './folder-lock.js';
 import { makeFolder } from './make-folder.js';
@@ -147,7 +148,7 @@ async function provide(path: string): Promise<void> {
 function unwritable(path: string, cause: unknown): FolderError {
   const { code } = cause as NodeJS.ErrnoException;
   const isFile = code === 'EEXIST' || code === 'ENOTDIR';
-  const message = cause instanceof Error ? cause.message : String(cause);
+  const message = errorMessage(cause);
   const advice = isForeign(cause) ? '; if it belongs to another user, give it to this one with chown -R' : '';
   const reason = isFile ? 'it is a file, or in one' : message + advice;
   return new FolderError('UNWRITABLE', `data folder ${path} cannot be written: ${reason}`, { cause });

@@ -1,6 +1,7 @@
 import { chmod, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { errorMessage } from '../text/error-message.js';
 import type { DownloadProgress } from './download.js';
 import { downloadRelease, pinnedRelease } from './etcd-release.js';
 import type { EtcdRelease } from './etcd-release.js';
@@ -76,7 +77,7 @@ export async function provideEtcd({
         return await install(target, await debianFiles(suite, signal), accepts);
       } catch (error) {
         signal?.throwIfAborted();
-        reasons.add(messageOf(error));
+        reasons.add(errorMessage(error));
       }
     }
     try {
@@ -84,11 +85,11 @@ export async function provideEtcd({
       return await install(target, { program, copyright: releaseCopyright }, accepts);
     } catch (cause) {
       const debian = [...reasons].join('; ');
-      throw new Error(`etcd's release: ${messageOf(cause)}. Debian's package: ${debian}`, { cause });
+      throw new Error(`etcd's release: ${errorMessage(cause)}. Debian's package: ${debian}`, { cause });
     }
   } catch (cause) {
     signal?.throwIfAborted();
-    throw new ProvideError(`etcd is missing and could not be fetched (${messageOf(cause)}): ${advice}`, {
+    throw new ProvideError(`etcd is missing and could not be fetched (${errorMessage(cause)}): ${advice}`, {
       cause,
     });
   }
@@ -127,10 +128,6 @@ async function install(
   } finally {
     await rm(fetched, { force: true });
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 async function versionOf(program: string): Promise<string> {

@@ -4,6 +4,7 @@ import type { Logger } from 'pino';
 import { AcmeError } from '../../adapters/acme/certificate-authority.js';
 import type { CertificateAuthority, Challenge } from '../../adapters/acme/certificate-authority.js';
 import type { Time } from '../../chat/context/types.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { noFailures, noHolder, noOrder } from './acme-records.js';
 import type { OrderRecord } from './acme-records.js';
 import type { AcmeStore, NameState } from './acme-store.js';
@@ -202,6 +203,6 @@ export class Renewal {
 
 /** One line of limited length. The CA quotes whatever the name's address has responded. */
 export function messageOf(error: unknown): string {
-  const text = error instanceof Error ? error.message : String(error);
+  const text = errorMessage(error);
   return text.replaceAll(/[\p{C}\s]+/gu, ' ').slice(0, maxErrorLength);
 }

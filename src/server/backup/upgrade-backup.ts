@@ -3,6 +3,7 @@ import type { Logger } from 'pino';
 import { newestSchema } from '../../chat/store-access/schema.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
 import { replaceFile } from '../../platform/folder/replace-file.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import type { Store } from '../../storage/kv/store.js';
 import { withBlobs } from '../blobs/with-blobs.js';
 import type { Config } from '../config/config.js';
@@ -46,9 +47,8 @@ export async function backUpBeforeUpgrade(
     });
     return path;
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause);
     throw new StartError(
-      `the data needs an upgrade, but cannot be backed up to ${path} first: ${reason}; fix this, then start again`,
+      `the data needs an upgrade, but cannot be backed up to ${path} first: ${errorMessage(cause)}; fix this, then start again`,
       { cause },
     );
   }

@@ -1,5 +1,6 @@
 import type { Logger } from 'pino';
 import { Job } from '../../platform/jobs/job.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import type { LmdbStore } from '../../storage/lmdb/lmdb-store.js';
 import type { Condition } from '../health/conditions.js';
 import { erasureOverdue } from './erasure-conditions.js';
@@ -23,7 +24,7 @@ export class DatabaseErasure {
       interval: (failures) => (failures > 0 ? retryPause : interval),
       run: async () => this.run(),
       onError: (err, failures) => {
-        this.obstacle = err instanceof Error ? err.message : String(err);
+        this.obstacle = errorMessage(err);
         if (failures === 1) logger.warn({ err }, 'deleted data could not be erased from the database yet');
       },
     });

@@ -2,6 +2,7 @@ import { X509Certificate, createPrivateKey } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { createSecureContext } from 'node:tls';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { whyUnreadable } from '../../platform/text/why-unreadable.js';
 import { ConfigError } from '../config/config.js';
 import type { TlsConfig } from '../config/config.js';
@@ -39,7 +40,7 @@ export async function readTlsFiles({ cert, key, ca }: TlsConfig, section = 'tls'
   try {
     createSecureContext({ cert: certBytes, key: keyBytes });
   } catch (cause) {
-    throw new ConfigError(`${section}.cert: ${cert} cannot be used: ${reasonOf(cause)}`, { cause });
+    throw new ConfigError(`${section}.cert: ${cert} cannot be used: ${errorMessage(cause)}`, { cause });
   }
   if (ca !== undefined && caBytes) {
     const authorities = parse(`${section}.ca`, ca, caBytes);
@@ -120,8 +121,4 @@ function privateKey(name: string, path: string, bytes: Buffer): KeyObject {
 
 function isIssuer(authority: X509Certificate, one: X509Certificate): boolean {
   return one.checkIssued(authority) && one.verify(authority.publicKey);
-}
-
-function reasonOf(cause: unknown): string {
-  return cause instanceof Error ? cause.message : String(cause);
 }

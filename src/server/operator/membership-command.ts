@@ -6,9 +6,7 @@ import type {
   MemberHealth,
   MembershipOptions,
 } from '../../cluster/etcd-supervisor/membership.js';
-import { PeerClient, openTransport } from '../../cluster/etcd-supervisor/peer-client.js';
 import type { PeerTls } from '../../cluster/etcd-supervisor/peer-client.js';
-import { AddressBook } from '../../cluster/names/address-book.js';
 import { RepairStore } from '../../cluster/repair/repair-store.js';
 import { programName } from '../../platform/text/program-name.js';
 import { ConfigError, peerTlsOf } from '../config/config.js';
@@ -16,6 +14,7 @@ import { readLocalConfig } from '../config/local-config.js';
 import type { LocalConfigRequest } from '../config/local-config.js';
 import { StartError } from '../process/start-error.js';
 import { openLocalEtcd } from './local-etcd.js';
+import { openPeerClient } from './open-peer-client.js';
 
 export type { ClusterMember, MemberHealth };
 
@@ -56,12 +55,7 @@ export async function withMembership<T>(
   const { serverData, cluster } = config;
   if (!cluster)
     throw new ConfigError("a single server has no members: name a node's configuration with --config");
-  const transport = await openTransport(peerTlsOf(config)).catch((cause: unknown) => {
-    const reason = cause instanceof Error ? cause.message : String(cause);
-    throw new StartError(`the node's certificates cannot be read: ${reason}`, { cause });
-  });
-  const { lookup } = await AddressBook.readAndCheck(join(serverData, cluster.nodeId));
-  const peers = new PeerClient({ ...transport, lookup });
+  const peers = await openPeerClient(config, join(serverData, cluster.nodeId));
   const { client, close } = await openLocalEtcd(serverData, cluster.nodeId);
   try {
     return await act(new OperatorMembership(new RepairStore(client), { client, peers }), {

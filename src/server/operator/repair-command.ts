@@ -1,16 +1,15 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
-import { PeerClient, openTransport } from '../../cluster/etcd-supervisor/peer-client.js';
-import { AddressBook } from '../../cluster/names/address-book.js';
 import { readRepairRecord } from '../../cluster/repair/repair-record.js';
-import { ConfigError, peerTlsOf } from '../config/config.js';
+import { ConfigError } from '../config/config.js';
 import { readLocalConfig } from '../config/local-config.js';
 import type { LocalConfigRequest } from '../config/local-config.js';
 import { StartError } from '../process/start-error.js';
 import { askOtherMembers } from '../repair/await-repair.js';
 import { repairBlocked } from '../repair/repair-conditions.js';
 import { isRepairRequested, requestRepair } from '../repair/repair-files.js';
+import { openPeerClient } from './open-peer-client.js';
 import { operatorSocketIn } from './operator-client.js';
 
 /** Milliseconds for which the command follows the repair, and between two looks. */
@@ -37,11 +36,7 @@ export async function repairNode(request: LocalConfigRequest): Promise<RepairOut
     throw new StartError(
       `${folder} has no node that this user can read: use sudo, or if the folder is lost, replace the node (docs/admin/failures.md)`,
     );
-  const transport = await openTransport(peerTlsOf(config)).catch((cause: unknown) => {
-    throw new StartError(`the node's certificates cannot be read: ${(cause as Error).message}`, { cause });
-  });
-  const { lookup } = await AddressBook.readAndCheck(folder);
-  const { missing } = await askOtherMembers(record, new PeerClient({ ...transport, lookup }));
+  const { missing } = await askOtherMembers(record, await openPeerClient(config, folder));
   if (missing) {
     const { message, remedy } = repairBlocked(nodeId, missing);
     throw new StartError(`${message} ${remedy}`);

@@ -9,6 +9,7 @@ import type { Peers } from '../../cluster/etcd-supervisor/peers.js';
 import type { Repair, RepairStore, StoredRepairs } from '../../cluster/repair/repair-store.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 
 /** Milliseconds between runs, and for a response on a Raft port. */
 const interval = 1_000;
@@ -46,7 +47,7 @@ export class RepairCoordinator {
       ...{ name: 'node_repairs', observer: dependencies.jobObserver, interval },
       run: async () =>
         this.run().catch(async (error: unknown) => {
-          const waiting = error instanceof Error ? error.message : String(error);
+          const waiting = errorMessage(error);
           await Promise.all([...this.waiting.values()].map(async (node) => this.tell(node, { waiting })));
           throw error;
         }),

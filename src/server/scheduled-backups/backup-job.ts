@@ -10,6 +10,7 @@ import type { BackupSchedule, Time } from '../../model/types.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import type { Store } from '../../storage/kv/store.js';
 import { targetName } from '../config/backup-config.js';
 import type { BackupConfig } from '../config/backup-config.js';
@@ -210,7 +211,7 @@ export class BackupJob {
     try {
       return await this.options.take(end.signal);
     } catch (error) {
-      return { error: error instanceof Error ? error.message : String(error) };
+      return { error: errorMessage(error) };
     } finally {
       this.job.signal.removeEventListener('abort', onClose);
       end.abort();

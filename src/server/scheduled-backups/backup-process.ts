@@ -6,6 +6,7 @@ import { S3Target } from '../../data/repository/s3-target.js';
 import type { Target } from '../../data/repository/target.js';
 import { writeSnapshot } from '../../data/repository/write-snapshot.js';
 import type { Time } from '../../model/types.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { withBlobs } from '../blobs/with-blobs.js';
@@ -128,14 +129,10 @@ async function takeSnapshot(config: ConfigWithBackup, target: Target): Promise<v
   }
 }
 
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
-
 async function main(): Promise<void> {
   const { config, incarnation } = await ask('task');
   const target = openTarget(config.backup);
-  await takeSnapshot(config, target).catch(async (error: unknown) => ask('failed', messageOf(error)));
+  await takeSnapshot(config, target).catch(async (error: unknown) => ask('failed', errorMessage(error)));
   // Also after a failure, whose leftovers may have filled the target.
   const { now, confirmed } = await serviceClock();
   if (confirmed) {
@@ -147,7 +144,7 @@ async function main(): Promise<void> {
           `old backups of another service (series ${abandonedSeries.join(', ')}) are not removed: see docs/admin/scheduled-backups.md`,
         );
     } catch (error) {
-      await ask('failed', `the rotation failed: ${messageOf(error)}`);
+      await ask('failed', `the rotation failed: ${errorMessage(error)}`);
     }
   }
   await ask('done');

@@ -1,5 +1,6 @@
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import type { EtcdErrorCode } from '../../cluster/etcd-client/etcd-error.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { StoreError } from '../kv/store-error.js';
 import type { StoreErrorCode } from '../kv/store-error.js';
 
@@ -37,5 +38,5 @@ export function readError(cause: unknown): StoreError {
 
 function toEtcdError(cause: unknown): EtcdError {
   if (cause instanceof EtcdError) return cause;
-  return new EtcdError('OUTCOME_UNKNOWN', cause instanceof Error ? cause.message : String(cause), { cause });
+  return new EtcdError('OUTCOME_UNKNOWN', errorMessage(cause), { cause });
 }

@@ -1,4 +1,5 @@
 import { FolderError, isForeign, notOwn } from '../../platform/folder/folder-error.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import { StoreError } from '../kv/store-error.js';
 import type { StoreErrorCode } from '../kv/store-error.js';
 import { DamagedDatabase } from './damaged-database.js';
@@ -47,7 +48,7 @@ export async function orDamaged<T>(database: string, open: () => T | Promise<T>)
     return await open();
   } catch (cause) {
     if (cause instanceof FolderError) throw cause;
-    const reason = isForeign(cause) ? notOwn : cause instanceof Error ? cause.message : String(cause);
+    const reason = isForeign(cause) ? notOwn : errorMessage(cause);
     if (codes.get((cause as { code?: unknown }).code) === 'CORRUPT')
       throw new DamagedDatabase(database, reason);
     const message = `the database ${database} cannot be opened: ${reason}`;

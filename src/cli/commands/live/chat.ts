@@ -1,6 +1,7 @@
 import { Option } from 'commander';
 import type { Command } from 'commander';
 import type { SavedSession } from '../../../client/types.js';
+import { errorMessage } from '../../../platform/text/error-message.js';
 import { programName } from '../../../platform/text/program-name.js';
 import type { MessageRunner } from '../../../terminal/workspace/message-alerts.js';
 import { CliError, exitStatus } from '../../errors/cli-error.js';
@@ -60,7 +61,7 @@ function runner(session: CliSession, saved: SavedSession, line: string): Message
       const ending = await command.run(message, input, group);
       return ending.status === 0 ? undefined : `Your command ${describeEnding(ending)}.`;
     } catch (error) {
-      return `Your command cannot be started: ${error instanceof Error ? error.message : String(error)}.`;
+      return `Your command cannot be started: ${errorMessage(error)}.`;
     }
   };
 }

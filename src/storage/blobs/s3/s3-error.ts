@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import { errorMessage } from '../../../platform/text/error-message.js';
 import { BlobError } from '../blob-store.js';
 
 /** A refusal by an S3-compatible store. `code` is one of its own, such as `NoSuchKey`. */
@@ -78,5 +79,5 @@ export function asBlobError(cause: unknown): BlobError {
 export function messageOf(error: unknown): string {
   // A failed connection to a host with several addresses has no message of its own.
   if (error instanceof AggregateError) return error.errors.map(messageOf).join(', ');
-  return error instanceof Error ? error.message : String(error);
+  return errorMessage(error);
 }

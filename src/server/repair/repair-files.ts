@@ -29,12 +29,6 @@ export async function deleteSetAside(nodeFolder: string): Promise<void> {
   await rm(join(nodeFolder, damagedFolder), { recursive: true, force: true });
 }
 
-/** The index may contain what the damaged data said. The node builds a new one. */
-export async function clearSearchIndex(nodeFolder: string): Promise<void> {
-  const folder = join(nodeFolder, 'search');
-  for (const name of await namesIn(folder)) await rm(join(folder, name), { recursive: true, force: true });
-}
-
 /** Makes a complete node folder in `conflicts` from the data that was set aside, and the files. */
 export async function preserve(nodeFolder: string, time: number): Promise<void> {
   const target = join(nodeFolder, conflictsFolder, new Date(time).toISOString().replaceAll(':', '-'));

@@ -6,6 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Logger } from 'pino';
+import { removeIndexes } from '../../adapters/search-index/index-files.js';
 import type { DataGuard } from '../../cluster/etcd-supervisor/data-guard.js';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
 import type { Engine } from '../../cluster/etcd-supervisor/engine.js';
@@ -198,7 +199,8 @@ export class SelfRepair implements DataGuard {
     await witnesses.forget({ isConflict: damage?.kind === 'conflict' });
     await files.setAside(folder.path);
     if (damage?.kind === 'conflict') await files.preserve(folder.path, time);
-    await files.clearSearchIndex(folder.path);
+    // The index may contain what the damaged data said. The node builds a new one.
+    removeIndexes(join(folder.path, 'search'));
     await folder.forgetMember();
     const blamesDisk = damage !== undefined && damage.kind !== 'requested' && damage.kind !== 'conflict';
     await this.note({

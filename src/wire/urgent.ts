@@ -12,7 +12,7 @@ export const urgentReaches = new Names<UrgentReach, api.UrgentReach>({
   noDevice: api.UrgentReach.NO_DEVICE,
 });
 
-export const urgentSenders = new Names<UrgentSenders, api.UrgentSenders>({
+const urgentSenders = new Names<UrgentSenders, api.UrgentSenders>({
   members: api.UrgentSenders.MEMBERS,
   admins: api.UrgentSenders.ADMINS,
   nobody: api.UrgentSenders.NOBODY,

@@ -1,7 +1,7 @@
 import { timeoutSignal } from '../../platform/jobs/timeout-signal.js';
 
 /** The other end did not answer in time, or not with anything that makes sense of it. It may later. */
-export class OutageError extends Error {
+class OutageError extends Error {
   override readonly name = 'OutageError';
 }
 

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
+import { keepRunning } from '../../platform/keep-running.js';
 import { packagePath } from '../../platform/package-path.js';
 import type { DecoderResponse, DecoderJob } from './decoder-job.js';
 
@@ -124,7 +125,7 @@ class DecoderProcess {
     this.last += 1;
     const id = this.last;
     const began = performance.now();
-    this.keepRunning(true);
+    keepRunning(this.child, true);
     const answer = await new Promise<DecoderResponse | DecoderError>((settle) => {
       const late = setTimeout(() => {
         this.kill();
@@ -142,7 +143,7 @@ class DecoderProcess {
     });
     this.waiting.delete(id);
     this.worked += performance.now() - began;
-    if (this.isIdle) this.keepRunning(false);
+    if (this.isIdle) keepRunning(this.child, false);
     if (answer instanceof DecoderError) throw answer;
     if (answer.error) throw new DecoderError(answer.error.message, answer.error.isOurs);
     return answer;
@@ -166,16 +167,5 @@ class DecoderProcess {
     this.kill();
     for (const { settle } of this.waiting.values())
       settle(new DecoderError(`the process that decodes pictures ${how}`));
-  }
-
-  /** An idle process does not keep this program running. */
-  private keepRunning(isNeeded: boolean): void {
-    if (isNeeded) {
-      this.child.ref();
-      this.child.channel?.ref();
-    } else {
-      this.child.unref();
-      this.child.channel?.unref();
-    }
   }
 }

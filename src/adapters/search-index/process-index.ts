@@ -9,6 +9,7 @@ import type {
   IndexWrite,
   SearchIndex,
 } from '../../chat/search/search-index.js';
+import { keepRunning } from '../../platform/keep-running.js';
 import { packagePath } from '../../platform/package-path.js';
 import type { IndexJobResponse, IndexJobs, NumberedIndexJob } from './index-job.js';
 
@@ -141,7 +142,7 @@ class IndexProcess {
   async run(job: NumberedIndexJob['job']): Promise<Exclude<IndexJobResponse, { readonly error: string }>> {
     this.last += 1;
     const id = this.last;
-    this.keepRunning(true);
+    keepRunning(this.child, true);
     const late = setTimeout(() => this.child.kill('SIGKILL'), patience);
     const answered = new Promise<IndexJobResponse>((settle) => {
       this.waiting.set(id, settle);
@@ -153,7 +154,7 @@ class IndexProcess {
     const answer = await answered;
     clearTimeout(late);
     this.waiting.delete(id);
-    if (this.isIdle) this.keepRunning(false);
+    if (this.isIdle) keepRunning(this.child, false);
     if ('error' in answer) throw new SearchIndexError(answer.error);
     return answer;
   }
@@ -161,7 +162,7 @@ class IndexProcess {
   /** Ends the process after its last answer. */
   async stop(): Promise<void> {
     this.ended = true;
-    this.keepRunning(true);
+    keepRunning(this.child, true);
     await this.latest;
     if (this.child.connected) this.child.disconnect();
     await this.exit;
@@ -170,16 +171,5 @@ class IndexProcess {
   private end(how: string): void {
     this.ended = true;
     for (const [id, settle] of this.waiting) settle({ id, error: `the process of the search index ${how}` });
-  }
-
-  /** An idle process does not keep this program running. */
-  private keepRunning(isNeeded: boolean): void {
-    if (isNeeded) {
-      this.child.ref();
-      this.child.channel?.ref();
-    } else {
-      this.child.unref();
-      this.child.channel?.unref();
-    }
   }
 }

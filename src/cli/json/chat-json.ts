@@ -23,7 +23,7 @@ import { threadFieldsJson, threadJson } from './threads-json.js';
 
 // The output of `--json` (docs/api/cli-json.md): field names of the API, plain numbers, times in ISO 8601.
 
-export function nodeJson(node: ClusterNode) {
+function nodeJson(node: ClusterNode) {
   return {
     id: node.id,
     server_address: node.serverAddress,

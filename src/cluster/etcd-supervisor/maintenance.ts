@@ -39,7 +39,7 @@ export type MaintenanceTiming = {
   readonly longestDefragmentation: number;
 };
 
-export const defaultMaintenanceTiming: MaintenanceTiming = {
+const defaultMaintenanceTiming: MaintenanceTiming = {
   poll: 2_000,
   compaction: 30_000,
   history: 120_000,

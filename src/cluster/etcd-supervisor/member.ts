@@ -1,7 +1,8 @@
+import { exists } from '../../platform/folder/exists.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import { errorMessage } from '../../platform/text/error-message.js';
 import { dataLost, portTaken, EngineError } from './engine-error.js';
-import { rm, stat } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { MemberRoute } from '../names/name-fallback.js';
@@ -298,11 +299,4 @@ function isPassing({ reason }: MemberExit): boolean {
 
 function closed(): EngineError {
   return new EngineError('CLOSED', 'the engine was closed while it started');
-}
-
-async function exists(path: string): Promise<boolean> {
-  return stat(path).then(
-    () => true,
-    () => false,
-  );
 }

@@ -19,7 +19,7 @@ const systemNames: ReadonlySet<string> = new Set([
 const systemPattern = /^(\._.*|\.Trash(-\d+)?|\.nfs[0-9a-f]+)$/;
 
 /** Whether a file system or a desktop creates this name by itself. Such an entry is never opened or changed. */
-export function isSystemEntry(name: string): boolean {
+function isSystemEntry(name: string): boolean {
   return systemNames.has(name) || systemPattern.test(name);
 }
 

@@ -50,7 +50,7 @@ export function damageConditions(node: DamagedNode, waiting?: string): Condition
 /** The other nodes that do not run with intact data, and how many of them a repair needs. */
 export type MissingNodes = { readonly names: readonly string[]; readonly needed: number };
 
-export function describeMissing({ names, needed }: MissingNodes): string {
+function describeMissing({ names, needed }: MissingNodes): string {
   if (needed > names.length) return 'the cluster has too few other nodes';
   return `${needed < names.length ? `${needed} of ` : ''}${names.join(', ')} must be running with intact data`;
 }

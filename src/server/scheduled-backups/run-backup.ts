@@ -3,6 +3,7 @@ import { records } from '../../chat/records/records.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { keys } from '../../chat/store-keys/keys.js';
 import { provideBackupSecret } from '../../data/repository/backup-secret.js';
+import { keepRunning } from '../../platform/keep-running.js';
 import { packagePath } from '../../platform/package-path.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
@@ -50,8 +51,7 @@ export async function runBackup(options: RunOptions): Promise<BackupOutcome> {
       signal.removeEventListener('abort', onAbort);
       child.removeAllListeners('message');
       child.kill('SIGKILL');
-      child.unref();
-      child.channel?.unref();
+      keepRunning(child, false);
       resolve({ error, ...outcome });
     };
     const onAbort = (): void => end((signal.reason as Error).message);

@@ -78,7 +78,7 @@ export function hashOf(block: Uint8Array): Buffer {
 }
 
 /** The expected hash of the block with this number. */
-export function hashAt({ hashes }: Chunk, block: number): Uint8Array {
+function hashAt({ hashes }: Chunk, block: number): Uint8Array {
   return hashes.subarray(block * hashBytes, (block + 1) * hashBytes);
 }
 

@@ -1,7 +1,5 @@
-import { fromBinary } from '@bufbuild/protobuf';
-import { WalRecordSchema } from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
 import type { WalRecord } from '../../cluster/etcd-client/api/etcdserverpb/log_pb.js';
-import { crc32c, recordTypes } from './wal-records.js';
+import { crc32c, decodeRecord, recordTypes } from './wal-records.js';
 
 /** Bytes of a frame's length. Frames begin at multiples of this. */
 const lengthBytes = 8;
@@ -18,7 +16,7 @@ export class IntactRecords {
       const start = at + lengthBytes;
       const isFrame =
         length > 0 && segment.readUInt32LE(at + 4) === (padding === 0 ? 0 : (0x80 | padding) * 2 ** 24);
-      const record = isFrame ? decode(segment.subarray(start, start + length)) : undefined;
+      const record = isFrame ? decodeRecord(segment.subarray(start, start + length)) : undefined;
       at = record ? start + length + padding : start;
       if (!record) continue;
       const expected =
@@ -26,13 +24,5 @@ export class IntactRecords {
       this.crc = record.crc;
       yield record.crc === expected ? record : 'gap';
     }
-  }
-}
-
-function decode(bytes: Buffer): WalRecord | undefined {
-  try {
-    return fromBinary(WalRecordSchema, bytes);
-  } catch {
-    return undefined;
   }
 }

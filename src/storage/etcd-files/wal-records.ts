@@ -17,7 +17,7 @@ export function* walRecords(segment: Buffer, isLast: boolean): Generator<WalReco
     if (length === 0) return;
     const start = at + lengthBytes;
     at = start + length + (segment.readUInt8(start - 1) & 7);
-    const record = decode(segment.subarray(start, start + length));
+    const record = decodeRecord(segment.subarray(start, start + length));
     if (record) crc = record.type === recordTypes.crc ? record.crc : crc32c(record.data, crc);
     if (record?.crc === crc) yield record;
     else if (isLast && isTorn(segment, start, at)) return;
@@ -25,7 +25,7 @@ export function* walRecords(segment: Buffer, isLast: boolean): Generator<WalReco
   }
 }
 
-function decode(bytes: Buffer): WalRecord | undefined {
+export function decodeRecord(bytes: Buffer): WalRecord | undefined {
   try {
     return fromBinary(WalRecordSchema, bytes);
   } catch {

@@ -1,6 +1,7 @@
 import { rm, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { exists } from '../../platform/folder/exists.js';
 import { FolderError } from '../../platform/folder/folder-error.js';
 import {
   MarkedFolder,
@@ -138,13 +139,6 @@ async function explainMarker(path: string, cause: unknown): Promise<unknown> {
   const marker = JSON.stringify({ format: kind.format, version: kind.version });
   const message = `${join(path, markerName)} is missing or damaged: if the folder has a Holdfast server's data, write ${marker} into that file; otherwise choose another folder`;
   return new FolderError('FOREIGN', message, { cause });
-}
-
-async function exists(path: string): Promise<boolean> {
-  return stat(path).then(
-    () => true,
-    () => false,
-  );
 }
 
 /** Whether a folder is missing or unused. Other problems appear when the folder is opened. */

@@ -4,7 +4,7 @@ import type { TypedSearch } from './typed-search.js';
 // Filters in the typed text of a search. A whole one, such as `from:ben`, leaves the text and stands before it. The
 // one at the cursor is still being typed.
 
-export const filterNames = ['from', 'in', 'before', 'after', 'on', 'has'] as const;
+const filterNames = ['from', 'in', 'before', 'after', 'on', 'has'] as const;
 export type FilterName = (typeof filterNames)[number];
 
 /** A filter that is being typed. `value`: what follows the colon. `start` and `end`: its place in the text. */

@@ -7,7 +7,8 @@ import { formatRoute } from '../navigation/route.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { classes } from '../ui/styles/classes.js';
 import badges from '../ui/styles/unread-badge.module.css';
-import { briefTime, exactTime } from '../ui/time/times.js';
+import { briefTime } from '../ui/time/times.js';
+import { Timestamp } from '../ui/time/timestamp.js';
 import styles from './activity-row.module.css';
 
 /** A link to the item's message. `group`: the title of its group. */
@@ -38,13 +39,7 @@ export function ActivityRow({ item, group }: { readonly item: ActivityItem; read
               {t('list.unread')}
             </span>
           )}{' '}
-          <time
-            className={styles.time}
-            dateTime={new Date(createTime).toISOString()}
-            title={exactTime(createTime)}
-          >
-            {briefTime(createTime, Date.now())}
-          </time>
+          <Timestamp className={styles.time} time={createTime} text={briefTime(createTime, Date.now())} />
         </span>{' '}
         <span className={rows.name}>
           <UrgentBadge message={message} />

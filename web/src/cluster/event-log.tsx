@@ -1,6 +1,7 @@
 import { Section } from '../ui/layout/section.js';
-import { exactTime, localFormat } from '../ui/time/times.js';
+import { localFormat } from '../ui/time/times.js';
 import { t } from '../i18n/translate.js';
+import { Timestamp } from '../ui/time/timestamp.js';
 import styles from './event-log.module.css';
 import type { ClusterEvent } from './use-cluster.js';
 
@@ -23,9 +24,7 @@ export function EventLog({
         <ol className={styles.list}>
           {happenings.map(({ key, time, text }) => (
             <li key={key} className={styles.one}>
-              <time className={styles.time} dateTime={new Date(time).toISOString()} title={exactTime(time)}>
-                {seconds.format(time)}
-              </time>
+              <Timestamp className={styles.time} time={time} text={seconds.format(time)} />
               {text}
             </li>
           ))}

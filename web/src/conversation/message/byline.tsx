@@ -3,7 +3,8 @@ import type { Time } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { Avatar } from '../../people/avatar.js';
 import { classes } from '../../ui/styles/classes.js';
-import { clockTime, exactTime } from '../../ui/time/times.js';
+import { clockTime } from '../../ui/time/times.js';
+import { Timestamp } from '../../ui/time/timestamp.js';
 import styles from './team-row.module.css';
 
 type BylineProps = {
@@ -26,9 +27,7 @@ export function Byline({ name, username, href, time, first }: BylineProps) {
           <bdi className={classes(!isBot(username) && styles.cut)}>{name || t('common.deletedAccount')}</bdi>
         </a>
       )}{' '}
-      <time dateTime={new Date(time).toISOString()} title={exactTime(time)}>
-        {clockTime(time)}
-      </time>{' '}
+      <Timestamp time={time} text={clockTime(time)} />{' '}
     </div>
   );
 }

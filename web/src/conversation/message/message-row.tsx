@@ -7,6 +7,7 @@ import type { Message } from '../../../../src/client/types.js';
 import { CallRow } from '../../calls/lazy.js';
 import { urgentOf } from '../../model/messages/use-urgent.js';
 import { useLayout } from '../../session/layout.js';
+import { Timestamp } from '../../ui/time/timestamp.js';
 import { UrgentCard } from '../urgent/urgent-card.js';
 import { Byline } from './byline.js';
 import { BotButtons, HoverBar, MessageMenu, MessageQuote, Reactions, ReadReceipt } from './lazy.js';
@@ -272,11 +273,7 @@ function Foot({ message, reader, actions, withTime }: FootProps) {
           {t('conversation.edited')}
         </button>
       )}
-      {withTime && (
-        <time dateTime={new Date(createTime).toISOString()} title={exactTime(createTime)}>
-          {clockTime(createTime)}
-        </time>
-      )}
+      {withTime && <Timestamp time={createTime} text={clockTime(createTime)} />}
       {senderId === reader.accountId && !deleted && (
         <>
           <CheckIcon size={14} />

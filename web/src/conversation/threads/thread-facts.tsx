@@ -2,7 +2,8 @@ import { useSyncExternalStore } from 'react';
 import type { Thread } from '../../../../src/client/types.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
-import { briefTime, exactTime } from '../../ui/time/times.js';
+import { briefTime } from '../../ui/time/times.js';
+import { Timestamp } from '../../ui/time/timestamp.js';
 import { useToday } from '../../ui/time/use-today.js';
 import { t } from '../../i18n/translate.js';
 import { threadDraft } from './thread-draft.js';
@@ -36,13 +37,7 @@ export function ThreadFacts({ thread }: { readonly thread: Thread }) {
         <span className={styles.time}>{t('threads.draft')}</span>
       ) : (
         lastTime > 0 && (
-          <time
-            className={styles.time}
-            dateTime={new Date(lastTime).toISOString()}
-            title={exactTime(lastTime)}
-          >
-            {briefTime(lastTime, Date.now())}
-          </time>
+          <Timestamp className={styles.time} time={lastTime} text={briefTime(lastTime, Date.now())} />
         )
       )}{' '}
       <UnreadMark thread={thread} />

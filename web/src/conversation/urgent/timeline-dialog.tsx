@@ -17,6 +17,7 @@ import { Dialog } from '../../ui/layout/dialog.js';
 import dialogs from '../../ui/styles/message-dialogs.module.css';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { exactTime, isSameDay, localFormat } from '../../ui/time/times.js';
+import { Timestamp } from '../../ui/time/timestamp.js';
 import { maxNamed, namesOf } from './few-names.js';
 import { storyOf } from './story.js';
 import type { Attempt, Chapter, Named, Outcome } from './story.js';
@@ -98,10 +99,7 @@ function ChapterItem({ chapter, message, urgent }: ChapterItemProps) {
   const item = (tone: UrgentTone | 'coming', title: string, more?: ReactNode) => (
     <li className={styles.chapter} data-tone={tone}>
       <p className={styles.title}>
-        <strong>{title}</strong>{' '}
-        <time dateTime={new Date(chapter.time).toISOString()} title={exactTime(chapter.time)}>
-          {timeText(chapter.time)}
-        </time>
+        <strong>{title}</strong> <Timestamp time={chapter.time} text={timeText(chapter.time)} />
       </p>
       {more}
     </li>

@@ -12,7 +12,8 @@ import { Avatar } from '../../people/avatar.js';
 import { classes } from '../../ui/styles/classes.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { Route } from '../../navigation/route.js';
-import { briefTime, exactTime } from '../../ui/time/times.js';
+import { briefTime } from '../../ui/time/times.js';
+import { Timestamp } from '../../ui/time/timestamp.js';
 import { plainExcerpt } from './plain-excerpt.js';
 import { pollExcerpt } from './poll-excerpt.js';
 import { shortExcerpt } from './short-excerpt.js';
@@ -58,13 +59,7 @@ export function MessageResult({ hit, conversation, route, isShown, onChosen }: M
             {isGroup && <span className="hidden-but-read">{t('common.group')} </span>}
             {conversation ? where || t('common.deletedAccount') : '…'}
           </span>
-          <time
-            className={styles.time}
-            dateTime={new Date(createTime).toISOString()}
-            title={exactTime(createTime)}
-          >
-            {briefTime(createTime, Date.now())}
-          </time>
+          <Timestamp className={styles.time} time={createTime} text={briefTime(createTime, Date.now())} />
         </span>
         <span className={styles.excerpt}>
           {message.threadSeq !== undefined && (

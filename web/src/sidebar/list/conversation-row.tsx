@@ -10,6 +10,7 @@ import { unreadText } from '../../../../src/client/display-text/unread-text.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
 import { NameText } from '../../people/name-text.js';
 import { useLayout } from '../../session/layout.js';
+import { Timestamp } from '../../ui/time/timestamp.js';
 import { GroupIcon } from './group-icon.js';
 import { DeliveryTick, OnlineDot, TypingLine } from './lazy.js';
 import { usePeople, useSession } from '../../session/session-context.js';
@@ -20,7 +21,7 @@ import { MutedIcon, PinIcon } from '../../ui/icons/icons.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { formatRoute } from '../../navigation/route.js';
 import { useToday } from '../../ui/time/use-today.js';
-import { briefTime, exactTime } from '../../ui/time/times.js';
+import { briefTime } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';
 import styles from './conversation-row.module.css';
 import badges from '../../ui/styles/unread-badge.module.css';
@@ -108,13 +109,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
             </LazyBoundary>
           )}
           {!isTeam && activity > 0 && (
-            <time
-              className={styles.time}
-              dateTime={new Date(activity).toISOString()}
-              title={exactTime(activity)}
-            >
-              {briefTime(activity, Date.now())}
-            </time>
+            <Timestamp className={styles.time} time={activity} text={briefTime(activity, Date.now())} />
           )}
         </span>
         <span className={styles.bottom}>

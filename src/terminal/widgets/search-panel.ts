@@ -70,11 +70,6 @@ export function isPattern(typed: string): boolean {
   return /[*?]/.test(typed);
 }
 
-/** The text that a pattern was made for; empty if it has wildcards of its own. */
-export function textIn(pattern: string): string {
-  return /^[^*?]+(?=\*$)/.exec(pattern)?.[0] ?? '';
-}
-
 /** Finds something by a pattern for its name, and lets the person choose from what was found. */
 export class SearchPanel<T> implements Panel {
   readonly title: string;

@@ -1,7 +1,8 @@
+import { textOfPattern } from '../../../client/input/wildcard.js';
 import type { Member } from '../../../client/types.js';
 import { groupTitle } from '../../render/conversation-title.js';
 import type { PanelHost } from '../../widgets/panel.js';
-import { SearchPanel, textIn } from '../../widgets/search-panel.js';
+import { SearchPanel } from '../../widgets/search-panel.js';
 import { isFoundBy } from '../people/people-panel.js';
 import type { GroupPanelDependencies } from './group-panel.js';
 
@@ -32,7 +33,7 @@ export class MembersPanel extends SearchPanel<Member> {
       label: 'Name',
       nothing: banned ? 'Nobody with such a name is banned.' : 'No member has such a name.',
       load: async (request, options) => {
-        const query = { ...request, text: textIn(request.pattern), conversationId, banned };
+        const query = { ...request, text: textOfPattern(request.pattern), conversationId, banned };
         return people.with(client.groups.listMembers(query, options), ({ accountId }) => [accountId]);
       },
       nameOf: ({ username }) => username,

@@ -1,8 +1,9 @@
 import type { ChatClient } from '../../../client/chat-client.js';
+import { textOfPattern } from '../../../client/input/wildcard.js';
 import type { Conversation, GroupSummary } from '../../../client/types.js';
 import type { Key } from '../../input/key-parser.js';
 import type { PanelHost } from '../../widgets/panel.js';
-import { SearchPanel, textIn } from '../../widgets/search-panel.js';
+import { SearchPanel } from '../../widgets/search-panel.js';
 import { isFoundBy } from '../people/people-panel.js';
 
 /** Handles are shorter than the code of an invitation, and have no slashes like its link. */
@@ -37,7 +38,8 @@ export class OpenGroupsPanel extends SearchPanel<GroupSummary> {
       ],
       label: 'Name or invite link',
       nothing: 'There is no such open group.',
-      load: (request, options) => client.groups.list({ ...request, text: textIn(request.pattern) }, options),
+      load: (request, options) =>
+        client.groups.list({ ...request, text: textOfPattern(request.pattern) }, options),
       nameOf: ({ handle }) => handle,
       matches: ({ handle, title }, text) =>
         isFoundBy(text.replace(/^#/, ''), { username: handle, displayName: title }),

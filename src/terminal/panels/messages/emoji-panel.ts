@@ -1,9 +1,10 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import { findEmoji, namedEmoji } from '../../../client/input/emoji-search.js';
 import type { NamedEmoji } from '../../../client/input/emoji-search.js';
+import { textOfPattern } from '../../../client/input/wildcard.js';
 import { EmojiClient, shortcodeOf } from '../../../client/rpc/emoji-client.js';
 import type { PanelHost } from '../../widgets/panel.js';
-import { SearchPanel, textIn } from '../../widgets/search-panel.js';
+import { SearchPanel } from '../../widgets/search-panel.js';
 
 /** Offered first, most frequent first. */
 export const usualEmoji = ['👍', '❤️', '😂', '🎉', '😮', '😢'];
@@ -44,7 +45,7 @@ export class EmojiPanel extends SearchPanel<NamedEmoji> {
       nothing: 'No emoji is called so.',
       load: async ({ pattern }) => {
         all ??= allEmoji(client);
-        const found = findEmoji(await all, textIn(pattern), usualEmoji);
+        const found = findEmoji(await all, textOfPattern(pattern), usualEmoji);
         return { items: found.slice(0, most), nextPageToken: '' };
       },
       nameOf: ({ emoji }) => emoji,

@@ -1,4 +1,5 @@
 import { reminderText } from '../../../client/display-text/reminder-text.js';
+import { textOfPattern } from '../../../client/input/wildcard.js';
 import { ReminderClient, reminderTag } from '../../../client/rpc/reminder-client.js';
 import type { Reminder } from '../../../client/rpc/reminder-client.js';
 import { isFoundIn } from '../../../client/rules/name-match.js';
@@ -7,7 +8,7 @@ import { dateAndTime } from '../../render/dates.js';
 import { cut } from '../../render/text.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';
-import { SearchPanel, textIn } from '../../widgets/search-panel.js';
+import { SearchPanel } from '../../widgets/search-panel.js';
 import { reminderForm } from './reminder-form.js';
 import type { ReminderFormDependencies } from './reminder-form.js';
 
@@ -48,7 +49,7 @@ export class RemindersPanel extends SearchPanel<Reminder> {
       label: 'With',
       nothing: 'There are none. Choose a message and press l.',
       load: async ({ pattern }, options) => {
-        const text = textIn(pattern) || pattern.replace('*', '');
+        const text = textOfPattern(pattern) || pattern.replace('*', '');
         return {
           items: (await reminders.list(options)).filter((one) => matches(one, text)),
           nextPageToken: '',

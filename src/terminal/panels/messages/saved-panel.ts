@@ -1,6 +1,7 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { urgencyNote } from '../../../client/display-text/urgency-note.js';
+import { textOfPattern } from '../../../client/input/wildcard.js';
 import type { People } from '../../../client/people.js';
 import { peopleInMessage } from '../../../client/people.js';
 import { allPages } from '../../../client/rpc/all-pages.js';
@@ -12,7 +13,7 @@ import type { Look } from '../../render/row.js';
 import { cut } from '../../render/text.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { PanelOpener } from '../../widgets/panel.js';
-import { SearchPanel, textIn } from '../../widgets/search-panel.js';
+import { SearchPanel } from '../../widgets/search-panel.js';
 
 export type SavedPanelDependencies = {
   readonly client: ChatClient;
@@ -68,7 +69,7 @@ export class SavedPanel extends SearchPanel<SavedMessage> {
             message ? peopleInMessage(message) : [],
           ),
         );
-        const text = textIn(pattern) || pattern.replace('*', '');
+        const text = textOfPattern(pattern) || pattern.replace('*', '');
         return { items: all.filter((saved) => finds(saved, text)), nextPageToken: '' };
       },
       nameOf: ({ conversationId, seq }) => `${conversationId} ${seq}`,

@@ -1,5 +1,6 @@
 import type { ChatClient } from '../../../client/chat-client.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { textOfPattern } from '../../../client/input/wildcard.js';
 import type { People } from '../../../client/people.js';
 import { allPages } from '../../../client/rpc/all-pages.js';
 import { BlockClient } from '../../../client/rpc/block-client.js';
@@ -7,7 +8,7 @@ import type { BlockedPerson } from '../../../client/types.js';
 import type { Look } from '../../render/row.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { PanelHost, PanelOpener } from '../../widgets/panel.js';
-import { SearchPanel, textIn } from '../../widgets/search-panel.js';
+import { SearchPanel } from '../../widgets/search-panel.js';
 import { isFoundBy } from './people-panel.js';
 
 export type BlockDependencies = {
@@ -63,7 +64,7 @@ export class BlockedPanel extends SearchPanel<BlockedPerson> {
         const all = await allPages((page) =>
           people.with(BlockClient.of(client).list(page, options), ({ accountId }) => [accountId]),
         );
-        const text = textIn(pattern) || pattern;
+        const text = textOfPattern(pattern) || pattern;
         return { items: all.filter((person) => finds(person, text)), nextPageToken: '' };
       },
       nameOf: ({ username }) => username,

@@ -1,5 +1,5 @@
 import type { ChatClient } from '../../../client/chat-client.js';
-import { wildcard } from '../../../client/input/wildcard.js';
+import { textOfPattern, wildcard } from '../../../client/input/wildcard.js';
 import { listOwnGroups } from '../../../client/lookup/find-group.js';
 import { findPeople } from '../../../client/lookup/find-people.js';
 import type { People } from '../../../client/people.js';
@@ -8,7 +8,7 @@ import { nameMatcher } from '../../../client/rules/name-match.js';
 import type { Conversation, Profile, Target } from '../../../client/types.js';
 import type { Key } from '../../input/key-parser.js';
 import type { PanelHost } from '../../widgets/panel.js';
-import { SearchPanel, isPattern, textIn } from '../../widgets/search-panel.js';
+import { SearchPanel, isPattern } from '../../widgets/search-panel.js';
 
 /** Whether servers find a person by what is typed. */
 export function isFoundBy(typed: string, person: Parameters<ReturnType<typeof nameMatcher>>[0]): boolean {
@@ -62,11 +62,15 @@ export class PeoplePanel extends SearchPanel<Found> {
         const own = page.pageToken ? [] : (groups ?? []).filter((group) => matches(group, text));
         const found = text.startsWith('#')
           ? { items: [], nextPageToken: '' }
-          : await findPeople(client, { ...page, text: textIn(pattern) || pattern, withBots: true }, options);
+          : await findPeople(
+              client,
+              { ...page, text: textOfPattern(pattern) || pattern, withBots: true },
+              options,
+            );
         people.learn(found.items);
         // Enter takes the first, so a name that was typed in full comes before longer ones.
         const all: readonly Found[] = [...found.items, ...own];
-        const exact = all.filter((one) => isSameName(nameOf(one), textIn(pattern)));
+        const exact = all.filter((one) => isSameName(nameOf(one), textOfPattern(pattern)));
         return { items: [...new Set<Found>([...exact, ...own, ...all])], nextPageToken: found.nextPageToken };
       },
       nameOf: (one) => ('username' in one ? one.username : one.id),

@@ -425,10 +425,8 @@ async function following(done: string, action: () => Promise<void>): Promise<voi
   try {
     await action();
   } catch (cause) {
-    throw new StateError(
-      `${done}, but its files on this machine could not be removed: ${errorMessage(cause)}`,
-      { cause },
-    );
+    const reason = errorMessage(cause);
+    throw new StateError(`${done}, but its files on this machine could not be removed: ${reason}`, { cause });
   }
 }
 

@@ -1,12 +1,12 @@
-import { exists } from '../../platform/folder/exists.js';
-import { backOffDelay } from '../../platform/retry/back-off.js';
-import { errorMessage } from '../../platform/text/error-message.js';
-import { dataLost, portTaken, EngineError } from './engine-error.js';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { exists } from '../../platform/folder/exists.js';
+import { backOffDelay } from '../../platform/retry/back-off.js';
+import { errorMessage } from '../../platform/text/error-message.js';
 import type { MemberRoute } from '../names/name-fallback.js';
 import type { Compactions } from './compactions.js';
+import { dataLost, portTaken, EngineError } from './engine-error.js';
 import type { EngineLogger } from './engine-logger.js';
 import { discardDamaged } from './made-certificate.js';
 import { describeExit, MemberProcess } from './member-process.js';

@@ -46,7 +46,7 @@ export const everywhere = ['platform/retry'];
 
 /** @type {import('../import-rules.js').Layers} */
 export const layers = {
-  'src/platform': [['.'], ['folder', 'jobs', 'protobuf', 'retry', 'text', 'tools']],
+  'src/platform': [['.'], ['retry', 'text'], ['folder', 'jobs', 'protobuf', 'tools']],
   'src/cluster': [['certs', 'etcd-client', 'names'], ['repair'], ['etcd-supervisor'], ['launcher']],
   'src/storage': [['blobs', 'kv'], ['etcd', 'lmdb'], ['etcd-files']],
   'src/storage/blobs': [['.'], ['contract', 's3']],

@@ -1,5 +1,9 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import type { Transport } from '@connectrpc/connect';
+import { AccountService } from '../api/holdfast/v1/account_pb.js';
+import { ClusterService } from '../api/holdfast/v1/cluster_pb.js';
+import { ConversationService } from '../api/holdfast/v1/conversation_pb.js';
+import { MessageService } from '../api/holdfast/v1/message_pb.js';
+import { SessionService } from '../api/holdfast/v1/session_pb.js';
 import type { LoginResponse, LoginStep } from '../api/holdfast/v1/session_pb.js';
 import { clientKinds } from '../wire/names.js';
 import type { Clock } from './async/clock.js';
@@ -15,14 +19,8 @@ import {
   decodeSession,
   decodeStatus,
 } from './codec/decode.js';
-import {
-  encodeBound,
-  encodeExtras,
-  encodeKinds,
-  encodeLevel,
-  encodePage,
-  encodeTarget,
-} from './codec/encode.js';
+import { encodeExtras, encodeKinds, encodeLevel, encodeTarget } from './codec/encode.js';
+import { pickIfSet } from './codec/pick.js';
 import { requiredField } from './codec/required-field.js';
 import { EventStream } from './event-stream.js';
 import type { StreamOptions } from './event-stream.js';
@@ -32,6 +30,7 @@ import type { WebSocketClass } from './exchange/web-socket-transport.js';
 import { GroupClient } from './rpc/group-client.js';
 import { MessageChangeClient } from './rpc/message-change-client.js';
 import { PeopleClient } from './rpc/people-client.js';
+import { ServiceClient, unary } from './rpc/service-client.js';
 import { ThreadClient } from './rpc/thread-client.js';
 import type { FailoverDependencies, RequestOptions } from './transport/failover.js';
 import { Failover } from './transport/failover.js';
@@ -138,14 +137,18 @@ type Kinds = readonly ConversationKind[];
 const passwordDeadline = 15_000;
 const deletionDeadline = 120_000;
 
+const accounts = AccountService.method;
+const sessions = SessionService.method;
+const cluster = ClusterService.method;
+const conversations = ConversationService.method;
+const messages = MessageService.method;
+
 /**
  * The API, with one method for each call. Idempotent calls are repeated on other servers until one answers, others only
  * if nothing was done. Methods throw ClientError with the server's reason (docs/api/errors.md), or with UNREACHABLE or
  * CONNECTION_LOST when `patience` is over.
  */
-export class ChatClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
+export class ChatClient extends ServiceClient {
   readonly groups: GroupClient;
   readonly people: PeopleClient;
   readonly changes: MessageChangeClient;
@@ -154,13 +157,13 @@ export class ChatClient {
   private constructor(
     private readonly options: ChatClientOptions,
     private readonly parts: FailoverDependencies,
-    calls: Failover,
+    failover: Failover,
   ) {
-    this.#calls = calls;
-    this.groups = new GroupClient(calls);
-    this.people = new PeopleClient(calls);
-    this.changes = new MessageChangeClient(calls);
-    this.threads = new ThreadClient(calls);
+    super(failover);
+    this.groups = new GroupClient(failover);
+    this.people = new PeopleClient(failover);
+    this.changes = new MessageChangeClient(failover);
+    this.threads = new ThreadClient(failover);
   }
 
   /** A client that is not logged in, for `signUp` and `logIn`. */
@@ -202,17 +205,17 @@ export class ChatClient {
    * Adds calls that few programs need, such as `AdminClient`. They are separate from this class, so that only
    * those programs load them.
    */
-  extend<T>(create: (calls: Failover) => T): T {
-    return create(this.#calls);
+  extend<T>(create: (failover: Failover) => T): T {
+    return create(this.failover);
   }
 
   /** A client for message numbers that are known by now. After a rewind, its writes with numbers throw MESSAGE_REWOUND. */
   pinGeneration(): ChatClient {
-    return new ChatClient(this.options, this.parts, this.#calls.pinGeneration());
+    return new ChatClient(this.options, this.parts, this.failover.pinGeneration());
   }
 
   get rewinds(): RewindTracker {
-    return this.#calls.rewinds;
+    return this.failover.rewinds;
   }
 
   get clock(): Clock {
@@ -248,9 +251,10 @@ export class ChatClient {
     let tries = 0;
     try {
       const rules = { ...options, deadline: passwordDeadline };
-      await this.#calls.repeat(({ accounts }, call) => {
+      const create = unary(accounts.createAccount, { username, password, invitation });
+      await this.failover.repeat((server, call) => {
         tries += 1;
-        return accounts.createAccount({ username, password, invitation }, call);
+        return create(server, call);
       }, rules);
     } catch (error) {
       const taken = error instanceof ClientError && error.reason === 'USERNAME_TAKEN';
@@ -285,10 +289,8 @@ export class ChatClient {
     request: LoginAttempt & { readonly knowsSteps?: boolean },
     options: RequestOptions,
   ) {
-    const rules = { ...options, deadline: passwordDeadline };
-    const { client, ...rest } = request;
-    const query = { ...rest, ...(client && { client: clientKinds.valueOf(client) }) };
-    return this.#calls.repeat(({ sessions }, call) => sessions.login(query, call), rules);
+    const query = { ...request, client: request.client && clientKinds.valueOf(request.client) };
+    return this.repeat(sessions.login, query, { ...options, deadline: passwordDeadline });
   }
 
   /** What a client needs of a login, however it was made. */
@@ -307,32 +309,31 @@ export class ChatClient {
   /** Ends the session of this client, unless it has ended already. */
   async logOut(options: RequestOptions = {}): Promise<void> {
     try {
-      await this.#calls.repeat(({ sessions }, call) => sessions.logout({}, call), options);
+      await this.repeat(sessions.logout, {}, options);
     } catch (error) {
       if (!(error instanceof ClientError) || !error.sessionOver) throw error;
     }
   }
 
   async listSessions(options: RequestOptions = {}): Promise<readonly Session[]> {
-    const reply = await this.#calls.repeat(({ sessions }, call) => sessions.listSessions({}, call), options);
-    return reply.sessions.map(decodeSession);
+    return (await this.repeat(sessions.listSessions, {}, options)).sessions.map(decodeSession);
   }
 
   /** The state of all nodes, as one of them sees it. The client also learns new addresses from it. */
   async status(options: RequestOptions = {}): Promise<ClusterStatus> {
-    const reply = await this.#calls.repeat(({ cluster }, call) => cluster.getStatus({}, call), options);
+    const reply = await this.repeat(cluster.getStatus, {}, options);
     const status = decodeStatus(reply);
     this.parts.servers.learn(usableAddresses(reply, this.options.addresses));
     return status;
   }
 
   async revokeSession(sessionId: string, options: RequestOptions = {}): Promise<void> {
-    await this.#calls.repeat(({ sessions }, call) => sessions.revokeSession({ sessionId }, call), options);
+    await this.repeat(sessions.revokeSession, { sessionId }, options);
   }
 
   /** Ends all sessions of the account but this one. */
   async revokeOtherSessions(options: RequestOptions = {}): Promise<void> {
-    await this.#calls.repeat(({ sessions }, call) => sessions.revokeOtherSessions({}, call), options);
+    await this.repeat(sessions.revokeOtherSessions, {}, options);
   }
 
   /** Names a device, or confirms that a new one is the user's. */
@@ -340,19 +341,13 @@ export class ChatClient {
     request: { readonly sessionId: string; readonly deviceName?: string; readonly confirm?: boolean },
     options: RequestOptions = {},
   ): Promise<Session> {
-    const reply = await this.#calls.repeat(
-      ({ sessions }, call) => sessions.updateSession(request, call),
-      options,
-    );
-    return decodeSession(requiredField(reply.session));
+    const { session } = await this.repeat(sessions.updateSession, request, options);
+    return decodeSession(requiredField(session));
   }
 
   async getAccount(username: string, options: RequestOptions = {}): Promise<Account> {
-    const reply = await this.#calls.repeat(
-      ({ accounts }, call) => accounts.getAccount({ username }, call),
-      options,
-    );
-    return decodeAccount(requiredField(reply.account));
+    const { account } = await this.repeat(accounts.getAccount, { username }, options);
+    return decodeAccount(requiredField(account));
   }
 
   /** Accounts whose username matches a pattern: '*' stands for any characters, '?' for one. */
@@ -360,11 +355,7 @@ export class ChatClient {
     request: PageRequest & { readonly pattern: string },
     options: RequestOptions = {},
   ): Promise<Page<Account>> {
-    const reply = await this.#calls.repeat(
-      ({ accounts }, call) =>
-        accounts.listAccounts({ pattern: request.pattern, ...encodePage(request) }, call),
-      options,
-    );
+    const reply = await this.repeat(accounts.listAccounts, request, options);
     return { items: reply.accounts.map(decodeAccount), nextPageToken: reply.nextPageToken };
   }
 
@@ -373,7 +364,7 @@ export class ChatClient {
     request: { readonly oldPassword: string; readonly newPassword: string },
     options: RequestOptions = {},
   ): Promise<void> {
-    await this.#calls.once(({ accounts }, call) => accounts.changePassword(request, call), options);
+    await this.once(accounts.changePassword, request, options);
   }
 
   /** Connects the account to the user's entry in the organisation's directory. */
@@ -381,13 +372,12 @@ export class ChatClient {
     request: { readonly username: string; readonly password: string },
     options: RequestOptions = {},
   ): Promise<void> {
-    await this.#calls.once(({ accounts }, call) => accounts.connectDirectory(request, call), options);
+    await this.once(accounts.connectDirectory, request, options);
   }
 
   /** Cannot be undone. After CONNECTION_LOST, the account may be deleted; then the session ends soon. */
   async deleteAccount(password: string, options: RequestOptions = {}): Promise<void> {
-    const rules = { ...options, deadline: deletionDeadline };
-    await this.#calls.once(({ accounts }, call) => accounts.deleteAccount({ password }, call), rules);
+    await this.once(accounts.deleteAccount, { password }, { ...options, deadline: deletionDeadline });
   }
 
   // Conversations and messages
@@ -397,18 +387,10 @@ export class ChatClient {
     request: PageRequest & { readonly kinds?: Kinds; readonly pinnedFirst?: boolean } = {},
     options: RequestOptions = {},
   ): Promise<ConversationPage> {
-    const { kinds, pinnedFirst = false } = request;
-    const query = { ...encodePage(request), kinds: encodeKinds(kinds), pinnedFirst };
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.listConversations(query, call),
-      options,
-    );
-    const { conversations, nextPageToken, moreArchived } = reply;
-    return {
-      items: conversations.map(decodeConversation),
-      nextPageToken,
-      ...(moreArchived && { moreArchived }),
-    };
+    const query = { ...request, kinds: encodeKinds(request.kinds) };
+    const reply = await this.repeat(conversations.listConversations, query, options);
+    const items = reply.conversations.map(decodeConversation);
+    return { items, nextPageToken: reply.nextPageToken, ...pickIfSet(reply, 'moreArchived') };
   }
 
   /** `handle`: handle of a group, without '#'. */
@@ -418,10 +400,7 @@ export class ChatClient {
   ): Promise<Conversation> {
     const named =
       'handle' in target ? { case: 'handle' as const, value: target.handle } : encodeTarget(target);
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.getConversation({ target: named, unopened }, call),
-      options,
-    );
+    const reply = await this.repeat(conversations.getConversation, { target: named, unopened }, options);
     return decodeConversation(requiredField(reply.conversation));
   }
 
@@ -430,10 +409,7 @@ export class ChatClient {
     conversationId: string,
     { threadSeq = 0, ...options }: RequestOptions & { readonly threadSeq?: number | undefined } = {},
   ): Promise<void> {
-    await this.#calls.repeat(
-      ({ messages }, call) => messages.signalTyping({ conversationId, threadSeq: BigInt(threadSeq) }, call),
-      options,
-    );
+    await this.repeat(messages.signalTyping, { conversationId, threadSeq }, options);
   }
 
   /**
@@ -452,12 +428,9 @@ export class ChatClient {
         ? { username: conversation.title }
         : { conversationId: typeof conversation === 'string' ? conversation : conversation.id }),
       level: encodeLevel(level),
-      ...(until !== undefined && { until: timestampFromMs(until) }),
+      until,
     };
-    await this.#calls.repeat(
-      ({ conversations }, call) => conversations.setNotifications(query, call),
-      options,
-    );
+    await this.repeat(conversations.setNotifications, query, options);
   }
 
   /**
@@ -474,13 +447,7 @@ export class ChatClient {
     },
     options: RequestOptions = {},
   ): Promise<number> {
-    const { conversationId, seq, threads = false, markVersion } = request;
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) =>
-        conversations.markRead({ conversationId, seq: BigInt(seq), threads, markVersion }, call),
-      options,
-    );
-    return Number(reply.readSeq);
+    return Number((await this.repeat(conversations.markRead, request, options)).readSeq);
   }
 
   /** Newest first; with `afterSeq`, oldest first. `beforeSeq` and `afterSeq` exclude each other. `threads`: leaves out answers that are only in their threads, and returns the threads that begin on the page. */
@@ -495,20 +462,10 @@ export class ChatClient {
     },
     options: RequestOptions = {},
   ): Promise<Page<Message> & { readonly threads?: readonly Thread[] }> {
-    const { threads = false } = request;
-    const query = {
-      target: encodeTarget(request.target),
-      ...encodePage(request),
-      ...encodeBound(request),
-      threads,
-      preview: request.preview ?? false,
-    };
-    const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.listMessages(query, call),
-      options,
-    );
+    const query = { ...request, target: encodeTarget(request.target) };
+    const reply = await this.repeat(messages.listMessages, query, options);
     const page = { items: reply.messages.map(decodeMessage), nextPageToken: reply.nextPageToken };
-    return threads ? { ...page, threads: reply.threads.map(decodeThread) } : page;
+    return request.threads ? { ...page, threads: reply.threads.map(decodeThread) } : page;
   }
 
   /**
@@ -519,12 +476,8 @@ export class ChatClient {
     request: PageRequest & { readonly kinds?: Kinds; readonly threads?: boolean } = {},
     options: RequestOptions = {},
   ): Promise<Page<Message>> {
-    const query = {
-      ...encodePage(request),
-      kinds: encodeKinds(request.kinds),
-      threads: request.threads ?? false,
-    };
-    const reply = await this.#calls.repeat(({ messages }, call) => messages.listUnread(query, call), options);
+    const query = { ...request, kinds: encodeKinds(request.kinds) };
+    const reply = await this.repeat(messages.listUnread, query, options);
     return { items: reply.messages.map(decodeMessage), nextPageToken: reply.nextPageToken };
   }
 
@@ -540,9 +493,7 @@ export class ChatClient {
     },
     options: RequestOptions = {},
   ): Promise<void> {
-    const { conversationId, seqs, forEveryone } = request;
-    const query = { conversationId, seqs: seqs.map(BigInt), forEveryone };
-    await this.#calls.repeat(({ messages }, call) => messages.deleteMessages(query, call), options);
+    await this.repeat(messages.deleteMessages, request, options);
   }
 
   /**
@@ -564,13 +515,10 @@ export class ChatClient {
       target: encodeTarget(request.target),
       text: forward ? '' : text,
       clientMessageId,
+      knownSeq,
       ...encodeExtras(request),
-      ...(knownSeq !== undefined && { knownSeq: BigInt(knownSeq) }),
     };
-    const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.sendMessage(query, call),
-      options,
-    );
+    const reply = await this.repeat(messages.sendMessage, query, options);
     const message = decodeMessage(requiredField(reply.message));
     const isUrgent = request.content?.type === 'urgent' && !forward && !message.deleted;
     if (isUrgent && message.content?.type !== 'urgent') throw ClientError.urgencyLost();
@@ -579,7 +527,7 @@ export class ChatClient {
 
   /** Receives events from now on, or from the position of an earlier stream. */
   subscribe(options: StreamOptions = {}): EventStream {
-    return new EventStream(this.#calls, options);
+    return new EventStream(this.failover, options);
   }
 
   private addressesIn({ servers, webServers }: LoginResponse): readonly string[] {

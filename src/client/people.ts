@@ -3,7 +3,11 @@ import { withTimeout } from './async/timeout.js';
 import type { ChatClient } from './chat-client.js';
 import { ClientError } from './client-error.js';
 import type { Person } from './display-text/people-text.js';
+import { isUnsupported } from './rpc/older-servers.js';
 import type { Account, Conversation, Message, Page, Profile } from './types.js';
+
+// A released export.
+export { unsupported } from './rpc/older-servers.js';
 
 type Known = { readonly profile: Profile; readonly since: number };
 
@@ -17,8 +21,6 @@ const patience = 300;
 const most = 200;
 /** Maximum number of cached profiles. The oldest ones are removed. */
 const remembered = 5_000;
-/** Errors of older servers without display names. */
-export const unsupported = new Set(['METHOD_UNKNOWN', 'UNIMPLEMENTED', 'UPGRADE_UNFINISHED']);
 
 /**
  * The display names of people, for user interfaces. Methods return at once what is known, and load missing or
@@ -180,8 +182,7 @@ export class People {
         this.learn(await client.people.getProfiles(ids, { signal }));
       } catch (error) {
         if (!signal.aborted && !(error instanceof ClientError)) throw error;
-        const isOld = error instanceof ClientError && unsupported.has(error.reason);
-        this.pausedUntil = isOld || signal.aborted ? Infinity : client.clock.now() + pause;
+        this.pausedUntil = isUnsupported(error) || signal.aborted ? Infinity : client.clock.now() + pause;
         wanted.clear();
       }
       for (const id of ids) wanted.delete(id);

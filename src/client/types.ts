@@ -91,6 +91,9 @@ export type OutboxTarget =
   | Target
   | { readonly group: string; readonly conversationId?: undefined; readonly username?: undefined };
 
+/** Identifies a stored message. */
+export type MessageName = { readonly conversationId: string; readonly seq: number };
+
 /** Optional properties of a message to send. */
 export type MessageExtras = {
   /** A poll or a call, which replaces the text. Not with files or a forward. */

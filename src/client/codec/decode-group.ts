@@ -3,7 +3,7 @@ import type * as api from '../../api/holdfast/v1/conversation_pb.js';
 import { events, histories, joins, levels, permissions, receipts, roles } from '../../wire/names.js';
 import type { Group, GroupEvent, GroupSummary, Invitation, Member, Notifications } from '../types.js';
 import { decodeCounts } from './decode-thread.js';
-import { decodeTime } from './decode-time.js';
+import { pick, pickIfSet } from './pick.js';
 
 // Converts what only groups have from the API's types to the client's. Unknown values from newer servers
 // become harmless ones.
@@ -24,26 +24,18 @@ export function decodeGroupEvent({ kind, members, text, role }: api.GroupEvent):
 }
 
 export function decodeGroup(one: api.Conversation): Group {
-  const { handle, topic, memberCount, mentionCount, createTime } = one;
   return {
-    handle,
-    topic,
-    createTime: decodeTime(createTime),
-    memberCount,
+    ...pick(one, 'handle', 'topic', 'createTime', 'memberCount'),
     join: joins.nameOf(one.join) ?? 'invited',
     history: histories.nameOf(one.history) ?? 'sinceJoining',
     posting: permissions.nameOf(one.posting) ?? 'moderators',
     adding: permissions.nameOf(one.adding) ?? 'moderators',
     ...decodeReceipts(one),
     role: roles.nameOf(one.role) ?? 'member',
-    mentionCount,
-    ...(one.reportCount > 0 && { reportCount: one.reportCount }),
-    ...(one.retentionDays > 0 && { retentionDays: one.retentionDays }),
-    ...(one.retentionFixed && { retentionFixed: true as const }),
+    mentionCount: one.mentionCount,
+    ...pickIfSet(one, 'reportCount', 'retentionDays', 'retentionFixed'),
     ...(one.pictureFileId !== '' && { picture: one.pictureFileId }),
-    ...(one.topics && { topics: true }),
-    ...(one.preview && { preview: true }),
-    ...(one.readOnly && { readOnly: true as const }),
+    ...pickIfSet(one, 'topics', 'preview', 'readOnly'),
     ...(one.threadCounts && { threadCounts: decodeCounts(one.threadCounts) }),
   };
 }
@@ -57,16 +49,10 @@ export function decodeNotifications(one: api.Conversation): Notifications | unde
 }
 
 export function decodeSummary(summary: api.GroupSummary): GroupSummary {
-  const { id, handle, title, topic, memberCount, joined } = summary;
   return {
-    id,
-    handle,
-    title,
-    topic,
-    memberCount,
-    joined,
+    ...pick(summary, 'id', 'handle', 'title', 'topic', 'memberCount', 'joined'),
     ...decodeReceipts(summary),
-    ...(summary.preview && { preview: true }),
+    ...pickIfSet(summary, 'preview'),
   };
 }
 
@@ -75,16 +61,6 @@ function decodeReceipts({ readReceipts: value }: Pick<api.GroupSummary, 'readRec
   return readReceipts === 'off' ? {} : { readReceipts };
 }
 
-export function decodeInvitation({ createTime, expireTime, ...rest }: api.Invitation): Invitation {
-  const { id, code, link, maxUses, uses, creator } = rest;
-  return {
-    id,
-    code,
-    link,
-    createTime: decodeTime(createTime),
-    expireTime: decodeTime(expireTime),
-    maxUses,
-    uses,
-    creator,
-  };
+export function decodeInvitation(invitation: api.Invitation): Invitation {
+  return pick(invitation, 'id', 'code', 'link', 'createTime', 'expireTime', 'maxUses', 'uses', 'creator');
 }

@@ -32,35 +32,27 @@ import { decodeBackupSchedule } from './decode-backup.js';
 import { decodeGroup, decodeGroupEvent, decodeMember, decodeNotifications } from './decode-group.js';
 import { decodeNews, decodeThread } from './decode-thread.js';
 import { decodeTime } from './decode-time.js';
+import { pick, pickIfSet } from './pick.js';
 
 // Converts the API's types to the client's.
 
 export function decodeAccount(one: account.Account): Account {
-  const { id, username, createTime, displayName, status, pictureFileId } = one;
   return {
-    id,
-    username,
-    createTime: decodeTime(createTime),
-    ...(displayName && { displayName }),
-    ...(status && { status }),
-    ...(pictureFileId && { picture: pictureFileId }),
+    ...pick(one, 'id', 'username', 'createTime'),
+    ...pickIfSet(one, 'displayName', 'status'),
+    ...(one.pictureFileId && { picture: one.pictureFileId }),
   };
 }
 
 export function decodeSession(one: session.Session): Session {
-  const { id, deviceName, createTime, expireTime, current, browser, system, address, newDevice } = one;
   const client = clientKinds.nameOf(one.client);
   return {
-    ...{ id, deviceName, current },
-    createTime: decodeTime(createTime),
-    expireTime: decodeTime(expireTime),
+    ...pick(one, 'id', 'deviceName', 'current', 'createTime', 'expireTime'),
     // Older servers do not tell it.
-    useTime: decodeTime(one.useTime ?? createTime),
+    useTime: decodeTime(one.useTime ?? one.createTime),
     ...(client && { client }),
-    ...(browser && { browser }),
-    ...(system && { system }),
-    ...(address && { address }),
-    ...(newDevice && { isNew: true }),
+    ...pickIfSet(one, 'browser', 'system', 'address'),
+    ...(one.newDevice && { isNew: true }),
   };
 }
 
@@ -100,32 +92,20 @@ const survivals: Partial<Record<SiteLoss, boolean>> = {
 };
 
 function decodeNode(node: cluster.Node): ClusterNode {
-  const { id, serverAddress, webAddress, raftAddress, version, build } = node;
   return {
-    id,
-    serverAddress,
-    webAddress,
-    raftAddress,
-    version,
-    build,
+    ...pick(node, 'id', 'serverAddress', 'webAddress', 'raftAddress', 'version', 'build'),
     role: roles[node.role],
     health: healths[node.health] ?? 'unreachable',
     space: spaces[node.space],
-    appliedRevision: Number(node.appliedRevision),
-    databaseBytes: Number(node.databaseBytes),
-    databaseBytesInUse: Number(node.databaseBytesInUse),
-    diskFreeBytes: Number(node.diskFreeBytes),
-    missingFileBytes: Number(node.missingFileBytes),
-    unindexedMessages: Number(node.unindexedMessages),
+    ...pick(node, 'appliedRevision', 'databaseBytes', 'databaseBytesInUse', 'diskFreeBytes'),
+    ...pick(node, 'missingFileBytes', 'unindexedMessages'),
     fault: faults[node.fault],
     diverged: node.diverged,
     clockState: clockStates[node.clockState],
     clockOffsetMs: Number(node.clockOffsetMs),
     differingSettings: node.differingSettings.map(({ key, nodeIds }) => ({ key, nodeIds })),
     brokenLinks: node.brokenLinks.map(({ nodeId, address, reason }) => ({ nodeId, address, reason })),
-    checkingCopies: node.checkingCopies,
-    underReplicatedFiles: node.underReplicatedFiles,
-    underReplicatedPacks: node.underReplicatedPacks,
+    ...pick(node, 'checkingCopies', 'underReplicatedFiles', 'underReplicatedPacks'),
     site: node.site || undefined,
     roundTrips: node.roundTrips.map(({ nodeId, milliseconds }) => ({ nodeId, milliseconds })),
     conditions: node.conditions.map(({ id, severity, message, remedy }) => ({
@@ -226,24 +206,18 @@ export function decodeConversation(one: conversation.Conversation): Conversation
     id: one.id,
     title: one.title,
     members: one.members.map(decodeMember),
-    headSeq: Number(one.headSeq),
-    readSeq: Number(one.readSeq),
-    unreadCount: Number(one.unreadCount),
+    ...pick(one, 'headSeq', 'readSeq', 'unreadCount'),
     lastMessage: one.lastMessage && decodeMessage(one.lastMessage),
     closed: one.closed,
-    ...(one.blocked && { blocked: true }),
-    ...(one.markedUnread && { markedUnread: true }),
-    ...(one.unreadFromSeq > 0n && { unreadFromSeq: Number(one.unreadFromSeq) }),
-    ...(one.markVersion > 0 && { markVersion: one.markVersion }),
-    ...(one.estimated && { estimated: true }),
+    ...pickIfSet(one, 'blocked', 'markedUnread', 'unreadFromSeq', 'markVersion', 'estimated'),
     ...(section && { section, sectionTime: decodeTime(one.sectionTime) }),
     ...(one.kind === ConversationKind.GROUP && { group: decodeGroup(one) }),
     ...(notifications && { notifications }),
   };
 }
 
-export function decodeDraft({ conversationId, text, version, saveTime }: api.Draft): Draft {
-  return { conversationId, text, version: Number(version), saveTime: decodeTime(saveTime) };
+export function decodeDraft(draft: api.Draft): Draft {
+  return pick(draft, 'conversationId', 'text', 'version', 'saveTime');
 }
 
 /** Undefined for heartbeats, and for events that only newer servers send. */
@@ -274,10 +248,8 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
         ...(tallies.length > 0 && { tallies: tallies.map(({ optionId, votes }) => ({ optionId, votes })) }),
       };
     }
-    case 'read': {
-      const { conversationId, readSeq } = event.value;
-      return { type: 'read', conversationId, readSeq: Number(readSeq) };
-    }
+    case 'read':
+      return { type: 'read', ...pick(event.value, 'conversationId', 'readSeq') };
     case 'threadChanged': {
       const { thread, news } = event.value;
       return (
@@ -288,10 +260,8 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       return { type: 'threadsStale', conversationId: event.value.conversationId };
     case 'conversation':
       return { type: 'conversation', conversation: decodeConversation(event.value) };
-    case 'accountDeleted': {
-      const { conversationId, accountId } = event.value;
-      return { type: 'accountDeleted', conversationId, accountId };
-    }
+    case 'accountDeleted':
+      return { type: 'accountDeleted', ...pick(event.value, 'conversationId', 'accountId') };
     case 'conversationLeft':
       return { type: 'conversationLeft', conversationId: event.value.conversationId };
     case 'blocksChanged':
@@ -319,19 +289,11 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
       const { conversationId } = event.value;
       return { type: 'resync', conversationId: conversationId === '' ? undefined : conversationId };
     }
-    case 'readerMoved': {
-      const { conversationId, accountId, readSeq } = event.value;
-      return { type: 'readerMoved', conversationId, accountId, readSeq: Number(readSeq) };
-    }
+    case 'readerMoved':
+      return { type: 'readerMoved', ...pick(event.value, 'conversationId', 'accountId', 'readSeq') };
     case 'typing': {
-      const { conversationId, accountId, username, threadSeq } = event.value;
-      return {
-        type: 'typing',
-        conversationId,
-        accountId,
-        username,
-        ...(threadSeq > 0n && { threadSeq: Number(threadSeq) }),
-      };
+      const typing = pick(event.value, 'conversationId', 'accountId', 'username');
+      return { type: 'typing', ...typing, ...pickIfSet(event.value, 'threadSeq') };
     }
     case 'call': {
       const { conversationId, accountId, username, toAccountId, content } = event.value;

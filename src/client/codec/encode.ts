@@ -54,6 +54,7 @@ export function encodeWithFallback(content: ContentInput) {
   };
 }
 
+/** A released export. Requests take a `PageRequest` as it is. */
 export function encodePage({ pageSize = 0, pageToken = '' }: PageRequest) {
   return { pageSize, pageToken };
 }
@@ -61,6 +62,7 @@ export function encodePage({ pageSize = 0, pageToken = '' }: PageRequest) {
 /** Where a page of messages begins. `beforeSeq` and `afterSeq` exclude each other. */
 export type Bound = { readonly beforeSeq?: number | undefined; readonly afterSeq?: number | undefined };
 
+/** A released export. Requests take a `Bound` as it is. */
 export function encodeBound({ beforeSeq, afterSeq }: Bound) {
   return {
     ...(beforeSeq !== undefined && { beforeSeq: BigInt(beforeSeq) }),

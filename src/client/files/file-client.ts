@@ -1,6 +1,3 @@
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
-import type { File } from '../../api/holdfast/v1/conversation_pb.js';
 import { FileService } from '../../api/holdfast/v1/file_pb.js';
 import type { FileKind } from '../../model/content/file-kind.js';
 import { encodeFileKind } from '../../wire/content.js';
@@ -9,7 +6,9 @@ import { withTimeout } from '../async/timeout.js';
 import { ClientError } from '../client-error.js';
 import { decodeTime } from '../codec/decode-time.js';
 import { decodeFile } from '../codec/decode.js';
-import { encodePage } from '../codec/encode.js';
+import { pick } from '../codec/pick.js';
+import { requiredField } from '../codec/required-field.js';
+import { ServiceClient, unary } from '../rpc/service-client.js';
 import type { Failover, RequestOptions, Services } from '../transport/failover.js';
 import type { FileInfo, Page, PageRequest, SentFiles, Time } from '../types.js';
 import type { DownloadPart, FilePlace, FileServer, FileTransfer, PreviewSize } from './file-transfer.js';
@@ -34,19 +33,18 @@ const silence = 30_000;
 /** After the last byte, the servers examine a file and copy it to each other. */
 const completion = 180_000;
 
+const rpc = FileService.method;
+
 /**
- * Files and pictures: `client.extend((calls) => new FileClient(calls, transfer))`. Methods throw the same
+ * Files and pictures: `client.extend((failover) => new FileClient(failover, transfer))`. Methods throw the same
  * errors as those of `ChatClient`.
  */
-export class FileClient<Content extends { readonly size: number }> {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
+export class FileClient<Content extends { readonly size: number }> extends ServiceClient {
   constructor(
-    calls: Failover,
+    failover: Failover,
     private readonly transfer: FileTransfer<Content>,
   ) {
-    this.#calls = calls;
+    super(failover);
   }
 
   /**
@@ -72,7 +70,7 @@ export class FileClient<Content extends { readonly size: number }> {
     for (;;) {
       const before = furthest;
       try {
-        return await this.#calls.repeat(
+        return await this.failover.repeat(
           async (services, { signal }) => this.uploadTo(services, request, onSent, signal),
           { ...options, deadline: Infinity },
         );
@@ -90,7 +88,7 @@ export class FileClient<Content extends { readonly size: number }> {
   ): AsyncGenerator<Uint8Array, undefined> {
     const { signal } = options;
     for (let offset = 0; ;) {
-      const { address, chunks, first } = await this.#calls.repeat(
+      const { address, chunks, first } = await this.failover.repeat(
         async (services) => {
           const opened = this.downloadFrom(services, { ...request, offset }, signal);
           return { address: services.address, chunks: opened, first: await opened.next() };
@@ -104,7 +102,7 @@ export class FileClient<Content extends { readonly size: number }> {
         }
         return;
       } catch (cause) {
-        const error = this.#calls.judged(address, cause, signal);
+        const error = this.failover.judged(address, cause, signal);
         if (!error.worthRepeating) throw error;
       } finally {
         await chunks.return(undefined);
@@ -113,9 +111,7 @@ export class FileClient<Content extends { readonly size: number }> {
   }
 
   async get(place: FilePlace, options: RequestOptions = {}): Promise<FileInfo> {
-    const query = { place: encodePlace(place) };
-    const { file } = await this.repeat((files, call) => files.getFile(query, call), options);
-    return decodePresent(file);
+    return decodeFile(requiredField((await this.repeat(rpc.getFile, { place }, options)).file));
   }
 
   /**
@@ -126,17 +122,17 @@ export class FileClient<Content extends { readonly size: number }> {
     place: FilePlace,
     options: RequestOptions = {},
   ): Promise<{ readonly url: string; readonly expireTime: Time }> {
-    const query = { place: encodePlace(place) };
-    return this.#calls.repeat(async ({ transport, address }, call) => {
-      const { path, expireTime } = await createClient(FileService, transport).createFileLink(query, call);
-      const url = this.#calls.parts.addresses === 'web' ? `${address}${path}` : path;
+    const create = unary(rpc.createFileLink, { place });
+    return this.failover.repeat(async (server, call) => {
+      const { path, expireTime } = await create(server, call);
+      const url = this.failover.parts.addresses === 'web' ? `${server.address}${path}` : path;
       return { url, expireTime: decodeTime(expireTime) };
     }, options);
   }
 
   /** Deletes one of the user's own files that was not sent yet. */
   async delete(fileId: string, options: RequestOptions = {}): Promise<void> {
-    await this.repeat((files, call) => files.deleteFile({ fileId }, call), options);
+    await this.repeat(rpc.deleteFile, { fileId }, options);
   }
 
   /** The files of a conversation, latest message first. */
@@ -144,15 +140,12 @@ export class FileClient<Content extends { readonly size: number }> {
     request: PageRequest & { readonly conversationId: string },
     options: RequestOptions = {},
   ): Promise<Page<SentFiles>> {
-    const query = { conversationId: request.conversationId, ...encodePage(request) };
-    const reply = await this.repeat((files, call) => files.listFiles(query, call), options);
-    const items = reply.messages.map(({ seq, sender, createTime, files }) => ({
-      seq: Number(seq),
-      sender,
-      createTime: decodeTime(createTime),
-      files: files.map(decodeFile),
+    const { messages, nextPageToken } = await this.repeat(rpc.listFiles, request, options);
+    const items = messages.map((sent) => ({
+      ...pick(sent, 'seq', 'sender', 'createTime'),
+      files: sent.files.map(decodeFile),
     }));
-    return { items, nextPageToken: reply.nextPageToken };
+    return { items, nextPageToken };
   }
 
   /** One attempt: asks how much the servers have, and sends the rest. */
@@ -162,17 +155,16 @@ export class FileClient<Content extends { readonly size: number }> {
     onSent: (position: number) => void,
     signal: AbortSignal | undefined,
   ): Promise<FileInfo> {
-    const { clock } = this.#calls.parts;
-    const { name, clientFileId, keepDetails = false, content } = request;
+    const { clock } = this.failover.parts;
+    const { content } = request;
     const server = this.serverOf(services);
-    const { transport, headers } = server;
     const kind = request.kind === null ? {} : request.kind && encodeFileKind(request.kind);
-    const query = { name, clientFileId, keepDetails, kind, size: BigInt(content.size) };
+    const create = unary(rpc.createFile, { ...request, kind, size: content.size });
     const ask = async () => {
       const reply = await withStallTimeout(clock, askDeadline, signal, async (inner) =>
-        createClient(FileService, transport).createFile(query, { headers, signal: inner }),
+        create(services, { headers: server.headers, signal: inner }),
       );
-      return decodePresent(reply.file);
+      return decodeFile(requiredField(reply.file));
     };
     const { id: fileId, storedBytes: offset, ...file } = await ask();
     request.onBegun?.(fileId);
@@ -196,7 +188,7 @@ export class FileClient<Content extends { readonly size: number }> {
     part: Omit<DownloadPart, 'signal'>,
     outer: AbortSignal | undefined,
   ): AsyncGenerator<Uint8Array, undefined> {
-    const { clock } = this.#calls.parts;
+    const { clock } = this.failover.parts;
     const stop = new AbortController();
     const { signal } = stop;
     const forward = () => stop.abort(outer?.reason);
@@ -216,27 +208,12 @@ export class FileClient<Content extends { readonly size: number }> {
   }
 
   private serverOf({ address, transport }: Services): FileServer {
-    return { address, transport, headers: this.#calls.headers };
-  }
-
-  private async repeat<T>(
-    call: (files: Client<typeof FileService>, options: RpcOptions) => Promise<T>,
-    rules: RequestOptions,
-  ): Promise<T> {
-    return this.#calls.repeat(
-      ({ transport }, options) => call(createClient(FileService, transport), options),
-      rules,
-    );
+    return { address, transport, headers: this.failover.headers };
   }
 }
 
 export function encodePlace({ fileId, accountId = '', conversationId = '', seq = 0 }: FilePlace) {
   return { fileId, accountId, conversationId, seq: BigInt(seq) };
-}
-
-function decodePresent(file: File | undefined): FileInfo {
-  if (!file) throw new Error('the server returned no file');
-  return decodeFile(file);
 }
 
 /**

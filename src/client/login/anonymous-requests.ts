@@ -1,5 +1,7 @@
-import { Registration } from '../../api/holdfast/v1/account_pb.js';
+import { AccountService, Registration } from '../../api/holdfast/v1/account_pb.js';
 import type { ChatClient } from '../chat-client.js';
+import { pick } from '../codec/pick.js';
+import { unary } from '../rpc/service-client.js';
 import type { RequestOptions } from '../transport/failover.js';
 
 // Calls that need no session.
@@ -13,22 +15,19 @@ export type RegistrationState = {
   readonly makesOwner: boolean;
 };
 
+const rpc = AccountService.method;
+
 /** `invitation`: a link or its code; '': none. */
 export async function registrationOf(
   client: ChatClient,
   invitation: string,
   options: RequestOptions = {},
 ): Promise<RegistrationState> {
-  return client.extend(async (calls) => {
-    const reply = await calls.repeat(
-      ({ accounts }, call) => accounts.getRegistration({ invitation }, call),
-      options,
-    );
-    const { registration, invited, makesOwner } = reply;
-    const about = { invited, makesOwner };
-    if (registration === Registration.INVITED) return { registration: 'invited', ...about };
-    return { registration: registration === Registration.CLOSED ? 'closed' : 'open', ...about };
-  });
+  const request = unary(rpc.getRegistration, { invitation });
+  const reply = await client.extend((failover) => failover.repeat(request, options));
+  const about = pick(reply, 'invited', 'makesOwner');
+  if (reply.registration === Registration.INVITED) return { registration: 'invited', ...about };
+  return { registration: reply.registration === Registration.CLOSED ? 'closed' : 'open', ...about };
 }
 
 /** Whose link of an administrator it is. `first`: the account has no password yet. Throws RESET_ENDED. */
@@ -37,11 +36,8 @@ export async function resetLinkOf(
   code: string,
   options: RequestOptions = {},
 ): Promise<{ readonly username: string; readonly first: boolean }> {
-  const request = { code, validateOnly: true };
-  return client.extend(async (calls) => {
-    const reply = await calls.repeat(({ accounts }, call) => accounts.resetPassword(request, call), options);
-    return { username: reply.username, first: reply.first };
-  });
+  const request = unary(rpc.resetPassword, { code, validateOnly: true });
+  return pick(await client.extend((failover) => failover.repeat(request, options)), 'username', 'first');
 }
 
 /** Sets a new password with a link from an administrator. Returns the username for the login. */
@@ -51,8 +47,6 @@ export async function resetPassword(
   options: RequestOptions = {},
 ): Promise<string> {
   const rules = { ...options, deadline: 15_000 };
-  return client.extend(async (calls) => {
-    const reply = await calls.once(({ accounts }, call) => accounts.resetPassword(request, call), rules);
-    return reply.username;
-  });
+  const reply = await client.extend((failover) => failover.once(unary(rpc.resetPassword, request), rules));
+  return reply.username;
 }

@@ -1,5 +1,3 @@
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import {
   FinishSignInResponse_State as State,
   PasswordLogins,
@@ -7,8 +5,9 @@ import {
 } from '../../api/holdfast/v1/sign_in_pb.js';
 import { clientKinds } from '../../wire/names.js';
 import type { ChatClient, DeviceInfo, Login } from '../chat-client.js';
-import { decodeTime } from '../codec/decode-time.js';
-import type { Failover, RequestOptions, ServerRequest } from '../transport/failover.js';
+import { pick, pickIfSet } from '../codec/pick.js';
+import { ServiceClient } from '../rpc/service-client.js';
+import type { Failover, RequestOptions } from '../transport/failover.js';
 
 export type SignInWay = { readonly id: string; readonly name: string };
 
@@ -41,31 +40,27 @@ export type SignInLink = {
 /** Rechecking a password, and a provider that is slow. */
 const deadline = 30_000;
 
+const rpc = SignInService.method;
+
 /** The API's methods for signing in through an organisation's provider. They throw the same errors as `ChatClient`. */
-export class SignInClient {
-  /** Private at run time too, because it can contain a token. */
-  readonly #calls: Failover;
+export class SignInClient extends ServiceClient {
   readonly #client: Pick<ChatClient, 'loginOf'>;
 
-  private constructor(calls: Failover, client: Pick<ChatClient, 'loginOf'>) {
-    this.#calls = calls;
+  private constructor(failover: Failover, client: Pick<ChatClient, 'loginOf'>) {
+    super(failover);
     this.#client = client;
   }
 
   static of(client: Pick<ChatClient, 'extend' | 'loginOf'>): SignInClient {
-    return client.extend((calls) => new SignInClient(calls, client));
+    return client.extend((failover) => new SignInClient(failover, client));
   }
 
   async ways(options: RequestOptions = {}): Promise<SignInWays> {
-    const { providers, passwords, breakGlass } = await this.#calls.repeat(
-      through((service, call) => service.listSignInWays({}, call)),
-      options,
-    );
-    const ways = providers.map(({ id, name }) => ({ id, name }));
+    const reply = await this.repeat(rpc.listSignInWays, {}, options);
     return {
-      providers: ways,
-      passwordsForOwners: passwords === PasswordLogins.OWNERS,
-      ...(breakGlass && { breakGlass }),
+      providers: reply.providers.map((provider) => pick(provider, 'id', 'name')),
+      passwordsForOwners: reply.passwords === PasswordLogins.OWNERS,
+      ...pickIfSet(reply, 'breakGlass'),
     };
   }
 
@@ -74,13 +69,8 @@ export class SignInClient {
     request: { readonly provider: string; readonly deviceName: string; readonly pageOrigin: string },
     options: RequestOptions = {},
   ) {
-    const rules = { ...options, deadline };
-    const reply = await this.#calls.repeat(
-      through((service, call) => service.beginSignIn(request, call)),
-      rules,
-    );
-    const { ticket, url, typedCode, urlWithCode } = reply;
-    return { ticket, url, typedCode, urlWithCode };
+    const reply = await this.repeat(rpc.beginSignIn, request, { ...options, deadline });
+    return pick(reply, 'ticket', 'url', 'typedCode', 'urlWithCode');
   }
 
   async finish(
@@ -91,8 +81,9 @@ export class SignInClient {
   ): Promise<SignInResult> {
     const device = { deviceId, ...(client && { client: clientKinds.valueOf(client) }) };
     const who = 'existing' in newcomer ? { existing: { ...newcomer.existing, deviceName } } : newcomer;
-    const reply = await this.#calls.once(
-      through((service, call) => service.finishSignIn({ ...proof, ...device, ...who }, call)),
+    const reply = await this.once(
+      rpc.finishSignIn,
+      { ...proof, ...device, ...who },
       { ...options, deadline },
     );
     if (reply.state === State.DONE && reply.login)
@@ -102,59 +93,35 @@ export class SignInClient {
   }
 
   async beginLink(provider: string, pageOrigin: string, options: RequestOptions = {}) {
-    const { ticket, url } = await this.#calls.repeat(
-      through((service, call) => service.beginLink({ provider, pageOrigin }, call)),
-      { ...options, deadline },
-    );
-    return { ticket, url };
+    const reply = await this.repeat(rpc.beginLink, { provider, pageOrigin }, { ...options, deadline });
+    return pick(reply, 'ticket', 'url');
   }
 
   async finishLink(
     proof: { readonly ticket: string; readonly code: string },
     options: RequestOptions = {},
   ): Promise<void> {
-    await this.#calls.once(
-      through((service, call) => service.finishLink(proof, call)),
-      options,
-    );
+    await this.once(rpc.finishLink, proof, options);
   }
 
   async links(options: RequestOptions = {}) {
-    const { links, hasPassword, mayUsePassword } = await this.#calls.repeat(
-      through((service, call) => service.listLinks({}, call)),
-      options,
+    const reply = await this.repeat(rpc.listLinks, {}, options);
+    const links = reply.links.map((link): SignInLink =>
+      pick(link, 'id', 'providerName', 'label', 'createTime'),
     );
-    const shown = links.map(({ id, providerName, label, createTime }): SignInLink => ({
-      ...{ id, providerName, label, createTime: decodeTime(createTime) },
-    }));
-    return { links: shown, hasPassword, mayUsePassword };
+    return { links, ...pick(reply, 'hasPassword', 'mayUsePassword') };
   }
 
   async removeLink(id: string, options: RequestOptions = {}): Promise<void> {
-    await this.#calls.repeat(
-      through((service, call) => service.removeLink({ id }, call)),
-      options,
-    );
+    await this.repeat(rpc.removeLink, { id }, options);
   }
 
   async setFirstPassword(password: string, options: RequestOptions = {}): Promise<void> {
-    await this.#calls.once(
-      through((service, call) => service.setFirstPassword({ password }, call)),
-      { ...options, deadline },
-    );
+    await this.once(rpc.setFirstPassword, { password }, { ...options, deadline });
   }
 
   /** `passkey`: the browser's answer to the options of `SecurityClient.startPasskeyLogin`. */
   async removePassword(passkey: string, options: RequestOptions = {}): Promise<void> {
-    await this.#calls.once(
-      through((service, call) => service.removePassword({ passkey }, call)),
-      { ...options, deadline },
-    );
+    await this.once(rpc.removePassword, { passkey }, { ...options, deadline });
   }
-}
-
-function through<T>(
-  call: (service: Client<typeof SignInService>, options: RpcOptions) => Promise<T>,
-): ServerRequest<T> {
-  return async ({ transport }, options) => call(createClient(SignInService, transport), options);
 }

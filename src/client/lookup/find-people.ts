@@ -1,6 +1,6 @@
 import type { ChatClient } from '../chat-client.js';
-import { ClientError } from '../client-error.js';
-import { profileOf, unsupported } from '../people.js';
+import { profileOf } from '../people.js';
+import { isUnsupported, unless } from '../rpc/older-servers.js';
 import type { RequestOptions } from '../transport/failover.js';
 import type { Page, PageRequest, Profile } from '../types.js';
 
@@ -16,12 +16,9 @@ export async function findPeople(
   const [, within] = /^\*([^*?]+)\*$/.exec(text) ?? [];
   const isPattern = /[*?]/.test(text);
   if (!isPattern || within !== undefined) {
-    try {
-      const query = within === undefined ? { text } : { text: within, withinWords: true };
-      return await client.people.find({ ...query, ...page }, options);
-    } catch (error) {
-      if (!(error instanceof ClientError) || !unsupported.has(error.reason)) throw error;
-    }
+    const query = within === undefined ? { text } : { text: within, withinWords: true };
+    const found = await unless(isUnsupported, client.people.find({ ...query, ...page }, options));
+    if (found) return found;
   }
   const pattern = isPattern ? text : `${text}*`;
   const { items, nextPageToken } = await client.listAccounts({ pattern, ...page }, options);

@@ -1,6 +1,7 @@
 import { Observable } from '../async/observable.js';
 import type { ChatClient } from '../chat-client.js';
 import { ClientError } from '../client-error.js';
+import { isUnknownMethod } from '../rpc/older-servers.js';
 import type { ChatEvent, Presence } from '../types.js';
 
 /** Milliseconds between two requests for everybody on the screen, if the event stream reports changes, and if not. */
@@ -131,6 +132,6 @@ export class PresenceTracker {
       this.known.clear();
       this.view.changed();
     }
-    if (error.reason === 'METHOD_UNKNOWN' || error.reason === 'UNIMPLEMENTED') this.supported = false;
+    if (isUnknownMethod(error)) this.supported = false;
   }
 }

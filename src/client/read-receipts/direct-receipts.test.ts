@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { respondingWith } from '../../../test/testkit/client/responding-with.js';
 import type { ChatEvent } from '../types.js';
 import { DirectReceipts } from './direct-receipts.js';
 
@@ -7,16 +8,13 @@ function start() {
   const told = new Set<(event: ChatEvent) => void>();
   const changed = new Set<() => void>();
   const world = { state: 'connected', readSeq: 0, withheld: false, asked: [] as number[] };
-  const repeat = async (call: (services: object, options: object) => Promise<unknown>) => {
-    const listReaders = async ({ seq }: { readonly seq: bigint }) => {
-      world.asked.push(Number(seq));
-      const { readSeq, withheld } = world;
-      return Promise.resolve({ members: [], count: 0, readSeq: BigInt(readSeq), withheld });
-    };
-    return call({ messages: { listReaders } }, {});
+  const listReaders = async ({ seq }: { readonly seq: bigint }) => {
+    world.asked.push(Number(seq));
+    const { readSeq, withheld } = world;
+    return Promise.resolve({ members: [], count: 0, readSeq: BigInt(readSeq), withheld });
   };
   const parts = {
-    client: { extend: (create: (calls: unknown) => unknown) => create({ repeat }) },
+    client: respondingWith(listReaders),
     model: {
       on: (listener: (event: ChatEvent) => void) => told.add(listener),
       subscribe: (listener: () => void) => changed.add(listener),

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { respondingWith } from '../../../test/testkit/client/responding-with.js';
 import { ClientError } from '../client-error.js';
 import { GroupReceipts } from './group-receipts.js';
 
@@ -12,9 +13,8 @@ function start(group: object = { readReceipts: 'optional', memberCount: 200 }) {
     if (world.fails) throw ClientError.from(new TypeError('the network is gone'));
     return Promise.resolve({ members: [], count: world.count, readSeq: 0n, withheld: world.withheld });
   };
-  const repeat = async (call: (services: object) => Promise<unknown>) => call({ messages: { listReaders } });
   const parts = {
-    client: { extend: (create: (calls: unknown) => unknown) => create({ repeat }) },
+    client: respondingWith(listReaders),
     model: {
       getSnapshot: () => ({ connection: { state: 'connected' }, conversations: [{ id: 'g', group }] }),
     },

@@ -1,4 +1,6 @@
+import { AccountService } from '../../api/holdfast/v1/account_pb.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import { unary } from './service-client.js';
 
 /**
  * Time limit for one part, in milliseconds. A part can take long if the user has written little in long
@@ -16,12 +18,10 @@ export function ownAccountFile(
   client: ExtensibleClient,
   options: RequestOptions = {},
 ): AsyncGenerator<string> {
+  const rules = { deadline: partDeadline, ...options };
   return partsOf((pageToken) =>
-    client.extend((calls) =>
-      calls.repeat(({ accounts }, call) => accounts.exportAccount({ pageToken }, call), {
-        deadline: partDeadline,
-        ...options,
-      }),
+    client.extend((failover) =>
+      failover.repeat(unary(AccountService.method.exportAccount, { pageToken }), rules),
     ),
   );
 }

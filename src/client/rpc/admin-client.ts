@@ -1,48 +1,42 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
-import { Registration } from '../../api/holdfast/v1/account_pb.js';
-import { AdminService, SecondFactorRule, ServiceRole as ApiRole } from '../../api/holdfast/v1/admin_pb.js';
+import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
 import type * as api from '../../api/holdfast/v1/admin_pb.js';
-import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
 import type { ServiceSetup, SetupChange } from '../../model/service-setup.js';
 import { layouts } from '../../wire/layouts.js';
-import {
-  accountStates,
-  auditActors,
-  registrations,
-  secondFactorRules,
-  serviceRoles,
-  suspensionCauses,
-} from '../../wire/service-names.js';
+import { registrations, secondFactorRules, serviceRoles } from '../../wire/service-names.js';
 import { ClientError } from '../client-error.js';
+import {
+  decodeAuditEntry,
+  decodeManagedAccount,
+  decodeManagedGroup,
+  decodeServiceInvitation,
+  decodeServiceReport,
+  decodeServiceRole,
+  decodeServiceSettings,
+} from '../codec/decode-admin.js';
 import { decodeBackupSchedule } from '../codec/decode-backup.js';
-import { decodeMember } from '../codec/decode-group.js';
-import { decodeReports } from '../codec/decode-reports.js';
 import { decodeTime } from '../codec/decode-time.js';
-import { decodeAccount } from '../codec/decode.js';
-import { encodePage } from '../codec/encode.js';
-import type { ExtensibleClient, Failover, RequestOptions, RequestRules } from '../transport/failover.js';
+import { pick } from '../codec/pick.js';
+import { requiredField } from '../codec/required-field.js';
+import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
 import type {
   AuditEntry,
   LastBackup,
   LegalHold,
   ManagedAccount,
   ManagedGroup,
+  MessageName,
   Page,
   PageRequest,
   ServiceInvitation,
   ServiceReport,
   ServiceRole,
   ServiceSettings,
-  Suspension,
   Time,
 } from '../types.js';
 import { partsOf } from './account-file.js';
+import { ServiceClient, unary } from './service-client.js';
+import type { Requester } from './service-client.js';
 import { decodeServiceInfo } from './service-info.js';
-
-type Admin = Client<typeof AdminService>;
-type AdminCall<T> = (admin: Admin, options: RpcOptions) => Promise<T>;
 
 /** Reasons of refusals for want of a role. */
 const rolesMissing: ReadonlySet<string> = new Set(['ADMINISTRATORS_ONLY', 'SERVICE_OWNERS_ONLY']);
@@ -62,6 +56,10 @@ export type ServiceStanding = {
   readonly openReports: number;
 };
 
+type SettingsChange = {
+  readonly [K in Exclude<keyof ServiceSettings, 'secondFactorTime'>]?: ServiceSettings[K] | undefined;
+};
+
 /** A group, by its id or handle. */
 export type GroupSubject = { readonly conversationId: string } | { readonly handle: string };
 export type HoldSubject = GroupSubject | { readonly username: string };
@@ -72,27 +70,23 @@ const longDeadline = 15_000;
 const mailDeadline = 70_000;
 const deletionDeadline = 120_000;
 
-/** The API's methods for administrators. They throw the same errors as the methods of `ChatClient`. */
-export class AdminClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
+const rpc = AdminService.method;
 
-  private constructor(
-    calls: Failover,
-    private readonly onRefused: () => void,
-  ) {
-    this.#calls = calls;
+/** The API's methods for administrators. They throw the same errors as the methods of `ChatClient`. */
+export class AdminClient extends ServiceClient<Requester> {
+  private constructor(failover: Failover, onRefused: () => void) {
+    super(adminRequester(failover, onRefused));
   }
 
   /** `onRefused`: called when the user does not have the role that a call needs. */
   static of(client: ExtensibleClient, onRefused: () => void = () => undefined): AdminClient {
-    return client.extend((calls) => new AdminClient(calls, onRefused));
+    return client.extend((failover) => new AdminClient(failover, onRefused));
   }
 
   /** The user's role in the service, and what waits for a decision. */
   async standing(options: RequestOptions = {}): Promise<ServiceStanding> {
-    const reply = await this.repeat((admin, call) => admin.getServiceRole({}, call), options);
-    return { role: serviceRoles.nameOf(reply.role) ?? 'member', openReports: reply.openReports };
+    const reply = await this.repeat(rpc.getServiceRole, {}, options);
+    return { role: decodeServiceRole(reply), openReports: reply.openReports };
   }
 
   async setRole(
@@ -100,7 +94,7 @@ export class AdminClient {
     options: RequestOptions = {},
   ): Promise<ManagedAccount> {
     const query = { username: request.username, role: serviceRoles.valueOf(request.role) };
-    return decode(await this.repeat((admin, call) => admin.setServiceRole(query, call), options));
+    return decodeManagedAccount(await this.repeat(rpc.setServiceRole, query, options));
   }
 
   /**
@@ -111,41 +105,32 @@ export class AdminClient {
     request: PageRequest & { readonly pattern?: string; readonly text?: string },
     options: RequestOptions = {},
   ): Promise<Page<ManagedAccount>> {
-    const { pattern = '', text = '' } = request;
-    const query = { pattern, text, ...encodePage(request) };
-    const reply = await this.repeat((admin, call) => admin.listManagedAccounts(query, call), options);
-    return {
-      items: reply.accounts.map((account) => decode({ account })),
-      nextPageToken: reply.nextPageToken,
-    };
+    const { accounts, nextPageToken } = await this.repeat(rpc.listManagedAccounts, request, options);
+    return { items: accounts.map((account) => decodeManagedAccount({ account })), nextPageToken };
   }
 
   async createAccount(account: NewAccount, options: RequestOptions = {}): Promise<ManagedAccount> {
-    const query = encodeNewAccount(account);
     const rules = { ...options, deadline: longDeadline };
-    return decode(await this.once((admin, call) => admin.addAccount(query, call), rules));
+    return decodeManagedAccount(await this.once(rpc.addAccount, encodeNewAccount(account), rules));
   }
 
   /** Throws the errors that `createAccount` would throw now, without creating the account. */
   async checkNewAccount(account: NewAccount, options: RequestOptions = {}): Promise<void> {
-    const query = { ...encodeNewAccount(account), validateOnly: true };
-    await this.repeat((admin, call) => admin.addAccount(query, call), options);
+    await this.repeat(rpc.addAccount, { ...encodeNewAccount(account), validateOnly: true }, options);
   }
 
   /** Prevents logging in to the account and hides it from others. All its data stays. */
   async disable(username: string, options: RequestOptions = {}): Promise<ManagedAccount> {
-    return decode(await this.repeat((admin, call) => admin.disableAccount({ username }, call), options));
+    return decodeManagedAccount(await this.repeat(rpc.disableAccount, { username }, options));
   }
 
   async enable(username: string, options: RequestOptions = {}): Promise<ManagedAccount> {
-    return decode(await this.repeat((admin, call) => admin.enableAccount({ username }, call), options));
+    return decodeManagedAccount(await this.repeat(rpc.enableAccount, { username }, options));
   }
 
   /** Prevents an account from sending, or permits it again. The account can still read. */
   async silence(username: string, silenced: boolean, options: RequestOptions = {}): Promise<ManagedAccount> {
-    return decode(
-      await this.repeat((admin, call) => admin.silenceAccount({ username, silenced }, call), options),
-    );
+    return decodeManagedAccount(await this.repeat(rpc.silenceAccount, { username, silenced }, options));
   }
 
   /** Deletes other people's messages for everyone. */
@@ -153,32 +138,26 @@ export class AdminClient {
     { conversationId, seqs }: { readonly conversationId: string; readonly seqs: readonly number[] },
     options: RequestOptions = {},
   ): Promise<void> {
-    const query = { conversationId, seqs: seqs.map(BigInt) };
-    await this.repeat((admin, call) => admin.eraseMessages(query, call), options);
+    await this.repeat(rpc.eraseMessages, { conversationId, seqs }, options);
   }
 
   /** Reported messages of all conversations, latest first. */
   async listReports(request: PageRequest = {}, options: RequestOptions = {}): Promise<Page<ServiceReport>> {
-    const query = encodePage(request);
-    const reply = await this.repeat((admin, call) => admin.listServiceReports(query, call), options);
-    return { items: reply.reports.flatMap(decodeReport), nextPageToken: reply.nextPageToken };
+    const { reports, nextPageToken } = await this.repeat(rpc.listServiceReports, request, options);
+    return { items: reports.flatMap((report) => decodeServiceReport(report) ?? []), nextPageToken };
   }
 
   /**
    * Closes the reports of a message to the administrators, without deleting it. Reports to a group's
    * moderators stay open.
    */
-  async dismissReport(
-    { conversationId, seq }: { readonly conversationId: string; readonly seq: number },
-    options: RequestOptions = {},
-  ): Promise<void> {
-    const query = { conversationId, seq: BigInt(seq) };
-    await this.repeat((admin, call) => admin.dismissServiceReport(query, call), options);
+  async dismissReport(message: MessageName, options: RequestOptions = {}): Promise<void> {
+    await this.repeat(rpc.dismissServiceReport, message, options);
   }
 
   /** Changes the log level of the server that answers. */
   async setLogLevel(level: string, options: RequestOptions = {}): Promise<void> {
-    await this.repeat((admin, call) => admin.setLogLevel({ level }, call), options);
+    await this.repeat(rpc.setLogLevel, { level }, options);
   }
 
   /**
@@ -189,9 +168,7 @@ export class AdminClient {
     now: number,
     options: RequestOptions = {},
   ): Promise<{ readonly time: number; readonly confirmed: boolean }> {
-    const request = { time: timestampFromMs(now) };
-    const { time, confirmed } = await this.repeat((admin, call) => admin.confirmDate(request, call), options);
-    return { time: decodeTime(time), confirmed };
+    return pick(await this.repeat(rpc.confirmDate, { time: now }, options), 'time', 'confirmed');
   }
 
   /** Sends a letter through the mail server that the answering server uses. */
@@ -199,18 +176,12 @@ export class AdminClient {
     address: string,
     options: RequestOptions = {},
   ): Promise<{ readonly sent: boolean; readonly answer: string }> {
-    const { sent, answer } = await this.once((admin, call) => admin.sendTestMail({ address }, call), {
-      deadline: mailDeadline,
-      ...options,
-    });
-    return { sent, answer };
+    const rules = { deadline: mailDeadline, ...options };
+    return pick(await this.once(rpc.sendTestMail, { address }, rules), 'sent', 'answer');
   }
 
   async lastBackup(options: RequestOptions = {}): Promise<LastBackup> {
-    const { backupTime, command, schedule } = await this.repeat(
-      (admin, call) => admin.getLastBackup({}, call),
-      options,
-    );
+    const { backupTime, command, schedule } = await this.repeat(rpc.getLastBackup, {}, options);
     return {
       command,
       ...(backupTime && { time: decodeTime(backupTime) }),
@@ -220,26 +191,21 @@ export class AdminClient {
 
   /** Tells the service that a backup of the data as of `time` was made. */
   async noteBackup(time: Time, options: RequestOptions = {}): Promise<void> {
-    const request = { backupTime: timestampFromMs(time) };
-    await this.repeat((admin, call) => admin.noteBackup(request, call), options);
+    await this.repeat(rpc.noteBackup, { backupTime: time }, options);
   }
 
   /** Takes over the role that an invitation gives. */
   async accept(invitation: string, options: RequestOptions = {}): Promise<ServiceRole> {
-    const reply = await this.repeat(
-      (admin, call) => admin.acceptServiceInvitation({ invitation }, call),
-      options,
-    );
-    return serviceRoles.nameOf(reply.role) ?? 'member';
+    return decodeServiceRole(await this.repeat(rpc.acceptServiceInvitation, { invitation }, options));
   }
 
   async endSessions(username: string, options: RequestOptions = {}): Promise<ManagedAccount> {
-    return decode(await this.repeat((admin, call) => admin.endSessions({ username }, call), options));
+    return decodeManagedAccount(await this.repeat(rpc.endSessions, { username }, options));
   }
 
   /** Removes all second factors of somebody who has lost them. The person is told. */
   async resetSecondFactor(username: string, options: RequestOptions = {}): Promise<ManagedAccount> {
-    return decode(await this.repeat((admin, call) => admin.resetSecondFactor({ username }, call), options));
+    return decodeManagedAccount(await this.repeat(rpc.resetSecondFactor, { username }, options));
   }
 
   /** Can't be undone. `freeName`: makes the username available to others at once. */
@@ -252,16 +218,12 @@ export class AdminClient {
     },
     options: RequestOptions = {},
   ): Promise<void> {
-    const { username, freeName = false, eraseMessages = false } = request;
-    const query = { username, freeName, eraseMessages };
-    const rules = { ...options, deadline: deletionDeadline };
-    await this.once((admin, call) => admin.removeAccount(query, call), rules);
+    await this.once(rpc.removeAccount, request, { ...options, deadline: deletionDeadline });
   }
 
   /** Makes the reserved name of a deleted account available again. */
   async releaseName(username: string, options: RequestOptions = {}): Promise<void> {
-    const rules = { ...options, deadline: longDeadline };
-    await this.once((admin, call) => admin.releaseUsername({ username }, call), rules);
+    await this.once(rpc.releaseUsername, { username }, { ...options, deadline: longDeadline });
   }
 
   /** A link for choosing a new password. It works once. */
@@ -269,36 +231,22 @@ export class AdminClient {
     username: string,
     options: RequestOptions = {},
   ): Promise<{ readonly link: string; readonly expireTime: Time }> {
-    const reply = await this.repeat((admin, call) => admin.createResetLink({ username }, call), options);
-    return { link: reply.link, expireTime: decodeTime(reply.expireTime) };
+    return pick(await this.repeat(rpc.createResetLink, { username }, options), 'link', 'expireTime');
   }
 
   async settings(options: RequestOptions = {}): Promise<ServiceSettings> {
-    return decodeSettings(await this.repeat((admin, call) => admin.getServiceSettings({}, call), options));
+    return decodeServiceSettings((await this.repeat(rpc.getServiceSettings, {}, options)).settings);
   }
 
   /** Changes only the settings in the request. */
-  async updateSettings(
-    {
-      registration,
-      secondFactor,
-      ...others
-    }: {
-      readonly [K in Exclude<keyof ServiceSettings, 'secondFactorTime'>]?: ServiceSettings[K] | undefined;
-    },
-    options: RequestOptions = {},
-  ): Promise<ServiceSettings> {
-    const given = Object.entries(others).filter(([, value]) => value !== undefined);
+  async updateSettings(change: SettingsChange, options: RequestOptions = {}): Promise<ServiceSettings> {
     const settings = {
-      ...(Object.fromEntries(given) as Partial<
-        Pick<ServiceSettings, 'invitationDays' | 'invitationUses' | 'logDays'>
-      >),
-      ...(secondFactor && { secondFactor: secondFactorRules.valueOf(secondFactor) }),
-      ...(registration && { registration: registrations.valueOf(registration) }),
+      ...change,
+      secondFactor: change.secondFactor && secondFactorRules.valueOf(change.secondFactor),
+      registration: change.registration && registrations.valueOf(change.registration),
     };
-    return decodeSettings(
-      await this.repeat((admin, call) => admin.updateServiceSettings({ settings }, call), options),
-    );
+    const reply = await this.repeat(rpc.updateServiceSettings, { settings }, options);
+    return decodeServiceSettings(reply.settings);
   }
 
   /** Creates a link for creating accounts. The link can't be shown again later. */
@@ -312,25 +260,22 @@ export class AdminClient {
     } = {},
     options: RequestOptions = {},
   ): Promise<ServiceInvitation & { readonly link: string }> {
-    const { maxUses = 0, expireTime, role, groups = [] } = request;
-    const query = {
-      groups: [...groups],
-      maxUses,
-      role: role ? serviceRoles.valueOf(role) : ApiRole.UNSPECIFIED,
-      ...(expireTime !== undefined && { expireTime: timestampFromMs(expireTime) }),
-    };
-    const reply = await this.repeat(async (admin, call) => {
+    const { role, groups = [] } = request;
+    const create = unary(rpc.createServiceInvitation, {
+      ...request,
+      role: role && serviceRoles.valueOf(role),
+    });
+    const { invitation, link } = await this.failover.repeat(async (server, call) => {
       // A server that would ignore the groups does not know this method.
-      if (groups.length > 0) await admin.getServiceSetup({}, call);
-      return admin.createServiceInvitation(query, call);
+      if (groups.length > 0) await unary(rpc.getServiceSetup, {})(server, call);
+      return create(server, call);
     }, options);
-    if (!reply.invitation) throw new Error('the server returned no invitation');
-    return { ...decodeInvitation(reply.invitation), link: reply.link };
+    return { ...decodeServiceInvitation(requiredField(invitation)), link };
   }
 
   /** The service's name, default layout and default groups. */
   async setup(options: RequestOptions = {}): Promise<ServiceSetup> {
-    return decodeSetup(await this.repeat((admin, call) => admin.getServiceSetup({}, call), options));
+    return decodeSetup(await this.repeat(rpc.getServiceSetup, {}, options));
   }
 
   async updateSetup(
@@ -338,21 +283,21 @@ export class AdminClient {
     options: RequestOptions = {},
   ): Promise<ServiceSetup> {
     const query = {
-      ...(name !== undefined && { name }),
-      ...(defaultLayout && { defaultLayout: layouts.valueOf(defaultLayout) }),
-      ...(defaultGroups && { defaultGroups: { groups: [...defaultGroups] } }),
+      name,
+      defaultLayout: defaultLayout && layouts.valueOf(defaultLayout),
+      defaultGroups: defaultGroups && { groups: defaultGroups },
     };
-    return decodeSetup(await this.repeat((admin, call) => admin.updateServiceSetup(query, call), options));
+    return decodeSetup(await this.repeat(rpc.updateServiceSetup, query, options));
   }
 
   /** Lists invitations that still work, latest first. */
   async listInvitations(options: RequestOptions = {}): Promise<readonly ServiceInvitation[]> {
-    const reply = await this.repeat((admin, call) => admin.listServiceInvitations({}, call), options);
-    return reply.invitations.map(decodeInvitation);
+    const { invitations } = await this.repeat(rpc.listServiceInvitations, {}, options);
+    return invitations.map(decodeServiceInvitation);
   }
 
   async revokeInvitation(invitationId: string, options: RequestOptions = {}): Promise<void> {
-    await this.repeat((admin, call) => admin.revokeServiceInvitation({ invitationId }, call), options);
+    await this.repeat(rpc.revokeServiceInvitation, { invitationId }, options);
   }
 
   /** Newest first. `username`: only entries in which this person acted or was affected. */
@@ -360,10 +305,8 @@ export class AdminClient {
     request: PageRequest & { readonly username?: string; readonly actsOnly?: boolean } = {},
     options: RequestOptions = {},
   ): Promise<Page<AuditEntry>> {
-    const { username = '', actsOnly = false } = request;
-    const query = { username, actsOnly, ...encodePage(request) };
-    const reply = await this.repeat((admin, call) => admin.listAuditLog(query, call), options);
-    return { items: reply.entries.map(decodeEntry), nextPageToken: reply.nextPageToken };
+    const { entries, nextPageToken } = await this.repeat(rpc.listAuditLog, request, options);
+    return { items: entries.map(decodeAuditEntry), nextPageToken };
   }
 
   /**
@@ -371,25 +314,22 @@ export class AdminClient {
    * messages, in parts.
    */
   accountFile(username: string, options: RequestOptions = {}): AsyncGenerator<string> {
-    return partsOf((pageToken) =>
-      this.repeat((admin, call) => admin.exportManagedAccount({ username, pageToken }, call), options),
-    );
+    return partsOf((pageToken) => this.repeat(rpc.exportManagedAccount, { username, pageToken }, options));
   }
 
-  /** Begins or ends a legal hold on an account or a group. Nothing of it is erased during the hold. */
-  /** Returns false if there already was such a hold, or none to end. */
+  /**
+   * Begins or ends a legal hold on an account or a group. Nothing of it is erased during the hold. Returns false if there
+   * already was such a hold, or none to end.
+   */
   async setHold(subject: HoldSubject, held: boolean, options: RequestOptions = {}): Promise<boolean> {
-    const { changed } = await this.repeat(
-      (admin, call) => admin.setLegalHold({ subject: encodeSubject(subject), held }, call),
-      options,
-    );
-    return changed;
+    return (await this.repeat(rpc.setLegalHold, { subject: encodeSubject(subject), held }, options)).changed;
   }
 
   async listHolds(options: RequestOptions = {}): Promise<readonly LegalHold[]> {
-    const { holds } = await this.repeat((admin, call) => admin.listLegalHolds({}, call), options);
-    return holds.map(({ id, name, isGroup, createTime }) => ({
-      ...{ kind: isGroup ? 'group' : 'account', id, name, createTime: decodeTime(createTime) },
+    const { holds } = await this.repeat(rpc.listLegalHolds, {}, options);
+    return holds.map((hold) => ({
+      kind: hold.isGroup ? 'group' : 'account',
+      ...pick(hold, 'id', 'name', 'createTime'),
     }));
   }
 
@@ -401,9 +341,8 @@ export class AdminClient {
     request: PageRequest & { readonly text: string },
     options: RequestOptions = {},
   ): Promise<Page<ManagedGroup>> {
-    const query = { text: request.text, ...encodePage(request) };
-    const reply = await this.repeat((admin, call) => admin.listManagedGroups(query, call), options);
-    return { items: reply.groups.map(decodeGroup), nextPageToken: reply.nextPageToken };
+    const { groups, nextPageToken } = await this.repeat(rpc.listManagedGroups, request, options);
+    return { items: groups.map(decodeManagedGroup), nextPageToken };
   }
 
   /** Sets after how many days the messages of a group are deleted; 0: as the service's settings say. */
@@ -412,50 +351,30 @@ export class AdminClient {
     retentionDays: number,
     options: RequestOptions = {},
   ): Promise<void> {
-    await this.repeat(
-      (admin, call) => admin.setGroupRetention({ group: encodeGroup(group), retentionDays }, call),
-      options,
-    );
+    await this.repeat(rpc.setGroupRetention, { group: encodeGroup(group), retentionDays }, options);
   }
 
   /** Makes a group read-only for everybody; false reopens it. */
   async archiveGroup(group: GroupSubject, readOnly: boolean, options: RequestOptions = {}): Promise<void> {
-    await this.repeat(
-      (admin, call) => admin.archiveGroup({ group: encodeGroup(group), readOnly }, call),
-      options,
-    );
+    await this.repeat(rpc.archiveGroup, { group: encodeGroup(group), readOnly }, options);
   }
 
   /** Gives an orphaned group an owner, who has to be a member unless the group is open. */
   async assignGroupOwner(group: GroupSubject, username: string, options: RequestOptions = {}): Promise<void> {
-    await this.repeat(
-      (admin, call) => admin.assignGroupOwner({ group: encodeGroup(group), username }, call),
-      options,
-    );
+    await this.repeat(rpc.assignGroupOwner, { group: encodeGroup(group), username }, options);
   }
+}
 
-  /** Makes an idempotent call. */
-  private async repeat<T>(call: AdminCall<T>, rules: RequestRules): Promise<T> {
-    const all = { deadline: longDeadline, ...rules };
-    return this.noticing(
-      this.#calls.repeat(({ transport }, options) => call(adminOn(transport), options), all),
-    );
-  }
-
-  private async once<T>(call: AdminCall<T>, rules: RequestRules): Promise<T> {
-    return this.noticing(
-      this.#calls.once(({ transport }, options) => call(adminOn(transport), options), rules),
-    );
-  }
-
-  private async noticing<T>(reply: Promise<T>): Promise<T> {
-    try {
-      return await reply;
-    } catch (error) {
-      if (error instanceof ClientError && rolesMissing.has(error.reason)) this.onRefused();
-      throw error;
-    }
-  }
+/** Gives repeated requests the long deadline, and reports refusals for want of a role. */
+function adminRequester(failover: Failover, onRefused: () => void): Requester {
+  const report = (error: unknown): never => {
+    if (error instanceof ClientError && rolesMissing.has(error.reason)) onRefused();
+    throw error;
+  };
+  return {
+    repeat: (request, rules) => failover.repeat(request, { deadline: longDeadline, ...rules }).catch(report),
+    once: (request, rules) => failover.once(request, rules).catch(report),
+  };
 }
 
 function encodeGroup(group: GroupSubject) {
@@ -470,103 +389,12 @@ function encodeSubject(subject: HoldSubject) {
     : encodeGroup(subject);
 }
 
-function adminOn(transport: Parameters<typeof createClient>[1]): Admin {
-  return createClient(AdminService, transport);
-}
-
-function decode({ account }: { readonly account?: api.ManagedAccount | undefined }): ManagedAccount {
-  if (!account?.account) throw new Error('the server returned no account');
-  return {
-    ...decodeAccount(account.account),
-    role: serviceRoles.nameOf(account.role) ?? 'member',
-    state: accountStates.nameOf(account.state) ?? 'active',
-    silenced: account.silenced,
-    withoutPassword: account.withoutPassword,
-    secondFactor: account.secondFactor,
-    ...(account.suspension && { suspension: decodeSuspension(account.suspension) }),
-  };
-}
-
-function decodeSuspension({ provider, cause, createTime }: api.Suspension): Suspension {
-  return {
-    provider,
-    cause: suspensionCauses.nameOf(cause) ?? 'token_refused',
-    createTime: decodeTime(createTime),
-  };
-}
-
-function decodeSettings({
-  settings,
-}: {
-  readonly settings?: api.ServiceSettings | undefined;
-}): ServiceSettings {
-  const { registration, invitationDays = 0, invitationUses = 0, logDays = 0, secondFactor } = settings ?? {};
-  return {
-    registration: registrations.nameOf(registration ?? Registration.UNSPECIFIED) ?? 'open',
-    invitationDays,
-    invitationUses,
-    logDays,
-    secondFactor: secondFactorRules.nameOf(secondFactor ?? SecondFactorRule.UNSPECIFIED) ?? 'optional',
-    secondFactorTime: settings?.secondFactorTime ? decodeTime(settings.secondFactorTime) : 0,
-  };
-}
-
-function decodeSetup({ setup }: api.GetServiceSetupResponse | api.UpdateServiceSetupResponse): ServiceSetup {
-  if (!setup) throw new Error('the server returned no setup');
-  const defaultGroups = setup.defaultGroups.map(({ id, title, handle, effective }) => ({
-    id,
-    title,
-    handle,
-    effective,
-  }));
+function decodeSetup(response: api.GetServiceSetupResponse | api.UpdateServiceSetupResponse): ServiceSetup {
+  const setup = requiredField(response.setup);
+  const defaultGroups = setup.defaultGroups.map((group) => pick(group, 'id', 'title', 'handle', 'effective'));
   return { ...decodeServiceInfo(setup.name, setup.defaultLayout), defaultGroups };
 }
 
-function decodeInvitation(invitation: api.ServiceInvitation): ServiceInvitation {
-  const { id, creator, createTime, expireTime, maxUses, uses, role, groupIds } = invitation;
-  const groups = groupIds.length > 0 && { groupIds };
-  const times = { createTime: decodeTime(createTime), expireTime: decodeTime(expireTime) };
-  return { id, creator, ...times, ...groups, maxUses, uses, role: serviceRoles.nameOf(role) ?? 'member' };
-}
-
-function decodeGroup(group: api.ManagedGroup): ManagedGroup {
-  const { id, title, handle, memberCount, createTime, retentionDays, retentionFixed, held } = group;
-  const names = { id, title, handle, memberCount, createTime: decodeTime(createTime) };
-  const { readOnly, orphaned, open } = group;
-  return {
-    ...names,
-    retentionDays,
-    retentionFixed,
-    held,
-    ...(readOnly && { readOnly }),
-    ...(orphaned && { orphaned }),
-    ...(open && { open }),
-  };
-}
-
-function decodeReport(report: api.ServiceReport): ServiceReport[] {
-  const { conversationId, seq, sender, text, createTime, editTime, kind, groupTitle, senderSilenced } =
-    report;
-  if (!sender) return [];
-  return [
-    {
-      ...{ conversationId, seq: Number(seq), text, senderSilenced },
-      sender: decodeMember(sender),
-      createTime: decodeTime(createTime),
-      ...(editTime && { editTime: decodeTime(editTime) }),
-      ...(report.urgent && { urgent: true }),
-      groupTitle: kind === ConversationKind.GROUP ? groupTitle : undefined,
-      reports: decodeReports(report.reports),
-    },
-  ];
-}
-
-function decodeEntry({ number, time, by, ...entry }: api.AuditEntry): AuditEntry {
-  const { actor, address, action, subject, before, after, count } = entry;
-  const what = { actor, address, action, subject, before, after, count };
-  return { number: Number(number), time: decodeTime(time), by: auditActors.nameOf(by) ?? 'nobody', ...what };
-}
-
-function encodeNewAccount({ username, password = '', role, displayName = '' }: NewAccount) {
-  return { username, password, displayName, role: role ? serviceRoles.valueOf(role) : ApiRole.UNSPECIFIED };
+function encodeNewAccount({ username, password, role, displayName }: NewAccount) {
+  return { username, password, displayName, role: role && serviceRoles.valueOf(role) };
 }

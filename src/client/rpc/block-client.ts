@@ -1,43 +1,40 @@
+import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
+import { MessageService } from '../../api/holdfast/v1/message_pb.js';
+import { PeopleService } from '../../api/holdfast/v1/people_pb.js';
 import { decodeReports } from '../codec/decode-reports.js';
-import { decodeTime } from '../codec/decode-time.js';
 import { decodeMessage } from '../codec/decode.js';
-import { encodePage } from '../codec/encode.js';
-import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
-import type { BlockedPerson, Page, PageRequest, ReportedMessage } from '../types.js';
+import { pick } from '../codec/pick.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import type { BlockedPerson, MessageName, Page, PageRequest, ReportedMessage } from '../types.js';
+import { ServiceClient } from './service-client.js';
+
+const people = PeopleService.method;
+const messages = MessageService.method;
+const conversations = ConversationService.method;
 
 /**
  * The API's methods for blocking people and reporting messages. All are idempotent. They throw the same
  * errors as the methods of `ChatClient`.
  */
-export class BlockClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class BlockClient extends ServiceClient {
   static of(client: ExtensibleClient): BlockClient {
-    return client.extend((calls) => new BlockClient(calls));
+    return client.extend((failover) => new BlockClient(failover));
   }
 
   /** Hides new messages from this person, who is not told. */
   async block(username: string, options: RequestOptions = {}): Promise<void> {
-    await this.#calls.repeat(({ people }, call) => people.block({ username }, call), options);
+    await this.repeat(people.block, { username }, options);
   }
 
   /** Messages that were sent during the block stay hidden. */
   async unblock(username: string, options: RequestOptions = {}): Promise<void> {
-    await this.#calls.repeat(({ people }, call) => people.unblock({ username }, call), options);
+    await this.repeat(people.unblock, { username }, options);
   }
 
   /** The people whom the user blocks, ordered by username. */
   async list(request: PageRequest = {}, options: RequestOptions = {}): Promise<Page<BlockedPerson>> {
-    const query = encodePage(request);
-    const reply = await this.#calls.repeat(({ people }, call) => people.listBlocked(query, call), options);
-    const items = reply.people.map(({ accountId, username, createTime }) => {
-      return { accountId, username, createTime: decodeTime(createTime) };
-    });
+    const reply = await this.repeat(people.listBlocked, request, options);
+    const items = reply.people.map((person) => pick(person, 'accountId', 'username', 'createTime'));
     return { items, nextPageToken: reply.nextPageToken };
   }
 
@@ -46,12 +43,10 @@ export class BlockClient {
    * reported it.
    */
   async report(
-    request: { readonly conversationId: string; readonly seq: number; readonly reason?: string },
+    request: MessageName & { readonly reason?: string },
     options: RequestOptions = {},
   ): Promise<void> {
-    const { conversationId, seq, reason = '' } = request;
-    const query = { conversationId, seq: BigInt(seq), reason };
-    await this.#calls.repeat(({ messages }, call) => messages.reportMessage(query, call), options);
+    await this.repeat(messages.reportMessage, request, options);
   }
 
   /** For moderators: reported messages of a group, newest message first. */
@@ -59,11 +54,7 @@ export class BlockClient {
     request: PageRequest & { readonly conversationId: string },
     options: RequestOptions = {},
   ): Promise<Page<ReportedMessage>> {
-    const query = { conversationId: request.conversationId, ...encodePage(request) };
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.listReports(query, call),
-      options,
-    );
+    const reply = await this.repeat(conversations.listReports, request, options);
     const items = reply.reports.flatMap(({ message, reports }) =>
       message ? [{ message: decodeMessage(message), reports: decodeReports(reports) }] : [],
     );
@@ -71,11 +62,7 @@ export class BlockClient {
   }
 
   /** For moderators: closes the reports of a message, without deleting it. */
-  async dismissReport(
-    request: { readonly conversationId: string; readonly seq: number },
-    options: RequestOptions = {},
-  ): Promise<void> {
-    const query = { conversationId: request.conversationId, seq: BigInt(request.seq) };
-    await this.#calls.repeat(({ conversations }, call) => conversations.dismissReport(query, call), options);
+  async dismissReport(message: MessageName, options: RequestOptions = {}): Promise<void> {
+    await this.repeat(conversations.dismissReport, message, options);
   }
 }

@@ -1,4 +1,3 @@
-import { createClient } from '@connectrpc/connect';
 import type { BotCredential as ApiCredential } from '../../api/holdfast/v1/bot_admin_pb.js';
 import { BotAdminService } from '../../api/holdfast/v1/bot_admin_pb.js';
 import type {
@@ -9,28 +8,21 @@ import type {
   ManagedBot,
 } from '../../model/managed-bots.js';
 import { decodeTime } from '../codec/decode-time.js';
-import type { ExtensibleClient, Failover } from '../transport/failover.js';
+import type { ExtensibleClient } from '../transport/failover.js';
+import { ServiceClient } from './service-client.js';
 
 export type { BotCredential, BotMaker, BotRevocation, ManagedBot } from '../../model/managed-bots.js';
 
+const rpc = BotAdminService.method;
+
 /** The bots of the whole service, for administrators. Methods throw as those of `ChatClient`. */
-export class BotAdminClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class BotAdminClient extends ServiceClient {
   static of(client: ExtensibleClient): BotAdminClient {
-    return client.extend((calls) => new BotAdminClient(calls));
+    return client.extend((failover) => new BotAdminClient(failover));
   }
 
   async list(): Promise<readonly ManagedBot[]> {
-    const { bots } = await this.#calls.repeat(
-      async ({ transport }, call) => createClient(BotAdminService, transport).listManagedBots({}, call),
-      {},
-    );
+    const { bots } = await this.repeat(rpc.listManagedBots, {});
     return bots.map(({ username, maker, groups, useTime, credentials }) => ({
       username,
       groups,
@@ -46,11 +38,7 @@ export class BotAdminClient {
       'accountId' in choice
         ? { case: 'accountId' as const, value: choice.accountId }
         : { case: 'username' as const, value: choice.username };
-    const { revoked, unknown } = await this.#calls.once(
-      async ({ transport }, call) =>
-        createClient(BotAdminService, transport).revokeBotCredentials({ maker }, call),
-      {},
-    );
+    const { revoked, unknown } = await this.once(rpc.revokeBotCredentials, { maker });
     return { revoked: revoked.map(decodeCredential), unknown: unknown.map(decodeCredential) };
   }
 }

@@ -1,6 +1,6 @@
-import { Code, createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
-import { BotService } from '../../api/holdfast/v1/bot_pb.js';
+import { create } from '@bufbuild/protobuf';
+import { Code } from '@connectrpc/connect';
+import { BotSchema, BotService, BotTokenSchema, HookSchema } from '../../api/holdfast/v1/bot_pb.js';
 import type { Bot as ApiBot, BotToken as ApiToken, Hook as ApiHook } from '../../api/holdfast/v1/bot_pb.js';
 import type {
   Bot,
@@ -13,8 +13,9 @@ import type {
 } from '../../model/bots.js';
 import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
 import { ClientError } from '../client-error.js';
-import { decodeTime } from '../codec/decode-time.js';
-import type { ExtensibleClient, Failover, ServerRequest } from '../transport/failover.js';
+import { pick, pickIfSet } from '../codec/pick.js';
+import type { ExtensibleClient, Failover } from '../transport/failover.js';
+import { ServiceClient } from './service-client.js';
 
 export { botReaches, botScopes, hookEvents, maxBotName, shortTokenId, unmarked } from '../../model/bots.js';
 export type {
@@ -31,67 +32,47 @@ export type {
 /** `webhookUrls`: one for each server; only a path if the servers do not know their addresses. */
 export type CreatedToken = NewBotToken & { readonly webhookUrls: readonly string[] };
 
+const rpc = BotService.method;
+
 /**
  * The API's methods for the bots of one group. They throw the same errors as the methods of `ChatClient`. Names of bots can
  * be with or without their mark.
  */
-export class BotClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
+export class BotClient extends ServiceClient {
+  readonly #group: { readonly conversationId: string };
 
-  private constructor(
-    calls: Failover,
-    private readonly conversationId: string,
-  ) {
-    this.#calls = calls;
+  private constructor(failover: Failover, conversationId: string) {
+    super(failover);
+    this.#group = { conversationId };
   }
 
   static of(client: ExtensibleClient, conversationId: string): BotClient {
-    return client.extend((calls) => new BotClient(calls, conversationId));
+    return client.extend((failover) => new BotClient(failover, conversationId));
   }
 
   async list(): Promise<readonly Bot[]> {
-    const { conversationId } = this;
-    const { bots } = await this.repeat((service, call) => service.listBots({ conversationId }, call));
-    return bots.map(decodeBot);
+    return (await this.repeat(rpc.listBots, this.#group)).bots.map(decodeBot);
   }
 
   async create(name: string): Promise<Bot> {
-    const { conversationId } = this;
-    const { bot } = await this.once((service, call) => service.createBot({ conversationId, name }, call));
-    return decodeBot(bot);
+    return decodeBot((await this.once(rpc.createBot, { ...this.#group, name })).bot);
   }
 
-  async update(name: string, { available, displayName, picture }: BotChange): Promise<Bot> {
-    const request = {
-      conversationId: this.conversationId,
-      name,
-      ...(available !== undefined && { available }),
-      ...(displayName !== undefined && { displayName }),
-      ...(picture && { picture }),
-    };
-    const { bot } = await this.repeat((service, call) => service.updateBot(request, call));
-    return decodeBot(bot);
+  async update(name: string, change: BotChange): Promise<Bot> {
+    return decodeBot((await this.repeat(rpc.updateBot, { ...change, ...this.#group, name })).bot);
   }
 
   /** The bots of other groups that this one can add. */
   async listAvailable(): Promise<readonly Bot[]> {
-    const { conversationId } = this;
-    const { bots } = await this.repeat((service, call) =>
-      service.listAvailableBots({ conversationId }, call),
-    );
-    return bots.map(decodeBot);
+    return (await this.repeat(rpc.listAvailableBots, this.#group)).bots.map(decodeBot);
   }
 
   async add(name: string): Promise<Bot> {
-    const { conversationId } = this;
-    const { bot } = await this.repeat((service, call) => service.addBot({ conversationId, name }, call));
-    return decodeBot(bot);
+    return decodeBot((await this.repeat(rpc.addBot, { ...this.#group, name })).bot);
   }
 
   async remove(name: string): Promise<void> {
-    const { conversationId } = this;
-    await this.once((service, call) => service.removeBot({ conversationId, name }, call));
+    await this.once(rpc.removeBot, { ...this.#group, name });
   }
 
   async createToken(
@@ -102,18 +83,15 @@ export class BotClient {
   ): Promise<CreatedToken> {
     const urgent = options.urgent === true && scope !== 'read';
     const urgentAlerts = options.urgentAlerts === true && scope !== 'read';
-    const request = {
-      conversationId: this.conversationId,
+    const { info, token, webhookUrls } = await this.once(rpc.createBotToken, {
+      ...this.#group,
       name,
       scope: scopeNames.valueOf(scope),
       reach: reachNames.valueOf(options.reach ?? 'home'),
       label,
       urgentAlerts,
       urgent,
-    };
-    const { info, token, webhookUrls } = await this.once((service, call) =>
-      service.createBotToken(request, call),
-    );
+    });
     if (info && ((urgent && !info.urgent) || (urgentAlerts && !info.urgentAlerts))) {
       // An older server has ignored the setting, so this webhook would wake nobody.
       await this.revokeToken(name, info.id);
@@ -135,86 +113,47 @@ export class BotClient {
   }
 
   async revokeToken(name: string, tokenId: string): Promise<void> {
-    const { conversationId } = this;
-    await this.repeat((service, call) => service.revokeBotToken({ conversationId, name, tokenId }, call));
+    await this.repeat(rpc.revokeBotToken, { ...this.#group, name, tokenId });
   }
 
   async createHook(name: string, wish: HookSettings): Promise<Hook & { readonly secret: string }> {
     const events = wish.events.map((one) => eventNames.valueOf(one));
-    const request = { ...wish, conversationId: this.conversationId, name, events };
-    const { hook, secret } = await this.once((service, call) => service.createHook(request, call));
+    const { hook, secret } = await this.once(rpc.createHook, { ...wish, ...this.#group, name, events });
     return { ...decodeHook(hook), secret };
   }
 
   async deleteHook(hookId: string): Promise<void> {
-    const { conversationId } = this;
-    await this.repeat((service, call) => service.deleteHook({ conversationId, hookId }, call));
+    await this.repeat(rpc.deleteHook, { ...this.#group, hookId });
   }
 
   async resumeHook(hookId: string): Promise<void> {
-    const { conversationId } = this;
-    await this.repeat((service, call) => service.resumeHook({ conversationId, hookId }, call));
-  }
-
-  private async once<T>(call: BotCall<T>): Promise<T> {
-    return this.#calls.once(through(call), {});
-  }
-
-  private async repeat<T>(call: BotCall<T>): Promise<T> {
-    return this.#calls.repeat(through(call), {});
+    await this.repeat(rpc.resumeHook, { ...this.#group, hookId });
   }
 }
 
-type BotCall<T> = (service: Client<typeof BotService>, options: RpcOptions) => Promise<T>;
-
-function through<T>(call: BotCall<T>): ServerRequest<T> {
-  return async ({ transport }, options) => call(createClient(BotService, transport), options);
-}
-
-function decodeBot(bot: ApiBot | undefined): Bot {
-  const {
-    accountId = '',
-    username = '',
-    createTime,
-    commands = [],
-    reads = false,
-    tokens = [],
-    hooks = [],
-  } = bot ?? {};
-  const lists = { commands, tokens: tokens.map(decodeToken), hooks: hooks.map(decodeHook) };
+function decodeBot(bot: ApiBot = create(BotSchema)): Bot {
   return {
-    accountId,
-    username,
-    createTime: decodeTime(createTime),
-    reads,
-    ...lists,
-    ...(bot?.available && { available: true }),
-    ...(bot?.external && { external: true }),
-    ...(bot?.displayName ? { displayName: bot.displayName } : {}),
+    ...pick(bot, 'accountId', 'username', 'createTime', 'reads', 'commands'),
+    tokens: bot.tokens.map(decodeToken),
+    hooks: bot.hooks.map(decodeHook),
+    ...pickIfSet(bot, 'available', 'external', 'displayName'),
   };
 }
 
-function decodeToken(token: ApiToken | undefined): BotToken {
-  const { id = '', label = '', createTime } = token ?? {};
-  // A scope of a newer server may permit anything.
-  const scope = (token && scopeNames.nameOf(token.scope)) ?? 'manage';
+function decodeToken(token: ApiToken = create(BotTokenSchema)): BotToken {
   return {
-    id,
-    scope,
-    label,
-    createTime: decodeTime(createTime),
-    ...(token && reachNames.nameOf(token.reach) === 'all' && { reach: 'all' as const }),
-    ...(token?.urgentAlerts && { urgentAlerts: true }),
-    ...(token?.urgent && { urgent: true }),
+    id: token.id,
+    // A scope of a newer server may permit anything.
+    scope: scopeNames.nameOf(token.scope) ?? 'manage',
+    ...pick(token, 'label', 'createTime'),
+    ...(reachNames.nameOf(token.reach) === 'all' && { reach: 'all' as const }),
+    ...pickIfSet(token, 'urgentAlerts', 'urgent'),
   };
 }
 
-function decodeHook(hook: ApiHook | undefined): Hook {
-  const { id = '', url = '', events = [], command = '', withBots = false, createTime } = hook ?? {};
-  const { lastNumber = 0n, problem = '', stopped = false } = hook ?? {};
+function decodeHook(hook: ApiHook = create(HookSchema)): Hook {
   return {
-    ...{ id, url, command, withBots, problem, stopped, lastNumber: Number(lastNumber) },
-    events: events.flatMap((one) => eventNames.nameOf(one) ?? []),
-    createTime: decodeTime(createTime),
+    ...pick(hook, 'id', 'url', 'command', 'withBots', 'problem', 'stopped', 'lastNumber', 'createTime'),
+    events: hook.events.flatMap((one) => eventNames.nameOf(one) ?? []),
   };
 }

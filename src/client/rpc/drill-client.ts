@@ -1,6 +1,3 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import { DrillService } from '../../api/holdfast/v1/drill_pb.js';
 import type * as api from '../../api/holdfast/v1/drill_pb.js';
 import { deliveryMethods } from '../../model/content/urgent-timeline.js';
@@ -8,7 +5,10 @@ import { drillReaches } from '../../model/drill.js';
 import type { DrillList, DrillResult, DrillSchedule, PendingDrill } from '../../model/drill.js';
 import { methodNames, resultNames } from '../../wire/urgent-timeline.js';
 import { decodeTime } from '../codec/decode-time.js';
-import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
+import { pick, pickIfSet } from '../codec/pick.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import { allPages } from './all-pages.js';
+import { ServiceClient } from './service-client.js';
 
 export { secondsToAnswer } from '../../model/drill.js';
 export { drillTag, isDrillTag } from '../../model/push-payload.js';
@@ -29,17 +29,12 @@ const pushResults = {
   quiet: 'quietHours',
 } as const;
 
+const rpc = DrillService.method;
+
 /** Drills. Only `pending`, `isPending` and `answer` are not for administrators alone. Methods throw as those of `ChatClient`. */
-export class DrillClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class DrillClient extends ServiceClient {
   static of(client: ExtensibleClient): DrillClient {
-    return client.extend((calls) => new DrillClient(calls));
+    return client.extend((failover) => new DrillClient(failover));
   }
 
   /** `to`: people and teams; empty: everybody. Returns the drill's id. */
@@ -48,48 +43,33 @@ export class DrillClient {
     { email = false, ...options }: RequestOptions & { readonly email?: boolean } = {},
   ): Promise<string> {
     const id = Array.from(crypto.getRandomValues(new Uint32Array(2)), (part) => part.toString(36)).join('');
-    await this.repeat((service, call) => service.startDrill({ id, to: [...to], email }, call), options);
+    await this.repeat(rpc.startDrill, { id, to, email }, options);
     return id;
   }
 
   /** Undefined removes the schedule. */
   async setSchedule(schedule: DrillSchedule | undefined, options: RequestOptions = {}): Promise<void> {
-    const request = schedule
-      ? {
-          schedule: {
-            ...schedule,
-            to: [...schedule.to],
-            email: schedule.email === true,
-            nextTime: timestampFromMs(Math.round(schedule.nextTime)),
-          },
-        }
-      : {};
-    await this.repeat((service, call) => service.setDrillSchedule(request, call), options);
+    await this.repeat(rpc.setDrillSchedule, { schedule }, options);
   }
 
   async list(options: RequestOptions = {}): Promise<DrillList> {
-    const { drills, schedule } = await this.repeat((service, call) => service.listDrills({}, call), options);
+    const { drills, schedule } = await this.repeat(rpc.listDrills, {}, options);
     return {
-      drills: drills.map(({ id, createTime }) => ({ id, createTime: decodeTime(createTime) })),
+      drills: drills.map((drill) => pick(drill, 'id', 'createTime')),
       schedule: schedule && {
-        to: schedule.to,
-        nextTime: decodeTime(schedule.nextTime),
-        intervalDays: schedule.intervalDays,
-        ...(schedule.email && { email: true }),
+        ...pick(schedule, 'to', 'nextTime', 'intervalDays'),
+        ...pickIfSet(schedule, 'email'),
       },
     };
   }
 
   /** First those who have not answered, then the others from the fastest on. */
   async results(id: string, options: RequestOptions = {}): Promise<readonly DrillResult[]> {
-    const all: DrillResult[] = [];
-    const request = { id, pageToken: '' };
-    do {
-      const page = await this.repeat((service, call) => service.listDrillResults(request, call), options);
-      all.push(...page.results.map(decodeResult));
-      request.pageToken = page.nextPageToken;
-    } while (request.pageToken !== '');
-    return all.sort(
+    const all = await allPages(async ({ pageToken }) => {
+      const { results, nextPageToken } = await this.repeat(rpc.listDrillResults, { id, pageToken }, options);
+      return { items: results.map(decodeResult), nextPageToken };
+    });
+    return [...all].sort(
       (a, b) => (a.answerTime ?? 0) - (b.answerTime ?? 0) || a.username.localeCompare(b.username),
     );
   }
@@ -100,26 +80,13 @@ export class DrillClient {
 
   /** The newest drill that waits for the user. From a 0.4 server, both of its numbers are 0. */
   async pending(options: RequestOptions = {}): Promise<PendingDrill | undefined> {
-    const { pending, createTime, ringSeconds } = await this.repeat(
-      (service, call) => service.getPendingDrill({}, call),
-      options,
-    );
-    return pending ? { createTime: createTime ? decodeTime(createTime) : 0, ringSeconds } : undefined;
+    const reply = await this.repeat(rpc.getPendingDrill, {}, options);
+    return reply.pending ? pick(reply, 'createTime', 'ringSeconds') : undefined;
   }
 
   /** Also renews the login. Returns whether a drill is open for the user. */
   async answer(options: RequestOptions = {}): Promise<boolean> {
-    return (await this.repeat((service, call) => service.answerDrill({}, call), options)).answered;
-  }
-
-  private async repeat<T>(
-    call: (service: Client<typeof DrillService>, options: RpcOptions) => Promise<T>,
-    rules: RequestOptions,
-  ): Promise<T> {
-    return this.#calls.repeat(
-      ({ transport }, options) => call(createClient(DrillService, transport), options),
-      rules,
-    );
+    return (await this.repeat(rpc.answerDrill, {}, options)).answered;
   }
 }
 

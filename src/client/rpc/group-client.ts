@@ -1,9 +1,11 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
+import type { GetConversationResponse } from '../../api/holdfast/v1/conversation_pb.js';
 import { ClientError } from '../client-error.js';
 import { decodeInvitation, decodeMember, decodeSummary } from '../codec/decode-group.js';
 import { decodeConversation } from '../codec/decode.js';
-import { encodeHistory, encodePage, encodeRole, encodeSettings } from '../codec/encode.js';
-import type { Failover, RequestOptions, RequestRules, ServerRequest } from '../transport/failover.js';
+import { encodeHistory, encodeRole, encodeSettings } from '../codec/encode.js';
+import { requiredField } from '../codec/required-field.js';
+import type { RequestOptions, RequestRules, ServerRequest } from '../transport/failover.js';
 import type {
   Conversation,
   GroupSettings,
@@ -18,6 +20,7 @@ import type {
   Time,
 } from '../types.js';
 import { allPages } from './all-pages.js';
+import { ServiceClient, unary } from './service-client.js';
 
 type Membership = { readonly conversationId: string; readonly username: string };
 
@@ -25,18 +28,13 @@ type Membership = { readonly conversationId: string; readonly username: string }
 const longDeadline = 15_000;
 const deletionDeadline = 120_000;
 
+const rpc = ConversationService.method;
+
 /**
  * The API's methods for groups. All are idempotent, so they are repeated on other servers until one answers.
  * They throw the same errors as the methods of `ChatClient`.
  */
-export class GroupClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class GroupClient extends ServiceClient {
   /** The user becomes the owner. Groups with the same `clientGroupId` are created once. Default: a new id. */
   async create(
     request: Partial<Omit<GroupSettings, 'retentionDays'>> & {
@@ -49,19 +47,9 @@ export class GroupClient {
     },
     options: RequestOptions = {},
   ): Promise<Conversation> {
-    const { usernames = [], clientGroupId = this.#calls.parts.random.id(), ...settings } = request;
-    const query = {
-      ...encodeSettings(settings),
-      usernames: [...usernames],
-      clientGroupId,
-      ...(request.unnamed && { unnamed: true }),
-    };
-    const rules = { ...options, deadline: longDeadline };
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.createGroup(query, call),
-      rules,
-    );
-    return present(reply);
+    const { usernames, unnamed, clientGroupId = this.failover.parts.random.id() } = request;
+    const query = { ...encodeSettings(request), usernames, unnamed, clientGroupId };
+    return conversationIn(await this.repeat(rpc.createGroup, query, { ...options, deadline: longDeadline }));
   }
 
   /** Changes only the settings in the request. */
@@ -69,21 +57,14 @@ export class GroupClient {
     request: Partial<GroupSettings> & { readonly conversationId: string },
     options: RequestOptions = {},
   ): Promise<Conversation> {
-    const { conversationId, ...settings } = request;
-    const query = { conversationId, ...encodeSettings(settings) };
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.updateGroup(query, call),
-      options,
-    );
-    return present(reply);
+    const query = { conversationId: request.conversationId, ...encodeSettings(request) };
+    return conversationIn(await this.repeat(rpc.updateGroup, query, options));
   }
 
   /** Deletes the group with all its messages, for everyone. */
   async delete(conversationId: string, options: RequestOptions = {}): Promise<void> {
     const rules = { ...options, deadline: deletionDeadline };
-    await this.end('CONVERSATION_NOT_FOUND', rules, ({ conversations }, call) =>
-      conversations.deleteGroup({ conversationId }, call),
-    );
+    await this.end('CONVERSATION_NOT_FOUND', unary(rpc.deleteGroup, { conversationId }), rules);
   }
 
   /**
@@ -94,22 +75,15 @@ export class GroupClient {
     request: PageRequest & { readonly pattern: string; readonly text?: string },
     options: RequestOptions = {},
   ): Promise<Page<GroupSummary>> {
-    const { pattern, text = '' } = request;
-    const query = { pattern, text, ...encodePage(request) };
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.listGroups(query, call),
-      options,
-    );
+    const { pattern, text, pageSize, pageToken } = request;
+    const reply = await this.repeat(rpc.listGroups, { pattern, text, pageSize, pageToken }, options);
     return { items: reply.groups.map(decodeSummary), nextPageToken: reply.nextPageToken };
   }
 
   /** The open group with this id. Undefined for a private group and for an unknown id. */
   async findOpen(conversationId: string, options: RequestOptions = {}): Promise<GroupSummary | undefined> {
     const [found] = await allPages(async (page) => {
-      const reply = await this.#calls.repeat(
-        ({ conversations }, call) => conversations.listGroups({ conversationId, ...encodePage(page) }, call),
-        options,
-      );
+      const reply = await this.repeat(rpc.listGroups, { conversationId, ...page }, options);
       // Older servers ignore the id, and list other groups too.
       const items = reply.groups.map(decodeSummary).filter(({ id }) => id === conversationId);
       return { items, nextPageToken: items.length > 0 ? '' : reply.nextPageToken };
@@ -118,11 +92,7 @@ export class GroupClient {
   }
 
   async join(target: JoinTarget, options: RequestOptions = {}): Promise<Conversation> {
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.joinGroup({ target: encodeJoin(target) }, call),
-      options,
-    );
-    return present(reply);
+    return conversationIn(await this.repeat(rpc.joinGroup, { target: encodeJoin(target) }, options));
   }
 
   /**
@@ -130,8 +100,10 @@ export class GroupClient {
    * owner, or it is unknown.
    */
   async leave(conversationId: string, options: RequestOptions = {}): Promise<string | undefined> {
-    const reply = await this.end('CONVERSATION_NOT_FOUND', options, ({ conversations }, call) =>
-      conversations.leaveGroup({ conversationId }, call),
+    const reply = await this.end(
+      'CONVERSATION_NOT_FOUND',
+      unary(rpc.leaveGroup, { conversationId }),
+      options,
     );
     return reply?.newOwner === '' ? undefined : reply?.newOwner;
   }
@@ -155,16 +127,9 @@ export class GroupClient {
     },
     options: RequestOptions = {},
   ): Promise<Conversation> {
-    const { conversationId, usernames, allHistory } = request;
-    const { clientGroupId = this.#calls.parts.random.id() } = request;
-    const history = encodeHistory(allHistory);
-    const query = { conversationId, usernames: [...usernames], history, clientGroupId };
-    const rules = { ...options, deadline: longDeadline };
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.addMembers(query, call),
-      rules,
-    );
-    return present(reply);
+    const { allHistory, clientGroupId = this.failover.parts.random.id() } = request;
+    const query = { ...request, history: encodeHistory(allHistory), clientGroupId };
+    return conversationIn(await this.repeat(rpc.addMembers, query, { ...options, deadline: longDeadline }));
   }
 
   /** `ban`: the person cannot come back until a moderator adds them again. */
@@ -172,23 +137,15 @@ export class GroupClient {
     request: Membership & { readonly ban?: boolean },
     options: RequestOptions = {},
   ): Promise<void> {
-    const { conversationId, username, ban = false } = request;
-    await this.end('MEMBER_NOT_FOUND', options, ({ conversations }, call) =>
-      conversations.removeMember({ conversationId, username, ban }, call),
-    );
+    await this.end('MEMBER_NOT_FOUND', unary(rpc.removeMember, request), options);
   }
 
   async setRole(
     request: Membership & { readonly role: MemberRole },
     options: RequestOptions = {},
   ): Promise<Conversation> {
-    const { conversationId, username, role } = request;
-    const query = { conversationId, username, role: encodeRole(role) };
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.setRole(query, call),
-      options,
-    );
-    return present(reply);
+    const query = { ...request, role: encodeRole(request.role) };
+    return conversationIn(await this.repeat(rpc.setRole, query, options));
   }
 
   /**
@@ -204,13 +161,8 @@ export class GroupClient {
     },
     options: RequestOptions = {},
   ): Promise<Page<Member>> {
-    const { conversationId, pattern = '', text = '', banned = false } = request;
-    const query = { conversationId, pattern, text, banned, ...encodePage(request) };
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.listMembers(query, call),
-      options,
-    );
-    return { items: reply.members.map(decodeMember), nextPageToken: reply.nextPageToken };
+    const { members, nextPageToken } = await this.repeat(rpc.listMembers, request, options);
+    return { items: members.map(decodeMember), nextPageToken };
   }
 
   /** If an answer is lost, an invitation that nobody knows remains until it expires. */
@@ -226,29 +178,15 @@ export class GroupClient {
     },
     options: RequestOptions = {},
   ): Promise<Invitation> {
-    const { conversationId, expireTime, maxUses = 0, allHistory } = request;
-    const query = {
-      conversationId,
-      maxUses,
-      history: encodeHistory(allHistory),
-      ...(expireTime !== undefined && { expireTime: timestampFromMs(expireTime) }),
-    };
-    const { invitation } = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.createInvitation(query, call),
-      options,
-    );
-    if (!invitation) throw new Error('the server returned no invitation');
-    return decodeInvitation(invitation);
+    const query = { ...request, history: encodeHistory(request.allHistory) };
+    const { invitation } = await this.repeat(rpc.createInvitation, query, options);
+    return decodeInvitation(requiredField(invitation));
   }
 
   /** Describes the group of an invitation. `invitation`: its code or link. */
   async getInvitation(invitation: string, options: RequestOptions = {}): Promise<InvitedGroup> {
-    const { group, creator } = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.getInvitation({ invitation }, call),
-      options,
-    );
-    if (!group) throw new Error('the server returned no group');
-    return { group: decodeSummary(group), creator };
+    const { group, creator } = await this.repeat(rpc.getInvitation, { invitation }, options);
+    return { group: decodeSummary(requiredField(group)), creator };
   }
 
   /** Lists invitations that still work, latest first: the user's own, or for moderators all. */
@@ -256,21 +194,15 @@ export class GroupClient {
     conversationId: string,
     options: RequestOptions = {},
   ): Promise<readonly Invitation[]> {
-    const reply = await this.#calls.repeat(
-      ({ conversations }, call) => conversations.listInvitations({ conversationId }, call),
-      options,
-    );
-    return reply.invitations.map(decodeInvitation);
+    const { invitations } = await this.repeat(rpc.listInvitations, { conversationId }, options);
+    return invitations.map(decodeInvitation);
   }
 
   async revokeInvitation(
     request: { readonly conversationId: string; readonly invitationId: string },
     options: RequestOptions = {},
   ): Promise<void> {
-    await this.#calls.repeat(
-      ({ conversations }, call) => conversations.revokeInvitation(request, call),
-      options,
-    );
+    await this.repeat(rpc.revokeInvitation, request, options);
   }
 
   /**
@@ -278,7 +210,7 @@ export class GroupClient {
    * is nothing to end. After an attempt with an unknown outcome, this counts as success, because that attempt
    * may have done it.
    */
-  private async end<T>(gone: string, rules: RequestRules, call: ServerRequest<T>): Promise<T | undefined> {
+  private async end<T>(gone: string, call: ServerRequest<T>, rules: RequestRules): Promise<T | undefined> {
     let unknown = 0;
     const counted: ServerRequest<T> = async (services, options) => {
       unknown += 1;
@@ -291,7 +223,7 @@ export class GroupClient {
       }
     };
     try {
-      return await this.#calls.repeat(counted, rules);
+      return await this.failover.repeat(counted, rules);
     } catch (error) {
       if (unknown === 0 || !(error instanceof ClientError) || error.reason !== gone) throw error;
       return undefined;
@@ -305,11 +237,6 @@ function encodeJoin(target: JoinTarget) {
   return { case: 'conversationId' as const, value: target.conversationId };
 }
 
-function present({
-  conversation,
-}: {
-  readonly conversation?: Parameters<typeof decodeConversation>[0] | undefined;
-}) {
-  if (!conversation) throw new Error('the server returned no conversation');
-  return decodeConversation(conversation);
+function conversationIn({ conversation }: Pick<GetConversationResponse, 'conversation'>): Conversation {
+  return decodeConversation(requiredField(conversation));
 }

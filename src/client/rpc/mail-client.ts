@@ -1,8 +1,9 @@
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
-import { MailLanguage, MailService } from '../../api/holdfast/v1/mail_pb.js';
+import { create } from '@bufbuild/protobuf';
+import { MailLanguage, MailService, MailSettingsSchema } from '../../api/holdfast/v1/mail_pb.js';
 import type { MailSettings as ApiSettings } from '../../api/holdfast/v1/mail_pb.js';
-import type { ExtensibleClient, Failover, RequestOptions, ServerRequest } from '../transport/failover.js';
+import { pick } from '../codec/pick.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import { ServiceClient } from './service-client.js';
 
 export type MailSettings = {
   /** The servers send mail. */
@@ -21,72 +22,33 @@ export type MailSettingsUpdate = Pick<MailSettings, 'address' | 'withText'> & {
   readonly language: 'en' | 'de';
 };
 
+const rpc = MailService.method;
+
 /** The API's methods for mail about unread messages. They throw the same errors as the methods of `ChatClient`. */
-export class MailClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class MailClient extends ServiceClient {
   static of(client: ExtensibleClient): MailClient {
-    return client.extend((calls) => new MailClient(calls));
+    return client.extend((failover) => new MailClient(failover));
   }
 
   async get(options: RequestOptions = {}): Promise<MailSettings> {
-    const { mail } = await this.#calls.repeat(
-      through((service, call) => service.getMail({}, call)),
-      options,
-    );
-    return settingsOf(mail);
+    return settingsOf((await this.repeat(rpc.getMail, {}, options)).mail);
   }
 
   /** Sends a code to a new address. */
-  async set(
-    { address, withText, language }: MailSettingsUpdate,
-    options: RequestOptions = {},
-  ): Promise<MailSettings> {
-    const request = {
-      ...{ address, withText },
-      language: language === 'de' ? MailLanguage.GERMAN : MailLanguage.UNSPECIFIED,
-    };
-    const { mail } = await this.#calls.once(
-      through((service, call) => service.setMail(request, call)),
-      options,
-    );
-    return settingsOf(mail);
+  async set(update: MailSettingsUpdate, options: RequestOptions = {}): Promise<MailSettings> {
+    const language = update.language === 'de' ? MailLanguage.GERMAN : MailLanguage.UNSPECIFIED;
+    return settingsOf((await this.once(rpc.setMail, { ...update, language }, options)).mail);
   }
 
   async confirm(code: string, options: RequestOptions = {}): Promise<MailSettings> {
-    const { mail } = await this.#calls.once(
-      through((service, call) => service.confirmMail({ code }, call)),
-      options,
-    );
-    return settingsOf(mail);
+    return settingsOf((await this.once(rpc.confirmMail, { code }, options)).mail);
   }
 
   async remove(options: RequestOptions = {}): Promise<void> {
-    await this.#calls.repeat(
-      through((service, call) => service.removeMail({}, call)),
-      options,
-    );
+    await this.repeat(rpc.removeMail, {}, options);
   }
 }
 
-function through<T>(
-  call: (service: Client<typeof MailService>, options: RpcOptions) => Promise<T>,
-): ServerRequest<T> {
-  return async ({ transport }, options) => call(createClient(MailService, transport), options);
-}
-
-function settingsOf(mail: ApiSettings | undefined): MailSettings {
-  const {
-    available = false,
-    address = '',
-    withText = false,
-    unconfirmedAddress = '',
-    refused = false,
-  } = mail ?? {};
-  return { available, address, withText, unconfirmedAddress, refused };
+function settingsOf(mail: ApiSettings = create(MailSettingsSchema)): MailSettings {
+  return pick(mail, 'available', 'address', 'withText', 'unconfirmedAddress', 'refused');
 }

@@ -1,47 +1,36 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { ContentInput } from '../../model/content/content.js';
 import { voteEmoji } from '../../model/content/fallback.js';
 import type { EditBase } from '../../model/edit-base.js';
 import { ClientError } from '../client-error.js';
 import { decodeMember } from '../codec/decode-group.js';
-import { decodeTime } from '../codec/decode-time.js';
 import { decodeMessage } from '../codec/decode.js';
-import { encodePage, encodeWithFallback } from '../codec/encode.js';
+import { encodeWithFallback } from '../codec/encode.js';
+import { pick } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
 import { pollIn } from '../rules/poll-changes.js';
-import type { Failover, RequestOptions } from '../transport/failover.js';
-import type { Member, Message, MessageVersion, Page, PageRequest } from '../types.js';
-
-type MessageName = { readonly conversationId: string; readonly seq: number };
+import type { RequestOptions } from '../transport/failover.js';
+import type { Member, Message, MessageName, MessageVersion, Page, PageRequest } from '../types.js';
+import { ServiceClient } from './service-client.js';
 
 export type ReadablePinned = {
   readonly pinned: readonly { readonly message: Message; readonly pinnedBy: string }[];
   readonly unreadableSeqs: readonly number[];
 };
 
+const rpc = MessageService.method;
+
 /**
  * The API's methods for changing messages after they were sent. All are idempotent, so they are repeated on
  * other servers until one answers. They throw the same errors as the methods of `ChatClient`.
  */
-export class MessageChangeClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class MessageChangeClient extends ServiceClient {
   /** Some messages of a conversation, at most 100. Those that the user cannot see are missing. */
   async get(
     request: { readonly conversationId: string; readonly seqs: readonly number[] },
     options: RequestOptions = {},
   ): Promise<readonly Message[]> {
-    const query = { conversationId: request.conversationId, seqs: request.seqs.map(BigInt) };
-    const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.getMessages(query, call),
-      options,
-    );
-    return reply.messages.map(decodeMessage);
+    return (await this.repeat(rpc.getMessages, request, options)).messages.map(decodeMessage);
   }
 
   /**
@@ -58,43 +47,25 @@ export class MessageChangeClient {
     },
     options: RequestOptions = {},
   ): Promise<Message> {
-    const {
-      conversationId,
-      seq,
-      text,
-      content,
-      base,
-      clientEditId = this.#calls.parts.random.id(),
-    } = request;
+    const { conversationId, seq, text, content, base } = request;
+    const { clientEditId = this.failover.parts.random.id() } = request;
     // In `{ ...message, text }`, the content is the outdated one.
     const typed = content && content.type !== 'urgent' ? encodeWithFallback(content) : undefined;
     const query = {
       conversationId,
-      seq: BigInt(seq),
+      seq,
       text,
       clientEditId,
       ...((text === '' || text === typed?.text || content?.type === 'buttons') && typed),
-      ...(base && { base: encodeBase(base) }),
+      base: base && encodeBase(base),
     };
-    const { message } = await this.#calls.repeat(
-      ({ messages }, call) => messages.editMessage(query, call),
-      options,
-    );
-    if (!message) throw new Error('the server returned no message');
-    return decodeMessage(message);
+    return decodeMessage(requiredField((await this.repeat(rpc.editMessage, query, options)).message));
   }
 
   /** All texts of a message, from the oldest to the current one. */
-  async listVersions(
-    { conversationId, seq }: MessageName,
-    options: RequestOptions = {},
-  ): Promise<readonly MessageVersion[]> {
-    const query = { conversationId, seq: BigInt(seq) };
-    const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.listVersions(query, call),
-      options,
-    );
-    return reply.versions.map(({ text, createTime }) => ({ text, createTime: decodeTime(createTime) }));
+  async listVersions(message: MessageName, options: RequestOptions = {}): Promise<readonly MessageVersion[]> {
+    const { versions } = await this.repeat(rpc.listVersions, message, options);
+    return versions.map((version) => pick(version, 'text', 'createTime'));
   }
 
   /** Adds a reaction, or removes it with `remove`. */
@@ -102,9 +73,7 @@ export class MessageChangeClient {
     request: MessageName & { readonly emoji: string; readonly remove?: boolean },
     options: RequestOptions = {},
   ): Promise<void> {
-    const { conversationId, seq, emoji, remove = false } = request;
-    const query = { conversationId, seq: BigInt(seq), emoji, remove };
-    await this.#calls.repeat(({ messages }, call) => messages.react(query, call), options);
+    await this.repeat(rpc.react, request, options);
   }
 
   /** The people who have reacted with an emoji, earliest first. */
@@ -112,13 +81,8 @@ export class MessageChangeClient {
     request: MessageName & PageRequest & { readonly emoji: string },
     options: RequestOptions = {},
   ): Promise<Page<Member>> {
-    const { conversationId, seq, emoji } = request;
-    const query = { conversationId, seq: BigInt(seq), emoji, ...encodePage(request) };
-    const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.listReactions(query, call),
-      options,
-    );
-    return { items: reply.members.map(decodeMember), nextPageToken: reply.nextPageToken };
+    const { members, nextPageToken } = await this.repeat(rpc.listReactions, request, options);
+    return { items: members.map(decodeMember), nextPageToken };
   }
 
   /** Chooses an option of a poll, or takes that vote back with `remove`. A single choice replaces the earlier one. */
@@ -127,9 +91,8 @@ export class MessageChangeClient {
     options: RequestOptions = {},
   ): Promise<void> {
     const { conversationId, seq, optionId, remove = false } = request;
-    const query = { conversationId, seq: BigInt(seq), optionId, remove };
     try {
-      await this.#calls.repeat(({ messages }, call) => messages.vote(query, call), options);
+      await this.repeat(rpc.vote, request, options);
     } catch (error) {
       const emoji = legacyVote(error, optionId);
       // Nodes of 0.3 leave the single choice to their clients.
@@ -148,24 +111,17 @@ export class MessageChangeClient {
     request: MessageName & PageRequest & { readonly optionId: number },
     options: RequestOptions = {},
   ): Promise<Page<Member>> {
-    const { conversationId, seq, optionId } = request;
-    const query = { conversationId, seq: BigInt(seq), optionId, ...encodePage(request) };
     try {
-      const reply = await this.#calls.repeat(
-        ({ messages }, call) => messages.listVoters(query, call),
-        options,
-      );
-      return { items: reply.members.map(decodeMember), nextPageToken: reply.nextPageToken };
+      const { members, nextPageToken } = await this.repeat(rpc.listVoters, request, options);
+      return { items: members.map(decodeMember), nextPageToken };
     } catch (error) {
-      return this.listReactions({ ...request, emoji: legacyVote(error, optionId) }, options);
+      return this.listReactions({ ...request, emoji: legacyVote(error, request.optionId) }, options);
     }
   }
 
   /** Ends the voting for good, and returns the poll with its final counts. For its author and for moderators. */
-  async closePoll({ conversationId, seq }: MessageName, options: RequestOptions = {}): Promise<Message> {
-    const query = { conversationId, seq: BigInt(seq) };
-    const reply = await this.#calls.repeat(({ messages }, call) => messages.closePoll(query, call), options);
-    return decodeMessage(requiredField(reply.message));
+  async closePoll(poll: MessageName, options: RequestOptions = {}): Promise<Message> {
+    return decodeMessage(requiredField((await this.repeat(rpc.closePoll, poll, options)).message));
   }
 
   /** Pins a message, or unpins it with `remove`. */
@@ -173,9 +129,7 @@ export class MessageChangeClient {
     request: MessageName & { readonly remove?: boolean },
     options: RequestOptions = {},
   ): Promise<void> {
-    const { conversationId, seq, remove = false } = request;
-    const query = { conversationId, seq: BigInt(seq), remove };
-    await this.#calls.repeat(({ messages }, call) => messages.pinMessage(query, call), options);
+    await this.repeat(rpc.pinMessage, request, options);
   }
 
   /** The pinned messages, latest message first. `pinnedBy`: a username; empty if that account was deleted. */
@@ -192,10 +146,7 @@ export class MessageChangeClient {
     request: { readonly conversationId: string; readonly skipUnreadable?: true },
     options: RequestOptions,
   ): Promise<ReadablePinned> {
-    const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.listPinned(request, call),
-      options,
-    );
+    const reply = await this.repeat(rpc.listPinned, request, options);
     const pinned = reply.messages.map((message, i) => ({
       message: decodeMessage(message),
       pinnedBy: reply.pinnedBy[i] ?? '',
@@ -219,5 +170,5 @@ function legacyVote(error: unknown, optionId: number): string {
 
 function encodeBase({ clientEditId, editTime }: EditBase) {
   if (clientEditId !== undefined) return { version: { case: 'clientEditId' as const, value: clientEditId } };
-  return editTime ? { version: { case: 'editTime' as const, value: timestampFromMs(editTime) } } : {};
+  return editTime ? { version: { case: 'editTime' as const, value: editTime } } : {};
 }

@@ -1,22 +1,19 @@
+import { PeopleService } from '../../api/holdfast/v1/people_pb.js';
 import type { Profile as ApiProfile } from '../../api/holdfast/v1/people_pb.js';
 import { presences } from '../../wire/names.js';
-import { decodeTime } from '../codec/decode-time.js';
-import { encodePage } from '../codec/encode.js';
-import type { Failover, RequestOptions } from '../transport/failover.js';
+import { pick, pickIfSet } from '../codec/pick.js';
+import { requiredField } from '../codec/required-field.js';
+import type { RequestOptions } from '../transport/failover.js';
 import type { Page, PageRequest, Presence, Privacy, Profile } from '../types.js';
+import { ServiceClient } from './service-client.js';
+
+const rpc = PeopleService.method;
 
 /**
  * The API's methods for profiles, presence and privacy. They throw the same errors as the methods of
  * `ChatClient`.
  */
-export class PeopleClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class PeopleClient extends ServiceClient {
   /** Changes the user's own profile. Missing fields stay as they are; '' removes one. */
   async setProfile(
     request: {
@@ -27,10 +24,8 @@ export class PeopleClient {
     },
     options: RequestOptions = {},
   ): Promise<Profile> {
-    const { picture, ...texts } = request;
-    const query = { ...texts, ...(picture !== undefined && { pictureFileId: picture }) };
-    const reply = await this.#calls.repeat(({ people }, call) => people.setProfile(query, call), options);
-    return decodeProfile(reply.profile);
+    const query = { ...request, pictureFileId: request.picture };
+    return decodeProfile(requiredField((await this.repeat(rpc.setProfile, query, options)).profile));
   }
 
   /** One profile for each id, in the same order; at most 200. */
@@ -38,14 +33,12 @@ export class PeopleClient {
     accountIds: readonly string[],
     options: RequestOptions = {},
   ): Promise<readonly Profile[]> {
-    const query = { accountIds: [...accountIds] };
-    const reply = await this.#calls.repeat(({ people }, call) => people.getProfiles(query, call), options);
-    return reply.profiles.map(decodeProfile);
+    return (await this.repeat(rpc.getProfiles, { accountIds }, options)).profiles.map(decodeProfile);
   }
 
   /** Shows others that the user is active, for 5 minutes. */
   async signalPresence(options: RequestOptions = {}): Promise<void> {
-    await this.#calls.repeat(({ people }, call) => people.signalPresence({}, call), options);
+    await this.repeat(rpc.signalPresence, {}, options);
   }
 
   /**
@@ -56,24 +49,18 @@ export class PeopleClient {
     accountIds: readonly string[],
     { active = false, ...options }: RequestOptions & { readonly active?: boolean } = {},
   ): Promise<{ readonly states: readonly Presence[]; readonly reported: boolean }> {
-    const query = { accountIds: [...accountIds], active };
-    const reply = await this.#calls.repeat(({ people }, call) => people.getPresence(query, call), options);
-    return {
-      states: reply.states.map((state) => presences.nameOf(state) ?? 'offline'),
-      reported: reply.reported,
-    };
+    const { states, reported } = await this.repeat(rpc.getPresence, { accountIds, active }, options);
+    return { states: states.map((state) => presences.nameOf(state) ?? 'offline'), reported };
   }
 
   /** What the user hides from others. */
   async getPrivacy(options: RequestOptions = {}): Promise<Privacy> {
-    const reply = await this.#calls.repeat(({ people }, call) => people.getPrivacy({}, call), options);
-    return decodePrivacy(reply);
+    return decodePrivacy(await this.repeat(rpc.getPrivacy, {}, options));
   }
 
   /** Missing fields stay as they are. */
   async setPrivacy(change: Partial<Privacy>, options: RequestOptions = {}): Promise<Privacy> {
-    const reply = await this.#calls.repeat(({ people }, call) => people.setPrivacy(change, call), options);
-    return decodePrivacy(reply);
+    return decodePrivacy(await this.repeat(rpc.setPrivacy, change, options));
   }
 
   /**
@@ -89,20 +76,16 @@ export class PeopleClient {
     },
     options: RequestOptions = {},
   ): Promise<Page<Profile>> {
-    const { text, withinWords = false, withBots = false } = request;
-    const query = { text, withinWords, withBots, ...encodePage(request) };
-    const reply = await this.#calls.repeat(({ people }, call) => people.findPeople(query, call), options);
-    return { items: reply.profiles.map(decodeProfile), nextPageToken: reply.nextPageToken };
+    const { profiles, nextPageToken } = await this.repeat(rpc.findPeople, request, options);
+    return { items: profiles.map(decodeProfile), nextPageToken };
   }
 }
 
-function decodeProfile(profile: ApiProfile | undefined): Profile {
-  if (!profile) throw new Error('the server has sent no profile');
-  const { accountId, username, displayName, status, deleted, disabled, createTime, pictureFileId } = profile;
+function decodeProfile(profile: ApiProfile): Profile {
   return {
-    ...{ accountId, username, displayName, status, deleted, createTime: decodeTime(createTime) },
-    ...(disabled && { disabled }),
-    ...(pictureFileId !== '' && { picture: pictureFileId }),
+    ...pick(profile, 'accountId', 'username', 'displayName', 'status', 'deleted', 'createTime'),
+    ...pickIfSet(profile, 'disabled'),
+    ...(profile.pictureFileId !== '' && { picture: profile.pictureFileId }),
   };
 }
 

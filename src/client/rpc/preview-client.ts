@@ -1,24 +1,20 @@
-import { createClient } from '@connectrpc/connect';
 import { PreviewService } from '../../api/holdfast/v1/preview_pb.js';
 import type { LinkPreview } from '../../model/link-preview.js';
-import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
+import { pick } from '../codec/pick.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import { ServiceClient } from './service-client.js';
 
 export type { LinkPreview } from '../../model/link-preview.js';
 
 /** Milliseconds for one attempt. The server waits for the site, and must not count as failed because that is slow. */
 const deadline = 15_000;
 
+const rpc = PreviewService.method;
+
 /** The API's method for previews of links. It throws the same errors as the methods of `ChatClient`. */
-export class PreviewClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class PreviewClient extends ServiceClient {
   static of(client: ExtensibleClient): PreviewClient {
-    return client.extend((calls) => new PreviewClient(calls));
+    return client.extend((failover) => new PreviewClient(failover));
   }
 
   /** Undefined if the link has no preview. Throws LINK_PREVIEWS_OFF. */
@@ -26,12 +22,7 @@ export class PreviewClient {
     request: { readonly conversationId: string; readonly url: string },
     options: RequestOptions = {},
   ): Promise<LinkPreview | undefined> {
-    const { preview } = await this.#calls.repeat(
-      async ({ transport }, call) => createClient(PreviewService, transport).getLinkPreview(request, call),
-      { ...options, deadline },
-    );
-    if (!preview) return undefined;
-    const { title, description, siteName, picture } = preview;
-    return { title, description, siteName, picture };
+    const { preview } = await this.repeat(rpc.getLinkPreview, request, { ...options, deadline });
+    return preview && pick(preview, 'title', 'description', 'siteName', 'picture');
   }
 }

@@ -1,12 +1,10 @@
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { QuietService } from '../../api/holdfast/v1/quiet_pb.js';
 import type { QuietHours as ApiQuietHours, QuietPeriod, QuietWeek } from '../../api/holdfast/v1/quiet_pb.js';
 import type { QuietHours, WeeklyHours } from '../../model/quiet-hours.js';
 import { decodeTime } from '../codec/decode-time.js';
-import type { ExtensibleClient, Failover, RequestOptions, ServerRequest } from '../transport/failover.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Time } from '../types.js';
+import { ServiceClient } from './service-client.js';
 
 /** What to change. What is missing stays as it is. */
 export type QuietHoursUpdate = {
@@ -29,65 +27,40 @@ export type QuietHoursUpdate = {
   readonly conversation?: { readonly id: string; readonly hours: readonly WeeklyHours[] | undefined };
 };
 
+const rpc = QuietService.method;
+
 /** The API's methods for quiet hours. They throw the same errors as the methods of `ChatClient`. */
-export class QuietHoursClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class QuietHoursClient extends ServiceClient {
   static of(client: ExtensibleClient): QuietHoursClient {
-    return client.extend((calls) => new QuietHoursClient(calls));
+    return client.extend((failover) => new QuietHoursClient(failover));
   }
 
   async get(options: RequestOptions = {}): Promise<QuietHours> {
-    const { quietHours } = await this.#calls.repeat(
-      through((service, call) => service.getQuietHours({}, call)),
-      options,
-    );
-    return decodeQuiet(quietHours);
+    return decodeQuiet((await this.repeat(rpc.getQuietHours, {}, options)).quietHours);
   }
 
   /** Returns the quiet hours after the change. Repeating it does no harm. */
   async update(wish: QuietHoursUpdate, options: RequestOptions = {}): Promise<QuietHours> {
-    const { timeZone = '', hours, until, end = false, mentions, conversation } = wish;
+    const { hours, until, end, addPeople, removePeople, conversation, ...others } = wish;
     const request = {
-      ...{ timeZone, endQuiet: end },
-      ...(hours && { week: encodeWeek(hours) }),
-      ...(until !== undefined && { quietUntil: timestampFromMs(until) }),
-      ...{ addUsernames: [...(wish.addPeople ?? [])], removeUsernames: [...(wish.removePeople ?? [])] },
-      ...{ addWords: [...(wish.addWords ?? [])], removeWords: [...(wish.removeWords ?? [])] },
-      ...(mentions !== undefined && { mentions }),
-      ...(wish.urgent !== undefined && { urgent: wish.urgent }),
-      conversations: conversation
-        ? [
-            {
-              conversationId: conversation.id,
-              ...(conversation.hours && { week: encodeWeek(conversation.hours) }),
-            },
-          ]
-        : [],
+      ...others,
+      week: encodeWeek(hours),
+      quietUntil: until,
+      endQuiet: end,
+      addUsernames: addPeople,
+      removeUsernames: removePeople,
+      conversations: conversation && [
+        { conversationId: conversation.id, week: encodeWeek(conversation.hours) },
+      ],
     };
-    const { quietHours } = await this.#calls.repeat(
-      through((service, call) => service.updateQuietHours(request, call)),
-      options,
-    );
-    return decodeQuiet(quietHours);
+    return decodeQuiet((await this.repeat(rpc.updateQuietHours, request, options)).quietHours);
   }
 }
 
-function through<T>(
-  call: (service: Client<typeof QuietService>, options: RpcOptions) => Promise<T>,
-): ServerRequest<T> {
-  return async ({ transport }, options) => call(createClient(QuietService, transport), options);
-}
-
-function encodeWeek(hours: readonly WeeklyHours[]) {
-  return {
-    hours: hours.map(({ days, start, end }) => ({ days: [...days], startMinute: start, endMinute: end })),
-  };
+function encodeWeek(hours: readonly WeeklyHours[] | undefined) {
+  return (
+    hours && { hours: hours.map(({ days, start, end }) => ({ days, startMinute: start, endMinute: end })) }
+  );
 }
 
 function decodeQuiet(quiet: ApiQuietHours | undefined): QuietHours {

@@ -1,33 +1,23 @@
+import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import { decodeMember } from '../codec/decode-group.js';
-import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
-import type { Readers } from '../types.js';
+import { pick } from '../codec/pick.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import type { MessageName, Readers } from '../types.js';
+import { ServiceClient } from './service-client.js';
+
+const rpc = MessageService.method;
 
 /**
  * The API's method that tells who has read a message. It throws the same errors as the methods of
  * `ChatClient`.
  */
-export class ReadReceiptClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class ReadReceiptClient extends ServiceClient {
   static of(client: ExtensibleClient): ReadReceiptClient {
-    return client.extend((calls) => new ReadReceiptClient(calls));
+    return client.extend((failover) => new ReadReceiptClient(failover));
   }
 
-  async list(
-    { conversationId, seq }: { readonly conversationId: string; readonly seq: number },
-    options: RequestOptions = {},
-  ): Promise<Readers> {
-    const query = { conversationId, seq: BigInt(seq) };
-    const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.listReaders(query, call),
-      options,
-    );
-    const { members, count, readSeq, withheld } = reply;
-    return { members: members.map(decodeMember), count, readSeq: Number(readSeq), withheld };
+  async list(message: MessageName, options: RequestOptions = {}): Promise<Readers> {
+    const reply = await this.repeat(rpc.listReaders, message, options);
+    return { members: reply.members.map(decodeMember), ...pick(reply, 'count', 'readSeq', 'withheld') };
   }
 }

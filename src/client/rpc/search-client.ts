@@ -1,10 +1,10 @@
-import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import { withLocalTimes } from '../../model/search-query.js';
-import { decodeTime } from '../codec/decode-time.js';
 import { decodeMessage } from '../codec/decode.js';
-import { encodePage } from '../codec/encode.js';
-import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
+import { pick } from '../codec/pick.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { PageRequest, SearchResults } from '../types.js';
+import { ServiceClient } from './service-client.js';
 
 export type SearchRequest = PageRequest & {
   /** Words, "phrases" and filters, as `MessageService.SearchMessages` describes them. Days are those of this program. */
@@ -15,48 +15,21 @@ export type SearchRequest = PageRequest & {
   readonly bestFirst?: boolean | undefined;
 };
 
+const rpc = MessageService.method;
+
 /** Searching messages. Throws the same errors as the methods of `ChatClient`. */
-export class SearchClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class SearchClient extends ServiceClient {
   static of(client: ExtensibleClient): SearchClient {
-    return client.extend((calls) => new SearchClient(calls));
+    return client.extend((failover) => new SearchClient(failover));
   }
 
   async messages(request: SearchRequest, options: RequestOptions = {}): Promise<SearchResults> {
     const { query, since, until } = withLocalTimes(request.query);
-    const { conversationId = '', bestFirst = false } = request;
-    const search = {
-      ...encodePage(request),
-      query,
-      conversationId,
-      bestFirst,
-      ...(since !== undefined && { since: timestampFromMs(since) }),
-      ...(until !== undefined && { until: timestampFromMs(until) }),
-    };
-    const reply = await this.#calls.repeat(
-      ({ messages }, call) => messages.searchMessages(search, call),
-      options,
-    );
-    return {
-      hits: reply.hits.flatMap(({ message, excerpt }) =>
-        message
-          ? [
-              {
-                message: decodeMessage(message),
-                excerpt: excerpt.map(({ text, found }) => ({ text, found })),
-              },
-            ]
-          : [],
-      ),
-      nextPageToken: reply.nextPageToken,
-      isCut: reply.cut,
-      missingBefore: reply.missingBefore ? decodeTime(reply.missingBefore) : 0,
-    };
+    const reply = await this.repeat(rpc.searchMessages, { ...request, query, since, until }, options);
+    const hits = reply.hits.flatMap(({ message, excerpt: parts }) => {
+      const excerpt = parts.map((part) => pick(part, 'text', 'found'));
+      return message ? [{ message: decodeMessage(message), excerpt }] : [];
+    });
+    return { hits, isCut: reply.cut, ...pick(reply, 'nextPageToken', 'missingBefore') };
   }
 }

@@ -1,11 +1,11 @@
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import { SecurityService } from '../../api/holdfast/v1/security_pb.js';
 import type * as api from '../../api/holdfast/v1/security_pb.js';
 import type { CodeSetup } from '../../api/holdfast/v1/session_pb.js';
-import { decodeTime } from '../codec/decode-time.js';
-import type { ExtensibleClient, Failover, RequestOptions, ServerRequest } from '../transport/failover.js';
+import { pick, pickIfSet } from '../codec/pick.js';
+import { requiredField } from '../codec/required-field.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Time } from '../types.js';
+import { ServiceClient } from './service-client.js';
 
 export type { CodeSetup };
 
@@ -43,55 +43,38 @@ export type Proof = { readonly password: string } | { readonly code: string } | 
 /** Milliseconds for calls that check a password. */
 const longDeadline = 15_000;
 
+const rpc = SecurityService.method;
+
 /**
  * The API's methods for second factors. They throw the same errors as the methods of `ChatClient`. After PROOF_NEEDED, the call
  * succeeds once `prove` has. `host`: the host name in the page's address; '' for programs without a page.
  */
-export class SecurityClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class SecurityClient extends ServiceClient {
   static of(client: ExtensibleClient): SecurityClient {
-    return client.extend((calls) => new SecurityClient(calls));
+    return client.extend((failover) => new SecurityClient(failover));
   }
 
   async get(options: RequestOptions = {}): Promise<Security> {
-    const reply = await this.repeat((service, call) => service.getSecurity({}, call), options);
-    const { codesTime, requiredTime, resetTime, recoveryCodes } = reply;
+    const reply = await this.repeat(rpc.getSecurity, {}, options);
     return {
-      recoveryCodes,
-      passkeys: reply.passkeys.map(({ id, name, domain, createTime, useTime, synced }) => {
-        return { id, name, domain, synced, createTime: decodeTime(createTime), useTime: decodeTime(useTime) };
-      }),
-      ...(codesTime && { codesTime: decodeTime(codesTime) }),
-      ...(requiredTime && { requiredTime: decodeTime(requiredTime) }),
-      ...(reply.breakGlassEndTime && { breakGlassEndTime: decodeTime(reply.breakGlassEndTime) }),
-      ...(reply.passkeyTestNeeded && { passkeyTestNeeded: true }),
-      ...(resetTime && { resetTime: decodeTime(resetTime) }),
+      recoveryCodes: reply.recoveryCodes,
+      passkeys: reply.passkeys.map((key) =>
+        pick(key, 'id', 'name', 'domain', 'synced', 'createTime', 'useTime'),
+      ),
+      ...pickIfSet(reply, 'codesTime', 'requiredTime', 'breakGlassEndTime', 'passkeyTestNeeded', 'resetTime'),
     };
   }
 
   async startProof(host: string, options: RequestOptions = {}): Promise<ProofWays> {
-    return this.repeat((service, call) => service.startProof({ pageHost: host }, call), options);
+    return this.repeat(rpc.startProof, { pageHost: host }, options);
   }
 
   async prove(proof: Proof, options: RequestOptions = {}): Promise<void> {
-    const request = { proof: proofOf(proof) };
-    const rules = { ...options, deadline: longDeadline };
-    await this.repeat((service, call) => service.prove(request, call), rules);
+    await this.repeat(rpc.prove, { proof: proofOf(proof) }, { ...options, deadline: longDeadline });
   }
 
   async startCodes(host: string, options: RequestOptions = {}): Promise<CodeSetup> {
-    const { setup } = await this.repeat(
-      (service, call) => service.startCodes({ pageHost: host }, call),
-      options,
-    );
-    if (!setup) throw new Error('the server has sent no secret');
-    return setup;
+    return requiredField((await this.repeat(rpc.startCodes, { pageHost: host }, options)).setup);
   }
 
   /** Returns new recovery codes, or none if there are some already. */
@@ -99,23 +82,21 @@ export class SecurityClient {
     answer: { readonly setup: string; readonly code: string },
     options: RequestOptions = {},
   ): Promise<readonly string[]> {
-    return (await this.once((service, call) => service.confirmCodes(answer, call), options)).recoveryCodes;
+    return (await this.once(rpc.confirmCodes, answer, options)).recoveryCodes;
   }
 
   async removeCodes(options: RequestOptions = {}): Promise<void> {
-    await this.repeat((service, call) => service.removeCodes({}, call), options);
+    await this.repeat(rpc.removeCodes, {}, options);
   }
 
   /** Voids the earlier ones. */
   async renewRecoveryCodes(options: RequestOptions = {}): Promise<readonly string[]> {
-    return (await this.repeat((service, call) => service.renewRecoveryCodes({}, call), options))
-      .recoveryCodes;
+    return (await this.repeat(rpc.renewRecoveryCodes, {}, options)).recoveryCodes;
   }
 
   /** Options for the browser, as JSON. */
   async startPasskey(host: string, options: RequestOptions = {}): Promise<string> {
-    const request = { pageHost: host };
-    return (await this.repeat((service, call) => service.startPasskey(request, call), options)).options;
+    return (await this.repeat(rpc.startPasskey, { pageHost: host }, options)).options;
   }
 
   /** Returns new recovery codes, or none if there are some already. */
@@ -123,40 +104,31 @@ export class SecurityClient {
     answer: { readonly passkey: string; readonly name: string },
     options: RequestOptions = {},
   ): Promise<readonly string[]> {
-    return (await this.once((service, call) => service.addPasskey(answer, call), options)).recoveryCodes;
+    return (await this.once(rpc.addPasskey, answer, options)).recoveryCodes;
   }
 
   async renamePasskey(
     passkey: { readonly id: string; readonly name: string },
     options: RequestOptions = {},
   ): Promise<void> {
-    await this.repeat((service, call) => service.renamePasskey(passkey, call), options);
+    await this.repeat(rpc.renamePasskey, passkey, options);
   }
 
   async removePasskey(id: string, options: RequestOptions = {}): Promise<void> {
-    await this.repeat((service, call) => service.removePasskey({ id }, call), options);
+    await this.repeat(rpc.removePasskey, { id }, options);
   }
 
   async forgetDevices(options: RequestOptions = {}): Promise<void> {
-    await this.repeat((service, call) => service.forgetDevices({}, call), options);
+    await this.repeat(rpc.forgetDevices, {}, options);
   }
 
   async dismissReset(options: RequestOptions = {}): Promise<void> {
-    await this.repeat((service, call) => service.dismissReset({}, call), options);
+    await this.repeat(rpc.dismissReset, {}, options);
   }
 
   /** Options for a login with nothing but a passkey. Works without a login. */
   async startPasskeyLogin(host: string, options: RequestOptions = {}): Promise<string> {
-    const request = { pageHost: host };
-    return (await this.repeat((service, call) => service.startPasskeyLogin(request, call), options)).options;
-  }
-
-  private async repeat<T>(call: SecurityCall<T>, options: RequestOptions & { readonly deadline?: number }) {
-    return this.#calls.repeat(through(call), options);
-  }
-
-  private async once<T>(call: SecurityCall<T>, options: RequestOptions) {
-    return this.#calls.once(through(call), options);
+    return (await this.repeat(rpc.startPasskeyLogin, { pageHost: host }, options)).options;
   }
 }
 
@@ -164,10 +136,4 @@ function proofOf(proof: Proof) {
   if ('password' in proof) return { case: 'password' as const, value: proof.password };
   if ('code' in proof) return { case: 'code' as const, value: proof.code };
   return { case: 'passkey' as const, value: proof.passkey };
-}
-
-type SecurityCall<T> = (service: Client<typeof SecurityService>, options: RpcOptions) => Promise<T>;
-
-function through<T>(call: SecurityCall<T>): ServerRequest<T> {
-  return async ({ transport }, options) => call(createClient(SecurityService, transport), options);
 }

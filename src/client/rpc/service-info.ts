@@ -1,16 +1,16 @@
-import { Layout } from '../../api/holdfast/v1/account_pb.js';
+import { AccountService, Layout } from '../../api/holdfast/v1/account_pb.js';
 import type { ServiceInfo } from '../../model/service-setup.js';
 import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import { unary } from './service-client.js';
 
 /** The service's name and default layout. Needs no session. */
 export async function serviceInfoOf(
   client: ExtensibleClient,
   options: RequestOptions = {},
 ): Promise<ServiceInfo> {
-  return client.extend(async (calls) => {
-    const reply = await calls.repeat(({ accounts }, call) => accounts.getRegistration({}, call), options);
-    return decodeServiceInfo(reply.serviceName, reply.defaultLayout);
-  });
+  const request = unary(AccountService.method.getRegistration, {});
+  const { serviceName, defaultLayout } = await client.extend((failover) => failover.repeat(request, options));
+  return decodeServiceInfo(serviceName, defaultLayout);
 }
 
 export function decodeServiceInfo(name: string, layout: Layout): ServiceInfo {

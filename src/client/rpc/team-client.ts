@@ -1,54 +1,39 @@
-import { Code, createClient } from '@connectrpc/connect';
-import type { CallOptions, Client } from '@connectrpc/connect';
 import { TeamChange as ApiChange, TeamService } from '../../api/holdfast/v1/team_pb.js';
 import type { Team as ApiTeam } from '../../api/holdfast/v1/team_pb.js';
 import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
 import { ClientError } from '../client-error.js';
-import type { ExtensibleClient, Failover, RequestOptions, RequestRules } from '../transport/failover.js';
+import { pick } from '../codec/pick.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
+import { isUnknownMethod, unless } from './older-servers.js';
+import { ServiceClient } from './service-client.js';
 
 export type { Team, TeamChange, TeamMember, TeamMention, TeamSummary } from '../../model/teams.js';
 
-type TeamCall<T> = (service: Client<typeof TeamService>, options: CallOptions) => Promise<T>;
 type TeamInGroup = { readonly name: string; readonly conversationId: string };
 
 const changes = { add: ApiChange.ADD, remove: ApiChange.REMOVE, set: ApiChange.SET } as const;
 
+const rpc = TeamService.method;
+
 /** Teams such as `@oncall`, named without `@`. Methods throw the same errors as those of `ChatClient`. */
-export class TeamClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  private constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class TeamClient extends ServiceClient {
   static of(client: ExtensibleClient): TeamClient {
-    return client.extend((calls) => new TeamClient(calls));
+    return client.extend((failover) => new TeamClient(failover));
   }
 
   /** Ordered by name. Empty for guests, and if the server has no teams yet. */
   async list(options: RequestOptions = {}): Promise<readonly TeamSummary[]> {
-    try {
-      const { teams } = await this.repeat((service, call) => service.listTeams({}, call), options);
-      return teams.map(({ name, memberCount }) => ({ name, memberCount }));
-    } catch (error) {
-      if (
-        error instanceof ClientError &&
-        (error.code === Code.Unimplemented || error.reason === 'MEMBERS_ONLY')
-      )
-        return [];
-      throw error;
-    }
+    const reply = await unless(hasNoTeams, this.repeat(rpc.listTeams, {}, options));
+    return reply?.teams.map((team) => pick(team, 'name', 'memberCount')) ?? [];
   }
 
   async get(name: string, options: RequestOptions = {}): Promise<Team> {
-    return decodeTeam(await this.repeat((service, call) => service.getTeam({ name }, call), options));
+    return decodeTeam(await this.repeat(rpc.getTeam, { name }, options));
   }
 
   /** For administrators, like `update` and `delete`. */
   async create(name: string, usernames: readonly string[], options: RequestOptions = {}): Promise<Team> {
-    const query = { name, usernames: [...usernames] };
-    return decodeTeam(await this.once((service, call) => service.createTeam(query, call), options));
+    return decodeTeam(await this.once(rpc.createTeam, { name, usernames }, options));
   }
 
   async update(
@@ -57,18 +42,17 @@ export class TeamClient {
     usernames: readonly string[],
     options: RequestOptions = {},
   ): Promise<Team> {
-    const query = { name, change: changes[change], usernames: [...usernames] };
-    return decodeTeam(await this.repeat((service, call) => service.updateTeam(query, call), options));
+    const query = { name, change: changes[change], usernames };
+    return decodeTeam(await this.repeat(rpc.updateTeam, query, options));
   }
 
   async delete(name: string, options: RequestOptions = {}): Promise<void> {
-    await this.once((service, call) => service.deleteTeam({ name }, call), options);
+    await this.once(rpc.deleteTeam, { name }, options);
   }
 
   /** Usernames of the team's members who are not in the group. */
   async listAbsent(request: TeamInGroup, options: RequestOptions = {}): Promise<readonly string[]> {
-    return (await this.repeat((service, call) => service.listAbsentMembers(request, call), options))
-      .usernames;
+    return (await this.repeat(rpc.listAbsentMembers, request, options)).usernames;
   }
 
   /** Returns the usernames of the group's new members. */
@@ -76,8 +60,7 @@ export class TeamClient {
     request: TeamInGroup & { readonly allHistory?: boolean },
     options: RequestOptions = {},
   ): Promise<readonly string[]> {
-    const rules = { deadline: 60_000, ...options };
-    return (await this.repeat((service, call) => service.addTeamToGroup(request, call), rules)).usernames;
+    return (await this.repeat(rpc.addTeamToGroup, request, { deadline: 60_000, ...options })).usernames;
   }
 
   /** Replaces the names of teams by the usernames of their active members. Other names stay. */
@@ -90,28 +73,13 @@ export class TeamClient {
     }
     return [...new Set(usernames)];
   }
-
-  private async repeat<T>(call: TeamCall<T>, rules: RequestRules): Promise<T> {
-    return this.#calls.repeat(
-      ({ transport }, options) => call(createClient(TeamService, transport), options),
-      rules,
-    );
-  }
-
-  private async once<T>(call: TeamCall<T>, rules: RequestRules): Promise<T> {
-    return this.#calls.once(
-      ({ transport }, options) => call(createClient(TeamService, transport), options),
-      rules,
-    );
-  }
 }
 
 function decodeTeam({ team }: { readonly team?: ApiTeam | undefined }): Team {
-  const members = team?.members.map(({ accountId, username, synced, disabled }) => ({
-    accountId,
-    username,
-    synced,
-    disabled,
-  }));
+  const members = team?.members.map((member) => pick(member, 'accountId', 'username', 'synced', 'disabled'));
   return { name: team?.name ?? '', members: members ?? [] };
+}
+
+function hasNoTeams(error: unknown): boolean {
+  return isUnknownMethod(error) || (error instanceof ClientError && error.reason === 'MEMBERS_ONLY');
 }

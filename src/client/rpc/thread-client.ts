@@ -1,14 +1,12 @@
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions as RpcOptions, Client } from '@connectrpc/connect';
 import { ThreadService } from '../../api/holdfast/v1/thread_pb.js';
 import type * as api from '../../api/holdfast/v1/thread_pb.js';
 import { decodeNews, decodeThread } from '../codec/decode-thread.js';
 import { decodeMessage } from '../codec/decode.js';
-import { encodeBound, encodePage } from '../codec/encode.js';
 import type { Bound } from '../codec/encode.js';
 import { requiredField } from '../codec/required-field.js';
-import type { Failover, RequestOptions } from '../transport/failover.js';
+import type { RequestOptions } from '../transport/failover.js';
 import type { ListedThread, Message, Page, PageRequest, Thread, ThreadNews } from '../types.js';
+import { ServiceClient } from './service-client.js';
 
 /** `threadSeq`: number of the thread's first message, the root, or of any answer. */
 export type ThreadName = { readonly conversationId: string; readonly threadSeq: number };
@@ -28,30 +26,19 @@ export type ThreadQuery = {
 /** A thread after a change, and what is unread in the threads of its group then. */
 export type ChangedThread = { readonly thread: Thread; readonly news: ThreadNews };
 
+const rpc = ThreadService.method;
+
 /**
  * The API's methods for threads. Answers are sent like other messages, with `threadSeq`. All methods are idempotent, and
  * throw the same errors as those of `ChatClient`.
  */
-export class ThreadClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #calls: Failover;
-
-  constructor(calls: Failover) {
-    this.#calls = calls;
-  }
-
+export class ThreadClient extends ServiceClient {
   /** Newest first; with `afterSeq`, oldest first. Also for a message that has no answers yet. */
   async listAnswers(
     request: ThreadName & PageRequest & Bound & { readonly preview?: boolean },
     options: RequestOptions = {},
   ): Promise<Page<Message> & ListedThread> {
-    const query = {
-      ...named(request),
-      ...encodePage(request),
-      ...encodeBound(request),
-      preview: request.preview ?? false,
-    };
-    const reply = await this.repeat((threads, call) => threads.listAnswers(query, call), options);
+    const reply = await this.repeat(rpc.listAnswers, request, options);
     return { items: reply.messages.map(decodeMessage), nextPageToken: reply.nextPageToken, ...listed(reply) };
   }
 
@@ -60,14 +47,12 @@ export class ThreadClient {
     request: ThreadQuery & PageRequest = {},
     options: RequestOptions = {},
   ): Promise<Page<ListedThread>> {
-    const { conversationId = '', followed = false, unread = false, latestReplies = false } = request;
-    const query = { conversationId, followed, unread, latestReplies, ...encodePage(request) };
-    const reply = await this.repeat((threads, call) => threads.listThreads(query, call), options);
-    const items = reply.threads.map((one) => ({
+    const { threads, nextPageToken } = await this.repeat(rpc.listThreads, request, options);
+    const items = threads.map((one) => ({
       ...listed(one),
-      ...(latestReplies && { latestReplies: one.latestReplies.map((message) => decodeMessage(message)) }),
+      ...(request.latestReplies && { latestReplies: one.latestReplies.map(decodeMessage) }),
     }));
-    return { items, nextPageToken: reply.nextPageToken };
+    return { items, nextPageToken };
   }
 
   /** The threads of up to 200 messages. Messages without a thread are left out. */
@@ -75,9 +60,7 @@ export class ThreadClient {
     request: { readonly conversationId: string; readonly seqs: readonly number[] },
     options: RequestOptions = {},
   ): Promise<readonly Thread[]> {
-    const query = { conversationId: request.conversationId, seqs: request.seqs.map(BigInt) };
-    const reply = await this.repeat((threads, call) => threads.getThreads(query, call), options);
-    return reply.threads.map(decodeThread);
+    return (await this.repeat(rpc.getThreads, request, options)).threads.map(decodeThread);
   }
 
   /** Moves the user's read position in a thread forward. */
@@ -85,8 +68,7 @@ export class ThreadClient {
     request: ThreadName & { readonly seq: number },
     options: RequestOptions = {},
   ): Promise<ChangedThread> {
-    const query = { ...named(request), seq: BigInt(request.seq) };
-    return changed(await this.repeat((threads, call) => threads.markThreadRead(query, call), options));
+    return changed(await this.repeat(rpc.markThreadRead, request, options));
   }
 
   /** Follows a thread, or leaves it with `leave`. */
@@ -94,15 +76,12 @@ export class ThreadClient {
     request: ThreadName & { readonly leave?: boolean },
     options: RequestOptions = {},
   ): Promise<ChangedThread> {
-    const query = { ...named(request), leave: request.leave ?? false };
-    return changed(await this.repeat((threads, call) => threads.followThread(query, call), options));
+    return changed(await this.repeat(rpc.followThread, request, options));
   }
 
   /** Moves the message `seq` into a thread whose root is older. `threadSeq` 0: into the conversation. */
   async move(request: ThreadName & { readonly seq: number }, options: RequestOptions = {}): Promise<Message> {
-    const query = { ...named(request), seq: BigInt(request.seq) };
-    const { message } = await this.repeat((threads, call) => threads.moveMessage(query, call), options);
-    return decodeMessage(requiredField(message));
+    return decodeMessage(requiredField((await this.repeat(rpc.moveMessage, request, options)).message));
   }
 
   /** Returns the root. An empty title removes it. */
@@ -110,24 +89,8 @@ export class ThreadClient {
     request: ThreadName & { readonly title: string },
     options: RequestOptions = {},
   ): Promise<Message> {
-    const query = { ...named(request), title: request.title };
-    const { message } = await this.repeat((threads, call) => threads.setThreadTitle(query, call), options);
-    return decodeMessage(requiredField(message));
+    return decodeMessage(requiredField((await this.repeat(rpc.setThreadTitle, request, options)).message));
   }
-
-  private async repeat<T>(
-    call: (threads: Client<typeof ThreadService>, options: RpcOptions) => Promise<T>,
-    rules: RequestOptions,
-  ): Promise<T> {
-    return this.#calls.repeat(
-      ({ transport }, options) => call(createClient(ThreadService, transport), options),
-      rules,
-    );
-  }
-}
-
-function named({ conversationId, threadSeq }: ThreadName) {
-  return { conversationId, threadSeq: BigInt(threadSeq) };
 }
 
 function listed({ thread, root }: Pick<api.ListedThread, 'thread' | 'root'>): ListedThread {

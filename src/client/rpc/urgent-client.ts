@@ -1,5 +1,3 @@
-import { createClient } from '@connectrpc/connect';
-import type { CallOptions, Client } from '@connectrpc/connect';
 import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
 import type * as api from '../../api/holdfast/v1/urgent_pb.js';
 import type {
@@ -20,12 +18,13 @@ import { decodePolicyReach } from '../../wire/policy-reach.js';
 import { decodeUrgent } from '../../wire/content.js';
 import { decodeTimelineEntry } from '../../wire/urgent-timeline.js';
 import { decodePolicy, encodePolicy, urgentReaches } from '../../wire/urgent.js';
-import { ClientError } from '../client-error.js';
-import { decodeTime } from '../codec/decode-time.js';
 import { decodeMessage } from '../codec/decode.js';
+import { pick, pickIfSet } from '../codec/pick.js';
 import { requiredField } from '../codec/required-field.js';
-import type { ExtensibleClient, Failover, RequestOptions } from '../transport/failover.js';
+import type { ExtensibleClient, RequestOptions } from '../transport/failover.js';
 import type { Message } from '../types.js';
+import { isUnknownMethod, unless } from './older-servers.js';
+import { ServiceClient } from './service-client.js';
 
 export { defaultPolicy, urgentLimits } from '../../model/content/urgent.js';
 export { urgentTag } from '../../model/push-payload.js';
@@ -58,45 +57,32 @@ export type {
   UrgentTimelinePage,
 } from '../../model/content/urgent-timeline.js';
 
+const rpc = UrgentService.method;
+
 /**
  * Urgent messages, which are sent like others, with `content: { type: 'urgent', mode }` beside their text. All methods
  * are idempotent, and throw as those of `ChatClient`.
  */
-export class UrgentClient {
-  /** Private at run time too, because it contains the token. */
-  readonly #failover: Failover;
-
-  private constructor(failover: Failover) {
-    this.#failover = failover;
-  }
-
+export class UrgentClient extends ServiceClient {
   static of(client: ExtensibleClient): UrgentClient {
     return client.extend((failover) => new UrgentClient(failover));
   }
 
   /** Returns the message with its new summary. */
   async acknowledge(target: UrgentTarget, options: RequestOptions = {}): Promise<Message> {
-    const request = encodeTarget(target);
-    const { message } = await this.repeat(
-      (service, call) => service.acknowledgeMessage(request, call),
-      options,
-    );
-    return decodeMessage(requiredField(message));
+    return decodeMessage(requiredField((await this.repeat(rpc.acknowledgeMessage, target, options)).message));
   }
 
   /** Stops the notifications. For the sender, and the group's owners and moderators. */
   async cancel(target: UrgentTarget, options: RequestOptions = {}): Promise<Message> {
-    const request = encodeTarget(target);
-    const { message } = await this.repeat((service, call) => service.cancelUrgent(request, call), options);
-    return decodeMessage(requiredField(message));
+    return decodeMessage(requiredField((await this.repeat(rpc.cancelUrgent, target, options)).message));
   }
 
   async get(target: UrgentTarget, options: RequestOptions = {}): Promise<UrgentDetails> {
-    const request = encodeTarget(target);
-    const response = await this.repeat((service, call) => service.getUrgent(request, call), options);
+    const response = await this.repeat(rpc.getUrgent, target, options);
     return {
       urgent: decodeUrgent(requiredField(response.urgent)),
-      ...(response.nextStepTime && { nextStepTime: decodeTime(response.nextStepTime) }),
+      ...pickIfSet(response, 'nextStepTime'),
       recipients: response.recipients.map(decodeRecipient),
     };
   }
@@ -107,17 +93,11 @@ export class UrgentClient {
     pageToken = '',
     options: RequestOptions = {},
   ): Promise<UrgentTimelinePage> {
-    const request = { ...encodeTarget(target), pageToken, pageSize: 200 };
-    try {
-      const page = await this.repeat((service, call) => service.listUrgentTimeline(request, call), options);
-      const { nextPageToken, deliveriesWithheld } = page;
-      const entries = page.entries.flatMap((entry) => decodeTimelineEntry(entry) ?? []);
-      return { entries, nextPageToken, deliveriesWithheld };
-    } catch (error) {
-      if (!(error instanceof ClientError && ['METHOD_UNKNOWN', 'UNIMPLEMENTED'].includes(error.reason)))
-        throw error;
-      return { entries: [], nextPageToken: '', deliveriesWithheld: false };
-    }
+    const request = { ...target, pageToken, pageSize: 200 };
+    const page = await unless(isUnknownMethod, this.repeat(rpc.listUrgentTimeline, request, options));
+    if (!page) return { entries: [], nextPageToken: '', deliveriesWithheld: false };
+    const entries = page.entries.flatMap((entry) => decodeTimelineEntry(entry) ?? []);
+    return { entries, ...pick(page, 'nextPageToken', 'deliveriesWithheld') };
   }
 
   /** All pages of `listTimeline`. New deliveries cause no event, so read it again while the message is open. */
@@ -133,17 +113,13 @@ export class UrgentClient {
 
   /** Whom an urgent message with this text would address in a group. */
   async preview(conversationId: string, text: string, options: RequestOptions = {}): Promise<UrgentPreview> {
-    const request = { conversationId, text };
-    const { recipients, count } = await this.repeat(
-      (service, call) => service.previewUrgent(request, call),
-      options,
-    );
-    return { people: recipients.map(({ accountId, username }) => ({ accountId, username })), count };
+    const { recipients, count } = await this.repeat(rpc.previewUrgent, { conversationId, text }, options);
+    return { people: recipients.map((person) => pick(person, 'accountId', 'username')), count };
   }
 
   /** The messages that wait for the user's acknowledgement. */
   async listPending(options: RequestOptions = {}): Promise<readonly PendingUrgent[]> {
-    const { pending } = await this.repeat((service, call) => service.listPendingUrgent({}, call), options);
+    const { pending } = await this.repeat(rpc.listPendingUrgent, {}, options);
     return pending.map(({ message, mayRing }) => ({
       message: decodeMessage(requiredField(message)),
       mayRing,
@@ -151,11 +127,7 @@ export class UrgentClient {
   }
 
   async getPolicy(conversationId: string, options: RequestOptions = {}): Promise<EscalationPolicy> {
-    const request = { conversationId };
-    const response = await this.repeat(
-      (service, call) => service.getEscalationPolicy(request, call),
-      options,
-    );
+    const response = await this.repeat(rpc.getEscalationPolicy, { conversationId }, options);
     return decodePolicy(requiredField(response.policy));
   }
 
@@ -166,11 +138,7 @@ export class UrgentClient {
     options: RequestOptions = {},
   ): Promise<EscalationPolicy> {
     const request = { conversationId, policy: encodePolicy(policy) };
-    const response = await this.repeat(
-      (service, call) => service.setEscalationPolicy(request, call),
-      options,
-    );
-    return decodePolicy(requiredField(response.policy));
+    return decodePolicy(requiredField((await this.repeat(rpc.setEscalationPolicy, request, options)).policy));
   }
 
   /** Whom each step would notify now. For the group's owners. `policy`: an unsaved one. Default: the saved one. */
@@ -179,38 +147,17 @@ export class UrgentClient {
     policy?: EscalationPolicy,
     options: RequestOptions = {},
   ): Promise<PolicyReach> {
-    const request = { conversationId, ...(policy && { policy: encodePolicy(policy) }) };
-    const response = await this.repeat(
-      (service, call) => service.previewEscalationPolicy(request, call),
-      options,
-    );
+    const request = { conversationId, policy: policy && encodePolicy(policy) };
+    const response = await this.repeat(rpc.previewEscalationPolicy, request, options);
     return decodePolicyReach(requiredField(response.reach));
   }
-
-  private async repeat<T>(
-    request: (service: Client<typeof UrgentService>, call: CallOptions) => Promise<T>,
-    options: RequestOptions,
-  ): Promise<T> {
-    return this.#failover.repeat(
-      ({ transport }, call) => request(createClient(UrgentService, transport), call),
-      options,
-    );
-  }
-}
-
-function encodeTarget({ conversationId, seq }: UrgentTarget) {
-  return { conversationId, seq: BigInt(seq) };
 }
 
 function decodeRecipient(recipient: api.UrgentRecipient): UrgentRecipient {
-  const { accountId, username, step, acknowledgeTime } = recipient;
   const reach = urgentReaches.nameOf(recipient.reach);
   return {
-    accountId,
-    username,
-    step,
-    ...(acknowledgeTime && { acknowledgeTime: decodeTime(acknowledgeTime) }),
-    ...(recipient.asOwner && { asOwner: true }),
+    ...pick(recipient, 'accountId', 'username', 'step'),
+    ...pickIfSet(recipient, 'acknowledgeTime', 'asOwner'),
     ...(reach && { reach }),
   };
 }

@@ -2,6 +2,7 @@ import type { ChatClient } from '../../client/chat-client.js';
 import { ClientError } from '../../client/client-error.js';
 import { printableExcerpt } from '../../client/display-text/printable-excerpt.js';
 import { parseSearch } from '../../client/input/search-query.js';
+import { isUnknownMethod } from '../../client/rpc/older-servers.js';
 import { SearchClient } from '../../client/rpc/search-client.js';
 import type { SearchRequest } from '../../client/rpc/search-client.js';
 import type { RequestOptions } from '../../client/transport/failover.js';
@@ -20,7 +21,6 @@ const unknownNames = new Set([
   'GROUP_NOT_FOUND',
   'GROUP_NOT_JOINED',
 ]);
-const tooOld = new Set(['METHOD_UNKNOWN', 'UNIMPLEMENTED']);
 
 /** Searches while somebody types. Throws ClientError, or Error if the server is too old. */
 export async function searchMessages(
@@ -41,7 +41,7 @@ export async function searchMessages(
   } catch (error) {
     if (!(error instanceof ClientError)) throw error;
     if (unknownNames.has(error.reason) || error.reason.startsWith('USERNAME_')) return nobody;
-    if (tooOld.has(error.reason))
+    if (isUnknownMethod(error))
       throw new Error('This server is too old to search messages.', { cause: error });
     throw error;
   }

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import { ClientError } from '../../../src/client/client-error.js';
-import { unsupported } from '../../../src/client/people.js';
+import { isUnsupported } from '../../../src/client/rpc/older-servers.js';
 import { SecurityClient } from '../../../src/client/rpc/security-client.js';
 import type { CodeSetup, Security } from '../../../src/client/rpc/security-client.js';
 import { useSession } from '../session/session-context.js';
@@ -43,7 +43,7 @@ export function SecuritySection() {
   }, [calls]);
   useEffect(() => void read(), [read]);
   if (!security) {
-    if (problem && unsupported.has(problem.reason)) return null;
+    if (isUnsupported(problem)) return null;
     return (
       <Section title={t('security.title')}>
         {problem ? (

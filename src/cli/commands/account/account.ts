@@ -1,10 +1,10 @@
 import { InvalidArgumentError } from 'commander';
 import type { Command } from 'commander';
 import type { ChatClient } from '../../../client/chat-client.js';
-import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { SignInClient } from '../../../client/login/sign-in-client.js';
 import { ownAccountFile } from '../../../client/rpc/account-file.js';
+import { isUnknownMethod, unless } from '../../../client/rpc/older-servers.js';
 import { maxNameLength, namePattern } from '../../../client/rules/limits.js';
 import type { Privacy } from '../../../client/types.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
@@ -311,12 +311,6 @@ If you hide what you read, you do not see what others have read either. Groups c
 }
 
 async function hasPassword(client: ChatClient): Promise<boolean> {
-  try {
-    return (await SignInClient.of(client).links()).hasPassword;
-  } catch (error) {
-    // Older servers have accounts with passwords only.
-    if (error instanceof ClientError && ['METHOD_UNKNOWN', 'UNIMPLEMENTED'].includes(error.reason))
-      return true;
-    throw error;
-  }
+  // Older servers have accounts with passwords only.
+  return (await unless(isUnknownMethod, SignInClient.of(client).links()))?.hasPassword ?? true;
 }

@@ -1,8 +1,8 @@
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
-import { unsupported } from '../../../client/people.js';
 import type { AdminClient } from '../../../client/rpc/admin-client.js';
 import type { BotAdminClient, BotCredential, BotMaker } from '../../../client/rpc/bot-admin-client.js';
+import { isUnsupported, unless } from '../../../client/rpc/older-servers.js';
 import { shellWord } from '../../../platform/text/shell-word.js';
 import { eachOf } from '../../arguments/pages.js';
 import type { Output } from '../../output/output.js';
@@ -58,12 +58,7 @@ function isSame(one: Named, other: Named): boolean {
 async function currentCredentials(
   bots: Pick<BotAdminClient, 'list'>,
 ): Promise<readonly BotCredential[] | undefined> {
-  try {
-    return (await bots.list()).flatMap(({ credentials }) => credentials);
-  } catch (error) {
-    if (error instanceof ClientError && unsupported.has(error.reason)) return undefined;
-    throw error;
-  }
+  return (await unless(isUnsupported, bots.list()))?.flatMap(({ credentials }) => credentials);
 }
 
 /** Reads the audit log from its newest entry, so that the end of a token comes before its creation. */

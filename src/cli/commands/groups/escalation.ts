@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import type { Command } from 'commander';
 import { ClientError } from '../../../client/client-error.js';
 import { printable } from '../../../client/display-text/printable.js';
+import { isUnknownMethod } from '../../../client/rpc/older-servers.js';
 import { TeamClient } from '../../../client/rpc/team-client.js';
 import { UrgentClient } from '../../../client/rpc/urgent-client.js';
 import type {
@@ -88,8 +89,9 @@ export function addEscalationCommand(program: Command): void {
 /** Undefined for members who are not owners, and from servers that have no previews. */
 async function savedReach(urgent: UrgentClient, id: string): Promise<PolicyReach | undefined> {
   return urgent.previewPolicy(id).catch((error: unknown) => {
-    const reasons = ['OWNERS_ONLY', 'BOT_SCOPE_DENIED', 'METHOD_UNKNOWN', 'UNIMPLEMENTED'];
-    if (error instanceof ClientError && reasons.includes(error.reason)) return undefined;
+    const isDenied =
+      error instanceof ClientError && ['OWNERS_ONLY', 'BOT_SCOPE_DENIED'].includes(error.reason);
+    if (isDenied || isUnknownMethod(error)) return undefined;
     throw error;
   });
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
+import { isUnknownMethod } from '../../../../src/client/rpc/older-servers.js';
 import { UrgentClient, defaultPolicy } from '../../../../src/client/rpc/urgent-client.js';
 import type { StepReach } from '../../../../src/client/rpc/urgent-client.js';
 import { useSession } from '../../session/session-context.js';
@@ -40,8 +41,7 @@ export function useReach(groupId: string, drafts: readonly StepDraft[], isOwner:
       } catch (error) {
         if (stop.signal.aborted) return;
         if (!(error instanceof ClientError)) throw error;
-        const isOldServer = ['METHOD_UNKNOWN', 'UNIMPLEMENTED'].includes(error.reason);
-        setReach({ ...unknown, problem: isOldServer ? '' : readingProblem(error) });
+        setReach({ ...unknown, problem: isUnknownMethod(error) ? '' : readingProblem(error) });
       }
     };
     const timer = setTimeout(() => void load(), pause);

@@ -1,6 +1,6 @@
 import { ClientError } from '../../../../src/client/client-error.js';
 import { Observable } from '../../../../src/client/async/observable.js';
-import { unsupported } from '../../../../src/client/people.js';
+import { isUnsupported } from '../../../../src/client/rpc/older-servers.js';
 import type { SearchRequest } from '../../../../src/client/rpc/search-client.js';
 import type { ChatEvent, SearchHit, SearchResults, Time } from '../../../../src/client/types.js';
 import { readingProblem } from '../../ui/feedback/error-text.js';
@@ -78,7 +78,7 @@ export class MessageSearch {
     } catch (error) {
       if (signal.aborted) return;
       if (!(error instanceof ClientError)) throw error;
-      if (unsupported.has(error.reason)) this.set({ ...noMessages, isSupported: false });
+      if (isUnsupported(error)) this.set({ ...noMessages, isSupported: false });
       else if (wordless.has(error.reason)) this.set(noMessages);
       else if (error.worthRepeating) this.set({ loading: false, problem: readingProblem(error) });
       // For example, nobody has the name in a filter.

@@ -1,0 +1,29 @@
+import { ClientError } from '../client-error.js';
+
+const unknownMethod = new Set(['METHOD_UNKNOWN', 'UNIMPLEMENTED']);
+
+/** The reasons of `isUnsupported`. */
+export const unsupported = new Set([...unknownMethod, 'UPGRADE_UNFINISHED']);
+
+/** Whether the server is too old to have the method. */
+export function isUnknownMethod(error: unknown): boolean {
+  return error instanceof ClientError && unknownMethod.has(error.reason);
+}
+
+/** Whether the server, or another node of its cluster, is too old for the request. */
+export function isUnsupported(error: unknown): boolean {
+  return error instanceof ClientError && unsupported.has(error.reason);
+}
+
+/** The response, or undefined after an error for which the caller has a fallback. */
+export async function unless<T>(
+  hasFallback: (error: unknown) => boolean,
+  response: Promise<T>,
+): Promise<T | undefined> {
+  try {
+    return await response;
+  } catch (error) {
+    if (hasFallback(error)) return undefined;
+    throw error;
+  }
+}

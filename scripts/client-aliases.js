@@ -1,4 +1,4 @@
-// Programs import the client library file by file, so every released path of dist/client has to export its released
+// Programs import the client library file by file, so every public path of dist/client has to export its released
 // names. test/releases/client-library.test.ts checks that.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 // `node scripts/record-release.js CHECKOUT` writes test/releases/VERSION with the release that is built in CHECKOUT: the
-// descriptors of its API, the exports of its client library, a backup and an export of some sample data, and its responses
-// to requests that read those data.
+// descriptors of its API, the public exports of its client library, a backup and an export of some sample data, and its
+// responses to requests that read those data.
 import { execFileSync, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
@@ -11,6 +11,7 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ReleaseClient } from '../test/releases/release-client.js';
 import { clientExports } from './client-exports.js';
+import { publicExports } from './public-exports.js';
 import { fail, root } from './setup.js';
 
 if (process.argv.length !== 3) fail('usage: node scripts/record-release.js CHECKOUT');
@@ -30,7 +31,7 @@ mkdirSync(output);
 const image = join(output, 'api.binpb.gz');
 const buf = join(root, 'node_modules', '.bin', 'buf');
 execFileSync(buf, ['build', 'proto', '--exclude-source-info', '--output', image], { cwd: checkout });
-const exported = await clientExports(join(checkout, 'dist'));
+const exported = isAtLeast('0.4.1') ? publicExports(checkout) : await clientExports(join(checkout, 'dist'));
 writeFileSync(join(output, 'client-exports.json'), `${JSON.stringify(exported, undefined, 1)}\n`);
 
 const program = join(checkout, 'bin', 'holdfast.js');

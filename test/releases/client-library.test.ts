@@ -4,7 +4,9 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { sourceAliases } from '../../scripts/client-aliases.js';
+import { publicExports } from '../../scripts/public-exports.js';
 import { root } from '../../scripts/tests/needs.js';
+import { shared } from '../testkit/lifetime.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
@@ -54,16 +56,24 @@ async function outputOf(...args: string[]): Promise<unknown> {
   return JSON.parse(stdout);
 }
 
+const exportsOfDist = shared(async () => {
+  const script = `import { clientExports } from "./scripts/client-exports.js";
+    console.log(JSON.stringify(await clientExports("dist")));`;
+  return (await outputOf('--input-type=module', '--eval', script)) as Exports;
+}, 60_000);
+
+function expectInDist(expected: Exports): void {
+  const current = exportsOfDist();
+  for (const [path, names] of Object.entries(expected))
+    expect.soft(current[path], path).toEqual(expect.arrayContaining([...names]));
+  expect(Object.keys(expected).filter((path) => !(path in current))).toEqual([]);
+}
+
 describe.each(versions)('the client library of release %s', (version) => {
   const released = JSON.parse(readFileSync(recordOf(version), 'utf8')) as Exports;
 
-  it('has all its paths and exports in dist', async () => {
-    const script = `import { clientExports } from "./scripts/client-exports.js";
-      console.log(JSON.stringify(await clientExports("dist")));`;
-    const current = (await outputOf('--input-type=module', '--eval', script)) as Exports;
-    for (const [path, names] of Object.entries(released))
-      expect.soft(current[path], path).toEqual(expect.arrayContaining([...names]));
-    expect(Object.keys(released).filter((path) => !(path in current))).toEqual([]);
+  it('has all its paths and exports in dist', () => {
+    expectInDist(released);
   });
 
   it.each(Object.entries(documented))('has %s in src', async (path, types) => {
@@ -72,6 +82,34 @@ describe.each(versions)('the client library of release %s', (version) => {
     expect(released[path]?.filter((name) => module[name] === undefined)).toEqual([]);
     for (const type of types)
       expect(readFileSync(file, 'utf8')).toMatch(new RegExp(`^export type (\\{[^}]*)?\\b${type}\\b`, 'm'));
+  });
+});
+
+describe('the record of the next release', () => {
+  const record = publicExports(root);
+
+  it('has only paths and exports that are in dist', () => {
+    expectInDist(record);
+  });
+
+  it('has the exports of 0.4.0 and of the manual, and no others', () => {
+    expect(record['client/people.js']).toContain('unsupported');
+    expect(record['client/rpc/notice-client.js']).toEqual(['NoticeClient']);
+    expect(record['client/rpc/service-client.js']).toBeUndefined();
+  });
+
+  it('has every class and module that the manual mentions', () => {
+    const manual = ['client.md', 'client-state.md']
+      .map((page) => readFileSync(join(root, 'docs', 'api', page), 'utf8'))
+      .join('');
+    const publicNames = new Set(Object.values(record).flat());
+    const current = exportsOfDist();
+    const classes = Object.values(current)
+      .flat()
+      .filter((name) => /^[A-Z]/.test(name) && !publicNames.has(name));
+    const modules = Object.keys(current).filter((path) => !(path in record));
+    expect(classes.filter((name) => new RegExp(`(\`|new )${name}\\b`).test(manual))).toEqual([]);
+    expect(modules.filter((path) => manual.includes(path.slice(path.indexOf('/') + 1)))).toEqual([]);
   });
 });
 

@@ -1,5 +1,6 @@
 // The API's data as clients use it: plain objects that can be compared, stored as JSON and shown.
 
+import type { PersonalChanged } from '../api/holdfast/v1/message_pb.js';
 import type {
   BackupSchedule,
   Conversation,
@@ -184,30 +185,9 @@ export type ChatEvent =
   | { readonly type: 'resync'; readonly conversationId: string | undefined }
   /** The list of blocked people has changed, and with it the unread counts. */
   | { readonly type: 'blocksChanged' }
-  /**
-   * The current state of a draft, which all the user's devices share. Only with `personal`, like the next
-   * three.
-   */
+  /** The current state of a draft, which all the user's devices share. Only with `personal`, like the next one. */
   | { readonly type: 'draft'; readonly draft: Draft }
-  /** Drafts, saved messages or quiet hours have changed: load them again. */
-  | { readonly type: 'draftsChanged' }
-  | { readonly type: 'savedChanged' }
-  | { readonly type: 'scheduledChanged' }
-  | { readonly type: 'stickersChanged' }
-  | { readonly type: 'remindersChanged' }
-  | { readonly type: 'noticesChanged' }
-  | { readonly type: 'emojiChanged' }
-  | { readonly type: 'drillChanged' }
-  | { readonly type: 'pressesChanged' }
-  | { readonly type: 'ephemeralChanged' }
-  | { readonly type: 'preferencesChanged' }
-  | { readonly type: 'foldersChanged' }
-  /** The account is used on a new device, or one was confirmed or logged out. */
-  | { readonly type: 'devicesChanged' }
-  | { readonly type: 'quietChanged' }
-  | { readonly type: 'keywordsChanged' }
-  /** The second factors may have changed, for example because an administrator has removed them. */
-  | { readonly type: 'securityChanged' }
+  | PersonalChange
   /** A person is typing. Show it for 15 s, or until a message from that person arrives. Only with `live`. */
   | ({ readonly type: 'typing' } & Typing)
   /** A device tells of a voice or video call. Only with `live`. */
@@ -219,6 +199,16 @@ export type ChatEvent =
       /** One for each id. */
       readonly states: readonly Presence[];
     };
+
+type PersonalFlag = Exclude<keyof PersonalChanged, 'draft' | `$${string}`>;
+
+/**
+ * One of the user's lists has changed: load it again. Each flag of the API's `PersonalChanged` is an event, such as
+ * `savedChanged` for `saved`. The one exception is `quietChanged` for `quietHours`.
+ */
+export type PersonalChange = {
+  [Flag in PersonalFlag]: { readonly type: Flag extends 'quietHours' ? 'quietChanged' : `${Flag}Changed` };
+}[PersonalFlag];
 
 /** A login as clients store it, as JSON for example. Whoever has the token can act as the user. */
 export type SavedSession = {

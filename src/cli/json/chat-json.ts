@@ -13,6 +13,7 @@ import type {
   ReportedMessage,
   SearchHit,
   Session,
+  PersonalChange,
 } from '../../client/types.js';
 import { formatTarget } from '../arguments/target.js';
 import { backupScheduleJson } from './backup-json.js';
@@ -225,44 +226,10 @@ export function eventJson(event: ChatEvent) {
       return { event: 'account_deleted', conversation_id: event.conversationId };
     case 'conversationLeft':
       return { event: 'conversation_left', conversation_id: event.conversationId };
-    case 'blocksChanged':
-      return { event: 'blocks_changed' };
     case 'draft':
       return { event: 'draft', ...draftJson(event.draft) };
-    case 'draftsChanged':
-      return { event: 'drafts_changed' };
-    case 'savedChanged':
-      return { event: 'saved_changed' };
-    case 'foldersChanged':
-      return { event: 'folders_changed' };
-    case 'preferencesChanged':
-      return { event: 'preferences_changed' };
-    case 'stickersChanged':
-      return { event: 'stickers_changed' };
-    case 'remindersChanged':
-      return { event: 'reminders_changed' };
-    case 'noticesChanged':
-      return { event: 'notices_changed' };
-    case 'ephemeralChanged':
-      return { event: 'ephemeral_changed' };
-    case 'pressesChanged':
-      return { event: 'presses_changed' };
-    case 'drillChanged':
-      return { event: 'drill_changed' };
-    case 'emojiChanged':
-      return { event: 'emoji_changed' };
-    case 'scheduledChanged':
-      return { event: 'scheduled_changed' };
     case 'call':
       return { event: 'call', conversation_id: event.conversationId, username: event.username };
-    case 'devicesChanged':
-      return { event: 'devices_changed' };
-    case 'keywordsChanged':
-      return { event: 'keywords_changed' };
-    case 'quietChanged':
-      return { event: 'quiet_changed' };
-    case 'securityChanged':
-      return { event: 'security_changed' };
     case 'threadChanged':
       return { event: 'thread_changed', ...threadJson(event.thread) };
     case 'threadsStale':
@@ -280,7 +247,14 @@ export function eventJson(event: ChatEvent) {
       }));
       return { event: 'presence', people };
     }
+    default:
+      return listChangeJson(event);
   }
+}
+
+/** Such as `saved_changed`. */
+function listChangeJson({ type }: PersonalChange | { readonly type: 'blocksChanged' }) {
+  return { event: type.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`) };
 }
 
 export function reportJson({ reporter, reason, createTime }: ReportedMessage['reports'][number]) {

@@ -30,6 +30,7 @@ import type {
 } from '../types.js';
 import { decodeBackupSchedule } from './decode-backup.js';
 import { decodeGroup, decodeGroupEvent, decodeMember, decodeNotifications } from './decode-group.js';
+import { decodePersonalChange } from './decode-personal.js';
 import { decodeNews, decodeThread } from './decode-thread.js';
 import { decodeTime } from './decode-time.js';
 import { pick, pickIfSet } from './pick.js';
@@ -267,23 +268,8 @@ export function decodeEvent({ event, keywordHit }: api.SubscribeResponse): ChatE
     case 'blocksChanged':
       return { type: 'blocksChanged' };
     case 'personal': {
-      const { draft, drafts, saved, devices, quietHours, security, scheduled } = event.value;
-      if (draft) return { type: 'draft', draft: decodeDraft(draft) };
-      if (devices) return { type: 'devicesChanged' };
-      if (quietHours) return { type: 'quietChanged' };
-      if (event.value.keywords) return { type: 'keywordsChanged' };
-      if (security) return { type: 'securityChanged' };
-      if (scheduled) return { type: 'scheduledChanged' };
-      if (event.value.preferences) return { type: 'preferencesChanged' };
-      if (event.value.stickers) return { type: 'stickersChanged' };
-      if (event.value.reminders) return { type: 'remindersChanged' };
-      if (event.value.notices) return { type: 'noticesChanged' };
-      if (event.value.ephemeral) return { type: 'ephemeralChanged' };
-      if (event.value.presses) return { type: 'pressesChanged' };
-      if (event.value.drill) return { type: 'drillChanged' };
-      if (event.value.emoji) return { type: 'emojiChanged' };
-      if (event.value.folders) return { type: 'foldersChanged' };
-      return drafts ? { type: 'draftsChanged' } : saved ? { type: 'savedChanged' } : undefined;
+      const { draft } = event.value;
+      return draft ? { type: 'draft', draft: decodeDraft(draft) } : decodePersonalChange(event.value);
     }
     case 'resync': {
       const { conversationId } = event.value;

@@ -253,6 +253,8 @@ export class ChatModel {
       }),
       this.session.onEnded((error) => this.setConnection({ state: 'ended', error })),
     ];
+    this.blocked.start(this);
+    this.quiet.start(this);
     this.isSentStale = !this.from;
     this.running = this.follow();
     this.session.start();
@@ -417,8 +419,6 @@ export class ChatModel {
     if (this.isSentStale) void this.refreshSent();
     this.people.refresh();
     this.presence.refresh();
-    void this.blocked.load();
-    void this.quiet.load();
     void this.marks.flush();
     this.timelines.retry();
     this.threads.retry();
@@ -460,9 +460,7 @@ export class ChatModel {
       this.presence.apply(event);
       return;
     }
-    if (event.type === 'quietChanged') void this.quiet.load();
     if (event.type === 'blocksChanged') {
-      void this.blocked.load();
       this.outdate();
       // The counts of reactions leave out blocked people.
       for (const timeline of this.timelines.all) void timeline.reload();

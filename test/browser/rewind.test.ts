@@ -61,6 +61,21 @@ it('an open page offers its lost messages, and uses the old server only when tol
   await ann.logIn(service.webAddress, 'ann');
 });
 
+it('an open list of saved messages drops what a restore has lost', async () => {
+  const { service, ann, page, press } = await start();
+  const message = ann.messages('ben').filter({ hasText: 'kept' });
+  await message.hover();
+  await message.getByRole('button', { name: 'What to do with this message' }).click();
+  await page.getByRole('menuitem', { name: 'Save message' }).click();
+  await press('Account ann');
+  await page.getByRole('menuitem', { name: 'Saved messages' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Saved messages' });
+  await dialog.getByRole('link', { name: /kept/ }).waitFor();
+  await service.restore();
+  await service.serve('restored');
+  await dialog.getByText('Nothing yet.').waitFor();
+});
+
 it('a page that was closed keeps only its lost messages for the next login', async () => {
   const { service, ann, page, press, logged, offer } = await start();
   await page.goto('about:blank');

@@ -55,8 +55,13 @@ it('shows a banner, also after a reload, until the message is acknowledged or st
   await ann.page.keyboard.press('Escape');
   await status(ann).getByText('Acknowledged by ben').waitFor();
 
+  ann.foreseen = /\(INTERNAL\) .*\/GetUrgent/;
+  await ann.intercept('GetUrgent', {
+    outcome: { code: Code.Internal, reason: 'INTERNAL', message: 'Broken.' },
+  });
   await sendUrgent(ann, 'ben', 'Down again');
   await banner.waitFor();
+  await status(ann).getByText("Can't load the recipients. Broken.").waitFor();
   await button(ann, 'Stop alerting').click();
   await banner.waitFor({ state: 'detached' });
 });

@@ -1,10 +1,10 @@
-import { LoadQueue } from '../async/load-queue.js';
 import { Observable } from '../async/observable.js';
 import type { ChatModel } from '../chat-model.js';
 import type { ClientError } from '../client-error.js';
 import { peopleInMessage } from '../people.js';
 import type { ActivityClient, ActivityItem, ActivityPage } from '../rpc/activity-client.js';
 import { isFor } from '../rules/group-changes.js';
+import { LiveList } from '../state/live-list.js';
 import type { ChatEvent } from '../types.js';
 
 export type ActivitySnapshot = {
@@ -21,74 +21,59 @@ const pageSize = 50;
  * loaded again after each event that may change it.
  */
 export class LiveActivity {
+  /** Has one item: the loaded pages, joined. */
+  private readonly list = new LiveList<ActivityPage>(async (signal) => [await this.reloaded(signal)]);
   private readonly view = new Observable((): ActivitySnapshot => ({
     page: this.page,
-    problem: this.queue.problem,
+    problem: this.list.getSnapshot().error,
   }));
   readonly subscribe = this.view.subscribe;
   readonly getSnapshot = this.view.getSnapshot;
-  private page: ActivityPage | undefined;
-  /** A reload waits for its turn. */
-  private isDue = false;
-  private readonly stop = new AbortController();
-  private readonly queue: LoadQueue = new LoadQueue({
-    connected: Promise.resolve(),
-    signal: this.stop.signal,
-    onChange: () => this.view.changed(),
-  });
 
   /** `model`: needs the option `threads`. `accountId`: the user's. */
   constructor(
     private readonly model: Pick<ChatModel, 'people' | 'on' | 'subscribe' | 'getSnapshot'>,
     private readonly client: Pick<ActivityClient, 'list'>,
     private readonly accountId: string,
-  ) {}
+  ) {
+    this.list.subscribe(() => this.view.changed());
+  }
 
   start(): void {
-    const { model } = this;
-    let wasConnected = false;
-    const onModel = (): void => {
-      const isConnected = model.getSnapshot().connection.state === 'connected';
-      if (isConnected && !wasConnected) this.reload();
-      wasConnected = isConnected;
-    };
-    // An event during a request is compared with that request's answer.
-    const onEvent = (event: ChatEvent): void =>
-      this.queue.apply(() => {
-        if (this.isChangedBy(event)) this.reload();
-      });
-    for (const end of [model.subscribe(onModel), model.on(onEvent)])
-      this.stop.signal.addEventListener('abort', end);
-    onModel();
+    this.list.start(this.model, (event) => this.isChangedBy(event));
   }
 
   close(): void {
-    this.stop.abort();
+    this.list.close();
   }
 
   /** Loads at least as many items again as there are now. */
   reload(): void {
-    if (this.isDue) return;
-    this.isDue = true;
-    void this.queue.load('start', async () => {
-      this.isDue = false;
-      const count = this.page?.items.length ?? 0;
-      let page = await this.extended(undefined);
-      while (page.items.length < count && page.nextPageToken !== '') page = await this.extended(page);
-      this.page = page;
-    });
+    void this.list.load();
   }
 
   /** Resolves when the loading has ended. If it failed, the snapshot has the reason in `problem`. */
   async loadMore(): Promise<void> {
-    await this.queue.load('older', async () => {
-      if (this.page?.nextPageToken) this.page = await this.extended(this.page);
+    await this.list.loadWith(async (signal) => {
+      const { page } = this;
+      return [page?.nextPageToken === '' ? page : await this.extended(page, signal)];
     });
   }
 
-  private async extended(before: ActivityPage | undefined): Promise<ActivityPage> {
+  private get page(): ActivityPage | undefined {
+    return this.list.getSnapshot().items?.[0];
+  }
+
+  private async reloaded(signal: AbortSignal): Promise<ActivityPage> {
+    const count = this.page?.items.length ?? 0;
+    let page = await this.extended(undefined, signal);
+    while (page.items.length < count && page.nextPageToken !== '') page = await this.extended(page, signal);
+    return page;
+  }
+
+  private async extended(before: ActivityPage | undefined, signal: AbortSignal): Promise<ActivityPage> {
     const request = { pageSize, pageToken: before?.nextPageToken ?? '' };
-    const next = await this.client.list(request, { signal: this.stop.signal });
+    const next = await this.client.list(request, { signal });
     await this.model.people.with(Promise.resolve(next), ({ message }: ActivityItem) =>
       peopleInMessage(message),
     );

@@ -4,7 +4,8 @@ import type { ChatModel } from '../chat-model.js';
 import { ClientError } from '../client-error.js';
 import { allPages } from '../rpc/all-pages.js';
 import type { PersonalClient } from '../rpc/personal-client.js';
-import type { ChatEvent, Draft } from '../types.js';
+import { LiveList } from '../state/live-list.js';
+import type { Draft } from '../types.js';
 
 /** Keeps a device's drafts, by conversation id. */
 export interface DraftStorage {
@@ -54,18 +55,21 @@ export class SharedDrafts {
   /** The conversation whose draft is being saved, and the drafts that events report meanwhile. */
   private saving: { readonly id: string; readonly told: Draft[] } | undefined;
   private turn: Promise<void> = Promise.resolve();
-  private isConnected = false;
 
   constructor(private readonly parts: SharedDraftsDependencies) {}
 
   start(): void {
-    const { model } = this.parts;
-    const ends = [model.on((event) => this.apply(event)), model.subscribe(() => this.look())];
-    this.stop.signal.addEventListener('abort', () => {
-      this.planned.abort();
-      for (const end of ends) end();
+    const { model, clock } = this.parts;
+    const { signal } = this.stop;
+    const unlisten = model.on((event) => {
+      if (event.type === 'draft') this.settle(event.draft);
     });
-    this.look();
+    signal.addEventListener('abort', () => {
+      this.planned.abort();
+      unlisten();
+    });
+    const list = new LiveList(async () => this.load(), { signal, clock, onItems: () => void this.flush() });
+    list.start(model, 'draftsChanged');
   }
 
   /** Changes that are not saved yet are saved after the next start. */
@@ -117,40 +121,22 @@ export class SharedDrafts {
     this.view.changed();
   }
 
-  private look(): void {
-    const isConnected = this.parts.model.getSnapshot().connection.state === 'connected';
-    if (isConnected && !this.isConnected) void this.load();
-    this.isConnected = isConnected;
-  }
-
-  private apply(event: ChatEvent): void {
-    if (event.type === 'draft') this.settle(event.draft);
-    if (event.type === 'draftsChanged') void this.load();
-  }
-
-  private async load(): Promise<void> {
+  private async load(): Promise<readonly Draft[]> {
     const { calls, storage } = this.parts;
     const { signal } = this.stop;
-    let drafts: readonly Draft[] = [];
     let version = 0;
-    try {
-      drafts = await allPages(async (request) => {
-        const page = await calls.listDrafts(request, { signal });
-        version ||= page.lastVersion;
-        return page;
-      });
-    } catch (error) {
-      // Older servers have no drafts. After other errors, the next connection tries again.
-      if (signal.aborted || error instanceof ClientError) return;
-      throw error;
-    }
+    const drafts = await allPages(async (request) => {
+      const page = await calls.listDrafts(request, { signal });
+      version ||= page.lastVersion;
+      return page;
+    });
     const listed = new Set(drafts.map(({ conversationId }) => conversationId));
     for (const draft of drafts) this.settle(draft);
     for (const conversationId of storage.ids()) {
       const isGone = !listed.has(conversationId) && this.known(conversationId).text !== '';
       if (isGone) this.settle({ conversationId, text: '', version, saveTime: 0 });
     }
-    await this.flush();
+    return drafts;
   }
 
   /** Returns false if no server can be reached. */

@@ -1,7 +1,9 @@
+import type { Folder } from '../../model/folder.js';
 import type { ChatClient } from '../chat-client.js';
 import type { ChatModel } from '../chat-model.js';
 import { ClientError } from '../client-error.js';
 import type { ChatSnapshot } from '../state/chat-snapshot.js';
+import { LiveList } from '../state/live-list.js';
 import { FolderClient } from './folder-client.js';
 
 /**
@@ -12,13 +14,11 @@ export function watchFolders(model: ChatModel, client: ChatClient): () => void {
   const stop = new AbortController();
   const { signal } = stop;
   let wanted: readonly string[] = [];
-  let loads = 0;
-  let wasConnected = false;
   let isPaging = false;
 
   const isIncomplete = () => {
-    const { hasMore, conversations } = model.getSnapshot();
-    if (!hasMore || wanted.length === 0 || !wasConnected || signal.aborted) return false;
+    const { connection, hasMore, conversations } = model.getSnapshot();
+    if (!hasMore || wanted.length === 0 || connection.state !== 'connected' || signal.aborted) return false;
     const loaded = new Set(conversations.map(({ id }) => id));
     return wanted.some((id) => !loaded.has(id));
   };
@@ -30,37 +30,25 @@ export function watchFolders(model: ChatModel, client: ChatClient): () => void {
         before = model.getSnapshot();
         await model.loadMore();
       }
+    } catch (error) {
+      // The next change of the model tries again.
+      if (!signal.aborted && !(error instanceof ClientError)) throw error;
     } finally {
       isPaging = false;
     }
   };
-  const load = async () => {
-    const number = (loads += 1);
-    const folders = await FolderClient.of(client).list({ signal });
-    if (number !== loads) return;
+  const onItems = (folders: readonly Folder[]) => {
     wanted = folders.flatMap(({ conversationIds }) => conversationIds);
     model.showFolders(folders);
   };
-  // The next connection or change tries again.
-  const ignore = (error: unknown) => {
-    if (!signal.aborted && !(error instanceof ClientError)) throw error;
-  };
-  const onChange = () => {
-    const isConnected = model.getSnapshot().connection.state === 'connected';
-    const isNew = isConnected && !wasConnected;
-    wasConnected = isConnected;
-    (isNew ? load() : complete()).catch(ignore);
-  };
+  const list = new LiveList(async () => FolderClient.of(client).list({ signal }), { signal, onItems });
+  list.start(model, 'foldersChanged');
   const ends = [
-    model.subscribe(onChange),
+    model.subscribe(() => void complete()),
     model.on((event) => {
-      const isStale =
-        event.type === 'foldersChanged' || (event.type === 'resync' && event.conversationId === undefined);
       if (event.type === 'conversationLeft') wanted = wanted.filter((id) => id !== event.conversationId);
-      if (isStale) load().catch(ignore);
     }),
   ];
-  onChange();
   return () => {
     stop.abort();
     for (const end of ends) end();

@@ -21,7 +21,10 @@ export class Ringer<T extends { readonly mayRing: boolean }> {
   isWaiting = false;
 
   constructor(private readonly dependencies: RingerDependencies<T>) {
-    this.pending = new LiveList(dependencies.list);
+    this.pending = new LiveList(dependencies.list, {
+      signal: this.closing.signal,
+      onItems: () => this.onLoaded(),
+    });
   }
 
   /** As a server last listed them. */
@@ -33,18 +36,15 @@ export class Ringer<T extends { readonly mayRing: boolean }> {
     model: Pick<ChatModel, 'getSnapshot' | 'subscribe' | 'on'>,
     mayChange: (event: ChatEvent) => boolean,
   ): void {
-    this.pending.subscribe(() => this.onLoaded());
     this.pending.start(model, mayChange);
   }
 
   close(): void {
     this.closing.abort();
-    this.pending.close();
   }
 
   private onLoaded(): void {
     const { tagOf, ring } = this.dependencies;
-    if (this.pending.getSnapshot().error || this.closing.signal.aborted) return;
     for (const item of this.items) {
       if (!item.mayRing || this.rung.has(tagOf(item))) continue;
       this.rung.add(tagOf(item));

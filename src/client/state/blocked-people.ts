@@ -1,9 +1,12 @@
 import { Observable } from '../async/observable.js';
 import type { BlockedIds } from '../cache/cached-chat.js';
 import type { ChatClient } from '../chat-client.js';
-import { ClientError } from '../client-error.js';
 import { allPages } from '../rpc/all-pages.js';
 import type { WholePage } from '../rpc/all-pages.js';
+import { LiveList } from './live-list.js';
+import type { ListModel } from './live-list.js';
+
+type Person = { readonly accountId: string; readonly username: string };
 
 /** The people whom the user blocks, as last reported by a server. */
 export class BlockedPeople {
@@ -14,12 +17,23 @@ export class BlockedPeople {
   private ids: ReadonlySet<string> = new Set();
   /** Their usernames, in small letters. */
   private names: ReadonlySet<string> = new Set();
-  private loads = 0;
+  private readonly list: LiveList<Person>;
 
   constructor(
-    private readonly client: Pick<ChatClient, 'extend'>,
-    private readonly signal: AbortSignal,
-  ) {}
+    private readonly client: Pick<ChatClient, 'extend'> & Partial<Pick<ChatClient, 'clock'>>,
+    signal: AbortSignal,
+  ) {
+    const onItems = (people: readonly Person[]) => this.set(people);
+    this.list = new LiveList(async (closing) => this.request(closing), {
+      signal,
+      clock: client.clock,
+      onItems,
+    });
+  }
+
+  start(model: ListModel): void {
+    this.list.start(model, 'blocksChanged');
+  }
 
   has(accountId: string): boolean {
     return this.ids.has(accountId);
@@ -40,27 +54,25 @@ export class BlockedPeople {
     this.names = new Set(names);
   }
 
-  /** Errors change nothing: older servers have no blocks, and the next connection loads the list again. */
+  /** Errors change nothing: older servers have no blocks. */
   async load(): Promise<void> {
-    this.loads += 1;
-    const { loads, signal } = this;
+    await this.list.load();
+  }
+
+  private async request(signal: AbortSignal): Promise<readonly Person[]> {
     const list = this.client.extend(
       (calls) => async (request: WholePage) =>
         calls.repeat((services, call) => services.people.listBlocked(request, call), { signal }),
     );
-    let people: readonly { readonly accountId: string; readonly username: string }[];
-    try {
-      people = await allPages(async (request) => {
-        const { people: items, nextPageToken } = await list(request);
-        return { items, nextPageToken };
-      });
-    } catch (error) {
-      if (!signal.aborted && !(error instanceof ClientError)) throw error;
-      return;
-    }
+    return allPages(async (request) => {
+      const { people: items, nextPageToken } = await list(request);
+      return { items, nextPageToken };
+    });
+  }
+
+  private set(people: readonly Person[]): void {
     const ids = new Set(people.map(({ accountId }) => accountId));
-    if (loads !== this.loads || (ids.size === this.ids.size && [...ids].every((id) => this.ids.has(id))))
-      return;
+    if (ids.size === this.ids.size && [...ids].every((id) => this.ids.has(id))) return;
     this.ids = ids;
     this.names = new Set(people.map(({ username }) => username.toLowerCase()));
     this.view.changed();

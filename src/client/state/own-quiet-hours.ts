@@ -2,11 +2,12 @@ import { quietEnd } from '../../model/quiet-end.js';
 import type { QuietHours } from '../../model/quiet-hours.js';
 import { Observable } from '../async/observable.js';
 import type { ChatClient } from '../chat-client.js';
-import { ClientError } from '../client-error.js';
 import { QuietHoursClient } from '../rpc/quiet-hours-client.js';
 import type { QuietHoursUpdate } from '../rpc/quiet-hours-client.js';
 import { serverClock } from '../transport/server-clock.js';
 import type { Time } from '../types.js';
+import { LiveList } from './live-list.js';
+import type { ListModel } from './live-list.js';
 
 /** Milliseconds after which the periods are asked for again. They reach a week ahead. */
 const freshFor = 86_400_000;
@@ -21,7 +22,7 @@ export class OwnQuietHours {
   readonly subscribe = this.view.subscribe;
   readonly getSnapshot = this.view.getSnapshot;
   private hours = never;
-  private loads = 0;
+  private readonly list: LiveList<QuietHours>;
   private planned = new AbortController();
 
   constructor(
@@ -29,6 +30,18 @@ export class OwnQuietHours {
     private readonly signal: AbortSignal,
   ) {
     signal.addEventListener('abort', () => this.planned.abort());
+    this.list = new LiveList(
+      async (closing) => [await QuietHoursClient.of(client).get({ signal: closing })],
+      {
+        signal,
+        clock: client.clock,
+        onItems: ([hours = never]) => this.set(hours),
+      },
+    );
+  }
+
+  start(model: ListModel): void {
+    this.list.start(model, 'quietChanged');
   }
 
   /** When the quiet hours of a conversation end; undefined if it is not quiet. Default: the user's own. */
@@ -39,22 +52,12 @@ export class OwnQuietHours {
   /** Throws ClientError. */
   async update(wish: QuietHoursUpdate): Promise<void> {
     const { signal } = this;
-    const hours = await QuietHoursClient.of(this.client).update(wish, { signal });
-    // What is being loaded may be from before the change.
-    this.loads += 1;
-    this.set(hours);
+    this.list.set([await QuietHoursClient.of(this.client).update(wish, { signal })]);
   }
 
-  /** Errors change nothing: older servers have no quiet hours, and the next connection asks again. */
+  /** Errors change nothing: older servers have no quiet hours. */
   async load(): Promise<void> {
-    this.loads += 1;
-    const { loads, signal } = this;
-    try {
-      const hours = await QuietHoursClient.of(this.client).get({ signal });
-      if (loads === this.loads) this.set(hours);
-    } catch (error) {
-      if (!signal.aborted && !(error instanceof ClientError)) throw error;
-    }
+    await this.list.load();
   }
 
   private set(hours: QuietHours): void {

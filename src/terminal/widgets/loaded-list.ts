@@ -1,19 +1,33 @@
+import { LiveList } from '../../client/state/live-list.js';
+import type { ListChange, ListModel } from '../../client/state/live-list.js';
 import type { Row } from '../render/row.js';
 import { sentence } from './form.js';
 import { itemRows } from './panel.js';
 
 /** A short list in a panel: loads all its items, and knows which one is chosen and why the last request failed. */
 export class LoadedList<T> {
-  /** Undefined until they are loaded. */
-  items: readonly T[] | undefined;
-  problem: string | undefined;
+  private failure: string | undefined;
   private at = 0;
   private readonly stop = new AbortController();
+  private readonly list: LiveList<T>;
 
   constructor(
     private readonly redraw: () => void,
-    private readonly request: (signal: AbortSignal) => Promise<readonly T[]>,
-  ) {}
+    request: (signal: AbortSignal) => Promise<readonly T[]>,
+  ) {
+    this.list = new LiveList(request, { signal: this.signal, onItems: () => this.moveTo(this.at) });
+    this.list.subscribe(redraw);
+  }
+
+  /** Undefined until they are loaded. */
+  get items(): readonly T[] | undefined {
+    return this.list.getSnapshot().items;
+  }
+
+  get problem(): string | undefined {
+    const { error } = this.list.getSnapshot();
+    return this.failure ?? (error && sentence(error));
+  }
 
   get chosen(): T | undefined {
     return this.items?.[this.at];
@@ -37,22 +51,23 @@ export class LoadedList<T> {
   }
 
   async load(): Promise<void> {
-    await this.attempt(async () => {
-      this.items = await this.request(this.signal);
-      this.moveTo(this.at);
-    });
+    await this.attempt(async () => this.list.load());
+  }
+
+  /** Keeps the items current until the panel is closed. */
+  follow(model: ListModel, changed: ListChange): void {
+    this.list.start(model, changed);
   }
 
   /** Runs a request. If it fails, `problem` has the reason. */
   async attempt(action: () => Promise<void>): Promise<void> {
     try {
-      this.problem = undefined;
+      this.failure = undefined;
       await action();
     } catch (error) {
-      if (this.signal.aborted) return;
-      this.problem = sentence(error);
+      this.failure = sentence(error);
     }
-    this.redraw();
+    if (!this.signal.aborted) this.redraw();
   }
 
   /** Ends running work. */

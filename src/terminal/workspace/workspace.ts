@@ -1,6 +1,4 @@
 import { InteractionClient } from '../../client/rpc/interaction-client.js';
-import type { EphemeralReply } from '../../client/rpc/interaction-client.js';
-import type { LiveList } from '../../client/state/live-list.js';
 import { DraftFolder } from '../../client-node/draft-folder.js';
 import { teamNotes } from '../../client-node/team-notes.js';
 import type { ChatSession } from '../../client/chat-session.js';
@@ -23,17 +21,14 @@ import type { Logins } from '../login/logins.js';
 import { layoutOf, smallest } from '../navigation/layout.js';
 import type { Layout } from '../navigation/layout.js';
 import { Navigation } from '../navigation/navigation.js';
-import { NewDeviceNotice } from '../panels/account/new-device-notice.js';
 import { HelpPanel } from '../panels/help-panel.js';
-import { ephemeralNotices } from '../panels/messages/bot-panels.js';
-import { DueRemindersNotice } from '../panels/messages/due-reminders-notice.js';
 import { FilePanels } from '../panels/messages/file-panels.js';
-import { UnsentScheduledNotice } from '../panels/messages/unsent-scheduled-notice.js';
 import { Panels } from '../panels/panels.js';
 import type { Look, Row } from '../render/row.js';
 import type { MessageBlocks } from '../timeline/message-blocks.js';
 import { sentence } from '../widgets/form.js';
 import { Attention } from './attention.js';
+import { startListNotices } from './list-notices.js';
 import { MessageAlerts } from './message-alerts.js';
 import type { MessageRunner } from './message-alerts.js';
 import { UrgentNotice } from './urgent-notice.js';
@@ -71,10 +66,6 @@ export class Workspace {
   private readonly drafts: TerminalDrafts;
   private readonly completion: MentionCompletion;
   private readonly sending: MessageSending;
-  private readonly newDevices: NewDeviceNotice;
-  private readonly unsentScheduled: UnsentScheduledNotice;
-  private readonly ephemeral: LiveList<EphemeralReply>;
-  private readonly dueReminders: DueRemindersNotice;
   private readonly urgent: UrgentNotice;
   private readonly stop = new AbortController();
   private readonly listKeys: ListKeys;
@@ -100,10 +91,6 @@ export class Workspace {
       onKey: (key) => this.onKey(key),
       leave: (action) => this.data.leave(action),
     });
-    this.newDevices = new NewDeviceNotice({ client: session.client, model, say });
-    this.unsentScheduled = new UnsentScheduledNotice({ client: session.client, model, say });
-    this.ephemeral = ephemeralNotices({ session, say });
-    this.dueReminders = new DueRemindersNotice(session.client, model, say);
     const { panelOpener } = this.navigation;
     const { client, outbox, saved } = session;
     this.attention = new Attention(client.clock);
@@ -164,14 +151,12 @@ export class Workspace {
   start(): void {
     this.parts.session.outbox.on((event) => this.onOutbox(event));
     void this.drafts.start();
-    this.unsentScheduled.start();
-    this.dueReminders.start();
-    this.ephemeral.start(this.data.model, 'ephemeralChanged');
+    const say = (text: string, tone?: Look['tone']) => this.say(text, tone);
+    startListNotices({ client: this.parts.session.client, model: this.data.model, say }, this.stop.signal);
     this.panels.drill.start({ ring: this.parts.ring, isPaged: () => this.urgent.hasPending });
     this.urgent.start();
     this.panels.notices.start(() => this.parts.redraw());
     this.data.start();
-    this.newDevices.start();
     const { navigation, data, panels, parts } = this;
     const warn = (text: string) => this.say(text, 'bad');
     watchRewinds(
@@ -196,14 +181,10 @@ export class Workspace {
 
   /** Sends what was submitted, saves drafts, and ends all running work. */
   async close(): Promise<void> {
-    this.unsentScheduled.close();
-    this.dueReminders.close();
-    this.ephemeral.close();
     this.panels.drill.close();
     this.urgent.close();
     this.panels.notices.close();
     this.alarm.close();
-    this.newDevices.close();
     this.stop.abort();
     await this.settleSending();
     this.completion.stop();

@@ -1,8 +1,10 @@
-import { useCallback, useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import { clientText } from '../../../src/client/display-text/session-text.js';
 import type { Session } from '../../../src/client/types.js';
+import { devices } from '../session/devices.js';
 import { useSession } from '../session/session-context.js';
+import { useLiveList } from '../session/use-live-list.js';
 import { announce } from '../ui/feedback/announcer.js';
 import { Button } from '../ui/controls/button.js';
 import { Notice } from '../ui/feedback/notice.js';
@@ -14,34 +16,15 @@ import { TextField } from '../ui/controls/text-field.js';
 import { dateAndTime } from '../ui/time/long-times.js';
 import { shortDate } from '../ui/time/times.js';
 import { useAction } from '../ui/feedback/use-action.js';
-import { useLoaded } from '../ui/feedback/use-loaded.js';
 import { t } from '../i18n/translate.js';
 import styles from './devices-section.module.css';
 import rows from '../ui/styles/settings-row.module.css';
 
 /** The devices on which the user is logged in. */
 export function DevicesSection() {
-  const { session, model } = useSession();
-  const { client } = session;
-  const [changes, setChanges] = useState(0);
-  const reload = () => setChanges((count) => count + 1);
-  useEffect(
-    () =>
-      model.on(({ type }) => {
-        if (type === 'devicesChanged') setChanges((count) => count + 1);
-      }),
-    [model],
-  );
-  const load = useCallback(
-    async (signal: AbortSignal) => ({ sessions: await client.listSessions({ signal }), changes }),
-    [client, changes],
-  );
-  const loaded = useLoaded(load);
-  const [shown, setShown] = useState<readonly Session[]>();
-  // Keep the old list until the new one is loaded.
-  useEffect(() => {
-    if (loaded.value) setShown(loaded.value.sessions);
-  }, [loaded.value]);
+  const { client } = useSession().session;
+  const { items: shown, problem: unloaded, list } = useLiveList(devices);
+  const reload = () => void list?.load();
   const { busy, problem, run } = useAction();
 
   const endOthers = async () => {
@@ -51,13 +34,13 @@ export function DevicesSection() {
   };
   return (
     <Section title={t('settings.devices')} lead={t('settings.devicesLead')}>
-      {loaded.problem !== '' && (
+      {unloaded !== '' && (
         <Notice look="bad">
-          {loaded.problem} <Button onClick={reload}>{t('common.tryAgain')}</Button>
+          {unloaded} <Button onClick={reload}>{t('common.tryAgain')}</Button>
         </Notice>
       )}
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
-      {!shown && loaded.problem === '' && <PaneLoading />}
+      {!shown && unloaded === '' && <PaneLoading />}
       {shown && (
         <ul className={rows.list}>
           {shown.map((one) => (

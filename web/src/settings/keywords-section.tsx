@@ -1,18 +1,30 @@
-import { useEffect, useMemo, useState } from 'react';
-import { ClientError } from '../../../src/client/client-error.js';
+import { useState } from 'react';
 import { ActivityClient } from '../../../src/client/rpc/activity-client.js';
 import type { KeywordChange } from '../../../src/client/rpc/activity-client.js';
 import { t } from '../i18n/translate.js';
-import { useChat, useSession } from '../session/session-context.js';
+import { useSession } from '../session/session-context.js';
+import { useLiveList } from '../session/use-live-list.js';
+import type { ListSource } from '../session/use-live-list.js';
 import { Button } from '../ui/controls/button.js';
 import { TextField } from '../ui/controls/text-field.js';
+import { Notice } from '../ui/feedback/notice.js';
 import { useAction } from '../ui/feedback/use-action.js';
 import { Section } from '../ui/layout/section.js';
 import styles from '../ui/styles/settings-row.module.css';
 
+const keywordList: ListSource<string> = {
+  load: async (client, signal) => ActivityClient.of(client).keywords({ signal }),
+  changed: 'keywordsChanged',
+};
+
 /** The words that notify the user like a mention. */
 export function KeywordsSection() {
-  const { keywords, update } = useKeywords();
+  const { client } = useSession().session;
+  const { items: keywords = [], problem: unloaded, list } = useLiveList(keywordList);
+  const update = async (change: KeywordChange): Promise<void> => {
+    const updated = await ActivityClient.of(client).updateKeywords(change);
+    list?.set(updated);
+  };
   const [typed, setTyped] = useState('');
   const { problem, run } = useAction();
   const add = async (): Promise<void> => {
@@ -22,6 +34,7 @@ export function KeywordsSection() {
   };
   return (
     <Section title={t('activity.keywords')} lead={t('activity.keywordsLead')}>
+      {unloaded !== '' && <Notice look="bad">{unloaded}</Notice>}
       {keywords.length > 0 && (
         <ul className={styles.list} aria-label={t('activity.keywords')}>
           {keywords.map((keyword) => (
@@ -54,36 +67,4 @@ export function KeywordsSection() {
       </form>
     </Section>
   );
-}
-
-function useKeywords(): {
-  readonly keywords: readonly string[];
-  readonly update: (change: KeywordChange) => Promise<void>;
-} {
-  const { model, session } = useSession();
-  const client = useMemo(() => ActivityClient.of(session.client), [session]);
-  const isConnected = useChat().connection.state === 'connected';
-  const [keywords, setKeywords] = useState<readonly string[]>([]);
-  useEffect(() => {
-    if (!isConnected) return undefined;
-    let request = new AbortController();
-    const load = (): void => {
-      request.abort();
-      request = new AbortController();
-      const { signal } = request;
-      client.keywords({ signal }).then(setKeywords, (error: unknown) => {
-        // Older servers have no keywords. An attempt to add one shows the reason.
-        if (!signal.aborted && !(error instanceof ClientError)) throw error;
-      });
-    };
-    load();
-    const end = model.on(({ type }) => {
-      if (type === 'keywordsChanged' || type === 'resync') load();
-    });
-    return () => {
-      end();
-      request.abort();
-    };
-  }, [client, model, isConnected]);
-  return { keywords, update: async (change) => setKeywords(await client.updateKeywords(change)) };
 }

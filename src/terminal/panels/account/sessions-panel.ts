@@ -1,4 +1,6 @@
 import type { ChatClient } from '../../../client/chat-client.js';
+import { printable } from '../../../client/display-text/printable.js';
+import { clientText } from '../../../client/display-text/session-text.js';
 import type { RequestOptions } from '../../../client/transport/failover.js';
 import type { Session } from '../../../client/types.js';
 import type { Key } from '../../input/key-parser.js';
@@ -10,7 +12,6 @@ import type { Row } from '../../render/row.js';
 import { cut } from '../../render/text.js';
 import { LoadedList } from '../../widgets/loaded-list.js';
 import type { Panel, PanelHost, View } from '../../widgets/panel.js';
-import { describe } from './new-device-notice.js';
 
 /** Lists the person's sessions, and can end them. */
 export class SessionsPanel implements Panel {
@@ -107,4 +108,11 @@ function textOf(session: Session): string {
   const mark = current ? '  (this one)' : isNew ? '  (new)' : '';
   const used = current ? '' : `, used ${dateAndTime(useTime).slice(0, 10)}`;
   return `${dateAndTime(createTime)}  ${describe(session)}${used}${mark}`;
+}
+
+/** Its name, what kind of client it is, and where it is. */
+export function describe(session: Session): string {
+  const { deviceName, address = '' } = session;
+  const parts = [deviceName, clientText(session), address];
+  return printable([...new Set(parts)].filter((part) => part !== '').join(', '));
 }

@@ -2,9 +2,8 @@ import { buttonText } from '../../../client/display-text/button-text.js';
 import { systemRandom } from '../../../client/async/random.js';
 import { printable } from '../../../client/display-text/printable.js';
 import { InteractionClient } from '../../../client/rpc/interaction-client.js';
-import type { Button, EphemeralReply, PressRequest } from '../../../client/rpc/interaction-client.js';
+import type { Button, PressRequest } from '../../../client/rpc/interaction-client.js';
 import type { ChatSession } from '../../../client/chat-session.js';
-import { LiveList } from '../../../client/state/live-list.js';
 import { ChoicePanel } from '../../widgets/choice-panel.js';
 import type { Choice } from '../../widgets/choice-panel.js';
 import { sentence } from '../../widgets/form.js';
@@ -30,20 +29,6 @@ export function buttonChoices(
     };
     return { key: keys.charAt(at), label: buttonText(button), run };
   });
-}
-
-/** A list that, once started, tells of new and replaced replies. */
-export function ephemeralNotices({ session, say }: Parts): LiveList<EphemeralReply> {
-  const list = new LiveList((signal) => InteractionClient.of(session.client).listEphemeral({ signal }));
-  let told: readonly EphemeralReply[] = [];
-  list.subscribe(() => {
-    const { items = [] } = list.getSnapshot();
-    const reply = items.findLast(({ id, text }) => !told.some((one) => one.id === id && one.text === text));
-    told = items;
-    if (reply)
-      say(printable(`Only you see this (Ctrl-O, then b): ${reply.bot}: ${reply.text.slice(0, 200)}`));
-  });
-  return list;
 }
 
 /** Shows the ephemeral replies one at a time, newest first. */

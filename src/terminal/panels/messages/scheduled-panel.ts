@@ -27,20 +27,15 @@ export class ScheduledPanel implements Panel {
     ['Esc', 'back'],
   ];
   private readonly list: LoadedList<ScheduledMessage>;
-  private readonly unsubscribe: () => void;
-  /** One load follows the other, so that an older list never replaces a newer one. */
-  private loading: Promise<void>;
 
   constructor(
     private readonly host: PanelHost,
     private readonly parts: ScheduledPanelDependencies,
   ) {
     this.list = new LoadedList(host.redraw, parts.load);
-    this.loading = this.list.load();
-    this.unsubscribe = parts.model.on(({ type }) => {
-      if (type === 'scheduledChanged' || type === 'resync')
-        this.loading = this.loading.then(() => this.list.load());
-    });
+    this.list.follow(parts.model, 'scheduledChanged');
+    // Without a connection, the failure of this request is shown.
+    void this.list.load();
   }
 
   onKey(key: Key): boolean {
@@ -65,7 +60,6 @@ export class ScheduledPanel implements Panel {
   }
 
   close(): void {
-    this.unsubscribe();
     this.list.close();
   }
 

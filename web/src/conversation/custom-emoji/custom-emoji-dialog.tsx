@@ -13,7 +13,6 @@ import { t } from '../../i18n/translate.js';
 import { runsService, useServiceRole } from '../../session/service-role.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
-import { readingProblem } from '../../ui/feedback/error-text.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { Dialog } from '../../ui/layout/dialog.js';
@@ -31,11 +30,11 @@ const maxShown = 100;
 export function CustomEmojiDialog({ onClose }: { readonly onClose: () => void }) {
   const { client } = useSession().session;
   const role = useServiceRole();
-  const { items = [], error } = useCustomEmoji();
+  const { items = [], problem: unloaded } = useCustomEmoji();
   const { problem, run } = useAction();
   const [query, setQuery] = useState('');
   const found = matchingEmoji(items, query);
-  const trouble = problem || (error ? readingProblem(error) : '');
+  const trouble = problem || unloaded;
   return (
     <Dialog title={t('customEmoji.title')} onClose={onClose}>
       {role !== 'guest' && <AddForm />}

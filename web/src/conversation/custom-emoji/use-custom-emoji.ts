@@ -1,8 +1,17 @@
 import { EmojiClient, typedEmojiName } from '../../../../src/client/rpc/emoji-client.js';
 import type { CustomEmoji } from '../../../../src/client/rpc/emoji-client.js';
-import { sessionList } from '../../session/session-list.js';
+import { useLiveList } from '../../session/use-live-list.js';
+import type { ListSource, ShownList } from '../../session/use-live-list.js';
 
-export const useCustomEmoji = sessionList('emojiChanged', async (client) => EmojiClient.of(client).list());
+const emoji: ListSource<CustomEmoji> = {
+  load: async (client) => EmojiClient.of(client).list(),
+  changed: 'emojiChanged',
+  isShared: true,
+};
+
+export function useCustomEmoji(): ShownList<CustomEmoji> {
+  return useLiveList(emoji);
+}
 
 /** The emoji whose names contain the query. Those that begin with it come first. */
 export function matchingEmoji(all: readonly CustomEmoji[], query: string): readonly CustomEmoji[] {

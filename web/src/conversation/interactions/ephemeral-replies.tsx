@@ -6,14 +6,17 @@ import { IconButton } from '../../ui/controls/icon-button.js';
 import { CloseIcon } from '../../ui/icons/icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import { sessionList } from '../../session/session-list.js';
+import { useLiveList } from '../../session/use-live-list.js';
+import type { ListSource } from '../../session/use-live-list.js';
 import { MessageText } from '../formatting/message-text.js';
 import { BotButtons } from './bot-buttons.js';
 import styles from './interactions.module.css';
 
-const useReplies = sessionList('ephemeralChanged', async (client) =>
-  InteractionClient.of(client).listEphemeral(),
-);
+const replies: ListSource<EphemeralReply> = {
+  load: async (client) => InteractionClient.of(client).listEphemeral(),
+  changed: 'ephemeralChanged',
+  isShared: true,
+};
 
 /** Newest first. */
 export function EphemeralReplies({
@@ -21,7 +24,7 @@ export function EphemeralReplies({
   threadSeq,
 }: Pick<EphemeralReply, 'conversationId' | 'threadSeq'>) {
   const { session } = useSession();
-  const { items = [] } = useReplies();
+  const { items = [] } = useLiveList(replies);
   const { problem, run } = useAction();
   const here = items
     .filter((one) => one.conversationId === conversationId && one.threadSeq === threadSeq)

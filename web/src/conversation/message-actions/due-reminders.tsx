@@ -4,15 +4,18 @@ import { t } from '../../i18n/translate.js';
 import { canNotify } from '../../notifications/can-notify.js';
 import { show, withdraw } from '../../notifications/system-notifications.js';
 import { isAnyTabWatched } from '../../notifications/watched-tabs.js';
+import { useLiveList } from '../../session/use-live-list.js';
 import { showToast } from '../../ui/feedback/toast.js';
 import { ClockIcon } from '../../ui/icons/icons.js';
-import { linkOf, useReminders } from '../reminders/use-reminders.js';
+import { linkOf, reminderList } from '../reminders/reminder-list.js';
 import { RemindersDialog } from './reminders-dialog.js';
 import styles from '../scheduled/scheduled.module.css';
 
+const sharedReminders = { ...reminderList, isShared: true };
+
 /** Counts the due reminders below the list until they are done, and notifies of each that comes due. */
 export function DueReminders() {
-  const { items } = useReminders();
+  const { items } = useLiveList(sharedReminders);
   const [isOpen, setOpen] = useState(false);
   const told = useRef<readonly string[]>(undefined);
   useEffect(() => {

@@ -1,18 +1,18 @@
-import { useCallback, useState } from 'react';
+import { useState } from 'react';
 import { ReminderClient, reminderTag } from '../../../../src/client/rpc/reminder-client.js';
 import type { Reminder } from '../../../../src/client/rpc/reminder-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { t } from '../../i18n/translate.js';
 import { useSession } from '../../session/session-context.js';
+import { useLiveList } from '../../session/use-live-list.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { Dialog } from '../../ui/layout/dialog.js';
-import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { ClockIcon } from '../../ui/icons/icons.js';
 import { RemindDialog } from '../reminders/remind-dialog.js';
-import { useReminders } from '../reminders/use-reminders.js';
+import { reminderList } from '../reminders/reminder-list.js';
 import { timeText } from '../scheduled/time-text.js';
 import { MessagePlace } from './saved-dialog.js';
 import styles from './saved-dialog.module.css';
@@ -20,27 +20,20 @@ import styles from './saved-dialog.module.css';
 /** The user's reminders, the due ones first. */
 export function RemindersDialog({ onClose }: { readonly onClose: () => void }) {
   const { client } = useSession().session;
-  const { items } = useReminders();
-  // The live list hears nothing of messages that were edited, deleted or hidden since it was loaded.
-  const loaded = useLoaded(
-    useCallback(async (signal: AbortSignal) => ReminderClient.of(client).list({ signal }), [client]),
-  );
-  const current = new Map(loaded.value?.map((one) => [reminderTag(one), one.message]));
+  // The shared list hears nothing of messages that were edited, deleted or hidden since it was loaded.
+  const { items: shown, problem: unloaded } = useLiveList(reminderList);
   const { problem, run } = useAction();
   const [moved, setMoved] = useState<Reminder>();
-  const trouble = problem || loaded.problem;
-  const shown = loaded.value && (items ?? loaded.value);
+  const trouble = problem || unloaded;
   return (
     <Dialog title={t('reminders.title')} onClose={onClose}>
       {trouble !== '' && <Notice look="bad">{trouble}</Notice>}
       {shown?.length === 0 && <p>{t('reminders.none')}</p>}
       <ul className={styles.list} aria-busy={!shown && trouble === ''}>
         {shown?.map((reminder) => {
-          const { conversationId, seq, due, remindTime } = reminder;
-          const tag = reminderTag(reminder);
-          const message = current.has(tag) ? current.get(tag) : reminder.message;
+          const { conversationId, seq, due, remindTime, message } = reminder;
           return (
-            <li key={tag} className={styles.item}>
+            <li key={reminderTag(reminder)} className={styles.item}>
               <MessagePlace
                 saved={{ conversationId, seq, ...(message && { message }) }}
                 heading={due ? t('reminders.due') : timeText(remindTime, serverClock.time())}

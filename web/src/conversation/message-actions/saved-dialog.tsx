@@ -1,9 +1,10 @@
-import { useCallback, useEffect, useState } from 'react';
 import { allPages } from '../../../../src/client/rpc/all-pages.js';
 import { PersonalClient } from '../../../../src/client/rpc/personal-client.js';
 import type { SavedMessage } from '../../../../src/client/types.js';
 import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import { usePeople, useSession } from '../../session/session-context.js';
+import { useLiveList } from '../../session/use-live-list.js';
+import type { ListSource } from '../../session/use-live-list.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { CloseIcon } from '../../ui/icons/icons.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
@@ -11,37 +12,20 @@ import { Notice } from '../../ui/feedback/notice.js';
 import { formatRoute } from '../../navigation/route.js';
 import { briefTime, exactTime } from '../../ui/time/times.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import { t } from '../../i18n/translate.js';
 import styles from './saved-dialog.module.css';
 
+const savedList: ListSource<SavedMessage> = {
+  load: async (client, signal) => allPages((page) => PersonalClient.of(client).listSaved(page, { signal })),
+  changed: 'savedChanged',
+};
+
 /** The user's saved messages from all conversations. A click shows the message in its conversation. */
 export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
-  const { session, model } = useSession();
-  const { client } = session;
+  const { client } = useSession().session;
   const { busy, problem, run } = useAction();
-  const [changes, setChanges] = useState(0);
-  useEffect(
-    () =>
-      model.on(({ type }) => {
-        if (type === 'savedChanged') setChanges((count) => count + 1);
-      }),
-    [model],
-  );
-  const load = useCallback(
-    async (signal: AbortSignal) => {
-      const all = await allPages((page) => PersonalClient.of(client).listSaved(page, { signal }));
-      return { all, changes };
-    },
-    [client, changes],
-  );
-  const loaded = useLoaded(load);
-  const [shown, setShown] = useState<readonly SavedMessage[]>();
-  // Keep the old list until the new one is loaded.
-  useEffect(() => {
-    if (loaded.value) setShown(loaded.value.all);
-  }, [loaded.value]);
-  const trouble = problem || loaded.problem;
+  const { items: shown, problem: unloaded } = useLiveList(savedList);
+  const trouble = problem || unloaded;
   return (
     <Dialog title={t('menus.savedMessages')} onClose={onClose}>
       {trouble !== '' && <Notice look="bad">{trouble}</Notice>}

@@ -1,11 +1,12 @@
-import { useEffect, useState } from 'react';
-import { ClientError } from '../../../../src/client/client-error.js';
+import { useEffect, useMemo, useState } from 'react';
 import type { ListedConversation } from '../../../../src/client/conversations/conversation-list.js';
+import { isRetried } from '../../../../src/client/state/live-list.js';
 import type { Message } from '../../../../src/client/types.js';
 import { saidIn } from '../../model/messages/preview.js';
 import { UrgentBadge } from '../../model/messages/urgent-badge.js';
 import type { OfflineView } from '../../offline-copy/use-offline-copy.js';
-import { useChat, useSession } from '../../session/session-context.js';
+import { useLiveList } from '../../session/use-live-list.js';
+import type { ListSource } from '../../session/use-live-list.js';
 import { PinIcon } from '../../ui/icons/icons.js';
 import { ListIcon } from '../../ui/icons/message-icons.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
@@ -20,6 +21,8 @@ import { useFolds } from '../../model/messages/use-folds.js';
 /** Milliseconds after which pins that could not be read are requested again. */
 const retryDelay = 60_000;
 
+type Pins = { readonly messages: readonly Message[]; readonly unreadableSeqs: readonly number[] };
+
 type PinnedBarProps = {
   readonly conversation: ListedConversation;
   readonly offline: OfflineView;
@@ -31,18 +34,20 @@ type PinnedBarProps = {
  * opens all of them.
  */
 export function PinnedBar({ conversation, offline, onShow }: PinnedBarProps) {
-  const { pinned, unreadableCount } = usePinned(conversation.id, offline.pins);
+  const { pinned, unreadableCount, hasFailed } = usePinned(conversation.id, offline.pins);
   const [at, setAt] = useState(0);
   const [isOpen, setIsOpen] = useState(false);
   const { isFolded } = useFolds(conversation.group !== undefined);
   const place = at % Math.max(1, pinned.length);
   const message = pinned[place];
-  if (!message && unreadableCount > 0) {
+  if (!message && (hasFailed || unreadableCount > 0)) {
     return (
       <section className={styles.bar} aria-label={t('messages.pinnedMessages')}>
         <p className={styles.unreadable}>
           <PinIcon size={17} />
-          {t('messages.pinnedUnreadable', { count: unreadableCount })}
+          {hasFailed
+            ? t('messages.pinnedFailed')
+            : t('messages.pinnedUnreadable', { count: unreadableCount })}
         </p>
       </section>
     );
@@ -84,6 +89,7 @@ export function PinnedBar({ conversation, offline, onShow }: PinnedBarProps) {
           conversation={conversation}
           messages={pinned}
           unreadableCount={unreadableCount}
+          hasFailed={hasFailed}
           offline={offline}
           onShow={onShow}
           onClose={() => setIsOpen(false)}
@@ -97,57 +103,41 @@ export function PinnedBar({ conversation, offline, onShow }: PinnedBarProps) {
 function usePinned(
   conversationId: string,
   copied: readonly Message[] | undefined,
-): { pinned: readonly Message[]; unreadableCount: number } {
-  const { session, model } = useSession();
-  const { changes } = session.client;
-  const [pins, setPins] = useState<{ messages: readonly Message[]; unreadableSeqs: readonly number[] }>();
+): { pinned: readonly Message[]; unreadableCount: number; hasFailed: boolean } {
+  const source = useMemo(() => pinsOf(conversationId), [conversationId]);
+  const { items: [pins] = [], error, list } = useLiveList(source);
   const [fallback, setFallback] = useState(copied);
   if (copied && copied !== fallback) setFallback(copied);
-  const isConnected = useChat().connection.state === 'connected';
   useEffect(() => {
-    if (!isConnected) return;
-    let stop = new AbortController();
-    let retry: ReturnType<typeof setTimeout> | undefined;
-    const seqs = new PinnedSeqs(conversationId);
-    const load = () => {
-      clearTimeout(retry);
-      stop.abort();
-      stop = new AbortController();
-      const { signal } = stop;
-      changes.listReadablePinned(conversationId, { signal }).then(
-        ({ pinned, unreadableSeqs }) => {
-          const messages = pinned.map(({ message }) => message);
-          seqs.set([...messages, ...unreadableSeqs.map((seq) => ({ seq }))]);
-          setPins((before) => ({
-            messages: withKnownPins(messages, unreadableSeqs, before?.messages),
-            unreadableSeqs,
-          }));
-          if (unreadableSeqs.length > 0 && !signal.aborted) retry = setTimeout(load, retryDelay);
-        },
-        (error: unknown) => {
-          // Older servers have no pinned messages. After other errors, the next change or connection tries
-          // again.
-          if (!(error instanceof ClientError) && !signal.aborted) throw error;
-        },
-      );
-    };
-    // The messages come first.
-    const hold = whenIdle(load);
-    const unlisten = model.on((event) => {
-      if (seqs.apply(event)) load();
-    });
-    return () => {
-      hold();
-      unlisten();
-      clearTimeout(retry);
-      stop.abort();
-    };
-  }, [changes, model, conversationId, isConnected]);
-  if (!pins) return { pinned: fallback ?? [], unreadableCount: 0 };
+    if (!pins?.unreadableSeqs.length) return undefined;
+    const retry = setTimeout(() => list?.refresh(), retryDelay);
+    return () => clearTimeout(retry);
+  }, [list, pins]);
+  // Older servers have no pinned messages.
+  const hasFailed = error !== undefined && isRetried(error);
+  if (!pins) return { pinned: fallback ?? [], unreadableCount: 0, hasFailed };
   const { messages, unreadableSeqs } = pins;
   const pinned = withKnownPins(messages, unreadableSeqs, fallback);
   return {
     pinned,
     unreadableCount: unreadableSeqs.filter((seq) => !pinned.some((one) => one.seq === seq)).length,
+    hasFailed,
+  };
+}
+
+function pinsOf(conversationId: string): ListSource<Pins> {
+  const seqs = new PinnedSeqs(conversationId);
+  let known: readonly Message[] | undefined;
+  return {
+    load: async ({ changes }, signal) => {
+      // The messages come first.
+      if (!known) await new Promise<void>((resolve) => void whenIdle(resolve));
+      const { pinned, unreadableSeqs } = await changes.listReadablePinned(conversationId, { signal });
+      const messages = pinned.map(({ message }) => message);
+      seqs.set([...messages, ...unreadableSeqs.map((seq) => ({ seq }))]);
+      known = withKnownPins(messages, unreadableSeqs, known);
+      return [{ messages: known, unreadableSeqs }];
+    },
+    changed: (event) => seqs.apply(event),
   };
 }

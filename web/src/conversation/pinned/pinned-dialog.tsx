@@ -23,6 +23,8 @@ type PinnedDialogProps = {
   readonly messages: readonly Message[];
   /** Further pinned messages, which the server cannot read now. */
   readonly unreadableCount: number;
+  /** The messages may be outdated. */
+  readonly hasFailed: boolean;
   readonly offline: OfflineView;
   readonly onShow: (seq: number) => void;
   readonly onClose: () => void;
@@ -30,7 +32,7 @@ type PinnedDialogProps = {
 
 /** All pinned messages of a conversation. Without a server, they can't be shown in their places, so they are here in full. */
 export function PinnedDialog(props: PinnedDialogProps) {
-  const { conversation, messages, unreadableCount, offline, onShow, onClose } = props;
+  const { conversation, messages, unreadableCount, hasFailed, offline, onShow, onClose } = props;
   const { changes } = useSession().session.client;
   const { accountId, pins, nameOf } = useReader(conversation);
   const { isFolded } = useFolds(conversation.group !== undefined);
@@ -45,6 +47,7 @@ export function PinnedDialog(props: PinnedDialogProps) {
   return (
     <Dialog title={t('messages.pinnedMessages')} onClose={onClose}>
       {problem !== '' && <Notice look="bad">{problem}</Notice>}
+      {hasFailed && <Notice look="warn">{t('messages.pinnedFailed')}</Notice>}
       {unreadableCount > 0 && (
         <Notice look="warn">{t('messages.pinnedUnreadable', { count: unreadableCount })}</Notice>
       )}

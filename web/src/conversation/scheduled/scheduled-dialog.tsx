@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
 import type { ScheduledMessage } from '../../../../src/client/rpc/scheduled-client.js';
-import { useChat } from '../../session/session-context.js';
+import { useLiveList } from '../../session/use-live-list.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { PaneLoading } from '../../ui/layout/pane-loading.js';
 import { t } from '../../i18n/translate.js';
 import { ScheduledItem } from './scheduled-item.js';
-import { useScheduled } from './scheduled-list.js';
+import { isTooOld, scheduledMessages } from './scheduled-list.js';
 import styles from './scheduled.module.css';
 
 type ScheduledDialogProps = {
@@ -17,10 +17,9 @@ type ScheduledDialogProps = {
 
 /** The user's scheduled messages. */
 export function ScheduledDialog({ only, onClose }: ScheduledDialogProps) {
-  const { list, messages, problem } = useScheduled();
-  const isOffline = useChat().connection.state === 'reconnecting';
+  const { list, items: messages, error, problem } = useLiveList(scheduledMessages);
   useEffect(() => {
-    if (list.getSnapshot().problem !== '') void list.load();
+    if (list?.getSnapshot().error) void list.load();
   }, [list]);
   // A message that is being edited stays in the list when it falls due, so that the new text is not lost.
   const [edited, setEdited] = useState<readonly ScheduledMessage[]>([]);
@@ -29,7 +28,7 @@ export function ScheduledDialog({ only, onClose }: ScheduledDialogProps) {
   const gone = edited.filter(({ id }) => !messages?.some((one) => one.id === id));
   const listed = only ? messages?.filter(only) : messages;
   const shown = listed && [...gone, ...listed].sort((one, other) => one.sendTime - other.sendTime);
-  const trouble = problem || (!shown && isOffline ? t('app.noServer') : '');
+  const trouble = error && isTooOld(error) ? t('messages.scheduled.olderServer') : problem;
   return (
     <Dialog title={t('messages.scheduled.title')} onClose={onClose}>
       {trouble !== '' && <Notice look="bad">{trouble}</Notice>}

@@ -5,13 +5,14 @@ import type { Timeline } from '../../../../src/client/timeline.js';
 import { focusWriting } from '../../ui/input/focus.js';
 import { AlertIcon, ClockIcon } from '../../ui/icons/icons.js';
 import { t } from '../../i18n/translate.js';
+import { useLiveList } from '../../session/use-live-list.js';
 import { ScheduledDialog } from './scheduled-dialog.js';
-import { useScheduled } from './scheduled-list.js';
+import { scheduledMessages } from './scheduled-list.js';
 import styles from './scheduled.module.css';
 
 /** Says above the field how many messages are scheduled for its conversation or thread, and opens their list. */
 export function ScheduledLine({ timeline }: { readonly timeline: Timeline }) {
-  const { messages = [] } = useScheduled();
+  const { items: messages = [] } = useLiveList(scheduledMessages);
   const [isOpen, setOpen] = useState(false);
   if (messages.length === 0 && !isOpen) return null;
   const { conversationId, username } = timeline.target();

@@ -1,50 +1,37 @@
-import { Observable } from '../../../../src/client/async/observable.js';
 import type { PersonalSticker } from '../../../../src/client/files/personal-sticker.js';
 import { StickerClient } from '../../../../src/client/files/sticker-client.js';
-import type { ChatEvent, Message } from '../../../../src/client/types.js';
+import type { Message } from '../../../../src/client/types.js';
 import { fallbackName } from '../../../../src/model/content/fallback.js';
 import { fileClientOf } from '../../files/transfer/file-client.js';
 import { loadWhole } from '../../files/transfer/file-source.js';
 import type { OpenSession } from '../../session/app.js';
+import { sharedList } from '../../session/use-live-list.js';
+import type { ListSource } from '../../session/use-live-list.js';
 
 const collections = new WeakMap<OpenSession['model'], StickerCollection>();
 
-/** The user's stickers, which follow the changes of other devices. Methods throw ClientError. */
+/** The user's stickers. Methods throw ClientError. */
 export class StickerCollection {
-  /** Latest first. Undefined until a server has listed them. */
-  private stickers: readonly PersonalSticker[] | undefined;
-  private readonly view = new Observable(() => ({ stickers: this.stickers }));
-  readonly subscribe = this.view.subscribe;
-  readonly getSnapshot = this.view.getSnapshot;
+  /** Latest first. */
+  readonly source: ListSource<PersonalSticker> = {
+    load: async () => this.service.list(),
+    changed: 'stickersChanged',
+    isShared: true,
+  };
   /** By the id of the file. They are sent from here, also without a connection. */
   private readonly contents = new Map<string, Promise<Blob>>();
-  /** Numbers of listings, so that a late response does not replace a newer one. */
-  private readonly listings = { begun: 0, shown: 0 };
+  private readonly client: OpenSession['session']['client'];
+  private readonly service: StickerClient;
 
-  private constructor(
-    private readonly client: OpenSession['session']['client'],
-    private readonly service: StickerClient,
-  ) {}
-
-  static of({ model, session: { client }, saved }: OpenSession): StickerCollection {
-    const known = collections.get(model);
-    if (known) return known;
-    const collection = new StickerCollection(
-      client,
-      StickerClient.of(client, fileClientOf(client), saved.username),
-    );
-    collections.set(model, collection);
-    model.on((event) => collection.apply(event));
-    return collection;
+  private constructor(private readonly open: OpenSession) {
+    this.client = open.session.client;
+    this.service = StickerClient.of(this.client, fileClientOf(this.client), open.saved.username);
   }
 
-  async load(): Promise<void> {
-    const listing = (this.listings.begun += 1);
-    const stickers = await this.service.list();
-    if (listing < this.listings.shown) return;
-    this.listings.shown = listing;
-    this.stickers = stickers;
-    this.view.changed();
+  static of(open: OpenSession): StickerCollection {
+    const collection = collections.get(open.model) ?? new StickerCollection(open);
+    collections.set(open.model, collection);
+    return collection;
   }
 
   async content({ file, place: { conversationId = '', seq = 0 } }: PersonalSticker): Promise<Blob> {
@@ -63,7 +50,7 @@ export class StickerCollection {
     const name = fallbackName(kind, content.type);
     const file = await fileClientOf(this.client).upload({ name, kind, content, clientFileId });
     await this.service.add({ fileId: file.id });
-    await this.load();
+    await sharedList(this.open, this.source).load();
   }
 
   /** Copies the sticker of a message. False if the user has it already. */
@@ -74,13 +61,6 @@ export class StickerCollection {
   async remove({ kind, file }: PersonalSticker): Promise<void> {
     await this.service.remove(kind.id);
     this.contents.delete(file.id);
-    await this.load();
-  }
-
-  private apply(event: ChatEvent): void {
-    const isStale =
-      event.type === 'stickersChanged' || (event.type === 'resync' && event.conversationId === undefined);
-    // If this fails, the next opening of the stickers lists them.
-    if (isStale) this.load().catch(() => undefined);
+    await sharedList(this.open, this.source).load();
   }
 }

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { PersonalSticker } from '../../../../src/client/files/personal-sticker.js';
@@ -11,13 +11,13 @@ import { contents } from '../../files/transfer/outbox-blobs.js';
 import { resizePicture } from '../../files/pictures/resize-picture.js';
 import { useBlobUrl } from '../../files/transfer/use-blob-url.js';
 import { useNearViewport } from '../../ui/layout/use-near-viewport.js';
-import { useChat, useSession } from '../../session/session-context.js';
+import { useSession } from '../../session/session-context.js';
+import { useLiveList } from '../../session/use-live-list.js';
 import { Button } from '../../ui/controls/button.js';
 import { stepOf } from '../../ui/text/direction.js';
 import { CloseIcon, PlusIcon } from '../../ui/icons/icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { changeProblem } from '../../ui/feedback/error-text.js';
-import { useLoaded } from '../../ui/feedback/use-loaded.js';
 import { t } from '../../i18n/translate.js';
 import { builtInStickers, packFile } from './built-in-stickers.js';
 import { StickerCollection } from './sticker-collection.js';
@@ -35,8 +35,11 @@ const columns = 4;
 export function StickerGrid({ message, onDone }: StickerGridProps) {
   const open = useSession();
   const collection = StickerCollection.of(open);
-  const { stickers } = useSyncExternalStore(collection.subscribe, collection.getSnapshot);
-  const unloaded = useListing(collection);
+  const { items: stickers, problem: unloaded, list } = useLiveList(collection.source);
+  useEffect(() => {
+    // Older servers keep stickers in the user's notes, and send no events about them.
+    if (list?.getSnapshot().items) list.refresh();
+  }, [list]);
   const [isRemoving, setRemoving] = useState(false);
   // A sticker can be sent while another one is being made.
   const [running, setRunning] = useState({ making: false, other: false });
@@ -147,7 +150,7 @@ export function StickerGrid({ message, onDone }: StickerGridProps) {
           ))}
         </div>
       )}
-      {!stickers && unloaded !== '' && (
+      {unloaded !== '' && (
         <p className={styles.where} role="status">
           {unloaded}
         </p>
@@ -155,16 +158,6 @@ export function StickerGrid({ message, onDone }: StickerGridProps) {
       {stickers?.length === 0 && <p className={styles.where}>{t('messages.stickers.none')}</p>}
     </div>
   );
-}
-
-/** Loads the collection now, and when a connection is back. Returns why that has failed. */
-function useListing(collection: StickerCollection): string {
-  const isOffline = useChat().connection.state === 'reconnecting';
-  const load = useCallback(async () => {
-    if (!isOffline) await collection.load();
-  }, [collection, isOffline]);
-  const { problem } = useLoaded(load);
-  return isOffline ? t('app.noServer') : problem;
 }
 
 type TileProps = {

@@ -6,7 +6,8 @@ import { t } from '../../i18n/translate.js';
 import { previewOf } from '../../model/messages/preview.js';
 import { go } from '../../navigation/route.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
-import { sessionList } from '../../session/session-list.js';
+import { useLiveList } from '../../session/use-live-list.js';
+import type { ListSource } from '../../session/use-live-list.js';
 import { Button } from '../../ui/controls/button.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { useAction } from '../../ui/feedback/use-action.js';
@@ -22,12 +23,16 @@ import styles from './notice-banner.module.css';
 
 const EscalationDialog = lazy(async () => (await import('./escalation-dialog.js')).EscalationDialog);
 
-const useNotices = sessionList('noticesChanged', async (client) => NoticeClient.of(client).list());
+const noticeList: ListSource<Notice> = {
+  load: async (client) => NoticeClient.of(client).list(),
+  changed: 'noticesChanged',
+  isShared: true,
+};
 
 /** Stands above every view until its notices are dismissed. It shows only the most important one at first. */
 export function NoticeBanner() {
   const { client } = useSession().session;
-  const { items = [] } = useNotices();
+  const { items = [] } = useLiveList(noticeList);
   const [showsAll, setShowsAll] = useState(false);
   // Not in a row, because the row disappears as soon as its step works again.
   const [editedId, setEditedId] = useState<string>();

@@ -20,7 +20,8 @@ export function UrgentControls({ message, urgent }: UrgentControlsProps) {
   const open = useSession();
   const { nameOf } = usePeople();
   const { busy, problem, run } = useAction();
-  const { recipients = [], nextStepTime } = useDetails(message, urgent.version).value ?? {};
+  const details = useDetails(message, urgent.version);
+  const { recipients = [], nextStepTime } = details.value ?? {};
   const group = useChat().conversations.find(({ id }) => id === message.conversationId)?.group;
   const isOwn = message.senderId === open.saved.accountId;
   const waiting = recipients.filter(({ acknowledgeTime }) => acknowledgeTime === undefined);
@@ -33,6 +34,11 @@ export function UrgentControls({ message, urgent }: UrgentControlsProps) {
       {urgent.reachedNobody && (
         <p role="status" className={styles.problem}>
           {t('urgent.nobodyNote')}
+        </p>
+      )}
+      {details.problem !== '' && (
+        <p role="status" className={styles.problem}>
+          {t('urgent.detailsFailed')} {details.problem}
         </p>
       )}
       {group && waiting.length > unreached.length && (

@@ -1,12 +1,12 @@
-import { useCallback, useEffect, useEffectEvent, useState } from 'react';
-import { ClientError } from '../../../../src/client/client-error.js';
+import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { UrgentClient } from '../../../../src/client/rpc/urgent-client.js';
 import type { Urgent, UrgentDetails, UrgentTimeline } from '../../../../src/client/rpc/urgent-client.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import type { Message } from '../../../../src/client/types.js';
 import { t } from '../../i18n/translate.js';
 import { useChat, useSession } from '../../session/session-context.js';
-import { readingProblem } from '../../ui/feedback/error-text.js';
+import { useLiveList } from '../../session/use-live-list.js';
+import type { ListSource } from '../../session/use-live-list.js';
 import type { Loaded } from '../../ui/feedback/use-loaded.js';
 
 /** Recipients whose display names are loaded. The others appear with their usernames. */
@@ -19,6 +19,9 @@ const maxDelay = 500;
 const idleFactor = 10;
 /** Milliseconds after the end in which results still arrive. */
 const aftermath = 60_000;
+
+/** `pause`: the milliseconds to wait after its load. */
+type Timed<T> = { readonly value: T; readonly pause: number };
 
 /** The recipients of an urgent message, loaded again for each version. */
 export function useDetails({ conversationId, seq }: Message, version: number): Loaded<UrgentDetails> {
@@ -42,50 +45,40 @@ export function useAttempts({ conversationId, seq }: Message, urgent: Urgent): L
     async (signal: AbortSignal) => UrgentClient.of(client).timeline({ conversationId, seq }, { signal }),
     [client, conversationId, seq],
   );
-  return useReloaded(load, urgent.version, (urgent.endTime ?? Infinity) + aftermath);
+  const { value, problem } = useReloaded(load, urgent.version, (urgent.endTime ?? Infinity) + aftermath);
+  const isConnected = useChat().connection.state === 'connected';
+  return { value, problem: isConnected ? problem : t('app.noServer') };
 }
 
-/**
- * Loads for each version and connection, and repeatedly until `pollUntil`. A load is never dropped for a later version,
- * or a stream of acknowledgements would keep every load from finishing. The last value stays meanwhile.
- */
+/** Keeps a value current: loads it for each version, and repeatedly until `pollUntil`. */
 function useReloaded<T>(
   load: (signal: AbortSignal) => Promise<T>,
   version: number,
   pollUntil: number,
 ): Loaded<T> {
-  const isConnected = useChat().connection.state === 'connected';
-  const [last, setLast] = useState<
-    Loaded<T> & { readonly version: number; readonly pause: number; readonly isRetried?: boolean }
-  >();
-  const isStale = last?.version !== version;
-  const isPolled = last?.isRetried ?? serverClock.time() < pollUntil;
-  const currentVersion = useEffectEvent(() => version);
+  const source = useMemo(
+    (): ListSource<Timed<T>> => ({
+      load: async (_, signal) => {
+        const began = performance.now();
+        const value = await load(signal);
+        return [{ value, pause: (performance.now() - began) * idleFactor }];
+      },
+      changed: () => false,
+      pause: ([last]) => Math.min(last?.pause ?? 0, maxDelay),
+    }),
+    [load],
+  );
+  const { items: [last] = [], problem, list } = useLiveList(source);
+  const requested = useRef(version);
   useEffect(() => {
-    if (!isConnected || !(isStale || isPolled)) return undefined;
-    const stop = new AbortController();
-    const run = async () => {
-      const [began, wanted] = [performance.now(), currentVersion()];
-      const result = await load(stop.signal).then(
-        (value) => ({ value, problem: '' }),
-        (error: unknown) => {
-          if (stop.signal.aborted) return undefined;
-          if (!(error instanceof ClientError)) throw error;
-          return { value: last?.value, problem: readingProblem(error), isRetried: !error.final };
-        },
-      );
-      const pause = (performance.now() - began) * idleFactor;
-      if (result && !stop.signal.aborted) setLast({ ...result, version: wanted, pause });
-    };
-    const pause = last?.pause ?? 0;
-    const timer = setTimeout(
-      () => void run(),
-      isStale ? Math.min(pause, maxDelay) : Math.max(pause, minPause),
-    );
-    return () => {
-      clearTimeout(timer);
-      stop.abort();
-    };
-  }, [load, isConnected, isStale, isPolled, last]);
-  return { value: last?.value, problem: isConnected ? (last?.problem ?? '') : t('app.noServer') };
+    if (!list || requested.current === version) return;
+    requested.current = version;
+    list.refresh();
+  }, [list, version]);
+  useEffect(() => {
+    if (!last || serverClock.time() >= pollUntil) return undefined;
+    const poll = setTimeout(() => list?.refresh(), Math.max(last.pause, minPause));
+    return () => clearTimeout(poll);
+  }, [list, last, pollUntil]);
+  return { value: last?.value, problem };
 }

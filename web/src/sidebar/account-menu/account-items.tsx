@@ -9,9 +9,10 @@ import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { QuietDialog } from '../../notifications/quiet-hours/quiet-dialog.js';
 import { useQuiet } from '../../notifications/quiet-hours/use-quiet.js';
 import { ScheduledDialog } from '../../conversation/scheduled/scheduled-dialog.js';
-import { useScheduled } from '../../conversation/scheduled/scheduled-list.js';
+import { scheduledMessages } from '../../conversation/scheduled/scheduled-list.js';
 import { Standing, runsService, useStanding } from '../../session/service-role.js';
 import { useSession } from '../../session/session-context.js';
+import { useLiveList } from '../../session/use-live-list.js';
 import { hasKeys } from '../../ui/input/focus.js';
 import { ClockIcon, SmileIcon } from '../../ui/icons/icons.js';
 import {
@@ -45,7 +46,7 @@ export function AccountItems({ trigger, onShortcuts, onLogOut }: AccountItemsPro
   const [isSaved, setIsSaved] = useState(false);
   const [isScheduled, setIsScheduled] = useState(false);
   const [dialog, setDialog] = useState<'reminders' | 'emoji'>();
-  const { messages: scheduled = [] } = useScheduled();
+  const { items: scheduled = [] } = useLiveList(scheduledMessages);
   const [isAsking, setIsAsking] = useState(false);
   const { quiet } = useQuiet();
   const isQuiet = quiet.end(serverClock.time()) !== undefined;

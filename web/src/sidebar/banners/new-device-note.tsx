@@ -1,6 +1,4 @@
-import { useCallback, useEffect, useState } from 'react';
 import { clientText } from '../../../../src/client/display-text/session-text.js';
-import type { Session } from '../../../../src/client/types.js';
 import { isolated } from '../../ui/text/bidi-isolate.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
@@ -11,27 +9,18 @@ import { useAction } from '../../ui/feedback/use-action.js';
 import { t } from '../../i18n/translate.js';
 import styles from './new-device-note.module.css';
 import { useSession } from '../../session/session-context.js';
+import { devices } from '../../session/devices.js';
+import { useLiveList } from '../../session/use-live-list.js';
 
 /**
  * Tells below the list that somebody has logged in to the account on a new device, until the user has said who it was.
  * It takes room of its own, because what lies over menus and buttons gets clicks that are meant for them.
  */
 export function NewDeviceNote() {
-  const { session, model } = useSession();
-  const { client } = session;
-  const [found, setFound] = useState<Session>();
+  const { client } = useSession().session;
+  const { items = [], list } = useLiveList(devices);
+  const found = items.find(({ isNew = false, current }) => isNew && !current);
   const { busy, problem, run } = useAction();
-  const look = useCallback(async () => {
-    // Without an answer, the next event or the next page tells it.
-    const sessions = await client.listSessions().catch(() => []);
-    setFound(sessions.find(({ isNew = false, current }) => isNew && !current));
-  }, [client]);
-  useEffect(() => {
-    void look();
-    return model.on(({ type }) => {
-      if (type === 'devicesChanged') void look();
-    });
-  }, [look, model]);
   // The settings list all devices.
   const { page } = useRoute();
   if (!found || page === 'settings') return null;
@@ -40,11 +29,11 @@ export function NewDeviceNote() {
   const name = deviceName || clientText(found) || t('settings.unnamed');
   const confirm = async () => {
     await client.updateSession({ sessionId: id, confirm: true });
-    await look();
+    await list?.load();
   };
   const refuse = async () => {
     await client.revokeSession(id);
-    setFound(undefined);
+    list?.set(items.filter((one) => one.id !== id));
     showToast({ text: t('settings.nowPassword', { device: name }) });
     go({ page: 'settings', part: 'password' });
   };

@@ -1,27 +1,20 @@
-import { useEffect, useState } from 'react';
 import { SecurityClient } from '../../../../src/client/rpc/security-client.js';
 import type { Security } from '../../../../src/client/rpc/security-client.js';
-import { useSession } from '../../session/session-context.js';
+import { useLiveList } from '../../session/use-live-list.js';
+import type { ListSource } from '../../session/use-live-list.js';
 import { formatRoute } from '../../navigation/route.js';
 import { shortDate } from '../../ui/time/times.js';
 import { t } from '../../i18n/translate.js';
 import styles from './security-line.module.css';
 
+const ownSecurity: ListSource<Security> = {
+  load: async (client, signal) => [await SecurityClient.of(client).get({ signal })],
+  changed: 'securityChanged',
+};
+
 /** Tells of a break-glass session, or leads to the settings if a second step was removed or is wanted. */
 export function SecurityLine() {
-  const { session, model } = useSession();
-  const [security, setSecurity] = useState<Security>();
-  useEffect(() => {
-    const read = () =>
-      void SecurityClient.of(session.client)
-        .get()
-        // Older servers do not know this.
-        .then(setSecurity, () => undefined);
-    read();
-    return model.on(({ type }) => {
-      if (type === 'securityChanged') read();
-    });
-  }, [session, model]);
+  const [security] = useLiveList(ownSecurity).items ?? [];
   const { codesTime, passkeys = [], resetTime, requiredTime } = security ?? {};
   const isOn = codesTime !== undefined || passkeys.length > 0;
   const isNeeded = requiredTime !== undefined && !isOn;

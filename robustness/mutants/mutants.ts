@@ -379,10 +379,10 @@ export const mutants: readonly Mutant[] = [
     faults: ['kill', 'pause'],
     edits: [
       {
-        file: 'server/routes/message/list-messages.js',
-        find: 'const caller = await authenticate(call);',
+        file: 'server/routes/message-routes.js',
+        find: 'const { pageSize, pageToken } = request;',
         replace:
-          "const caller = await authenticate(call); if (process.argv.includes('node3')) throw new (await import('../../../chat/errors/chat-error.js')).ChatError('STORE_UNAVAILABLE');",
+          "const { pageSize, pageToken } = request; if (process.argv.includes('node3')) throw new (await import('../../chat/errors/chat-error.js')).ChatError('STORE_UNAVAILABLE');",
       },
     ],
   },

@@ -40,7 +40,7 @@ import { OldCopies } from './erasure/old-copies.js';
 import { linkOrigins } from './http/page-link.js';
 import type { JobMetrics } from './metrics/job-metrics.js';
 import type { StoreMetrics } from './metrics/store-metrics.js';
-import type { Addresses } from './rpc/route.js';
+import type { Addresses } from './rpc/request-context.js';
 
 /** Maximum number of milliseconds between the surveys of a packer that has no feed. */
 const importSurveyInterval = 20_000;

@@ -47,14 +47,13 @@ import type { OwnAddresses } from './peers/node-directory.js';
 import { isLogLevel } from './process/logger.js';
 import { StartError } from './process/start-error.js';
 import { CutOffMonitor } from './public-url/cut-off-monitor.js';
-import { nodeRoutes } from './routes/node/routes.js';
-import { operatorRoutes, routes } from './routes/routes.js';
+import { joinRoutes } from './routes/join-routes.js';
+import { nodeRoutes, operatorRoutes, routes } from './routes/routes.js';
+import type { Addresses, ServerContext } from './rpc/request-context.js';
 import { RequestLog } from './rpc/request-log.js';
-import type { Addresses, ServerContext } from './rpc/route.js';
 import { requireValidUtf8 } from './rpc/strict-utf8.js';
 import { ScheduledBackups } from './scheduled-backups/scheduled-backups.js';
 import type { Cluster } from './status/cluster.js';
-import { joinRoutes } from './routes/join/routes.js';
 
 /** Milliseconds that running calls have to finish. */
 const grace = 3_000;

@@ -4,7 +4,7 @@ import type { ChatOptions } from '../../src/chat/create-chat.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { defaultLimits } from '../../src/server/config/limits-config.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';
-import type { ServerContext } from '../../src/server/rpc/route.js';
+import type { ServerContext } from '../../src/server/rpc/request-context.js';
 import { BarrierStore, withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { routeClient } from '../round-trips/route-client.js';
 import { bytesOf, filesOnDisk, uploadTo } from '../testkit/domain/files.js';

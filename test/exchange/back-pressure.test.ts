@@ -7,6 +7,7 @@ import { RequestMemory } from '../../src/server/limits/request-memory.js';
 import { generatorStream } from '../../src/server/rpc/generator-stream.js';
 import { stream } from '../../src/server/rpc/route.js';
 import { exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
+import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { endOf, heldCalls, range, sendMessage, startService, subscribe, toBen } from './service.js';
 
 const mebibyte = 2 ** 20;
@@ -27,6 +28,7 @@ async function* events(): AsyncGenerator<{ resumeToken: string }, undefined> {
 const routes = [
   stream(
     subscribe,
+    uncheckedSession,
     () => Promise.resolve({ items: generatorStream(events()) }),
     (event) => event,
   ),

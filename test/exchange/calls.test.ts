@@ -4,6 +4,7 @@ import { defaultLimits } from '../../src/server/config/limits-config.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';
 import { unary } from '../../src/server/rpc/route.js';
 import { exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
+import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { endOf, getAccount, heldCalls, sendMessage, startService, subscribe, toBen } from './service.js';
 
 describe.each(exchangeTransports)('over %s', (transport) => {
@@ -58,7 +59,7 @@ describe.each(exchangeTransports)('over %s', (transport) => {
     [[], '127.0.0.1'],
     [['127.0.0.1'], '192.0.2.7'],
   ])('with the trusted proxies %j, takes %s for the client', async (proxies, address) => {
-    const route = unary(getAccount, 'read', (call) =>
+    const route = unary(getAccount, 'read', uncheckedSession, (call) =>
       Promise.resolve({ account: { username: call.address } }),
     );
     const { open } = await startService(transport, { proxies, routes: [route] });

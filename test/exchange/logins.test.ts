@@ -5,6 +5,7 @@ import { maxSessionExchanges } from '../../src/server/exchange/exchange-limits.j
 import { unary } from '../../src/server/rpc/route.js';
 import { RawExchange, exchangeTransports, frameOf } from '../testkit/client/raw-exchange.js';
 import { startChat } from '../testkit/domain/test-chat.js';
+import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { getAccount, range, sendMessage, startService, toBen } from './service.js';
 
 function unavailable(): never {
@@ -32,7 +33,7 @@ describe.each(exchangeTransports)('over %s', (transport) => {
   });
 
   it('serves what it can without a store, and checks the login once it has one', async () => {
-    const routes = [unary(getAccount, 'read', () => Promise.resolve({}))];
+    const routes = [unary(getAccount, 'read', uncheckedSession, () => Promise.resolve({}))];
     const { open, node, chat, otherDevice } = await startService(transport, { routes });
     node.chat = unavailable;
     const exchange = await open();

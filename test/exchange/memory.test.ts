@@ -2,6 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { unary } from '../../src/server/rpc/route.js';
 import { frameOf } from '../testkit/client/raw-exchange.js';
+import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { getAccount, startService } from './service.js';
 
 const { getMessages, listMessages } = MessageService.method;
@@ -15,7 +16,7 @@ function gate() {
 
 it('keeps no unknown fields of a request, also over Connect', async () => {
   const kept: unknown[] = [];
-  const route = unary(getAccount, 'read', (_, { $unknown }) => {
+  const route = unary(getAccount, 'read', uncheckedSession, (_, { $unknown }) => {
     kept.push($unknown);
     return Promise.resolve({});
   });
@@ -32,7 +33,7 @@ it('keeps no unknown fields of a request, also over Connect', async () => {
 it('refuses long lists while others take the memory, and serves short ones', async () => {
   const { released, release } = gate();
   const started = gate();
-  const route = unary(getMessages, 'read', () => {
+  const route = unary(getMessages, 'read', uncheckedSession, () => {
     started.release();
     return released.then(() => ({}));
   });

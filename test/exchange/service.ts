@@ -7,6 +7,7 @@ import type { ExchangeTransportName } from '../testkit/client/raw-exchange.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
 import { openPorts } from '../testkit/server/chat-ports.js';
 import type { PortOptions } from '../testkit/server/chat-ports.js';
+import { uncheckedSession } from '../testkit/server/stub-policy.js';
 
 export const { sendMessage, subscribe } = MessageService.method;
 export const { getAccount } = AccountService.method;
@@ -36,7 +37,7 @@ export function heldCalls() {
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
   onTestFinished(() => release());
-  const route = unary(getAccount, 'read', async (_, { username }) => {
+  const route = unary(getAccount, 'read', uncheckedSession, async (_, { username }) => {
     started.push(Number(username));
     await released;
     return {};

@@ -5,10 +5,10 @@ import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-no
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { MessageService, SubscribeResponseSchema } from '../../src/api/holdfast/v1/message_pb.js';
 import { FileService } from '../../src/api/holdfast/v1/file_pb.js';
-import { methodsOfScopes } from '../../src/server/auth/bot-scopes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { signUp } from '../testkit/client/chat-user.js';
 import { Receiver } from '../testkit/domain/bots.js';
+import { methodsOfScopes } from '../testkit/server/expected-access.js';
 import { startServer } from '../testkit/server/running-server.js';
 
 // Every text outside the bot's home group contains "secret". A token of reach all shows that the requests are right.

@@ -9,10 +9,10 @@ import { freePorts } from '../../harness/free-port.js';
 import { BotClient } from '../../src/client/rpc/bot-client.js';
 import type { BotScope } from '../../src/client/rpc/bot-client.js';
 import { botLimits } from '../../src/model/bots.js';
-import { methodsOfScopes } from '../../src/server/auth/bot-scopes.js';
 import { routes } from '../../src/server/routes/routes.js';
 import { clientOf, signUp } from '../testkit/client/chat-user.js';
 import { shared } from '../testkit/lifetime.js';
+import { methodsOfScopes } from '../testkit/server/expected-access.js';
 import { startServer } from '../testkit/server/running-server.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 

@@ -6,8 +6,8 @@ import { machineClock } from '../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { defaultLimits } from '../../src/server/config/limits-config.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';
-import { adminRoutes } from '../../src/server/routes/admin/routes.js';
-import { RequestContext } from '../../src/server/rpc/route.js';
+import { routes } from '../../src/server/routes/routes.js';
+import { RequestContext } from '../../src/server/rpc/request-context.js';
 import type { ReadRequest } from '../../src/storage/kv/store.js';
 import { joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -15,6 +15,7 @@ import { password, say, startChat } from '../testkit/domain/test-chat.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 const forEverybody = ['GetServiceRole', 'AcceptServiceInvitation'];
+const adminRoutes = routes.filter(({ method }) => method.parent.name === 'AdminService');
 const service = serviceKeys.all();
 
 /** Whether it asks for what belongs to the whole service, such as who has which role. */

@@ -3,10 +3,8 @@ import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { ClientError } from '../../src/client/client-error.js';
 import { Admission } from '../../src/server/limits/admission.js';
 import { OverloadDetector } from '../../src/server/limits/overload-detector.js';
-import { classOf } from '../../src/server/limits/request-class.js';
-import { joinRoutes } from '../../src/server/routes/join/routes.js';
-import { nodeRoutes } from '../../src/server/routes/node/routes.js';
-import { routes } from '../../src/server/routes/routes.js';
+import { joinRoutes } from '../../src/server/routes/join-routes.js';
+import { nodeRoutes, routes } from '../../src/server/routes/routes.js';
 import { connect, join, refusalOf } from '../testkit/client/api-client.js';
 import { RawExchange, frameOf } from '../testkit/client/raw-exchange.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -40,11 +38,9 @@ it('refuses alike in unary calls and exchanges, so that clients wait, and goes o
 });
 
 it('never refuses calls between nodes', () => {
-  expect(
-    [...nodeRoutes, ...joinRoutes].filter(({ method }) => classOf(method).priority !== 'exempt'),
-  ).toEqual([]);
+  expect([...nodeRoutes, ...joinRoutes].filter(({ policy }) => policy.priority !== 'exempt')).toEqual([]);
 });
 
 it('times only unary calls, whose end the routes report', () => {
-  expect(routes.filter(({ kind, method }) => kind !== 'unary' && classOf(method).timed)).toEqual([]);
+  expect(routes.filter(({ kind, policy }) => kind !== 'unary' && policy.timed)).toEqual([]);
 });

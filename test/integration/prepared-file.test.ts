@@ -4,8 +4,7 @@ import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
 import { preparedJson } from '../../scripts/prepare-descriptors.js';
 import { file_etcdserverpb_rpc } from '../../src/cluster/etcd-client/api/etcdserverpb/rpc_pb.js';
-import { nodeRoutes } from '../../src/server/routes/node/routes.js';
-import { routes } from '../../src/server/routes/routes.js';
+import { nodeRoutes, routes } from '../../src/server/routes/routes.js';
 import { preparedFile } from '../../src/wire/prepared-file.js';
 
 /** Own values, and those of fields that are not set. */

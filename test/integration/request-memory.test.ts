@@ -15,9 +15,10 @@ import { WebFiles } from '../../src/server/http/web-files.js';
 import { WebServer } from '../../src/server/http/web-server.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';
 import { RequestMemory } from '../../src/server/limits/request-memory.js';
+import type { ServerContext } from '../../src/server/rpc/request-context.js';
 import { RequestLog } from '../../src/server/rpc/request-log.js';
 import { unary } from '../../src/server/rpc/route.js';
-import type { ServerContext } from '../../src/server/rpc/route.js';
+import { uncheckedSession } from '../testkit/server/stub-policy.js';
 
 const mebibyte = 1_024 * 1_024;
 const limit = 8 * mebibyte;
@@ -32,7 +33,7 @@ async function start() {
   const chat = { sessions: { authenticate: () => Promise.resolve({}) } };
   const base = { limits, chat, addresses: { servers: [], webServers: [] } } as unknown as ServerContext;
   const seen = { calls: 0 };
-  const route = unary(AccountService.method.getAccount, 'read', (_, { username }) => {
+  const route = unary(AccountService.method.getAccount, 'read', uncheckedSession, (_, { username }) => {
     seen.calls += 1;
     // A request with a long name keeps running.
     if (username.length > 100) return new Promise<never>(() => undefined);

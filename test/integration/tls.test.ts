@@ -22,9 +22,9 @@ import { WebServer } from '../../src/server/http/web-server.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';
 import { RequestMemory } from '../../src/server/limits/request-memory.js';
 import { Certificates } from '../../src/server/network/certificates.js';
+import type { ServerContext } from '../../src/server/rpc/request-context.js';
 import { RequestLog } from '../../src/server/rpc/request-log.js';
 import { unary } from '../../src/server/rpc/route.js';
-import type { ServerContext } from '../../src/server/rpc/route.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { connect, join, login, password } from '../testkit/client/api-client.js';
 import { clientOf } from '../testkit/client/chat-user.js';
@@ -36,6 +36,7 @@ import {
 } from '../testkit/server/certificates.js';
 import type { TestCertificate } from '../testkit/server/certificates.js';
 import { ServerProcess } from '../testkit/server/server-process.js';
+import { uncheckedSession } from '../testkit/server/stub-policy.js';
 import { temporaryFolder } from '../testkit/temporary-folder.js';
 
 const day = 86_400_000;
@@ -173,7 +174,7 @@ async function startWeb(patience?: number) {
   const memory = new RequestMemory(4 * mebibyte);
   const limits = new RequestLimits(defaultLimits, Date.now, memory);
   const base = { limits, addresses: { servers: [], webServers: [] } } as unknown as ServerContext;
-  const route = unary(AccountService.method.getAccount, 'read', () => Promise.resolve({}));
+  const route = unary(AccountService.method.getAccount, 'read', uncheckedSession, () => Promise.resolve({}));
   const page = await WebFiles.load();
   const web = new WebServer(
     [route],

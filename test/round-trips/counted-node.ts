@@ -7,7 +7,7 @@ import { machineClock } from '../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { defaultLimits } from '../../src/server/config/limits-config.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';
-import type { ServerContext } from '../../src/server/rpc/route.js';
+import type { ServerContext } from '../../src/server/rpc/request-context.js';
 import type { BlobStore } from '../../src/storage/blobs/blob-store.js';
 import { BarrierStore } from '../../src/storage/kv/read-barrier.js';
 import type { Store } from '../../src/storage/kv/store.js';

@@ -36,8 +36,9 @@ import type { TeamService } from '../../src/api/holdfast/v1/team_pb.js';
 import type { ThreadService } from '../../src/api/holdfast/v1/thread_pb.js';
 import type { UrgentService } from '../../src/api/holdfast/v1/urgent_pb.js';
 import { routes } from '../../src/server/routes/routes.js';
-import { RequestContext } from '../../src/server/rpc/route.js';
-import type { ServerContext, Route, StreamRoute } from '../../src/server/rpc/route.js';
+import { RequestContext } from '../../src/server/rpc/request-context.js';
+import type { ServerContext } from '../../src/server/rpc/request-context.js';
+import type { Route, StreamRoute } from '../../src/server/rpc/route.js';
 
 /** Without the exchange, which only carries calls of the others. */
 export const publicRoutes: readonly Route[] = routes.filter((route) => route.kind !== 'exchange');

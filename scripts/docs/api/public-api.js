@@ -11,20 +11,6 @@ import { importSource, root } from '../source.js';
 
 const publicPackage = 'holdfast.v1';
 
-/** test/integration/authorisation.test.ts compares the result with what the server does. */
-const tokenExceptions = new Map([
-  ['AccountService.CreateAccount', 'none'],
-  ['AccountService.GetRegistration', 'none'],
-  ['AccountService.ResetPassword', 'none'],
-  ['ClusterService.Ping', 'none'],
-  ['DrillService.AnswerDrill', 'optional'],
-  ['SecurityService.StartPasskeyLogin', 'none'],
-  ['SessionService.Login', 'none'],
-  ['SignInService.BeginSignIn', 'none'],
-  ['SignInService.FinishSignIn', 'none'],
-  ['SignInService.ListSignInWays', 'none'],
-]);
-
 /** By the type of a descriptor and a field number in descriptor.proto: the list of declarations in that field. */
 const declarations = {
   'google.protobuf.FileDescriptorProto': { 4: 'messageType', 5: 'enumType', 6: 'service' },
@@ -75,7 +61,10 @@ export async function readPublicApi() {
       ]),
     ),
   );
-  const { methodsOfScopes } = await importSource('src/server/auth/bot-scopes.ts');
+  const { routes } = await importSource('src/server/routes/routes.ts');
+  const { allowsScope } = await importSource('src/server/auth/bot-scopes.ts');
+  const { botScopes } = await importSource('src/model/bots.ts');
+  const policies = new Map(routes.map(({ method, policy }) => [titleOf(method), policy]));
   const services = files.flatMap((file) => file.services);
   return {
     files,
@@ -85,9 +74,12 @@ export async function readPublicApi() {
     /** @param {{ proto: object }} declaration */
     commentOf: ({ proto }) => toMarkdown(comments.get(proto) ?? ''),
     /** @param {DescMethod} method */
-    accessOf: (method) => ({
-      token: tokenExceptions.get(titleOf(method)) ?? 'required',
-      scopes: Object.keys(methodsOfScopes).filter((scope) => methodsOfScopes[scope].has(method.name)),
-    }),
+    accessOf: (method) => {
+      const policy = policies.get(titleOf(method));
+      return {
+        token: policy.credential === 'session' ? 'required' : policy.credential,
+        scopes: botScopes.filter((scope) => allowsScope(policy, scope)),
+      };
+    },
   };
 }

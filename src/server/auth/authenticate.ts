@@ -1,37 +1,45 @@
 import { parseSessionToken } from '../../chat/auth/sessions/session-token.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { Rules } from '../rpc/policy.js';
+import type { RequestContext } from '../rpc/request-context.js';
 import { requireRequestInReach } from './bot-reach.js';
 import { noteReads, requireScope } from './bot-scopes.js';
-import { breakGlassMethods } from './break-glass-methods.js';
+import type { BotRules } from './bot-scopes.js';
 
 /**
- * `patient`: may wait 0.1 s longer, which is cheaper when many sessions call at once. Default: false.
- * `current`: reads the login, even if it is cached. Default: if the call needs that, and is not patient.
- * `forNotifiers`: see SlackMethod. Default: false.
- * Throws TOKEN_MISSING, TOKEN_MALFORMED, SESSION_ENDED, SESSION_EXPIRED, IMPORT_UNFINISHED or CALLS_TOO_MANY, and for
- * bots BOT_SCOPE_DENIED or BOT_TOO_FAST, and for break-glass sessions BREAK_GLASS_RESTRICTED.
+ * How a session is checked.
+ * - `current`: read from the store, even if it is cached. That read is the request's barrier.
+ * - `cached`: taken from the cache if it is there.
+ * - `patient`: like `cached`, but may wait 0.1 s longer, which is cheaper when many sessions call at once.
+ */
+export type Freshness = 'current' | 'cached' | 'patient';
+
+/**
+ * Checks the session, and what the rules allow it. `request`: checked against the reach of a bot's token.
+ * Throws the errors of `callerOf` and CALLS_TOO_MANY, for bots BOT_SCOPE_DENIED, BOT_TOO_FAST or CONVERSATION_NOT_FOUND,
+ * and for break-glass sessions BREAK_GLASS_RESTRICTED.
  */
 export async function authenticate(
   call: RequestContext,
-  {
-    patient = false,
-    current = call.needsCurrentLogin && !patient,
-    forNotifiers = false,
-  }: { patient?: boolean; current?: boolean; forNotifiers?: boolean } = {},
+  rules: Rules & BotRules,
+  freshness: Freshness,
+  request?: unknown,
 ): Promise<Caller> {
   const { chat, limits, screening } = call;
+  const current = freshness === 'current';
   call.screening = undefined;
   const isScreened = screening && (screening.current || !current);
-  const caller = isScreened ? screening.caller : await callerOf(call, { patient, current });
-  call.needsCurrentLogin = false;
+  const caller = isScreened
+    ? screening.caller
+    : await callerOf(call, { patient: freshness === 'patient', current });
   limits.call(caller.sessionId);
-  requireScope(chat, caller, call.method, forNotifiers);
-  requireRequestInReach(caller, call.uncheckedRequest);
-  if (call.uncheckedRequest) noteReads(chat, caller, call.method, call.uncheckedRequest);
-  call.uncheckedRequest = undefined;
-  if (caller.breakGlassUntil !== undefined && !breakGlassMethods.has(call.method))
+  requireScope(chat, caller, rules);
+  if (request !== undefined) {
+    requireRequestInReach(caller, request);
+    noteReads(chat, caller, rules, request);
+  }
+  if (caller.breakGlassUntil !== undefined && !rules.breakGlass)
     throw new ChatError('BREAK_GLASS_RESTRICTED');
   return caller;
 }

@@ -3,7 +3,7 @@ import type { DeviceInUse } from '../../chat/auth/sessions/known-devices.js';
 import { readUserAgent } from '../../model/user-agent.js';
 import { clientKinds } from '../../wire/names.js';
 import { networkOf } from '../limits/client-address.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { RequestContext } from '../rpc/request-context.js';
 
 type Described = { readonly client?: ClientKind; readonly deviceId?: string };
 

@@ -4,7 +4,7 @@ import type { LoginRequest, LoginResponseSchema } from '../../api/holdfast/v1/se
 import { SecondStepNeeded } from '../../chat/auth/second-factor/second-step.js';
 import type { OpenedSession } from '../../chat/auth/sessions/session-opening.js';
 import { encodeAccount } from '../codec/encode.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { RequestContext } from '../rpc/request-context.js';
 import { passkeySite } from './passkey-site.js';
 
 /** What a request says about the second factor, for every way of logging in. */

@@ -1,6 +1,6 @@
 import { fitsHost } from '../../chat/auth/second-factor/passkey-domain.js';
 import type { PageSite } from '../../chat/auth/second-factor/passkey-domain.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { RequestContext } from '../rpc/request-context.js';
 
 /** Where the caller uses the page, as far as passkeys are concerned. */
 export function passkeySite({ addresses }: Pick<RequestContext, 'addresses'>, host: string): PageSite {

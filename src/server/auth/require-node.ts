@@ -1,6 +1,6 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { SecretPair } from '../peers/node-secrets.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { RequestContext } from '../rpc/request-context.js';
 
 /**
  * Returns the secrets that the caller uses. Throws TOKEN_MALFORMED unless a current member of the cluster makes the call,
@@ -10,12 +10,5 @@ export function requireNode(call: RequestContext): SecretPair {
   const secrets = call.cluster.peerAccess?.admit(call);
   if (!secrets) throw new ChatError('TOKEN_MALFORMED');
   if (call.misdirected) throw new ChatError('WRONG_NODE');
-  return secrets;
-}
-
-/** For methods that read or write data. Like `requireNode`, but a copy of a node's folder is not enough. */
-export async function requireRunningNode(call: RequestContext): Promise<SecretPair> {
-  const secrets = requireNode(call);
-  if (!(await call.cluster.peerAccess?.mayUseData(call))) throw new ChatError('TOKEN_MALFORMED');
   return secrets;
 }

@@ -7,27 +7,18 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import { continueRequest, withReadBarrier } from '../../storage/kv/read-barrier.js';
 import { decompress } from '../rpc/decompress.js';
 import { maxAnonymousBytes } from '../rpc/parse-request.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { Rules } from '../rpc/policy.js';
+import type { RequestContext } from '../rpc/request-context.js';
 import { callerOf, tokenIn } from './authenticate.js';
 import { requireNode } from './require-node.js';
 
-/** The methods that need no session, beside those with which machines join. */
-const anonymousMethods: ReadonlySet<string> = new Set([
-  'AccountService/CreateAccount',
-  'AccountService/GetRegistration',
-  'AccountService/ResetPassword',
-  'ClusterService/Ping',
-  'DrillService/AnswerDrill',
-  'SecurityService/StartPasskeyLogin',
-  'SessionService/Login',
-  'SignInService/BeginSignIn',
-  'SignInService/FinishSignIn',
-  'SignInService/ListSignInWays',
-]);
+export type ScreenedRoute = { readonly method: DescMethod; readonly policy: Rules };
 
 /** Whether a request with this many uncompressed bytes has to pass `screenRequest` before it is decoded. */
-export function needsScreening(call: RequestContext, method: DescMethod, length: number): boolean {
-  return length > maxAnonymousBytes || !(hasToken(call) || isForNodes(method) || isAnonymous(method));
+export function needsScreening(call: RequestContext, { policy }: ScreenedRoute, length: number): boolean {
+  return (
+    length > maxAnonymousBytes || !(hasToken(call) || policy.credential === 'node' || isAnonymous(policy))
+  );
 }
 
 /**
@@ -36,11 +27,11 @@ export function needsScreening(call: RequestContext, method: DescMethod, length:
  */
 export async function screenRequest(
   call: RequestContext,
-  method: DescMethod,
+  route: ScreenedRoute,
   bytes: Buffer,
   encoding?: string,
 ): Promise<Buffer> {
-  if (!needsScreening(call, method, bytes.length)) {
+  if (!needsScreening(call, route, bytes.length)) {
     if (encoding === undefined) return bytes;
     try {
       return await decompress(bytes, encoding, maxAnonymousBytes);
@@ -48,14 +39,14 @@ export async function screenRequest(
       if (!(error instanceof ChatError) || error.reason !== 'REQUEST_TOO_LARGE') throw error;
     }
   }
-  await identify(call, method);
+  await identify(call, route);
   return encoding === undefined ? bytes : decompress(bytes, encoding);
 }
 
 /** The route continues with this session and this read barrier, so the call reads neither twice. */
-async function identify(call: RequestContext, method: DescMethod): Promise<void> {
-  if (isForNodes(method)) return void requireNode(call);
-  if (isAnonymous(method) && !hasToken(call))
+async function identify(call: RequestContext, { method, policy }: ScreenedRoute): Promise<void> {
+  if (policy.credential === 'node') return void requireNode(call);
+  if (isAnonymous(policy) && !hasToken(call))
     throw new ChatError('REQUEST_TOO_LARGE', {
       about: `More than ${maxAnonymousBytes / 1_024} KiB without a session`,
     });
@@ -71,10 +62,6 @@ function hasToken({ authorization = '' }: RequestContext): boolean {
   return parseSessionToken(tokenIn(authorization) ?? '') !== undefined;
 }
 
-function isForNodes({ parent }: DescMethod): boolean {
-  return parent.name === 'NodeService';
-}
-
-function isAnonymous({ parent, name }: DescMethod): boolean {
-  return parent.name === 'JoinService' || anonymousMethods.has(`${parent.name}/${name}`);
+function isAnonymous({ credential }: Rules): boolean {
+  return credential === 'none' || credential === 'optional';
 }

@@ -1,5 +1,5 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Addresses } from '../rpc/route.js';
+import type { Addresses } from '../rpc/request-context.js';
 
 /**
  * An origin, if it is one of the service's own. Providers send browsers there with secrets, so it must not be chosen by

@@ -7,7 +7,7 @@ import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';
 import type { Store } from '../../storage/kv/store.js';
 import type { OwnAddresses } from '../peers/node-directory.js';
-import type { Addresses } from '../rpc/route.js';
+import type { Addresses } from '../rpc/request-context.js';
 import type { Cluster } from '../status/cluster.js';
 
 /** The data of a server, which is kept alone or in a cluster. */

@@ -40,7 +40,7 @@ import type { NodeIdentity } from '../peers/peer-headers.js';
 import { PeerMonitor } from '../peers/peer-monitor.js';
 import { searchRemoteIndexes } from '../peers/remote-search.js';
 import { announcedAddresses } from '../public-url/announced-addresses.js';
-import type { Addresses } from '../rpc/route.js';
+import type { Addresses } from '../rpc/request-context.js';
 import { ClusterSecrets } from '../status/cluster-secrets.js';
 import { collectClusterStatus } from '../status/cluster-status.js';
 import type { Cluster, ClusterStatus, NodeStatus, LocalChunks } from '../status/cluster.js';

@@ -31,7 +31,7 @@ import type { OwnAddresses } from '../peers/node-directory.js';
 import { StartError } from '../process/start-error.js';
 import { build, version } from '../process/version.js';
 import { announcedAddresses } from '../public-url/announced-addresses.js';
-import type { Addresses } from '../rpc/route.js';
+import type { Addresses } from '../rpc/request-context.js';
 import type { Cluster, ClusterStatus, NodeStatus } from '../status/cluster.js';
 import type { Backend } from './backend.js';
 

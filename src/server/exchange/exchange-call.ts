@@ -5,8 +5,9 @@ import { encodeBinary } from '../../platform/protobuf/binary.js';
 import { needsScreening, screenRequest } from '../auth/screen-request.js';
 import { parseBinary } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
+import type { RequestContext } from '../rpc/request-context.js';
 import type { RunningRequest } from '../rpc/request-log.js';
-import type { OpenedStream, RequestContext, StreamRoute, UnaryRoute } from '../rpc/route.js';
+import type { OpenedStream, StreamRoute, UnaryRoute } from '../rpc/route.js';
 import { encodeRefusal, encodeResult, noBytes } from './frame-codec.js';
 
 export type CarriedRoute = UnaryRoute | StreamRoute;
@@ -88,8 +89,7 @@ export class ExchangeCall implements Taker<unknown> {
   private async run(context: RequestContext, body: Uint8Array): Promise<void> {
     const { route } = this;
     try {
-      if (needsScreening(context, route.method, body.length))
-        await screenRequest(context, route.method, asBuffer(body));
+      if (needsScreening(context, route, body.length)) await screenRequest(context, route, asBuffer(body));
       const request = parseBinary(route.method.input, body);
       if (route.kind === 'unary') {
         this.succeed(encodeBinary(route.method.output, await route.handle(context, request)));

@@ -3,7 +3,7 @@ import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { tokenOf } from '../auth/authenticate.js';
 import { Refusal } from '../rpc/refusal.js';
-import type { RequestContext, ServerContext } from '../rpc/route.js';
+import type { RequestContext, ServerContext } from '../rpc/request-context.js';
 import { maxSessionExchanges, sweepInterval, unverifiedTimeout } from './exchange-limits.js';
 
 export interface LoginHolder {

@@ -2,9 +2,9 @@ import type { ExchangeRequest } from '../../api/holdfast/v1/stream_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import { Refusal } from '../rpc/refusal.js';
+import { RequestContext } from '../rpc/request-context.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import type { RequestLog, RunningRequest } from '../rpc/request-log.js';
-import { RequestContext } from '../rpc/route.js';
-import type { ServerContext } from '../rpc/route.js';
 import { ExchangeCall } from './exchange-call.js';
 import type { CallHost, CarriedRoute } from './exchange-call.js';
 import {
@@ -72,7 +72,7 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
     private readonly hold: MemoryHold,
   ) {
     this.writer = new FrameWriter(transport, this);
-    this.logged = port.log.begin('Exchange');
+    this.logged = port.log.begin('Exchange', { openEnded: true });
     this.generation = peer.generation;
   }
 
@@ -233,7 +233,7 @@ export class Exchange implements CallHost, LoginHolder, WriteListener {
     this.runningBytes += call.bytes;
     const context = this.createContext();
     context.generation = generation === undefined ? this.peer.generation : Number(generation);
-    call.start(context, body, this.port.log.begin(call.route.method.name));
+    call.start(context, body, this.port.log.begin(call.route.method.name, call.route.policy));
   }
 
   private startWaiting(): void {

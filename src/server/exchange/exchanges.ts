@@ -1,10 +1,9 @@
-import { FileService } from '../../api/holdfast/v1/file_pb.js';
-import { ImportService } from '../../api/holdfast/v1/import_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { MemoryHold } from '../limits/request-memory.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import type { Route, ServerContext } from '../rpc/route.js';
+import type { Route } from '../rpc/route.js';
 import type { CarriedRoute } from './exchange-call.js';
 import { sweepInterval } from './exchange-limits.js';
 import { ExchangeLogins } from './exchange-logins.js';
@@ -67,9 +66,8 @@ export class Exchanges implements ExchangePort {
   }
 }
 
-/** The contents of files keep their own requests, so that they never delay messages. */
 function isCarried(route: Route): route is CarriedRoute {
-  const { kind, method } = route;
-  if (method === FileService.method.download || method === ImportService.method.importFile) return false;
+  const { kind, method, policy } = route;
+  if (policy.bulk) return false;
   return (kind === 'unary' || kind === 'stream') && method.parent.file.proto.package === 'holdfast.v1';
 }

@@ -2,14 +2,15 @@ import { createClient } from '@connectrpc/connect';
 import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-node';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
+import { uncheckedNode } from '../../../test/testkit/server/stub-policy.js';
 import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import { blockBytes } from '../../storage/blobs/blob-store.js';
 import { defaultLimits } from '../config/limits-config.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { generatorStream } from '../rpc/generator-stream.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { RequestLog } from '../rpc/request-log.js';
 import { stream } from '../rpc/route.js';
-import type { ServerContext } from '../rpc/route.js';
 import { dataBytes } from './data-bytes.js';
 import { GrpcServer } from './grpc-server.js';
 
@@ -23,6 +24,7 @@ it('gives each of several readers its own blocks, from a few buffers', async () 
   const buffers = new Set<Buffer>();
   const route = stream(
     NodeService.method.readPiece,
+    uncheckedNode,
     (_, { from }) => Promise.resolve({ items: generatorStream(blocksFrom(from)) }),
     (data: Buffer) => ({ data }),
     (data) => {

@@ -1,16 +1,16 @@
 // grpc-js decompresses messages as they arrive, before any handler knows who has sent them. These functions leave that
 // to `screenRequest`.
 import type { ServerHttp2Stream } from 'node:http2';
-import type { DescMethod } from '@bufbuild/protobuf';
 import { needsScreening, screenRequest } from '../auth/screen-request.js';
+import type { ScreenedRoute } from '../auth/screen-request.js';
 import { decompress } from '../rpc/decompress.js';
 import { maxAnonymousBytes } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { RequestContext } from '../rpc/request-context.js';
 import { countDecompressed } from './grpc-memory.js';
 import { toStatus } from './grpc-status.js';
 
-type Caller = { readonly call: RequestContext; readonly method: DescMethod };
+type Caller = { readonly call: RequestContext; readonly route: ScreenedRoute };
 
 /** Calls with a single request, which the handler gets as it was sent. `encoding`: set once it arrives compressed. */
 const deferred = new WeakMap<ServerHttp2Stream, { encoding?: string }>();
@@ -54,8 +54,8 @@ export function screenSingle(
 ): Buffer | Promise<Buffer> {
   const encoding = deferred.get(stream)?.encoding;
   if (encoding !== undefined) return open(caller, stream, message, encoding);
-  const { call, method } = caller;
-  return needsScreening(call, method, message.length) ? screenRequest(call, method, message) : message;
+  const { call, route } = caller;
+  return needsScreening(call, route, message.length) ? screenRequest(call, route, message) : message;
 }
 
 /** `caller`: undefined for health checks and reflection, which anybody may call. */
@@ -66,7 +66,7 @@ async function open(
   encoding: string,
 ): Promise<Buffer> {
   const bytes = caller
-    ? await screenRequest(caller.call, caller.method, message, encoding)
+    ? await screenRequest(caller.call, caller.route, message, encoding)
     : await decompress(message, encoding, maxAnonymousBytes);
   countDecompressed(stream, message, bytes);
   return bytes;

@@ -3,13 +3,15 @@ import { Http2SessionManager, createGrpcTransport } from '@connectrpc/connect-no
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
+import { uncheckedSession } from '../../../test/testkit/server/stub-policy.js';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
 import type { TakenStream } from '../../chat/delivery/delivery.js';
 import { defaultLimits } from '../config/limits-config.js';
 import { RequestLimits } from '../limits/request-limits.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { RequestLog } from '../rpc/request-log.js';
 import { stream } from '../rpc/route.js';
-import type { ServerContext, StreamRoute } from '../rpc/route.js';
+import type { StreamRoute } from '../rpc/route.js';
 import { GrpcServer } from './grpc-server.js';
 
 type Item = { resumeToken: string };
@@ -64,6 +66,7 @@ it('pulls no more of a stream once its caller is gone', async () => {
   };
   const route = stream(
     MessageService.method.subscribe,
+    uncheckedSession,
     () => Promise.resolve({ items: taken(pull()) }),
     (event) => event,
   );
@@ -95,6 +98,7 @@ it('ends a stream that waits for its next message once its caller is gone', asyn
   };
   const route = stream(
     MessageService.method.subscribe,
+    uncheckedSession,
     () => Promise.resolve({ items: taken(idle), onEnd: () => (seen.told += 1) }),
     (event) => event,
   );
@@ -121,6 +125,7 @@ it('ends a stream whose caller has gone while it was opened', async () => {
   })();
   const route = stream(
     MessageService.method.subscribe,
+    uncheckedSession,
     async () => {
       seen.opening = true;
       await opened;

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import type { Socket } from 'node:net';
 import { toBinary } from '@bufbuild/protobuf';
-import type { DescFile, DescMethod, Message } from '@bufbuild/protobuf';
+import type { DescFile, Message } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import { Metadata, ServerCredentials, logVerbosity, setLogVerbosity } from '@grpc/grpc-js';
 import type {
@@ -34,16 +34,10 @@ import { peerHeaders } from '../peers/peer-headers.js';
 import { PskAcceptor } from '../peers/psk-acceptor.js';
 import { correctDate } from '../rpc/correct-date.js';
 import { maxRequestBytes, parseBinary } from '../rpc/parse-request.js';
+import { RequestContext } from '../rpc/request-context.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import { RequestContext } from '../rpc/route.js';
-import type {
-  ServerContext,
-  DuplexRoute,
-  Route,
-  StreamRoute,
-  UnaryRoute,
-  UploadRoute,
-} from '../rpc/route.js';
+import type { DuplexRoute, Route, StreamRoute, UnaryRoute, UploadRoute } from '../rpc/route.js';
 import { GrpcDuplex } from './grpc-duplex.js';
 import { serveExchange } from './grpc-exchange.js';
 import { createHookedServer, streamOf } from './grpc-internals.js';
@@ -210,19 +204,20 @@ export class GrpcServer {
 
   private handlerOf(route: Route): UntypedHandleCall {
     if (route.kind === 'unary') return this.unary(route);
-    if (route.kind === 'exchange') return this.exchange(route.method);
+    if (route.kind === 'exchange') return this.exchange(route);
     if (route.kind === 'upload') return this.upload(route);
     return route.kind === 'stream' ? this.stream(route) : this.duplex(route);
   }
 
-  private upload({ method, handle }: UploadRoute) {
+  private upload(route: UploadRoute) {
+    const { method, handle } = route;
     return (call: ServerReadableStream<Bytes, Bytes>, reply: sendUnaryData<Bytes>) => {
       const running = this.log.begin(method.name);
       // Only the unread bytes of an upload count, which `windows` does.
       holdOf(streamOf(call))?.end();
       // grpc-js would keep 16 messages of any size beside the window.
       setHighWaterMark(call, 2);
-      this.screenStream(method, call);
+      this.screenStream(route, call);
       const { windows } = this.base.limits;
       const uploaded = windows.upload(streamOf(call), call, (requests) => handle(this.call(call), requests));
       uploaded.then(
@@ -239,9 +234,9 @@ export class GrpcServer {
     };
   }
 
-  private exchange(method: DescMethod) {
+  private exchange(route: Route) {
     return (call: ServerDuplexStream<Bytes, Bytes>) => {
-      this.screenStream(method, call);
+      this.screenStream(route, call);
       const { address, userAgent, generation } = this.call(call);
       serveExchange(this.exchanges, call, { address, userAgent, generation });
     };
@@ -249,11 +244,11 @@ export class GrpcServer {
 
   private duplex(route: DuplexRoute) {
     return (call: ServerDuplexStream<Bytes, Bytes>) => {
-      const duplex = new GrpcDuplex(call, this.log.begin(route.method.name), () =>
+      const duplex = new GrpcDuplex(call, this.log.begin(route.method.name, route.policy), () =>
         this.duplexes.delete(duplex),
       );
       this.duplexes.add(duplex);
-      this.screenStream(route.method, call);
+      this.screenStream(route, call);
       void duplex.begin(async (answer) => {
         const opened = await route.open(this.streamCall(route, call), answer);
         this.base.limits.windows.trustNode(streamOf(call));
@@ -267,7 +262,7 @@ export class GrpcServer {
     return (call: ServerUnaryCall<Bytes, Bytes>, reply: sendUnaryData<Bytes>) => {
       const running = this.log.begin(name);
       const act = async () =>
-        encodeBinary(output, await withRequest(this.call(call), route.method, call, route.handle));
+        encodeBinary(output, await withRequest(this.call(call), route, call, route.handle));
       act().then(
         (bytes) => {
           running.succeed();
@@ -284,16 +279,19 @@ export class GrpcServer {
   private stream(route: StreamRoute) {
     const { name } = route.method;
     return (call: ServerWritableStream<Bytes, Bytes>) => {
-      const stream = new GrpcStream(route, call, this.log.begin(name), this.base.limits.slowReader);
-      void stream.follow(async () =>
-        withRequest(this.streamCall(route, call), route.method, call, route.open),
+      const stream = new GrpcStream(
+        route,
+        call,
+        this.log.begin(name, route.policy),
+        this.base.limits.slowReader,
       );
+      void stream.follow(async () => withRequest(this.streamCall(route, call), route, call, route.open));
     };
   }
 
   /** The check of compressed messages gets a context of its own, because it runs beside the route. */
-  private screenStream(method: DescMethod, call: GrpcRequest): void {
-    screenMessages(streamOf(call), () => ({ call: this.call(call), method }));
+  private screenStream(route: Route, call: GrpcRequest): void {
+    screenMessages(streamOf(call), () => ({ call: this.call(call), route }));
   }
 
   /** A node's stream ends with its membership. */
@@ -343,12 +341,12 @@ export class GrpcServer {
 /** Decodes the single request of a call for its route. */
 function withRequest<T>(
   call: RequestContext,
-  method: DescMethod,
+  route: Route,
   given: GrpcRequest & { readonly request: Bytes },
   handle: (call: RequestContext, request: Message) => Promise<T>,
 ): Promise<T> {
-  const act = (bytes: Bytes) => handle(call, parseBinary(method.input, bytes));
-  const screened = screenSingle({ call, method }, streamOf(given), given.request);
+  const act = (bytes: Bytes) => handle(call, parseBinary(route.method.input, bytes));
+  const screened = screenSingle({ call, route }, streamOf(given), given.request);
   return screened instanceof Promise ? screened.then(act) : act(screened);
 }
 

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import { acknowledgePath } from '../../model/push-payload.js';
-import type { ServerContext } from '../rpc/route.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { sendPlainPage } from './plain-page.js';
 
 /** Only POST acknowledges an urgent message or a drill, because mail scanners open all links. */

@@ -2,14 +2,15 @@ import { generationIn } from '../../wire/generation.js';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { create, toJson } from '@bufbuild/protobuf';
 import { codeToHttpStatus, errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
-import { FilePreview, UploadResponseSchema } from '../../api/holdfast/v1/file_pb.js';
+import { FilePreview, FileService, UploadResponseSchema } from '../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { OpenedFile } from '../../chat/files/files.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import { authenticate } from '../auth/authenticate.js';
 import { decodePreview, encodeFile, placeOf } from '../codec/encode-files.js';
+import type { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { PolicyLookup } from '../rpc/route.js';
 import { fileHeaders } from './file-headers.js';
 import { filesPath, tokenIn } from './file-paths.js';
 import { chunksOf, http2StreamOf, isDisconnected } from './request-stream.js';
@@ -30,7 +31,10 @@ const previews = { small: FilePreview.SMALL, large: FilePreview.LARGE };
  * Errors are those of Connect, as JSON.
  */
 export class FileRequests {
-  constructor(private readonly log: RequestLog) {}
+  constructor(
+    private readonly log: RequestLog,
+    private readonly policyOf: PolicyLookup,
+  ) {}
 
   async answer(call: RequestContext, request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = 'GET' } = request;
@@ -44,7 +48,6 @@ export class FileRequests {
       return;
     }
     call.generation = generationIn(request.headers.accept);
-    call.method = method === 'PUT' ? 'Upload' : 'Download';
     const running = this.log.begin(method === 'PUT' ? 'PutFile' : 'ReadFile');
     try {
       const url = new URL(request.url ?? '/', 'http://server');
@@ -85,7 +88,7 @@ export class FileRequests {
     request: IncomingMessage,
     response: ServerResponse,
   ): Promise<void> {
-    const caller = await authenticate(call);
+    const caller = await authenticate(call, this.policyOf(FileService.method.upload), 'cached');
     const offset = numberIn(searchParams, 'offset');
     const upload = { fileId: pathname.slice(filesPath.length), offset };
     const file = await call.limits.windows.upload(http2StreamOf(request), chunksOf(request), (chunks) =>
@@ -139,7 +142,7 @@ export class FileRequests {
     const { files } = call.chat;
     const token = tokenIn(path);
     if (token !== undefined) return files.openLink(token);
-    const caller = await authenticate(call, { current: true });
+    const caller = await authenticate(call, this.policyOf(FileService.method.download), 'current');
     const place = placeOf(path.slice(filesPath.length), {
       conversationId: query.get('conversation') ?? '',
       seq: numberIn(query, 'seq'),

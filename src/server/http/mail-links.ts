@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { MailLanguage } from '../../chat/records/mail-records.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
-import type { ServerContext } from '../rpc/route.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { sendPlainPage } from './plain-page.js';
 
 /** Followed by a language and what `Mail.stop` takes. */

@@ -1,4 +1,4 @@
-import type { Addresses, RequestContext } from '../rpc/route.js';
+import type { Addresses, RequestContext } from '../rpc/request-context.js';
 
 /** Where links and webhooks lead: to the public URL, or else to each node. */
 export function linkOrigins({ url, webServers }: Addresses): readonly string[] {

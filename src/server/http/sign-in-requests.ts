@@ -5,7 +5,7 @@ import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { ServerLanguage } from '../../model/i18n/server-messages.js';
 import { ownOrigin } from '../auth/service-origin.js';
 import { Refusal } from '../rpc/refusal.js';
-import type { ServerContext } from '../rpc/route.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { escapeHtml, sendPlainPage } from './plain-page.js';
 import { chunksOf } from './request-stream.js';
 import { detourParameter, signInDetour } from './sign-in-detour.js';

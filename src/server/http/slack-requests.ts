@@ -3,8 +3,9 @@ import { codeToHttpStatus } from '@connectrpc/connect/protocol-connect';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { authenticate } from '../auth/authenticate.js';
 import type { MemoryHold } from '../limits/request-memory.js';
+import { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import { RequestContext } from '../rpc/route.js';
+import type { PolicyLookup } from '../rpc/route.js';
 import { parseArguments } from '../slack/arguments.js';
 import { errorName } from '../slack/error-names.js';
 import { uploadPath } from '../slack/file-methods.js';
@@ -24,9 +25,11 @@ export type SlackContext = {
   readonly hold: MemoryHold;
 };
 
+type ApiContext = SlackContext & { readonly policyOf: PolicyLookup };
+
 /** Answers Slack's Web API (docs/api/slack.md). */
 export async function handleSlackApi(
-  context: SlackContext,
+  context: ApiContext,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -86,7 +89,7 @@ export async function answerSlack(
 }
 
 async function callMethod(
-  { call: base, hold }: SlackContext,
+  { call: base, hold, policyOf }: ApiContext,
   request: IncomingMessage,
   response: ServerResponse,
   name: string,
@@ -100,17 +103,10 @@ async function callMethod(
   const authorization = token === '' ? base.authorization : `Bearer ${token}`;
   const userAgent = request.headers['user-agent'];
   const call = new RequestContext(base, authorization, undefined, () => base.address, undefined, userAgent);
-  call.method = method.rpc;
-  call.admission?.admit(
-    { priority: method.rpc === 'SendMessage' ? 'send' : 'ordinary', timed: false },
-    call,
-    {},
-  );
+  const rules = { ...policyOf(method.rpc), ...method.rules };
+  call.admission?.admit({ priority: rules.priority === 'send' ? 'send' : 'ordinary' }, call, {});
   // A node without a majority refuses here (G9). The method has no deadline, so that it can settle unknown outcomes.
-  const { forNotifiers = false } = method;
-  const caller = await base.time.apply('read', async () =>
-    authenticate(call, { current: true, forNotifiers }),
-  );
+  const caller = await base.time.apply('read', async () => authenticate(call, rules, 'current'));
   if (caller.scope === undefined) throw new SlackError('not_allowed_token_type');
   response.setHeader('x-oauth-scopes', scopeNames[caller.scope]);
   return method.handle({ call, caller, args, origin });

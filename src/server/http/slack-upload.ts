@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import { PassThrough, Readable } from 'node:stream';
 import { Busboy } from '@fastify/busboy';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { RequestContext } from '../rpc/request-context.js';
 import { chunksOf, http2StreamOf } from './request-stream.js';
 
 /** Stores the content that is sent to an `upload_url`. Its token is all the login that some of Slack's clients send. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { pageHeaders } from '../../wire/page-headers.js';
-import type { Addresses, ServerContext } from '../rpc/route.js';
+import type { Addresses, ServerContext } from '../rpc/request-context.js';
 import { contentSecurityPolicy } from './content-security-policy.js';
 import type { WebFile, WebFiles } from './web-files.js';
 

@@ -24,9 +24,11 @@ import type { ServerCertificates } from '../network/tls-server.js';
 import { correctDate } from '../rpc/correct-date.js';
 import { binaryOptions, maxRequestBytes } from '../rpc/parse-request.js';
 import { Refusal } from '../rpc/refusal.js';
+import { RequestContext } from '../rpc/request-context.js';
+import type { Screening, ServerContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import { RequestContext } from '../rpc/route.js';
-import type { ServerContext, Route, Screening } from '../rpc/route.js';
+import { policyLookup } from '../rpc/route.js';
+import type { PolicyLookup, Route } from '../rpc/route.js';
 import { acceptSocketMode } from '../slack/socket-mode/open-connection.js';
 import { responsePath, socketPath } from '../slack/socket-mode/paths.js';
 import { handlePreflight, allowEveryOrigin } from './cors.js';
@@ -72,6 +74,7 @@ export class WebServer {
   private readonly sessions = new Set<ServerHttp2Session>();
   readonly port: TcpPort;
   private readonly methods: ReadonlyMap<string, UniversalHandler>;
+  private readonly policyOf: PolicyLookup;
   private readonly page: WebPage;
   private readonly files: FileRequests;
   private readonly relay: WebhookRelay;
@@ -93,8 +96,9 @@ export class WebServer {
     const router = createConnectRouter({ readMaxBytes: maxRequestBytes, binaryOptions, grpc: false });
     this.register(router, routes);
     this.methods = new Map(router.handlers.map((handler) => [handler.requestPath, handler]));
+    this.policyOf = policyLookup(routes);
     this.page = new WebPage(page, base);
-    this.files = new FileRequests(log);
+    this.files = new FileRequests(log, this.policyOf);
     this.relay = new WebhookRelay(
       () => (base.cluster.identity ? base.addresses.webServers : []),
       () => certificates?.current.ca,
@@ -187,7 +191,8 @@ export class WebServer {
         const call = new RequestContext(this.base, request.headers.authorization, undefined, () =>
           this.addressOf(request),
         );
-        await withReadBarrier(() => handleSlackApi({ call, log: this.log, hold }, request, response));
+        const context = { call, log: this.log, hold, policyOf: this.policyOf };
+        await withReadBarrier(() => handleSlackApi(context, request, response));
         return;
       }
       if (path.startsWith(responsePath)) {
@@ -279,8 +284,7 @@ export class WebServer {
     request: Message,
     context: HandlerContext,
   ) {
-    const { name } = route.method;
-    const running = this.log.begin(name);
+    const running = this.log.begin(route.method.name, route.policy);
     let failure: unknown;
     let end: (() => void) | undefined;
     try {
@@ -316,15 +320,16 @@ export class WebServer {
 
   /** Connect decodes a request before it calls the route, so this runs while the body is read. */
   private screen(method: DescMethod, context: CallContext): Screen {
+    const policy = this.policyOf(method);
     return async (bytes, encoding) => {
       const call = this.call(context);
       try {
-        const screened = await screenRequest(call, method, bytes, encoding);
+        const screened = await screenRequest(call, { method, policy }, bytes, encoding);
         context.values.set(screening, call.screening);
         return screened;
       } catch (error) {
         throw this.log
-          .begin(method.name)
+          .begin(method.name, policy)
           .fail(error, () => call.address)
           .toConnectError();
       }

@@ -3,8 +3,8 @@ import { PayloadError } from '../../chat/bots/incoming-webhooks/incoming-post.js
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason, StatusCode } from '../../chat/errors/chat-error.js';
 import type { MemoryHold } from '../limits/request-memory.js';
+import type { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import type { RequestContext } from '../rpc/route.js';
 import { isRetrying } from '../slack/retrying-senders.js';
 import { chunksOf } from './request-stream.js';
 import { payloadIn } from './webhook-body.js';

@@ -4,11 +4,13 @@ import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
 import { ClusterService } from '../../api/holdfast/v1/cluster_pb.js';
 import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
+import { routes } from '../routes/routes.js';
+import { policyLookup } from '../rpc/route.js';
 import { Admission } from './admission.js';
-import { classOf } from './request-class.js';
 
 const { sendMessage, listMessages, searchMessages, signalTyping, subscribe } = MessageService.method;
 const { markRead } = ConversationService.method;
+const policyOf = policyLookup(routes);
 const mix: DescMethod[] = [sendMessage, signalTyping, markRead, listMessages];
 
 beforeEach(() => void vi.useFakeTimers());
@@ -39,7 +41,7 @@ class SimulatedNode {
 
   admits(method: DescMethod, authorization = 'ann', clientMessageId = '', operator?: string): boolean {
     try {
-      const began = this.admission.admit(classOf(method), { authorization, operator }, { clientMessageId });
+      const began = this.admission.admit(policyOf(method), { authorization, operator }, { clientMessageId });
       if (began !== undefined) this.queue.push({ method, began });
       return true;
     } catch {
@@ -70,7 +72,7 @@ class SimulatedNode {
       if (began + this.latency > this.now) return;
       this.queue.shift();
       this.lastDuration = this.now - began;
-      this.admission.finish(classOf(method), began, this.succeeds);
+      this.admission.finish(policyOf(method), began, this.succeeds);
     }
   }
 }

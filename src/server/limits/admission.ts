@@ -1,7 +1,16 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { OverloadDetector } from './overload-detector.js';
 import type { OverloadDependencies } from './overload-detector.js';
-import type { Priority, RequestClass } from './request-class.js';
+
+/** An overloaded node refuses calls in this order, and never those that are `exempt`. */
+type Priority = 'signal' | 'subscription' | 'background' | 'ordinary' | 'send' | 'exempt';
+
+export type RequestClass = {
+  /** Default: `ordinary`. Nodes, health checks and admins are exempt, and so are sign-ins and voice calls, which have their own limits. */
+  readonly priority?: Priority;
+  /** The work is small and waits for no helper service, so its duration shows the load. Only for unary routes. */
+  readonly timed?: boolean;
+};
 
 type Refusable = Exclude<Priority, 'exempt'>;
 
@@ -41,7 +50,7 @@ export class Admission {
   }
 
   /** Throws SERVER_OVERLOADED. If it returns a time, `finish` has to be called with it. */
-  admit({ priority, timed }: RequestClass, call: Call, request: object): number | undefined {
+  admit({ priority = 'ordinary', timed }: RequestClass, call: Call, request: object): number | undefined {
     if (priority === 'exempt' || call.operator !== undefined) return undefined;
     const now = this.dependencies.elapsed();
     const login = keyOf(call.authorization);

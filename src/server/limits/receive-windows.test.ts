@@ -12,9 +12,9 @@ import { GrpcServer } from '../grpc/grpc-server.js';
 import type { WebFiles } from '../http/web-files.js';
 import { WebServer } from '../http/web-server.js';
 import { Certificates } from '../network/certificates.js';
-import { uploadFile } from '../routes/file/upload.js';
+import { fileRoutes } from '../routes/features/files/routes.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { RequestLog } from '../rpc/request-log.js';
-import type { ServerContext } from '../rpc/route.js';
 import { ReceiveWindows, baseWindow } from './receive-windows.js';
 import { RequestLimits } from './request-limits.js';
 import { RequestMemory } from './request-memory.js';
@@ -60,8 +60,16 @@ describe.each([
     certificates.close();
     const server =
       kind === 'web'
-        ? new WebServer([], {} as WebFiles, base, new RequestLog(logger), logger, undefined, certificates)
-        : new GrpcServer([uploadFile], base, new RequestLog(logger), undefined, certificates);
+        ? new WebServer(
+            fileRoutes,
+            {} as WebFiles,
+            base,
+            new RequestLog(logger),
+            logger,
+            undefined,
+            certificates,
+          )
+        : new GrpcServer(fileRoutes, base, new RequestLog(logger), undefined, certificates);
     onTestFinished(() => server.close(0));
     const url = `https://127.0.0.1:${await server.listen('127.0.0.1', 0)}`;
     const open = async (): Promise<ClientHttp2Session> => {

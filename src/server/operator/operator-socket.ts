@@ -7,9 +7,10 @@ import type { DescMessage, Message, MessageInitShape } from '@bufbuild/protobuf'
 import { connectNodeAdapter } from '@connectrpc/connect-node';
 import { ShortPath } from '../../platform/folder/short-path.js';
 import { correctDate } from '../rpc/correct-date.js';
+import { RequestContext } from '../rpc/request-context.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
-import { RequestContext } from '../rpc/route.js';
-import type { ServerContext, Route } from '../rpc/route.js';
+import type { Route } from '../rpc/route.js';
 import { operatorHeader, operatorSocketName } from './operator-client.js';
 
 /**

@@ -13,14 +13,15 @@ import {
   replaceCertificate,
 } from '../../../test/testkit/server/certificates.js';
 import { accessWith } from '../../../test/testkit/network/peer-access.js';
+import { uncheckedNode } from '../../../test/testkit/server/stub-policy.js';
 import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
-import { requireNode } from '../auth/require-node.js';
+import { clusterNode } from '../auth/policies.js';
 import { defaultLimits } from '../config/limits-config.js';
 import { GrpcServer } from '../grpc/grpc-server.js';
 import { RequestLimits } from '../limits/request-limits.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { RequestLog } from '../rpc/request-log.js';
 import { unary } from '../rpc/route.js';
-import type { RequestContext, ServerContext } from '../rpc/route.js';
 import { NodeClient } from './node-client.js';
 
 const host = '127.0.0.1';
@@ -38,15 +39,10 @@ const n2At = (address: string) => ({
 async function startNode({ nodeId = 'n2', clusterId = 'c1', older = false } = {}): Promise<number> {
   const cluster = { peerAccess: accessWith('secret'), ...(!older && { identity: { nodeId, clusterId } }) };
   const base = { limits: new RequestLimits(defaultLimits, Date.now), cluster } as unknown as ServerContext;
-  const answer =
-    <T>(response: T) =>
-    (call: RequestContext) => {
-      if (!older) requireNode(call);
-      return Promise.resolve(response);
-    };
+  const policy = older ? uncheckedNode : clusterNode;
   const routes = [
-    unary(getNode, 'read', answer({ node: { id: nodeId } })),
-    unary(takePiece, 'long', answer({})),
+    unary(getNode, 'read', policy, () => Promise.resolve({ node: { id: nodeId } })),
+    unary(takePiece, 'long', policy, () => Promise.resolve({})),
   ];
   const server = new GrpcServer(routes, base, new RequestLog(pino({ level: 'silent' })));
   onTestFinished(() => server.close(0));

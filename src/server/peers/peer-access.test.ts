@@ -8,14 +8,14 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import { keyFingerprint, makeClusterAuthority, signNodeKey } from '../../cluster/certs/node-certificate.js';
 import { PkiFolder } from '../../cluster/certs/pki-folder.js';
-import { requireRunningNode } from '../auth/require-node.js';
+import { runningNode } from '../auth/policies.js';
 import { defaultLimits } from '../config/limits-config.js';
 import { GrpcServer } from '../grpc/grpc-server.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { Certificates } from '../network/certificates.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { RequestLog } from '../rpc/request-log.js';
 import { duplex } from '../rpc/route.js';
-import type { ServerContext } from '../rpc/route.js';
 import { NodeClient } from './node-client.js';
 import type { Authorities, NodeAddress } from './node-client.js';
 import { PeerAccess } from './peer-access.js';
@@ -59,8 +59,7 @@ async function start(managed: boolean) {
     limits: new RequestLimits(defaultLimits, Date.now),
     cluster: { peerAccess, identity },
   } as unknown as ServerContext;
-  const route = duplex(NodeService.method.commit, async (call, answer) => {
-    await requireRunningNode(call);
+  const route = duplex(NodeService.method.commit, runningNode, (_, answer) => {
     return {
       take: (bytes) => answer(Buffer.from(bytes)),
       leave: () => undefined,

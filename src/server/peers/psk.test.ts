@@ -7,14 +7,15 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { accessWith } from '../../../test/testkit/network/peer-access.js';
 import { makeCertificate, readCertificate } from '../../../test/testkit/server/certificates.js';
+import { uncheckedNode } from '../../../test/testkit/server/stub-policy.js';
 import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import { defaultLimits } from '../config/limits-config.js';
 import { GrpcServer } from '../grpc/grpc-server.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { Certificates } from '../network/certificates.js';
+import type { ServerContext } from '../rpc/request-context.js';
 import { RequestLog } from '../rpc/request-log.js';
 import { duplex } from '../rpc/route.js';
-import type { ServerContext } from '../rpc/route.js';
 import { NodeClient } from './node-client.js';
 import { peerEndpoints } from './peer-endpoints.js';
 import { connectWithPsk } from './psk-credentials.js';
@@ -33,7 +34,7 @@ async function startNode(secret: SecretSource = () => key, certificates?: Certif
     limits: new RequestLimits(defaultLimits, Date.now),
     cluster: { peerAccess: accessWith(node.secret, secret) },
   } as unknown as ServerContext;
-  const route = duplex(NodeService.method.commit, (_, answer) => ({
+  const route = duplex(NodeService.method.commit, uncheckedNode, (_, answer) => ({
     take: (bytes) => answer(Buffer.from(bytes)),
     leave: () => undefined,
     finish: () => Promise.resolve(),

@@ -1,5 +1,5 @@
 import type { Config } from '../config/config.js';
-import type { Addresses } from '../rpc/route.js';
+import type { Addresses } from '../rpc/request-context.js';
 
 /** The addresses of one node for clients. `web` is empty while browsers cannot trust it. */
 export type NodeAddresses = { readonly server: string; readonly web: string };

@@ -8,7 +8,7 @@ import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
 import type { Config } from '../config/config.js';
 import type { WebServer } from '../http/web-server.js';
-import type { Addresses } from '../rpc/route.js';
+import type { Addresses } from '../rpc/request-context.js';
 import { ownRecords, unlistedAddresses } from './shared-name.js';
 
 /** All in milliseconds. `refuseAfter` is longer than an election. */

@@ -1,5 +1,5 @@
 import { dateHeaders } from '../../wire/date-headers.js';
-import type { ServerContext } from './route.js';
+import type { ServerContext } from './request-context.js';
 
 /** Keeps clients from learning a wrong time from this machine. `set`: adds a header to the response. */
 export function correctDate(

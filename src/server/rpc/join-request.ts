@@ -4,13 +4,12 @@ import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
 import { JoinError } from '../enrolment/join-error.js';
 import type { Joining } from '../enrolment/joining.js';
-import type { RequestContext } from './route.js';
+import type { RequestContext } from './request-context.js';
 
 type Work<T> = (joining: Joining, audit: JoinAudit) => Promise<T>;
 
-/** Runs a request about tokens. Throws METHOD_UNKNOWN unless it has come through the operator's socket. */
+/** Runs an operator's request about tokens. */
 export async function tokenRequest<T>(call: RequestContext, work: Work<T>): Promise<T | { refusal: string }> {
-  if (call.operator === undefined) throw new ChatError('METHOD_UNKNOWN');
   return run(call, work).catch((error: unknown) => ({ refusal: refusalOf(error) }));
 }
 

@@ -1,10 +1,8 @@
 import type { Logger } from 'pino';
 import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Rules } from './policy.js';
 import { Refusal } from './refusal.js';
-
-/** Methods whose calls last for as long as their callers want. */
-const streams: ReadonlySet<string> = new Set(['Subscribe', 'Commit', 'Exchange']);
 
 /** Milliseconds between warnings that the store fails calls. */
 const warnInterval = 60_000;
@@ -143,10 +141,10 @@ export class RequestLog {
     for (const reason of watchedReasons) this.refusals.inc({ reason }, 0);
   }
 
-  begin(method: string): RunningRequest {
+  begin(method: string, rules?: Pick<Rules, 'openEnded'>): RunningRequest {
     let tally = this.tallies.get(method);
     if (!tally) {
-      tally = { labels: { method }, isTimed: !streams.has(method), running: 0, succeeded: 0 };
+      tally = { labels: { method }, isTimed: !rules?.openEnded, running: 0, succeeded: 0 };
       this.tallies.set(method, tally);
     }
     tally.running += 1;

@@ -1,6 +1,8 @@
+import type { DescMethod } from '@bufbuild/protobuf';
 import type { Caller } from '../../chat/context/types.js';
 import type { PayloadPart } from '../../model/slack/payload-part.js';
-import type { RequestContext } from '../rpc/route.js';
+import type { BotRules } from '../auth/bot-scopes.js';
+import type { RequestContext } from '../rpc/request-context.js';
 
 /** Its message is Slack's name for the error. */
 export class SlackError extends Error {}
@@ -14,9 +16,9 @@ export type SlackCall = {
 };
 
 export type SlackMethod = {
-  /** The RPC whose scope and limits apply. */
-  readonly rpc: string;
-  /** A token that only posts may call it too. The method must show such a token nothing but the bot's own messages. */
-  readonly forNotifiers?: true;
+  /** The method whose route's policy applies. */
+  readonly rpc: DescMethod;
+  /** Exceptions to that policy. */
+  readonly rules?: BotRules;
   readonly handle: (request: SlackCall) => Promise<object>;
 };

@@ -1,3 +1,11 @@
+import { AccountService } from '../../api/holdfast/v1/account_pb.js';
+import { ClusterService } from '../../api/holdfast/v1/cluster_pb.js';
+import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
+import { FileService } from '../../api/holdfast/v1/file_pb.js';
+import { InteractionService } from '../../api/holdfast/v1/interaction_pb.js';
+import { MessageService } from '../../api/holdfast/v1/message_pb.js';
+import { PeopleService } from '../../api/holdfast/v1/people_pb.js';
+import { ThreadService } from '../../api/holdfast/v1/thread_pb.js';
 import { deleteMessage, getPermalink, postEphemeral } from './chat-methods.js';
 import {
   conversationInfo,
@@ -17,31 +25,41 @@ import { pin, react } from './reaction-methods.js';
 import { openConnection } from './socket-mode/open-connection.js';
 import { botInfo, listUsers, teamInfo, testAuth, userInfo } from './user-methods.js';
 
+const notifying = { forNotifiers: true };
+/** Posts have a limit of their own (`BotGuard.countPost`). */
+const posting = { forNotifiers: true, uncounted: true };
+
 export const slackMethods = new Map<string, SlackMethod>([
-  ['apps.connections.open', { rpc: 'Subscribe', handle: openConnection }],
-  ['auth.test', { rpc: 'GetAccount', forNotifiers: true, handle: testAuth }],
-  ['bots.info', { rpc: 'GetProfiles', handle: botInfo }],
-  ['chat.postMessage', { rpc: 'SendMessage', forNotifiers: true, handle: postOrAlert }],
-  ['chat.update', { rpc: 'EditMessage', forNotifiers: true, handle: updateOrAlert }],
-  ['chat.delete', { rpc: 'DeleteMessages', forNotifiers: true, handle: deleteMessage }],
-  ['chat.postEphemeral', { rpc: 'PostEphemeral', handle: postEphemeral }],
-  ['chat.getPermalink', { rpc: 'GetMessages', forNotifiers: true, handle: getPermalink }],
-  ['conversations.list', { rpc: 'ListConversations', handle: listConversations }],
-  ['conversations.info', { rpc: 'GetConversation', handle: conversationInfo }],
-  ['conversations.join', { rpc: 'GetConversation', handle: joinConversation }],
-  ['conversations.open', { rpc: 'GetConversation', handle: openConversation }],
-  ['conversations.members', { rpc: 'ListMembers', handle: listMembers }],
-  ['conversations.history', { rpc: 'ListMessages', handle: history }],
-  ['conversations.replies', { rpc: 'ListAnswers', handle: replies }],
-  ['conversations.create', { rpc: 'CreateGroup', handle: createConversation }],
-  ['conversations.invite', { rpc: 'AddMembers', handle: invite }],
-  ['conversations.setTopic', { rpc: 'UpdateGroup', handle: setTopic }],
-  ['files.getUploadURLExternal', { rpc: 'CreateFile', handle: getUploadUrl }],
-  ['files.completeUploadExternal', { rpc: 'SendMessage', handle: completeUpload }],
-  ['reactions.add', { rpc: 'React', forNotifiers: true, handle: async (request) => react(request, false) }],
-  ['reactions.remove', { rpc: 'React', forNotifiers: true, handle: async (request) => react(request, true) }],
-  ['pins.add', { rpc: 'PinMessage', handle: pin }],
-  ['team.info', { rpc: 'GetStatus', handle: teamInfo }],
-  ['users.info', { rpc: 'GetProfiles', handle: userInfo }],
-  ['users.list', { rpc: 'ListMembers', handle: listUsers }],
+  ['apps.connections.open', { rpc: MessageService.method.subscribe, handle: openConnection }],
+  ['auth.test', { rpc: AccountService.method.getAccount, rules: notifying, handle: testAuth }],
+  ['bots.info', { rpc: PeopleService.method.getProfiles, handle: botInfo }],
+  ['chat.postMessage', { rpc: MessageService.method.sendMessage, rules: posting, handle: postOrAlert }],
+  ['chat.update', { rpc: MessageService.method.editMessage, rules: posting, handle: updateOrAlert }],
+  ['chat.delete', { rpc: MessageService.method.deleteMessages, rules: notifying, handle: deleteMessage }],
+  ['chat.postEphemeral', { rpc: InteractionService.method.postEphemeral, handle: postEphemeral }],
+  ['chat.getPermalink', { rpc: MessageService.method.getMessages, rules: notifying, handle: getPermalink }],
+  ['conversations.list', { rpc: ConversationService.method.listConversations, handle: listConversations }],
+  ['conversations.info', { rpc: ConversationService.method.getConversation, handle: conversationInfo }],
+  ['conversations.join', { rpc: ConversationService.method.getConversation, handle: joinConversation }],
+  ['conversations.open', { rpc: ConversationService.method.getConversation, handle: openConversation }],
+  ['conversations.members', { rpc: ConversationService.method.listMembers, handle: listMembers }],
+  ['conversations.history', { rpc: MessageService.method.listMessages, handle: history }],
+  ['conversations.replies', { rpc: ThreadService.method.listAnswers, handle: replies }],
+  ['conversations.create', { rpc: ConversationService.method.createGroup, handle: createConversation }],
+  ['conversations.invite', { rpc: ConversationService.method.addMembers, handle: invite }],
+  ['conversations.setTopic', { rpc: ConversationService.method.updateGroup, handle: setTopic }],
+  ['files.getUploadURLExternal', { rpc: FileService.method.createFile, handle: getUploadUrl }],
+  ['files.completeUploadExternal', { rpc: MessageService.method.sendMessage, handle: completeUpload }],
+  [
+    'reactions.add',
+    { rpc: MessageService.method.react, rules: notifying, handle: async (request) => react(request, false) },
+  ],
+  [
+    'reactions.remove',
+    { rpc: MessageService.method.react, rules: notifying, handle: async (request) => react(request, true) },
+  ],
+  ['pins.add', { rpc: MessageService.method.pinMessage, handle: pin }],
+  ['team.info', { rpc: ClusterService.method.getStatus, handle: teamInfo }],
+  ['users.info', { rpc: PeopleService.method.getProfiles, handle: userInfo }],
+  ['users.list', { rpc: ConversationService.method.listMembers, handle: listUsers }],
 ]);

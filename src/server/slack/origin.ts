@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import type { RequestContext } from '../rpc/route.js';
+import type { RequestContext } from '../rpc/request-context.js';
 
 /**
  * Where a bot reaches the service, such as `https://chat.example`: the public URL, or else the address that it has called.

@@ -9,8 +9,9 @@ import { ClientAddresses } from '../../../src/server/limits/client-address.js';
 import { RequestLimits } from '../../../src/server/limits/request-limits.js';
 import type { ServerCertificates } from '../../../src/server/network/tls-server.js';
 import { routes } from '../../../src/server/routes/routes.js';
+import type { ServerContext } from '../../../src/server/rpc/request-context.js';
 import { RequestLog } from '../../../src/server/rpc/request-log.js';
-import type { Route, ServerContext } from '../../../src/server/rpc/route.js';
+import type { Route } from '../../../src/server/rpc/route.js';
 
 export type PortOptions = {
   /** They replace the routes of their methods. */

@@ -12,9 +12,9 @@ import { MeteredWebSocket, normalClosure } from '../../exchange/metered-websocke
 import type { MemoryHold } from '../../limits/request-memory.js';
 import { maxRequestBytes } from '../../rpc/parse-request.js';
 import { Refusal } from '../../rpc/refusal.js';
+import { RequestContext } from '../../rpc/request-context.js';
+import type { ServerContext } from '../../rpc/request-context.js';
 import type { RequestLog } from '../../rpc/request-log.js';
-import { RequestContext } from '../../rpc/route.js';
-import type { ServerContext } from '../../rpc/route.js';
 import { parseJson } from '../arguments.js';
 import { appId } from '../ids.js';
 import { SlackError } from '../method.js';

@@ -40,7 +40,7 @@ export async function respond(
   if (!found) throw new SlackError('expired_url');
   const { bot: caller, details } = found;
   call.limits.call(caller.sessionId);
-  requireScope(call.chat, caller, 'SendMessage');
+  requireScope(call.chat, caller, { bots: 'write' });
   const [type, conversationId = '', accountId = '', threadTs, ts = '', id = ''] = details;
   const fixed = { channel: channelId(conversationId), user: slackId('U', accountId), ts };
   const args = argumentsOf({ thread_ts: threadTs, ...body, ...fixed });

@@ -1,9 +1,0 @@
-import { AccountService } from '../../../api/holdfast/v1/account_pb.js';
-import { authenticate } from '../../auth/authenticate.js';
-import { unary } from '../../rpc/route.js';
-
-export const changePassword = unary(AccountService.method.changePassword, 'long', async (call, request) => {
-  const caller = await authenticate(call);
-  await call.chat.accounts.changePassword(caller, request);
-  return {};
-});

@@ -1,0 +1,70 @@
+import { ClusterService, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
+import { maxPageSize } from '../../chat/paging/paging.js';
+import { maxTextBytes } from '../../model/limits.js';
+import type { BackupSchedule } from '../../model/types.js';
+import { authenticate } from '../auth/authenticate.js';
+import { actorOf, anybody, sessionOrOperator } from '../auth/policies.js';
+import { encodeBackupSchedule } from '../codec/encode-backup.js';
+import type { RequestContext } from '../rpc/request-context.js';
+import { unary } from '../rpc/route.js';
+import type { Route } from '../rpc/route.js';
+import { publicClusterId } from '../status/public-cluster-id.js';
+
+const { method } = ClusterService;
+
+/** Operators have to see the status when nobody can sign in, too. */
+const statusPolicy = { ...sessionOrOperator, bots: 'read', breakGlass: true, priority: 'exempt' } as const;
+
+export const clusterRoutes: readonly Route[] = [
+  unary(method.getStatus, 'read', statusPolicy, async (call, request) => {
+    const { quotaBytes, packs } = call.cluster;
+    const mayProbe = request.probeRaftPort && call.operator !== undefined;
+    const [status, raftProbes = [], schedule] = await Promise.all([
+      call.cluster.status(),
+      mayProbe ? call.cluster.leadership?.probeOwnRaftPort() : undefined,
+      visibleSchedule(call),
+    ]);
+    return {
+      ...status,
+      raftProbes,
+      nodes: [...status.nodes],
+      url: call.addresses.url ?? '',
+      servers: [...call.addresses.servers],
+      webServers: [...call.addresses.webServers],
+      ...(packs && {
+        packs: {
+          messages: BigInt(packs.messages),
+          bytes: BigInt(packs.bytes),
+          waitingMessages: BigInt(packs.waiting),
+        },
+      }),
+      ...(schedule && { backupSchedule: encodeBackupSchedule(schedule) }),
+      limits: { quotaBytes: BigInt(quotaBytes), textBytes: maxTextBytes, pageSize: maxPageSize },
+    };
+  }),
+
+  // Needs no login: checking one can take a round trip to the leader, which would add to the measured time.
+  unary(method.ping, 'read', { ...anybody, breakGlass: true, priority: 'exempt' }, ({ cluster }) => {
+    const { identity, ready, cachedNode } = cluster;
+    return {
+      ready: ready && cachedNode?.role !== NodeRole.LEARNER,
+      ...(identity && {
+        nodeId: identity.nodeId,
+        clusterId: publicClusterId(identity.clusterId),
+      }),
+    };
+  }),
+];
+
+/** Only for those who may see the last backup, because it names paths and errors. */
+async function visibleSchedule(call: RequestContext): Promise<BackupSchedule | undefined> {
+  const schedule = call.scheduledBackups?.schedule;
+  if (!schedule || call.operator !== undefined) return schedule;
+  try {
+    const caller = await authenticate(call, statusPolicy, 'cached');
+    await call.chat.backups.get(await actorOf(call, caller));
+    return schedule;
+  } catch {
+    return undefined;
+  }
+}

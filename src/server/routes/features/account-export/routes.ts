@@ -1,0 +1,15 @@
+import { AccountService } from '../../../../api/holdfast/v1/account_pb.js';
+import { AdminService } from '../../../../api/holdfast/v1/admin_pb.js';
+import { admin, session } from '../../../auth/policies.js';
+import { unary } from '../../../rpc/route.js';
+import type { Route } from '../../../rpc/route.js';
+
+export const accountExportRoutes: readonly Route[] = [
+  unary(AccountService.method.exportAccount, 'long', session, async (call, request, caller) =>
+    call.chat.accountFiles.own(caller, request.pageToken),
+  ),
+
+  unary(AdminService.method.exportManagedAccount, 'long', admin, async (call, request, actor) =>
+    call.chat.accountFiles.ofOther(actor, request),
+  ),
+];

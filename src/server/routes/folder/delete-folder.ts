@@ -1,9 +1,0 @@
-import { FolderService } from '../../../api/holdfast/v1/folder_pb.js';
-import { authenticate } from '../../auth/authenticate.js';
-import { unary } from '../../rpc/route.js';
-
-export const deleteFolder = unary(FolderService.method.deleteFolder, 'change', async (call, request) => {
-  const caller = await authenticate(call);
-  await call.chat.folders.delete(caller, request.folderId);
-  return {};
-});

@@ -1,0 +1,23 @@
+import { JoinTokenService } from '../../api/holdfast/internal/v1/join_token_pb.js';
+import { operatorOnly } from '../auth/policies.js';
+import { tokenRequest } from '../rpc/join-request.js';
+import { unary } from '../rpc/route.js';
+import type { Route } from '../rpc/route.js';
+
+const { method } = JoinTokenService;
+
+export const joinTokenRoutes: readonly Route[] = [
+  unary(method.createJoinToken, 'change', operatorOnly, async (call, request) =>
+    tokenRequest(call, async ({ tokens }, audit) =>
+      tokens.create(request.lifetimeSeconds * 1_000, request.maxUses, audit),
+    ),
+  ),
+
+  unary(method.listJoinTokens, 'read', operatorOnly, async (call) =>
+    tokenRequest(call, async ({ tokens }) => ({ tokens: await tokens.list() })),
+  ),
+
+  unary(method.revokeJoinToken, 'change', operatorOnly, async (call, { id }) =>
+    tokenRequest(call, async ({ tokens }, audit) => ({ info: await tokens.revoke(id, audit) })),
+  ),
+];

@@ -1,9 +1,0 @@
-import { MailService } from '../../../api/holdfast/v1/mail_pb.js';
-import { authenticate } from '../../auth/authenticate.js';
-import { encodeMail } from '../../codec/encode-mail.js';
-import { unary } from '../../rpc/route.js';
-
-export const confirmMail = unary(MailService.method.confirmMail, 'change', async (call, { code }) => {
-  const caller = await authenticate(call);
-  return { mail: encodeMail(await call.chat.mail.confirm(caller, code)) };
-});

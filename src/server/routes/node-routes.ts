@@ -1,0 +1,133 @@
+import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
+import type { Piece as ApiPiece } from '../../api/holdfast/internal/v1/node_pb.js';
+import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { asRefusal } from '../../chat/files/blob-errors.js';
+import { BlobError } from '../../storage/blobs/blob-store.js';
+import type { Chunk } from '../../storage/blobs/blob-store.js';
+import { clusterNode, policy, runningNode } from '../auth/policies.js';
+import { requireNode } from '../auth/require-node.js';
+import { ForwardingHandler } from '../forwarding/forwarding-handler.js';
+import { dataBytes } from '../grpc/data-bytes.js';
+import { generatorStream } from '../rpc/generator-stream.js';
+import type { RequestContext } from '../rpc/request-context.js';
+import { duplex, stream, unary } from '../rpc/route.js';
+import type { Route } from '../rpc/route.js';
+import type { LocalChunks } from '../status/cluster.js';
+
+const { method } = NodeService;
+
+/**
+ * Without a majority, `backup` and `recover` collect chunks with nothing but a node's folder. They read the bucket
+ * themselves, so a stolen folder gets no access to it here.
+ */
+const chunkReader = policy(clusterNode, async (call): Promise<'readHere' | 'readFromDisk'> => {
+  requireNode(call);
+  if (await call.cluster.peerAccess?.mayUseData(call)) return 'readHere';
+  if ((await call.cluster.node()).health === NodeHealth.NO_QUORUM) return 'readFromDisk';
+  throw new ChatError('TOKEN_MALFORMED');
+});
+
+/** An old copy of a folder has old secrets, and is the one that has to hear the witnesses. */
+const nodeOrOldCopy = policy(clusterNode, (call) => {
+  if (call.misdirected || !call.cluster.peerAccess?.hasMemberKey(call)) requireNode(call);
+});
+
+export const coreNodeRoutes: readonly Route[] = [
+  unary(method.getNode, 'read', clusterNode, async (call, { probe, logEnd }) => {
+    if (!probe) {
+      const node = await call.cluster.node();
+      const end =
+        logEnd && node.health !== NodeHealth.HEALTHY ? await call.cluster.ownCopy?.logEnd() : undefined;
+      return { node, ...(end && { logEnd: { ...end, term: BigInt(end.term), index: BigInt(end.index) } }) };
+    }
+    const { cachedNode, clock, settingDigests } = call.cluster;
+    return {
+      node: cachedNode ?? {},
+      ...(settingDigests && { settings: settingDigests }),
+      clock: {
+        wallTime: clock.machine.wall(),
+        ...(clock.anchored && { serviceTime: clock.now() }),
+        confirmed: clock.confirmedNow() !== undefined,
+      },
+    };
+  }),
+
+  unary(method.shareLive, 'read', runningNode, (call, request) => {
+    const typing = request.typing.map(({ conversationId, accountId, username, threadSeq }) => ({
+      ...{ conversationId, accountId, username },
+      ...(threadSeq > 0n && { threadSeq: Number(threadSeq) }),
+    }));
+    const calls = request.calls.map(({ conversationId, accountId, username, toAccountId, content }) => ({
+      ...{ conversationId, accountId, username, toAccountId, content },
+    }));
+    call.chat.live.receive({ present: request.present, typing, calls });
+    return {};
+  }),
+
+  duplex(method.commit, { ...runningNode, openEnded: true }, (call, answer, { commitSecret }) => {
+    const { forwardingTarget } = call.cluster;
+    if (!forwardingTarget) throw new ChatError('STORE_UNAVAILABLE');
+    return new ForwardingHandler(forwardingTarget, commitSecret, answer);
+  }),
+
+  unary(method.takePiece, 'long', runningNode, async (call, request) => {
+    const taking = localChunks(call).take(decodeChunk(request.piece), request.holder);
+    await taking.catch((error: unknown) => {
+      throw asRefusal(error);
+    });
+    return {};
+  }),
+
+  stream(
+    method.readPiece,
+    chunkReader,
+    (call, { piece, from, to }, source) => {
+      const bytes = localChunks(call)[source](decodeChunk(piece), from, to);
+      return { items: generatorStream(orNotFound(bytes)) };
+    },
+    (data: Uint8Array) => ({ data }),
+    dataBytes,
+  ),
+
+  unary(method.removePieces, 'long', runningNode, async (call, request) => {
+    await localChunks(call).removeHere(request.names);
+    return {};
+  }),
+
+  unary(method.getCandidacy, 'read', clusterNode, async (call) => {
+    return (await call.cluster.leadership?.candidacy()) ?? {};
+  }),
+
+  unary(method.probeRaftPort, 'long', clusterNode, async (call, request) => {
+    const reachable = await call.cluster.leadership?.probeRaftPort(request.nodeId, request.timeout);
+    return reachable === undefined ? {} : { reachable };
+  }),
+
+  unary(method.witness, 'read', nodeOrOldCopy, async (call, { testimony }) => {
+    const isProven = async () => (await call.cluster.peerAccess?.mayUseData(call)) === true;
+    return { testimony: (await call.cluster.witnesses?.respond(call.sender, testimony, isProven)) ?? '' };
+  }),
+];
+
+/** The chunks of files that this node shares with the others. Throws STORE_UNAVAILABLE on a single server. */
+function localChunks(call: RequestContext): LocalChunks {
+  const chunks = call.cluster.localChunks;
+  if (!chunks) throw new ChatError('STORE_UNAVAILABLE');
+  return chunks;
+}
+
+function decodeChunk(piece: ApiPiece | undefined): Chunk {
+  const { name = '', size = 0, hashes = new Uint8Array() } = piece ?? {};
+  return { name, size, hashes };
+}
+
+/** A node that was away has not fetched every piece yet, which is no error for its log. Its own reconciler reports damage. */
+async function* orNotFound(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, undefined> {
+  try {
+    yield* bytes;
+  } catch (cause) {
+    const isMissing = cause instanceof BlobError && cause.code === 'MISSING';
+    throw isMissing ? new ChatError('FILE_NOT_FOUND', { cause }) : cause;
+  }
+}

@@ -1,9 +1,0 @@
-import { PeopleService } from '../../../api/holdfast/v1/people_pb.js';
-import { authenticate } from '../../auth/authenticate.js';
-import { unary } from '../../rpc/route.js';
-
-export const block = unary(PeopleService.method.block, 'change', async (call, { username }) => {
-  const caller = await authenticate(call);
-  await call.chat.blocks.block(caller, username);
-  return {};
-});

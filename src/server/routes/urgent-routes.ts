@@ -1,0 +1,61 @@
+import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
+import { encodeTimelineEntry } from '../../wire/urgent-timeline.js';
+import { encodePolicy } from '../../wire/urgent.js';
+import { session } from '../auth/policies.js';
+import { decodeSeq } from '../codec/decode.js';
+import { encodeMessage } from '../codec/encode.js';
+import { unary } from '../rpc/route.js';
+import type { Route } from '../rpc/route.js';
+
+const { method } = UrgentService;
+
+export const urgentRoutes: readonly Route[] = [
+  unary(
+    method.acknowledgeMessage,
+    'change',
+    { ...session, breakGlass: true, priority: 'send' },
+    async (call, request, caller) => {
+      const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
+      return { message: encodeMessage(await call.chat.urgent.acknowledge(caller, target)) };
+    },
+  ),
+
+  unary(
+    method.cancelUrgent,
+    'change',
+    { ...session, bots: 'write', breakGlass: true, priority: 'send' },
+    async (call, request, caller) => {
+      const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
+      return { message: encodeMessage(await call.chat.urgent.cancel(caller, target)) };
+    },
+  ),
+
+  unary(
+    method.listUrgentTimeline,
+    'read',
+    { ...session, bots: 'read', breakGlass: true },
+    async (call, request, caller) => {
+      const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
+      const { entries, ...rest } = await call.chat.urgent.timeline(caller, target, request);
+      return { entries: entries.map(encodeTimelineEntry), ...rest };
+    },
+  ),
+
+  unary(method.previewUrgent, 'read', { ...session, breakGlass: true }, async (call, request, caller) => {
+    const { people, count } = await call.chat.messages.previewUrgent(
+      caller,
+      request.conversationId,
+      request.text,
+    );
+    return { recipients: people.map(({ accountId, username }) => ({ accountId, username })), count };
+  }),
+
+  unary(
+    method.getEscalationPolicy,
+    'read',
+    { ...session, bots: 'read', breakGlass: true },
+    async (call, request, caller) => {
+      return { policy: encodePolicy(await call.chat.escalationPolicies.get(caller, request.conversationId)) };
+    },
+  ),
+];

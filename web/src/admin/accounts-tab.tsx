@@ -7,7 +7,7 @@ import { useMoreNearEnd, useNameSearch } from '../people/use-name-search.js';
 import { useSession } from '../session/session-context.js';
 import { Avatar } from '../people/avatar.js';
 import { Button } from '../ui/controls/button.js';
-import { MoreIcon } from '../ui/icons/secondary-icons.js';
+import { MoreIcon } from '../ui/icons/icons.js';
 import { MenuButton } from '../ui/menus/menu-button.js';
 import { Notice } from '../ui/feedback/notice.js';
 import { onReturn } from '../browser/on-return.js';

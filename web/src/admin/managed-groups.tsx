@@ -6,7 +6,7 @@ import rows from '../ui/styles/settings-row.module.css';
 import type { Named } from '../people/name-search.js';
 import { useNameSearch } from '../people/use-name-search.js';
 import { Button } from '../ui/controls/button.js';
-import { MoreIcon } from '../ui/icons/secondary-icons.js';
+import { MoreIcon } from '../ui/icons/icons.js';
 import { MenuButton } from '../ui/menus/menu-button.js';
 import type { MenuItem } from '../ui/menus/menu.js';
 import { Notice } from '../ui/feedback/notice.js';

@@ -1,6 +1,6 @@
 import details from '../ui/styles/details.module.css';
 import { t } from '../i18n/translate.js';
-import { BotIcon } from '../ui/icons/bot-icon.js';
+import { BotIcon } from '../ui/icons/icons.js';
 import styles from './bots.module.css';
 
 /** Leads from a group's details to its bots. */

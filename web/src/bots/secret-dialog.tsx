@@ -5,7 +5,7 @@ import { IconButton } from '../ui/controls/icon-button.js';
 import choice from '../ui/styles/choice.module.css';
 import details from '../ui/styles/details.module.css';
 import { copyText } from '../ui/feedback/copy-text.js';
-import { CopyIcon } from '../ui/icons/secondary-icons.js';
+import { CopyIcon } from '../ui/icons/icons.js';
 import { Dialog } from '../ui/layout/dialog.js';
 import { t } from '../i18n/translate.js';
 import styles from './bots.module.css';

@@ -2,7 +2,7 @@ import { maxCallMembers } from '../../../src/client/rpc/call-signal-client.js';
 import type { Conversation, Target } from '../../../src/client/types.js';
 import { IconButton } from '../ui/controls/icon-button.js';
 import { t } from '../i18n/translate.js';
-import { CameraIcon, PhoneIcon } from './call-icons.js';
+import { CameraIcon, PhoneIcon } from '../ui/icons/icons.js';
 import styles from './call-buttons.module.css';
 import { useCallManager } from './use-call-manager.js';
 

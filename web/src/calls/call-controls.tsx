@@ -1,6 +1,5 @@
-import { MicrophoneIcon } from '../ui/icons/secondary-icons.js';
+import { HangUpIcon, MicrophoneIcon, MicrophoneOffIcon } from '../ui/icons/icons.js';
 import { t } from '../i18n/translate.js';
-import { HangUpIcon } from './call-icons.js';
 import type { Line, CallManagerView } from './call-manager.js';
 import { RoundButton } from './round-button.js';
 import { useCallManager } from './use-call-manager.js';
@@ -16,7 +15,7 @@ export function MuteButton({ line: { media, sending } }: { readonly line: Line }
       look={muted ? 'lit' : 'plain'}
       onClick={() => media.setMuted(!muted)}
     >
-      <MicrophoneIcon off={muted} />
+      {muted ? <MicrophoneOffIcon /> : <MicrophoneIcon />}
     </RoundButton>
   );
 }

@@ -4,7 +4,7 @@ import { usePeople, useSession } from '../session/session-context.js';
 import { Avatar } from '../people/avatar.js';
 import { Button } from '../ui/controls/button.js';
 import { t } from '../i18n/translate.js';
-import { PhoneIcon } from './call-icons.js';
+import { PhoneIcon } from '../ui/icons/icons.js';
 import styles from './call-panel.module.css';
 import { CallStage } from './call-stage.js';
 import { useCallManager } from './use-call-manager.js';

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { targetOfConversation } from '../../../src/client/rules/conversation-names.js';
 import { classes } from '../ui/styles/classes.js';
 import { t } from '../i18n/translate.js';
-import { CameraIcon, PhoneIcon } from './call-icons.js';
+import { CameraIcon, PhoneIcon } from '../ui/icons/icons.js';
 import { callDetail, callText, callTitle, isMissed } from '../model/messages/call-text.js';
 import type { SeenCall } from '../model/messages/call-text.js';
 import styles from './call-row.module.css';

@@ -1,5 +1,12 @@
 import { useLayoutEffect, useRef, useState } from 'react';
-import { MessageIcon } from '../ui/icons/file-icons.js';
+import {
+  CameraIcon,
+  CameraOffIcon,
+  FullScreenIcon,
+  MessageIcon,
+  ScreenIcon,
+  SettingsIcon,
+} from '../ui/icons/icons.js';
 import { usePeople, useSession } from '../session/session-context.js';
 import { classes } from '../ui/styles/classes.js';
 import { focusIfLost } from '../ui/input/focus.js';
@@ -7,7 +14,6 @@ import { Notice } from '../ui/feedback/notice.js';
 import { usePhone } from '../browser/use-media.js';
 import { t } from '../i18n/translate.js';
 import { CallStatus, HangUpButton, MuteButton } from './call-controls.js';
-import { CameraIcon, DevicesIcon, FullScreenIcon, ScreenIcon } from './call-icons.js';
 import styles from './call-stage.module.css';
 import { CallTile } from './call-tile.js';
 import { DeviceChoice } from './device-choice.js';
@@ -84,7 +90,7 @@ export function CallStage({ line }: { readonly line: Line }) {
             look={sending.video === 'camera' ? 'lit' : 'plain'}
             onClick={() => toggle('camera')}
           >
-            <CameraIcon off={sending.video !== 'camera'} />
+            {sending.video === 'camera' ? <CameraIcon /> : <CameraOffIcon />}
           </RoundButton>
           {'getDisplayMedia' in navigator.mediaDevices && (
             <RoundButton
@@ -101,7 +107,7 @@ export function CallStage({ line }: { readonly line: Line }) {
             aria-expanded={isChoosing}
             onClick={() => setIsChoosing(!isChoosing)}
           >
-            <DevicesIcon />
+            <SettingsIcon />
           </RoundButton>
           {mayFill && (
             <RoundButton

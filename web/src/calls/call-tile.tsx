@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { usePeople } from '../session/session-context.js';
 import { Avatar } from '../people/avatar.js';
 import { classes } from '../ui/styles/classes.js';
-import { MicrophoneIcon } from '../ui/icons/secondary-icons.js';
+import { MicrophoneOffIcon } from '../ui/icons/icons.js';
 import { t } from '../i18n/translate.js';
 import type { Tracks } from './media/webrtc-connection.js';
 import styles from './call-tile.module.css';
@@ -54,7 +54,7 @@ export function CallTile({ username, tracks, muted, video, state, isOwn = false 
         <span className={styles.state}>{waits ? t(`calls.${state}`) : t('calls.sharing')}</span>
       )}
       <span className={classes(styles.name, isOwn && picture && !muted && styles.needless)}>
-        {muted && <MicrophoneIcon off size={14} />}
+        {muted && <MicrophoneOffIcon size={14} />}
         <bdi>{isOwn ? t('calls.you') : people.nameOf(username)}</bdi>
         {muted && <span className="hidden-but-read">{t('calls.muted')}</span>}
       </span>

@@ -1,14 +1,13 @@
 import { useEffect } from 'react';
 import { routeOf } from '../model/conversations/routes.js';
 import { usePeople } from '../session/session-context.js';
-import { CloseIcon } from '../ui/icons/icons.js';
+import { CameraIcon, CloseIcon, PhoneIcon, ScreenIcon } from '../ui/icons/icons.js';
 import { askBeforeLeaving } from '../browser/ask-before-leaving.js';
 import { keepAwake } from '../browser/keep-awake.js';
 import { formatRoute } from '../navigation/route.js';
 import { t } from '../i18n/translate.js';
 import { AboveDialogs } from './above-dialogs.js';
 import { CallStatus, HangUpButton, MuteButton } from './call-controls.js';
-import { CameraIcon, PhoneIcon, ScreenIcon } from './call-icons.js';
 import styles from './calls.module.css';
 import { IncomingCall } from './incoming-call.js';
 import type { Line } from './call-manager.js';

@@ -6,7 +6,7 @@ import { Avatar } from '../people/avatar.js';
 import { focusIfLost } from '../ui/input/focus.js';
 import { go } from '../navigation/route.js';
 import { t } from '../i18n/translate.js';
-import { CameraIcon, HangUpIcon, PhoneIcon } from './call-icons.js';
+import { CameraIcon, HangUpIcon, PhoneIcon } from '../ui/icons/icons.js';
 import type { Caller } from './signaling/call-view.js';
 import styles from './calls.module.css';
 import { RoundButton } from './round-button.js';

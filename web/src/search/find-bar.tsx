@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { focusWriting } from '../ui/input/focus.js';
-import { CloseIcon, Icon, SearchIcon } from '../ui/icons/icons.js';
+import { ChevronDownIcon, ChevronUpIcon, CloseIcon, SearchIcon } from '../ui/icons/icons.js';
 import { IconButton } from '../ui/controls/icon-button.js';
 import { forNames, isConverting } from '../ui/input/typing.js';
 import { hotkeyOf } from '../ui/input/use-hotkeys.js';
@@ -118,14 +118,10 @@ export function FindBar({ conversationId, onShow, onClose }: FindBarProps) {
         </span>
       </div>
       <IconButton label={t('search.older')} disabled={isAlone} onClick={() => step(1)}>
-        <Icon>
-          <path d="m5 12.500 5-5 5 5" />
-        </Icon>
+        <ChevronUpIcon />
       </IconButton>
       <IconButton label={t('search.newer')} disabled={isAlone} onClick={() => step(-1)}>
-        <Icon>
-          <path d="m5 7.500 5 5 5-5" />
-        </Icon>
+        <ChevronDownIcon />
       </IconButton>
       <IconButton label={t('search.stop')} onClick={leave}>
         <CloseIcon />

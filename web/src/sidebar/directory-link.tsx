@@ -1,6 +1,6 @@
 import { t } from '../i18n/translate.js';
 import { useStanding } from '../session/service-role.js';
-import { CompassIcon } from '../ui/icons/secondary-icons.js';
+import { CompassIcon } from '../ui/icons/icons.js';
 import { ViewLink } from './view-link.js';
 
 /** Leads to the open groups, of which guests see none. */

@@ -2,7 +2,7 @@ import { notificationLevel } from '../../../src/client/notifications/notificatio
 import { useNow } from '../model/conversations/use-now.js';
 import { useChat } from '../session/session-context.js';
 import { t } from '../i18n/translate.js';
-import { ThreadIcon } from '../ui/icons/thread-icon.js';
+import { ThreadIcon } from '../ui/icons/icons.js';
 import { ViewLink } from './view-link.js';
 
 /** Above the conversations, once a group has threads: leads to those that the user follows. */

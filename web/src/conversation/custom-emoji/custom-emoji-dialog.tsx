@@ -18,7 +18,7 @@ import { useAction } from '../../ui/feedback/use-action.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { TextField } from '../../ui/controls/text-field.js';
-import { TrashIcon } from '../../ui/icons/secondary-icons.js';
+import { TrashIcon } from '../../ui/icons/icons.js';
 import { forNames } from '../../ui/input/typing.js';
 import { EmojiPicture } from './emoji-picture.js';
 import { matchingEmoji, useCustomEmoji } from './use-custom-emoji.js';

@@ -6,7 +6,7 @@ import { fileSize } from '../../../../src/client/files/file-name.js';
 import type { Message, SentFiles } from '../../../../src/client/types.js';
 import { FileRow } from '../../files/viewer/file-row.js';
 import { isSeen } from '../../files/file-types/file-kind.js';
-import { PlayIcon } from '../../ui/icons/file-icons.js';
+import { PlayIcon } from '../../ui/icons/icons.js';
 import { Picture } from '../../files/pictures/picture.js';
 import { useFileClient } from '../../files/transfer/use-file-client.js';
 import { Viewer } from '../../files/viewer/viewer.js';

@@ -3,12 +3,18 @@ import { rightsIn } from '../../../../src/client/rules/group-rights.js';
 import { retentionText } from '../../../../src/client/display-text/retention-text.js';
 import type { Conversation, Group, Message } from '../../../../src/client/types.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
-import { PicturesIcon } from '../../ui/icons/file-icons.js';
+import {
+  AlertIcon,
+  LinkIcon,
+  LogOutIcon,
+  PicturesIcon,
+  PlusIcon,
+  SettingsIcon,
+  TrashIcon,
+} from '../../ui/icons/icons.js';
 import { BotsLink } from '../../bots/bots-link.js';
 import { Avatar } from '../../people/avatar.js';
 import { Button } from '../../ui/controls/button.js';
-import { AlertIcon, PlusIcon } from '../../ui/icons/icons.js';
-import { LinkIcon, LogOutIcon, SettingsIcon, TrashIcon } from '../../ui/icons/secondary-icons.js';
 import { formatRoute } from '../../navigation/route.js';
 import type { Part } from '../../navigation/route.js';
 import { shortDate } from '../../ui/time/times.js';

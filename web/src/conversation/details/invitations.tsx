@@ -8,7 +8,7 @@ import { usePeople, useSession } from '../../session/session-context.js';
 import { useRegistration } from '../../session/use-registration.js';
 import { Button } from '../../ui/controls/button.js';
 import { copyText } from '../../ui/feedback/copy-text.js';
-import { CopyIcon } from '../../ui/icons/secondary-icons.js';
+import { CopyIcon } from '../../ui/icons/icons.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { comingTime } from '../../ui/time/long-times.js';

@@ -2,7 +2,7 @@ import type { Conversation } from '../../../../src/client/types.js';
 import { markUnread } from '../../model/conversations/mark-unread.js';
 import { useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
-import { UnreadIcon } from '../../ui/icons/secondary-icons.js';
+import { UnreadIcon } from '../../ui/icons/icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { t } from '../../i18n/translate.js';

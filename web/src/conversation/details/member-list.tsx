@@ -12,7 +12,7 @@ import { MuteDialog } from '../../notifications/mute-dialog.js';
 import { FullName } from '../../people/full-name.js';
 import { useBlocked, usePeople, useSession } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
-import { MoreIcon } from '../../ui/icons/secondary-icons.js';
+import { MoreIcon } from '../../ui/icons/icons.js';
 import { MenuButton } from '../../ui/menus/menu-button.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { Notice } from '../../ui/feedback/notice.js';

@@ -1,12 +1,11 @@
 import { useState } from 'react';
 import { BlockClient } from '../../../../src/client/rpc/block-client.js';
 import type { Conversation } from '../../../../src/client/types.js';
-import { PicturesIcon } from '../../ui/icons/file-icons.js';
+import { BlockIcon, PeopleIcon, PicturesIcon } from '../../ui/icons/icons.js';
 import { BlockDialog } from '../../people/block-dialog.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
 import { Button } from '../../ui/controls/button.js';
-import { BlockIcon, PeopleIcon } from '../../ui/icons/secondary-icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { formatRoute } from '../../navigation/route.js';
 import { shortDate } from '../../ui/time/times.js';

@@ -11,7 +11,7 @@ import { RadioGroup } from '../../ui/controls/radio-group.js';
 import { TextField } from '../../ui/controls/text-field.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import { DownloadIcon } from '../../ui/icons/file-icons.js';
+import { DownloadIcon } from '../../ui/icons/icons.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import styles from '../../ui/styles/message-dialogs.module.css';
 import ownStyles from './transcript-button.module.css';

@@ -8,7 +8,7 @@ import { ColouredCode } from '../../ui/syntax/coloured-code.js';
 import { useTokens } from '../../ui/syntax/use-tokens.js';
 import { copyText } from '../../ui/feedback/copy-text.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
-import { CopyIcon, WrapIcon } from '../../ui/icons/secondary-icons.js';
+import { CopyIcon, WrapIcon } from '../../ui/icons/icons.js';
 import { t } from '../../i18n/translate.js';
 import styles from './code-block.module.css';
 import { HorizontalScroller } from './horizontal-scroller.js';

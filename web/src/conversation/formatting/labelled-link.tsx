@@ -6,8 +6,7 @@ import type { LabelledLink as Link } from '../../../../src/client/markup/markup-
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';
 import { Notice } from '../../ui/feedback/notice.js';
-import { PicturesIcon } from '../../ui/icons/file-icons.js';
-import { AlertIcon } from '../../ui/icons/icons.js';
+import { AlertIcon, PicturesIcon } from '../../ui/icons/icons.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
 import choice from '../../ui/styles/choice.module.css';

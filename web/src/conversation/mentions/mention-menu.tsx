@@ -13,7 +13,7 @@ import { FullName } from '../../people/full-name.js';
 import { useTeams } from '../../people/use-teams.js';
 import { usePeople, useSession } from '../../session/session-context.js';
 import { Avatar } from '../../people/avatar.js';
-import { PeopleIcon } from '../../ui/icons/secondary-icons.js';
+import { PeopleIcon } from '../../ui/icons/icons.js';
 import { SuggestionMenu } from '../../ui/menus/suggestion-menu.js';
 import type { SuggestingProps, Suggestion } from '../../ui/menus/suggestion-menu.js';
 import { t } from '../../i18n/translate.js';

@@ -1,13 +1,10 @@
 import { useState } from 'react';
 import type { Message } from '../../../../src/client/types.js';
 import { useSession } from '../../session/session-context.js';
-import { MoveIcon } from '../../ui/icons/move-icon.js';
+import { CloseIcon, CopyIcon, ForwardIcon, MoveIcon } from '../../ui/icons/icons.js';
 import { Button } from '../../ui/controls/button.js';
 import { copyText } from '../../ui/feedback/copy-text.js';
-import { CloseIcon } from '../../ui/icons/icons.js';
-import { CopyIcon } from '../../ui/icons/secondary-icons.js';
 import { DeleteMessagesDialog } from './delete-messages-dialog.js';
-import { ForwardIcon } from '../../ui/icons/message-icons.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { t } from '../../i18n/translate.js';
 import styles from './selection-bar.module.css';

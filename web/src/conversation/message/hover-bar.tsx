@@ -1,12 +1,11 @@
 import type { Message } from '../../../../src/client/types.js';
-import { ThreadIcon } from '../../ui/icons/thread-icon.js';
+import { ReplyIcon, ThreadIcon } from '../../ui/icons/icons.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import { t } from '../../i18n/translate.js';
 import styles from './hover-bar.module.css';
 import type { Reader } from '../../model/messages/use-reader.js';
 import { usualEmoji } from '../emoji/emoji-preferences.js';
-import { ReplyIcon } from '../../ui/icons/message-icons.js';
 
 type HoverBarProps = {
   readonly message: Message;

@@ -1,19 +1,34 @@
 import { linkOrigin } from '../../session/service-addresses.js';
-import { EyeIcon, AlertIcon, ClockIcon, PinIcon, PlusIcon, SmileIcon } from '../../ui/icons/icons.js';
+import {
+  AlertIcon,
+  BookmarkIcon,
+  ClockIcon,
+  CopyIcon,
+  EditIcon,
+  EyeIcon,
+  FileIcon,
+  ForwardIcon,
+  LinkIcon,
+  PersonIcon,
+  PinIcon,
+  PlusIcon,
+  PollIcon,
+  ReplyIcon,
+  SelectIcon,
+  SmileIcon,
+  TrashIcon,
+} from '../../ui/icons/icons.js';
 import type { ReactElement } from 'react';
-import { FileIcon } from '../../ui/icons/file-icons.js';
 import { PersonalClient } from '../../../../src/client/rpc/personal-client.js';
 import type { Message } from '../../../../src/client/types.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { soleKind } from '../../../../src/model/content/sole-kind.js';
 import { plainReactions, pollIn } from '../../../../src/client/rules/poll-changes.js';
-import { PollIcon } from '../polls/poll-icon.js';
 import { useSession } from '../../session/session-context.js';
 import { StickerCollection } from '../stickers/sticker-collection.js';
 import { useThreadItems } from '../threads/thread-items.js';
 import type { ThreadItems } from '../threads/thread-items.js';
 import { copyText } from '../../ui/feedback/copy-text.js';
-import { CopyIcon, LinkIcon, PersonIcon, SelectIcon, TrashIcon } from '../../ui/icons/secondary-icons.js';
 import { Menu } from '../../ui/menus/menu.js';
 import type { MenuChoice, MenuItem } from '../../ui/menus/menu.js';
 import { formatRoute, go } from '../../navigation/route.js';
@@ -21,7 +36,6 @@ import { showToast } from '../../ui/feedback/toast.js';
 import { useNarrow } from '../../browser/use-media.js';
 import { markUnread } from '../../model/conversations/mark-unread.js';
 import { isEditable } from '../../model/messages/compose-target.js';
-import { BookmarkIcon, EditIcon, ForwardIcon, ReplyIcon } from '../../ui/icons/message-icons.js';
 import { MenuAnchor } from '../../ui/menus/menu-anchor.js';
 import type { Point } from '../../ui/input/right-click.js';
 import type { RowActions } from '../../model/messages/row-actions.js';

@@ -7,7 +7,7 @@ import { classes } from '../../ui/styles/classes.js';
 import { hueOf } from '../../ui/styles/hue.js';
 import { t } from '../../i18n/translate.js';
 import styles from './message-quote.module.css';
-import { ForwardIcon } from '../../ui/icons/message-icons.js';
+import { ForwardIcon } from '../../ui/icons/icons.js';
 
 /** The message to which another one replies. Undefined while it is loading. `folded`: its sender is blocked. */
 export type Quoted = Message | 'unseen' | 'folded' | undefined;

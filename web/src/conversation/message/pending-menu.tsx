@@ -2,12 +2,10 @@ import type { ReactElement } from 'react';
 import type { OutboxEntry } from '../../../../src/client/outbox/outbox-entry.js';
 import { useSession } from '../../session/session-context.js';
 import { focusWriting } from '../../ui/input/focus.js';
-import { SendIcon } from '../../ui/icons/icons.js';
-import { TrashIcon } from '../../ui/icons/secondary-icons.js';
+import { EditIcon, SendIcon, TrashIcon } from '../../ui/icons/icons.js';
 import { Menu } from '../../ui/menus/menu.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { t } from '../../i18n/translate.js';
-import { EditIcon } from '../../ui/icons/message-icons.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 
 type PendingMenuProps = {

@@ -4,7 +4,7 @@ import { IconButton } from '../../ui/controls/icon-button.js';
 import { t } from '../../i18n/translate.js';
 import type { NewMessage } from '../../model/messages/new-message.js';
 import { PollDialog } from './poll-dialog.js';
-import { PollIcon } from './poll-icon.js';
+import { PollIcon } from '../../ui/icons/icons.js';
 
 type PollButtonProps = { readonly message: NewMessage; readonly isEmpty: boolean };
 

@@ -7,7 +7,7 @@ import { useConversations } from '../../model/conversations/use-conversations.js
 import { useChat, useSession } from '../../session/session-context.js';
 import { classes } from '../../ui/styles/classes.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
-import { Icon } from '../../ui/icons/icons.js';
+import { DoubleCheckIcon } from '../../ui/icons/icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { formatRoute, go } from '../../navigation/route.js';
 import { useAction } from '../../ui/feedback/use-action.js';
@@ -59,9 +59,7 @@ export function ThreadsPage({ id, thread: open }: ThreadsPageProps) {
             disabled={!hasNews || busy}
             onClick={() => void run(() => readAllThreads(model, session.client))}
           >
-            <Icon>
-              <path d="m1.5 10.5 4 4 8-9M10 14l.5.5 8-9" />
-            </Icon>
+            <DoubleCheckIcon />
           </IconButton>
         </PageHeader>
         {problem !== '' && <Notice look="bad">{problem}</Notice>}

@@ -1,13 +1,10 @@
 import type { Message, Thread } from '../../../../src/client/types.js';
-import { EditIcon } from '../../ui/icons/message-icons.js';
+import { BellIcon, EditIcon, MoveIcon, ThreadIcon } from '../../ui/icons/icons.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import type { Reader } from '../../model/messages/use-reader.js';
 import { useSession } from '../../session/session-context.js';
-import { BellIcon } from '../../ui/icons/secondary-icons.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { t } from '../../i18n/translate.js';
-import { MoveIcon } from '../../ui/icons/move-icon.js';
-import { ThreadIcon } from '../../ui/icons/thread-icon.js';
 import { useThread } from './use-thread.js';
 
 /** `first` stands beside replying, `more` among the rarer actions. */

@@ -1,9 +1,8 @@
 import type { Message, Thread } from '../../../../src/client/types.js';
-import { Icon } from '../../ui/icons/icons.js';
+import { NextIcon, ThreadIcon } from '../../ui/icons/icons.js';
 import { formatRoute, useRoute } from '../../navigation/route.js';
 import { t } from '../../i18n/translate.js';
 import { ThreadFacts } from './thread-facts.js';
-import { ThreadIcon } from '../../ui/icons/thread-icon.js';
 import styles from './thread-summary.module.css';
 
 type ThreadSummaryProps = { readonly message: Message; readonly thread: Thread | undefined };
@@ -29,9 +28,7 @@ export function ThreadSummary({ message, thread }: ThreadSummaryProps) {
           <span className={styles.way}>{threadSeq ? t('threads.showThread') : t('threads.answer')}</span>
         </>
       )}
-      <Icon size={14} points>
-        <path d="m7.500 5 5 5-5 5" />
-      </Icon>
+      <NextIcon size={14} />
     </a>
   );
 }

@@ -4,7 +4,7 @@ import { formatRoute, go } from '../../navigation/route.js';
 import { useBlocked } from '../../session/session-context.js';
 import { useHotkeys } from '../../ui/input/use-hotkeys.js';
 import { t } from '../../i18n/translate.js';
-import { ThreadIcon } from '../../ui/icons/thread-icon.js';
+import { ThreadIcon } from '../../ui/icons/icons.js';
 import styles from './unread-threads-bar.module.css';
 import { UnreadMark } from './unread-mark.js';
 import { useUnreadThreads } from './use-thread-list.js';

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Message } from '../../../../src/client/types.js';
-import { ReplyIcon } from '../../ui/icons/message-icons.js';
+import { ReplyIcon } from '../../ui/icons/icons.js';
 import type { RowActions } from '../../model/messages/row-actions.js';
 import { forwards } from '../../ui/text/direction.js';
 import styles from './swipe-to-reply.module.css';

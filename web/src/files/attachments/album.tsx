@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { isPhone } from '../../browser/use-media.js';
 import { t } from '../../i18n/translate.js';
 import styles from './album.module.css';
-import { PlayIcon } from '../../ui/icons/file-icons.js';
+import { PlayIcon } from '../../ui/icons/icons.js';
 import type { FileInMessage } from '../transfer/file-source.js';
 import { Picture } from '../pictures/picture.js';
 import { picturesInRows, shownRatio } from './picture-rows.js';

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import type { Message } from '../../../../src/client/types.js';
 import { fileSize } from '../../../../src/client/files/file-name.js';
 import { FileLabel } from '../file-types/file-label.js';
-import { PauseIcon, PlayIcon } from '../../ui/icons/file-icons.js';
+import { PauseIcon, PlayIcon } from '../../ui/icons/icons.js';
 import type { FileInMessage } from '../transfer/file-source.js';
 import { t } from '../../i18n/translate.js';
 import styles from './audio-player.module.css';

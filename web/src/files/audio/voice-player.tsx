@@ -1,7 +1,7 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { numberText } from '../../i18n/language.js';
 import { t } from '../../i18n/translate.js';
-import { PauseIcon, PlayIcon } from '../../ui/icons/file-icons.js';
+import { PauseIcon, PlayIcon } from '../../ui/icons/icons.js';
 import { durationText } from '../../ui/time/duration-text.js';
 import { VoicePlayback, heardVoice, nextSpeed, voiceSpeed } from './voice-playback.js';
 import type { LoadVoice, VoiceOrigin } from './voice-playback.js';

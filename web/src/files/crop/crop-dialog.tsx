@@ -9,7 +9,7 @@ import { isUncropped, croppedPixels, turned, turnedSize, uncropped } from './cro
 import styles from './crop-dialog.module.css';
 import { CropFrame } from './crop-frame.js';
 import { croppedPicture, drawCrop, sizeOf } from './cropped-picture.js';
-import { RotateIcon } from '../../ui/icons/file-icons.js';
+import { RotateIcon } from '../../ui/icons/icons.js';
 
 type CropDialogProps = {
   /** Loaded. */

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { fileTitle } from '../../../../src/client/display-text/files-text.js';
 import { fileTitles } from '../../i18n/translate.js';
 import { classes } from '../../ui/styles/classes.js';
-import { DownloadIcon, FileIcon, PlayIcon } from '../../ui/icons/file-icons.js';
+import { DownloadIcon, FileIcon, PlayIcon } from '../../ui/icons/icons.js';
 import { kindOf } from './file-kind.js';
 import styles from './file-label.module.css';
 import { splitName } from './file-name.js';

@@ -1,7 +1,7 @@
 import { useContext, useEffect, useRef, useState } from 'react';
 import type { FilePlace } from '../../../../src/client/files/file-transfer.js';
 import { isBot } from '../../../../src/client/display-text/people-text.js';
-import { BotIcon } from '../../ui/icons/bot-icon.js';
+import { BotIcon } from '../../ui/icons/icons.js';
 import { SessionContext, usePeople } from '../../session/session-context.js';
 import styles from './avatar-picture.module.css';
 import { takeAvatar } from '../transfer/file-source.js';

@@ -1,6 +1,5 @@
 import { useState } from 'react';
-import { CloseIcon } from '../../ui/icons/icons.js';
-import { TrashIcon } from '../../ui/icons/secondary-icons.js';
+import { CloseIcon, TrashIcon } from '../../ui/icons/icons.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import type { ChosenFile } from './chosen-files.js';
 import { t } from '../../i18n/translate.js';

@@ -4,7 +4,7 @@ import { LazyComponent } from '../../ui/lazy/lazy-component.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { t } from '../../i18n/translate.js';
 import type { ChosenFile } from './chosen-files.js';
-import { CropIcon } from '../../ui/icons/file-icons.js';
+import { CropIcon } from '../../ui/icons/icons.js';
 import { isAnimation } from '../crop/is-animation.js';
 
 type CropButtonProps = {

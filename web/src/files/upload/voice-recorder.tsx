@@ -1,10 +1,8 @@
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { classes } from '../../ui/styles/classes.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
-import { SendIcon } from '../../ui/icons/icons.js';
-import { MicrophoneIcon, TrashIcon } from '../../ui/icons/secondary-icons.js';
+import { MicrophoneIcon, PauseIcon, SendIcon, StopIcon, TrashIcon } from '../../ui/icons/icons.js';
 import { t } from '../../i18n/translate.js';
-import { PauseIcon, StopIcon } from '../../ui/icons/file-icons.js';
 import { durationText } from '../../ui/time/duration-text.js';
 import type { Ending } from './use-voice-recording.js';
 import styles from './voice-recorder.module.css';

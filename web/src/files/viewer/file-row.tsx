@@ -3,7 +3,7 @@ import { fileSize } from '../../../../src/client/files/file-name.js';
 import { fileTitles, t } from '../../i18n/translate.js';
 import { IconButton } from '../../ui/controls/icon-button.js';
 import { useAction } from '../../ui/feedback/use-action.js';
-import { DownloadIcon } from '../../ui/icons/file-icons.js';
+import { DownloadIcon } from '../../ui/icons/icons.js';
 import { kindOf } from '../file-types/file-kind.js';
 import { FileLabel } from '../file-types/file-label.js';
 import styles from './file-row.module.css';

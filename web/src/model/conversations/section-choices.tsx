@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Section } from '../../../../src/client/types.js';
-import { PinIcon } from '../../ui/icons/icons.js';
+import { ArchiveIcon, PinIcon, UnarchiveIcon } from '../../ui/icons/icons.js';
 import { t } from '../../i18n/translate.js';
-import { ArchiveIcon, UnarchiveIcon } from '../../ui/icons/archive-icons.js';
 
 export type SectionChoice = {
   /** The same for a choice and its opposite. */

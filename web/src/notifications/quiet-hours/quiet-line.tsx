@@ -1,5 +1,5 @@
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
-import { MoonIcon } from '../../ui/icons/secondary-icons.js';
+import { MoonIcon } from '../../ui/icons/icons.js';
 import { comingTime } from '../../ui/time/long-times.js';
 import { useAction } from '../../ui/feedback/use-action.js';
 import { t } from '../../i18n/translate.js';

@@ -1,7 +1,7 @@
 import { nextMorning } from '../../../../src/client/input/next-morning.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { Button } from '../../ui/controls/button.js';
-import { MoonIcon } from '../../ui/icons/secondary-icons.js';
+import { MoonIcon } from '../../ui/icons/icons.js';
 import { Notice } from '../../ui/feedback/notice.js';
 import { comingTime } from '../../ui/time/long-times.js';
 import { useAction } from '../../ui/feedback/use-action.js';

@@ -3,10 +3,9 @@ import type { Conversation, ExcerptPart, SearchHit } from '../../../../src/clien
 import { callText } from '../../model/messages/call-text.js';
 import { shortName, writerOf } from '../../model/messages/preview.js';
 import { UrgentBadge } from '../../model/messages/urgent-badge.js';
-import { FileIcon } from '../../ui/icons/file-icons.js';
+import { FileIcon, ThreadIcon } from '../../ui/icons/icons.js';
 import { groupPicture } from '../../model/conversations/group-picture.js';
 import { usePeople, useSession } from '../../session/session-context.js';
-import { ThreadIcon } from '../../ui/icons/thread-icon.js';
 import { fileTitles, t } from '../../i18n/translate.js';
 import { Avatar } from '../../people/avatar.js';
 import { classes } from '../../ui/styles/classes.js';

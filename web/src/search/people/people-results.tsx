@@ -4,7 +4,7 @@ import { nameMatcher } from '../../../../src/client/rules/name-match.js';
 import type { Profile } from '../../../../src/client/types.js';
 import { useChat, usePeople, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
-import { CompassIcon, PeopleIcon } from '../../ui/icons/secondary-icons.js';
+import { CompassIcon, PeopleIcon } from '../../ui/icons/icons.js';
 import type { Route } from '../../navigation/route.js';
 import { useVirtualList } from '../../ui/layout/use-virtual-list.js';
 import { useFoundGroups } from '../../groups/use-found-groups.js';

@@ -2,7 +2,19 @@ import { useState } from 'react';
 import type { ReactElement } from 'react';
 import { CustomEmojiDialog } from '../../conversation/custom-emoji/custom-emoji-dialog.js';
 import { RemindersDialog } from '../../conversation/message-actions/reminders-dialog.js';
-import { BookmarkIcon, EditIcon } from '../../ui/icons/message-icons.js';
+import {
+  BellIcon,
+  BookmarkIcon,
+  ClockIcon,
+  ClusterIcon,
+  EditIcon,
+  KeyboardIcon,
+  LogOutIcon,
+  MoonIcon,
+  PeopleIcon,
+  SettingsIcon,
+  SmileIcon,
+} from '../../ui/icons/icons.js';
 import { ClientError } from '../../../../src/client/client-error.js';
 import type { OwnQuietHours } from '../../../../src/client/state/own-quiet-hours.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
@@ -14,16 +26,6 @@ import { Standing, runsService, useStanding } from '../../session/service-role.j
 import { useSession } from '../../session/session-context.js';
 import { useLiveList } from '../../session/use-live-list.js';
 import { hasKeys } from '../../ui/input/focus.js';
-import { ClockIcon, SmileIcon } from '../../ui/icons/icons.js';
-import {
-  BellIcon,
-  ClusterIcon,
-  KeyboardIcon,
-  LogOutIcon,
-  MoonIcon,
-  PeopleIcon,
-  SettingsIcon,
-} from '../../ui/icons/secondary-icons.js';
 import { Menu } from '../../ui/menus/menu.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { go } from '../../navigation/route.js';

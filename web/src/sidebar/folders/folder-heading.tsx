@@ -5,8 +5,7 @@ import { t } from '../../i18n/translate.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { Button } from '../../ui/controls/button.js';
 import { attempt } from '../../ui/feedback/attempt.js';
-import { Icon } from '../../ui/icons/icons.js';
-import { MoreIcon } from '../../ui/icons/secondary-icons.js';
+import { ChevronDownIcon, MoreIcon, NextIcon } from '../../ui/icons/icons.js';
 import { Dialog } from '../../ui/layout/dialog.js';
 import { MenuButton } from '../../ui/menus/menu-button.js';
 import choice from '../../ui/styles/choice.module.css';
@@ -61,9 +60,7 @@ export function FolderHeading({ folder, hiddenUnread }: FolderHeadingProps) {
   return (
     <div className={styles.heading}>
       <button type="button" className={styles.label} aria-expanded={!collapsed} data-folder onClick={toggle}>
-        <Icon size={14}>
-          <path d={collapsed ? 'm8 5 5 5-5 5' : 'm5 8 5 5 5-5'} />
-        </Icon>
+        {collapsed ? <NextIcon size={14} /> : <ChevronDownIcon size={14} />}
         <bdi className={styles.name}>{name}</bdi>{' '}
         {hiddenUnread > 0 && (
           <span className={classes(badges.badge, badges.quiet)}>

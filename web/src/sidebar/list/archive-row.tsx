@@ -3,11 +3,10 @@ import { countedUnread } from '../../../../src/client/notifications/notification
 import { unreadText } from '../../../../src/client/display-text/unread-text.js';
 import { useChat, useSession } from '../../session/session-context.js';
 import { classes } from '../../ui/styles/classes.js';
-import { BackIcon } from '../../ui/icons/icons.js';
+import { ArchiveIcon, BackIcon } from '../../ui/icons/icons.js';
 import { useRoute } from '../../navigation/route.js';
 import { useBackToClose } from '../../navigation/history.js';
 import { t } from '../../i18n/translate.js';
-import { ArchiveIcon } from '../../ui/icons/archive-icons.js';
 import styles from './archive-row.module.css';
 import badges from '../../ui/styles/unread-badge.module.css';
 import { hasUnread } from '../../model/conversations/listed.js';

@@ -11,13 +11,11 @@ import { groupPicture } from '../../model/conversations/group-picture.js';
 import { NameText } from '../../people/name-text.js';
 import { useLayout } from '../../session/layout.js';
 import { Timestamp } from '../../ui/time/timestamp.js';
-import { GroupIcon } from './group-icon.js';
+import { HashIcon, LockIcon, MutedIcon, PinIcon, ThreadIcon } from '../../ui/icons/icons.js';
 import { DeliveryTick, OnlineDot, TypingLine } from './lazy.js';
 import { usePeople, useSession } from '../../session/session-context.js';
-import { ThreadIcon } from '../../ui/icons/thread-icon.js';
 import { Avatar } from '../../people/avatar.js';
 import { classes } from '../../ui/styles/classes.js';
-import { MutedIcon, PinIcon } from '../../ui/icons/icons.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { formatRoute } from '../../navigation/route.js';
 import { useToday } from '../../ui/time/use-today.js';
@@ -67,7 +65,11 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
       aria-current={shown ? 'page' : undefined}
     >
       {isTeam && group ? (
-        <GroupIcon open={group.join === 'open'} />
+        group.join === 'open' ? (
+          <HashIcon />
+        ) : (
+          <LockIcon />
+        )
       ) : (
         <Avatar
           name={name}

@@ -5,7 +5,7 @@ import type { Message } from '../../../../src/client/types.js';
 import { DirectReceipts } from '../../../../src/client/read-receipts/direct-receipts.js';
 import { useSession } from '../../session/session-context.js';
 import { classes } from '../../ui/styles/classes.js';
-import { CheckIcon, ClockIcon, Icon } from '../../ui/icons/icons.js';
+import { CheckIcon, ClockIcon, DoubleCheckIcon } from '../../ui/icons/icons.js';
 import { t } from '../../i18n/translate.js';
 import { useDraft } from './last-message.js';
 import styles from './row-marks.module.css';
@@ -58,11 +58,7 @@ export function DeliveryTick({ conversation, shown, inSight, self }: DeliveryTic
     >
       {state === 'waiting' && <ClockIcon size={14} />}
       {state === 'sent' && <CheckIcon size={16} />}
-      {state === 'read' && (
-        <Icon size={16}>
-          <path d="m1.5 10.5 3.6 3.6 7.4-8M10.2 13.2l.9.9 7.4-8" />
-        </Icon>
-      )}
+      {state === 'read' && <DoubleCheckIcon size={16} />}
     </span>
   );
 }

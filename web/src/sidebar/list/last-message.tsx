@@ -9,7 +9,7 @@ import { draftName } from '../../session/drafts/draft-name.js';
 import { isDelayed } from '../../model/messages/is-delayed.js';
 import { CallLine } from '../../calls/lazy.js';
 import { useBlocked, useChat, useDeletions, usePeople, useSession } from '../../session/session-context.js';
-import { ThreadIcon } from '../../ui/icons/thread-icon.js';
+import { ThreadIcon } from '../../ui/icons/icons.js';
 import { classes } from '../../ui/styles/classes.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { t } from '../../i18n/translate.js';

@@ -15,13 +15,20 @@ import { BlockDialog } from '../../people/block-dialog.js';
 import { readAllThreads } from '../../../../src/client/threads/thread-list.js';
 import { serverClock } from '../../../../src/client/transport/server-clock.js';
 import { useChat, useSession } from '../../session/session-context.js';
-import { EyeIcon, MutedIcon } from '../../ui/icons/icons.js';
-import { BellIcon, BlockIcon, LogOutIcon, TrashIcon, UnreadIcon } from '../../ui/icons/secondary-icons.js';
+import {
+  BellIcon,
+  BlockIcon,
+  EyeIcon,
+  FolderIcon,
+  LogOutIcon,
+  MutedIcon,
+  TrashIcon,
+  UnreadIcon,
+} from '../../ui/icons/icons.js';
 import { Menu } from '../../ui/menus/menu.js';
 import type { MenuItem } from '../../ui/menus/menu.js';
 import { useRoute } from '../../navigation/route.js';
 import { attempt } from '../../ui/feedback/attempt.js';
-import { FolderIcon } from '../../ui/icons/folder-icon.js';
 import type { OpenSession } from '../../session/app.js';
 import { FolderNameDialog } from '../folders/folder-name-dialog.js';
 import { hasUnread } from '../../model/conversations/listed.js';

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { runsService, useServiceRole } from '../../session/service-role.js';
 import { t } from '../../i18n/translate.js';
 import { Button } from '../../ui/controls/button.js';
-import { PeopleIcon } from '../../ui/icons/secondary-icons.js';
+import { PeopleIcon } from '../../ui/icons/icons.js';
 import { LazyBoundary } from '../../ui/lazy/lazy-boundary.js';
 import { lazy } from '../../ui/lazy/lazy-component.js';
 import styles from './invite-button.module.css';

@@ -1,141 +1,104 @@
-import type { ReactNode } from 'react';
-
-// Drawn on a grid of 20 with strokes of 1.6. Icons are only decoration: the element around them has the text.
-
-type IconOwnProps = {
-  readonly size?: number;
-  /** Points sideways, so that it is mirrored in languages that are written from right to left. */
-  readonly points?: boolean;
-  readonly children: ReactNode;
-};
-
-export function Icon({ size = 20, points = false, children }: IconOwnProps) {
-  return (
-    <svg
-      className={points ? 'points' : undefined}
-      width={size}
-      height={size}
-      viewBox="0 0 20 20"
-      fill="none"
-      stroke="currentColor"
-      strokeWidth="1.6"
-      strokeLinecap="round"
-      strokeLinejoin="round"
-      aria-hidden="true"
-      focusable="false"
-    >
-      {children}
-    </svg>
-  );
-}
+// The app's icons, named by meaning. Icons are only decoration: the element around them has the text.
+import * as lucide from 'lucide-react';
+import type { LucideIcon, LucideProps } from 'lucide-react';
 
 type IconProps = { readonly size?: number };
 
-export function SearchIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <circle cx="8.8" cy="8.8" r="5.3" />
-      <path d="m12.8 12.8 4 4" />
-    </Icon>
-  );
+/** Points sideways, so it is mirrored in languages that are written from right to left. */
+const pointing: LucideProps = { className: 'points' };
+/** A filled shape looks larger than an outline. */
+const filled: LucideProps = { fill: 'currentColor', style: { scale: '0.8' } };
+
+function icon(Shape: LucideIcon, look?: LucideProps) {
+  return ({ size = 20 }: IconProps) => <Shape size={size} {...look} />;
 }
 
-export function BackIcon(props: IconProps) {
-  return (
-    <Icon {...props} points>
-      <path d="M12 4.5 6.5 10l5.5 5.5" />
-    </Icon>
-  );
-}
+// Directions
+export const BackIcon = icon(lucide.ChevronLeft, pointing);
+export const NextIcon = icon(lucide.ChevronRight, pointing);
+export const ChevronUpIcon = icon(lucide.ChevronUp);
+export const ChevronDownIcon = icon(lucide.ChevronDown);
+export const DownIcon = icon(lucide.ArrowDown);
 
-export function CloseIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <path d="m5 5 10 10M15 5 5 15" />
-    </Icon>
-  );
-}
+// Actions
+export const SearchIcon = icon(lucide.Search);
+export const CloseIcon = icon(lucide.X);
+export const PlusIcon = icon(lucide.Plus);
+export const MoreIcon = icon(lucide.Ellipsis);
+export const EditIcon = icon(lucide.Pencil);
+export const CopyIcon = icon(lucide.Copy);
+export const LinkIcon = icon(lucide.Link2);
+export const TrashIcon = icon(lucide.Trash);
+export const SelectIcon = icon(lucide.SquareCheck);
+export const BlockIcon = icon(lucide.Ban);
+export const LogOutIcon = icon(lucide.LogOut, pointing);
+export const SettingsIcon = icon(lucide.Settings2);
+export const KeyboardIcon = icon(lucide.Keyboard);
 
-export function SendIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <path d="M10 16V4.500M5 9.200l5-5 5 5" />
-    </Icon>
-  );
-}
+// States
+export const CheckIcon = icon(lucide.Check);
+export const DoubleCheckIcon = icon(lucide.CheckCheck);
+export const ClockIcon = icon(lucide.Clock);
+export const AlertIcon = icon(lucide.CircleExclamationPoint);
+export const EyeIcon = icon(lucide.Eye);
+export const UnreadIcon = icon(lucide.MessageSquareDot, { className: 'filled-dot' });
+export const BellIcon = icon(lucide.Bell);
+export const MutedIcon = icon(lucide.BellOff);
+export const MoonIcon = icon(lucide.Moon);
 
-export function DownIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <path d="M10 4v11.500M5 10.800l5 5 5-5" />
-    </Icon>
-  );
-}
+// The sidebar
+export const HashIcon = icon(lucide.Hash);
+export const LockIcon = icon(lucide.Lock);
+export const PersonIcon = icon(lucide.User);
+export const PeopleIcon = icon(lucide.Users);
+export const BotIcon = icon(lucide.Bot);
+export const ActivityIcon = icon(lucide.Activity);
+export const CompassIcon = icon(lucide.Compass);
+export const FolderIcon = icon(lucide.Folder);
+export const ArchiveIcon = icon(lucide.Archive);
+export const UnarchiveIcon = icon(lucide.ArchiveArrowUp);
+export const ClusterIcon = icon(lucide.Network);
 
-export function CheckIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <path d="m4.5 10.5 3.6 3.6 7.4-8" />
-    </Icon>
-  );
-}
+// Messages
+export const MessageIcon = icon(lucide.MessageSquare);
+export const SendIcon = icon(lucide.ArrowUp);
+export const ReplyIcon = icon(lucide.Reply, pointing);
+export const ForwardIcon = icon(lucide.Forward, pointing);
+export const ThreadIcon = icon(lucide.MessagesSquare, pointing);
+export const MoveIcon = icon(lucide.CornerDownRight, pointing);
+export const SmileIcon = icon(lucide.FaceSlightlySmiling);
+export const PinIcon = icon(lucide.Pin);
+export const BookmarkIcon = icon(lucide.Bookmark);
+export const PollIcon = icon(lucide.ChartNoAxesColumn);
 
-export function ClockIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <circle cx="10" cy="10" r="6.5" />
-      <path d="M10 6.500V10l2.3 1.6" />
-    </Icon>
-  );
-}
+// Formatting
+export const BoldIcon = icon(lucide.Bold, { strokeWidth: 2.5 });
+export const ItalicIcon = icon(lucide.Italic);
+export const StrikeIcon = icon(lucide.Strikethrough);
+export const CodeIcon = icon(lucide.Code);
+export const CodeBlockIcon = icon(lucide.SquareCode);
+export const QuoteIcon = icon(lucide.TextQuote, pointing);
+export const ListIcon = icon(lucide.List, pointing);
+export const NumberedListIcon = icon(lucide.ListOrdered);
+export const WrapIcon = icon(lucide.TextWrap);
 
-export function AlertIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <circle cx="10" cy="10" r="7" />
-      <path d="M10 6.500v4.200M10 13.600h.01" />
-    </Icon>
-  );
-}
+// Files
+export const AttachIcon = icon(lucide.Paperclip);
+export const DownloadIcon = icon(lucide.Download);
+export const FileIcon = icon(lucide.File);
+export const PicturesIcon = icon(lucide.Image);
+export const CropIcon = icon(lucide.Crop);
+export const RotateIcon = icon(lucide.RotateCwSquare);
+export const PlayIcon = icon(lucide.Play, filled);
+export const PauseIcon = icon(lucide.Pause, filled);
+export const StopIcon = icon(lucide.Square, filled);
 
-export function SmileIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <circle cx="10" cy="10" r="7" />
-      <path d="M7 12c.7 1 1.7 1.5 3 1.500s2.3-.5 3-1.500M7.6 8h.01M12.4 8h.01" />
-    </Icon>
-  );
-}
-
-export function EyeIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <path d="M2.5 10S5 5 10 5s7.5 5 7.5 5-2.5 5-7.5 5-7.5-5-7.5-5Z" />
-      <circle cx="10" cy="10" r="2.3" />
-    </Icon>
-  );
-}
-
-export function PinIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <path d="m11.500 3.500 5 5-3.300 1-3 3 .1 3.300-2-.4L4.600 11.700l-.4-2 3.300.1 3-3ZM6.200 13.800 3.500 16.500" />
-    </Icon>
-  );
-}
-
-export function MutedIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <path d="M6.2 5.6A4.5 4.5 0 0 1 14.500 8c0 1.200.13 2.100.33 2.800M5.5 8.500C5.400 12 4 13 4 13h9M8.5 15.500a1.6 1.6 0 0 0 3 0M3.500 3.500l13 13" />
-    </Icon>
-  );
-}
-
-export function PlusIcon(props: IconProps) {
-  return (
-    <Icon {...props}>
-      <path d="M10 4.500v11M4.500 10h11" />
-    </Icon>
-  );
-}
+// Calls
+export const PhoneIcon = icon(lucide.Phone);
+export const HangUpIcon = icon(lucide.Phone, { ...filled, style: { ...filled.style, rotate: '135deg' } });
+export const MicrophoneIcon = icon(lucide.Mic);
+export const MicrophoneOffIcon = icon(lucide.MicOff);
+export const CameraIcon = icon(lucide.Video);
+export const CameraOffIcon = icon(lucide.VideoOff);
+export const ScreenIcon = icon(lucide.MonitorUp);
+export const FullScreenIcon = icon(lucide.Maximize);

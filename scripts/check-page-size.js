@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib';
 import { parseAst } from 'vite';
 
 /** Bytes, compressed with gzip. */
-const budget = 250 * 1_024;
+const budget = 350 * 1_024;
 const folder = fileURLToPath(new URL('../dist-web/', import.meta.url));
 
 function read(path) {

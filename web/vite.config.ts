@@ -1,14 +1,9 @@
-import { readFileSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { fromBinary } from '@bufbuild/protobuf';
-import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig } from 'vite';
 import type { Plugin } from 'vite';
 import { licencesOf } from '../scripts/licences.js';
-import { lazyTexts } from './lazy-texts.js';
-import { outlineOf } from './src/proto-descriptors/outline-of.js';
 import { themeFallbacks } from './theme-fallbacks.js';
 
 // `npx vite web` serves the page while it is being written; the API is a server's on this machine, by default the
@@ -127,130 +122,9 @@ function libraryLicences(): Plugin {
   };
 }
 
-/** Has the descriptors of the API in a shorter form: see `src/proto-descriptors/outline.ts`. */
-function outlinedDescriptors(): Plugin {
-  const outlined = (call: string, base64: string) => {
-    const file = fromBinary(FileDescriptorProtoSchema, Buffer.from(base64, 'base64'));
-    // The library's other files are left out of the page as unused, and not all of them are proto3.
-    return file.syntax === 'proto3' ? `fileOf(${JSON.stringify(outlineOf(file))}` : call;
-  };
-  return {
-    name: 'outlined-descriptors',
-    apply: 'build',
-    transform(code, id) {
-      if (!/_pb\.[jt]s$/.test(id)) return undefined;
-      const reader = `import { fileOf } from ${JSON.stringify(path('src/proto-descriptors/file-of.ts'))};`;
-      return { code: `${code.replace(/fileDesc\("([^"]+)"/g, outlined)}\n${reader}`, map: null };
-    },
-  };
-}
-
-/** Has the API's enumerations without the way back from their values to their names, which nothing here asks for. */
-function plainEnums(): Plugin {
-  return {
-    name: 'plain-enums',
-    enforce: 'pre',
-    transform(code, id) {
-      if (!id.endsWith('_pb.ts')) return undefined;
-      const plain = (_: string, name: string, body: string) => {
-        const values = [...body.matchAll(/^ *(\w+) = (\d+),$/gm)].map(([, key, value]) => `${key}: ${value}`);
-        return `export const ${name} = { ${values.join(', ')} };`;
-      };
-      return { code: code.replace(/^export enum (\w+) \{(.*?)^\}/gms, plain), map: null };
-    },
-  };
-}
-
-/** Has the enumerations of `descriptor.proto` as plain objects too, so that those that nothing uses are left out. */
-function plainLibraryEnums(): Plugin {
-  return {
-    name: 'plain-library-enums',
-    apply: 'build',
-    transform(code, id) {
-      if (!id.endsWith('/google/protobuf/descriptor_pb.js')) return undefined;
-      const plain = (_: string, name: string, body: string) => {
-        const values = [...body.matchAll(/\["(\w+)"\] = (\d+)\]/g)].map(
-          ([, key, value]) => `${key}: ${value}`,
-        );
-        return `export const ${name} = { ${values.join(', ')} };`;
-      };
-      return { code: code.replace(/^export var (\w+);\n\(function(.*?)^\}\)\(.*?;$/gms, plain), map: null };
-    },
-  };
-}
-
-/** Names a class with the number of its style sheet. A hash and a line number, the default, do not compress. */
-function shortClassNames(): Plugin {
-  const sheets = readdirSync(path('src'), { recursive: true, withFileTypes: true })
-    .filter(({ name }) => name.endsWith('.module.css'))
-    .map(({ parentPath, name }) => join(parentPath, name))
-    .sort();
-  const generateScopedName = (name: string, file: string) => {
-    const at = sheets.indexOf(resolve(file));
-    if (at < 0) throw new Error(`${file} is not one of the page's style sheets`);
-    return `${name}_${at.toString(36)}`;
-  };
-  return {
-    name: 'short-class-names',
-    apply: 'build',
-    config: () => ({ css: { modules: { generateScopedName } } }),
-  };
-}
-
-/**
- * What the libraries have but the page never runs: messages as JSON, since the page and the nodes speak the binary form;
- * checks of fields that are set through reflection; default values in the text format; calls by GET.
- */
-const unusedNames = {
-  'protobuf/dist/esm/from-json.js':
-    'fromJson fromJsonString mergeFromJson mergeFromJsonString enumFromJson isEnumJson',
-  'protobuf/dist/esm/to-json.js': 'toJson toJsonString enumToJson',
-  'protobuf/dist/esm/reflect/reflect-check.js': 'checkField checkListItem checkMapEntry formatVal',
-  'protobuf/dist/esm/wire/text-format.js': 'parseTextFormatEnumValue parseTextFormatScalarValue',
-  'connect/dist/esm/protocol-connect/get-request.js': 'transformConnectPostToGetRequest',
-};
-
-function withoutUnused(): Plugin {
-  return {
-    name: 'without-unused',
-    apply: 'build',
-    load(id) {
-      const [, unused] = Object.entries(unusedNames).find(([path]) => id.endsWith(`/${path}`)) ?? [];
-      if (unused === undefined) return undefined;
-      const names = unused.split(' ').map((name) => `unused as ${name}`);
-      return `const unused = () => { throw new Error('unused'); };\nexport { ${names.join(', ')} };`;
-    },
-  };
-}
-
-/** Parts that load later need no list of other files: there is one style sheet, and nothing is preloaded for them. */
-function plainImports(): Plugin {
-  return {
-    name: 'plain-imports',
-    apply: 'build',
-    enforce: 'pre',
-    load: (id) =>
-      id.endsWith('vite/preload-helper.js') ? 'export const __vitePreload = (load) => load();' : undefined,
-  };
-}
-
 export default defineConfig({
   root: path('.'),
-  plugins: [
-    lazyTexts(),
-    react(),
-    pageFiles(),
-    preloadFont(),
-    fontLicences(),
-    collectModules(),
-    libraryLicences(),
-    outlinedDescriptors(),
-    plainEnums(),
-    plainLibraryEnums(),
-    shortClassNames(),
-    withoutUnused(),
-    plainImports(),
-  ],
+  plugins: [react(), pageFiles(), preloadFont(), fontLicences(), collectModules(), libraryLicences()],
   css: {
     postcss: { plugins: [themeFallbacks(path('src/ui/styles/tokens.css'))] },
     lightningcss: { exclude: lightDark },

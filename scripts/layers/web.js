@@ -2,7 +2,7 @@
 export const layers = {
   'web/src': [
     // Foundations: browser APIs, translations, routes, and components that know nothing of the session.
-    ['browser', 'proto-descriptors'],
+    ['browser'],
     ['i18n', 'navigation'],
     ['ui'],
     // The core: who is logged in, and what several screens need to know of conversations and messages.

@@ -9,10 +9,7 @@ export type KeysUnder<Prefix extends string, Key = MessageKey> = Key extends `${
   ? Rest
   : never;
 
-/** In the built page, parts that load later add their texts: see web/lazy-texts.ts. */
-export const english = { ...client, ...page };
-
-export const pageMessages = new Translator<MessageKey>(english);
+export const pageMessages = new Translator<MessageKey>({ ...client, ...page });
 
 /** A text in the page's language. Call it while rendering: other languages arrive after the modules. */
 export const { t } = pageMessages;

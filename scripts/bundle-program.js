@@ -3,9 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
-import { fastSpreads } from './fast-spreads.js';
 import { licencesOf } from './licences.js';
-import { prepareDescriptors } from './prepare-descriptors.js';
 
 /** Packages that become part of the program; all others are loaded from node_modules. */
 const joined =
@@ -30,7 +28,6 @@ export async function bundleProgram(folder) {
     platform: 'node',
     // What is made for bundlers comes first: jsonc-parser's other form cannot be joined.
     resolve: { mainFields: ['module', 'main'] },
-    plugins: [prepareDescriptors(join(folder, 'wire/prepared-file.js')), fastSpreads()],
     external: (id) => !/^[./]/.test(id) && !joined.test(id),
   });
   // As deep as src/platform/package-path.ts, which finds the package's other files.

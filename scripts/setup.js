@@ -157,7 +157,6 @@ export function compile() {
   const loading = [
     join('scripts', 'client-aliases.js'),
     join('scripts', 'compile-ahead.js'),
-    join('scripts', 'prepare-descriptors.js'),
     join('bin', 'load-program.js'),
   ];
   const sources = [
@@ -167,7 +166,6 @@ export function compile() {
     'tsconfig.build.json',
     'package-lock.json',
     bundler,
-    join('scripts', 'fast-spreads.js'),
     join('scripts', 'licences.js'),
     ...loading,
   ];

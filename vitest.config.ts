@@ -16,12 +16,9 @@ const { files, workers } = stage
   : { files: testFiles().filter((file) => !file.startsWith('test/long/')), workers: 3 };
 
 // What puts something in the place of a module, or comes before it is loaded, needs a process where nothing is loaded yet.
-// So does what counts timers: those of an earlier file would count, too. And V8 refuses code that was compiled ahead
-// once an earlier file has changed one of its flags. Only here can a test wait for the imports of the source.
+// So does what counts timers: those of an earlier file would count, too. Only here can a test wait for the imports of the source.
 const alone = files.filter((file) =>
-  /\bvi\.(mock|hoisted|getTimerCount|dynamicImportSettled)\(|\/bin\/load-program\.js'/.test(
-    readFileSync(file, 'utf8'),
-  ),
+  /\bvi\.(mock|hoisted|getTimerCount|dynamicImportSettled)\(/.test(readFileSync(file, 'utf8')),
 );
 const common = {
   maxWorkers: workers,

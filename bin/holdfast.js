@@ -1,9 +1,10 @@
 #!/usr/bin/env node
 import { subscribe } from 'node:diagnostics_channel';
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, statSync } from 'node:fs';
+import module from 'node:module';
+import { tmpdir } from 'node:os';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { loadProgram } from './load-program.js';
 
 // What asks for a password takes some time to load. Until then the terminal would show what is typed ahead.
 const words = process.argv.slice(2).filter((word, i, all) => {
@@ -38,6 +39,20 @@ subscribe('net.client.socket', (message) => {
   connecting.add(socket.once('connect', forget).once('close', forget));
 });
 
-const { main } = loadProgram(folder, 'main.js');
+/** Node.js 22.8 and newer can cache compiled code. Another user could have planted code in its default folder. */
+function cacheCompiledCode() {
+  if (!module.enableCompileCache || process.env.NODE_DISABLE_COMPILE_CACHE) return;
+  const user = process.getuid?.();
+  const cache = join(tmpdir(), `holdfast-compile-cache-${user}`);
+  try {
+    mkdirSync(cache, { mode: 0o700, recursive: true });
+    if (lstatSync(cache).uid === user) module.enableCompileCache(cache);
+  } catch {
+    // Without a cache, the program only starts more slowly.
+  }
+}
+
+cacheCompiledCode();
+const { main } = module.createRequire(import.meta.url)(join(folder, 'main.js'));
 process.exitCode = await main(process.argv);
 for (const socket of connecting) socket.destroy();

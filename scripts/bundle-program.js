@@ -9,16 +9,11 @@ import { licencesOf } from './licences.js';
 const joined =
   /^(commander|zod|@lezer\/|intl-messageformat|@formatjs\/|@connectrpc\/|@bufbuild\/|@grpc\/grpc-js|@js-sdsl\/|prom-client|tdigest|bintrees|@opentelemetry\/|jsonc-parser|lru-cache|emojilib|emoji-datasource|gemoji|uqr|htmlparser2|domelementtype|domhandler|domutils|dom-serializer|entities|lowlight|highlight\.js|devlop|string-width|strip-ansi|ansi-regex|get-east-asian-width)/;
 
-/** Only these can import() packages: bin/load-program.js loads all others. */
-const loadedByNode = ['ink.js', 'decoder.js', 'search-index.js'];
-
 /** Makes `dist/program` of `dist`, which is at `folder`. */
 export async function bundleProgram(folder) {
   const bundle = await rolldown({
     input: {
       main: join(folder, 'cli/main.js'),
-      // A file of its own, which bin/load-program.js leaves to Node.js.
-      ink: join(folder, 'terminal/render/ink.js'),
       // These run in processes of their own.
       decoder: join(folder, 'adapters/pictures/decoder-process.js'),
       'search-index': join(folder, 'adapters/search-index/index-process.js'),
@@ -34,12 +29,6 @@ export async function bundleProgram(folder) {
   const program = join(folder, 'program');
   const { output } = await bundle.write({ dir: program, format: 'cjs', sourcemap: true, cleanDir: true });
   await bundle.close();
-  const files = output.map(({ fileName }) => fileName);
-  for (const { fileName, dynamicImports = [] } of output) {
-    const others = dynamicImports.filter((id) => !files.includes(id));
-    if (others.length > 0 && !loadedByNode.includes(fileName))
-      throw new Error(`${fileName} can't import() ${others.join(', ')}: see src/terminal/render/ink.ts`);
-  }
   writeFileSync(join(program, 'package.json'), '{ "type": "commonjs" }\n');
   writeFileSync(join(program, 'LICENSES.txt'), licencesOf(output.flatMap(({ moduleIds = [] }) => moduleIds)));
 }

@@ -1,7 +1,6 @@
 // Makes a Debian package of the program. Node.js comes along, as Debian's own may be too old.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { compileAhead } from './compile-ahead.js';
 import { fetchNode } from './conda-node.js';
 import { fail, root } from './setup.js';
 
@@ -28,7 +27,6 @@ export function debianArchive({ stage, assembled, out, run, version, description
   } catch (error) {
     fail(error.message);
   }
-  run(join(installed, 'node', 'bin', 'node'), [...compileAhead, join(installed, 'dist', 'program')]);
   for (const unit of ['holdfast.service', 'holdfast@.service']) {
     const text = ops(unit).replace('/usr/bin/env node /opt/holdfast/bin/holdfast.js', program);
     put(`usr/lib/systemd/system/${unit}`, text);

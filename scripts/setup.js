@@ -17,7 +17,6 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { buildWeb } from './build-web.js';
 import { writeClientAliases } from './client-aliases.js';
-import { compileAhead } from './compile-ahead.js';
 import { pageSources } from './page-sources.js';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
@@ -154,11 +153,6 @@ export function compile() {
     symlinkSync(join('..', '..', 'bin', 'holdfast.js'), link);
   }
   const bundler = join('scripts', 'bundle-program.js');
-  const loading = [
-    join('scripts', 'client-aliases.js'),
-    join('scripts', 'compile-ahead.js'),
-    join('bin', 'load-program.js'),
-  ];
   const sources = [
     'src',
     'locales',
@@ -167,14 +161,13 @@ export function compile() {
     'package-lock.json',
     bundler,
     join('scripts', 'licences.js'),
-    ...loading,
+    join('scripts', 'client-aliases.js'),
   ];
   step('build', 'compiling', sources, join('dist', 'program'), () => {
     rmSync(join(root, 'dist'), { recursive: true, force: true });
     translate('tsconfig.build.json');
     writeClientAliases(join(root, 'dist'));
     run(process.execPath, [bundler, join(root, 'dist')]);
-    run(process.execPath, [...compileAhead, join(root, 'dist', 'program')]);
   });
   const page = [...pageSources, 'package-lock.json', 'scripts/build-web.js', 'scripts/licences.js'];
   step('web', 'building the page', page, 'dist-web', () => {
@@ -188,16 +181,13 @@ export function compile() {
   nameBuild();
 }
 
-/**
- * Names what was compiled, in dist/program/build: nodes tell it, so that a half-done upgrade shows. What V8 has compiled of it
- * depends on the version of Node.js.
- */
+/** Names what was compiled, in dist/program/build: nodes tell it, so that a half-done upgrade shows. */
 function nameBuild() {
   const name = join(root, 'dist', 'program', 'build');
   const hash = createHash('sha256');
   for (const folder of ['dist/program', 'dist-web']) {
     for (const file of filesUnder(join(root, folder))) {
-      if (!/\.(map|br|gz)$|^dist\/program\/compiled\//.test(relative(root, file)) && file !== name)
+      if (!/\.(map|br|gz)$/.test(file) && file !== name)
         hash.update(relative(root, file)).update(readFileSync(file));
     }
   }

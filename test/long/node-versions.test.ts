@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+import { chown, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import sharp from 'sharp';
@@ -60,3 +60,18 @@ it.each([22, 24, 26])(
   },
   180_000,
 );
+
+it.runIf(process.getuid?.() === 0)("compiled code is cached, but not in another user's folder", async () => {
+  const folder = await temporaryFolder();
+  fetchNode('26', folder);
+  const start = async () =>
+    run(join(folder, 'bin', 'node'), [program, '--version'], { env: { TMPDIR: folder } });
+  const cache = join(folder, 'holdfast-compile-cache-0');
+  await mkdir(cache);
+  await chown(cache, 1, 1);
+  await start();
+  expect(await readdir(cache)).toEqual([]);
+  await chown(cache, 0, 0);
+  await start();
+  expect(await readdir(cache)).not.toEqual([]);
+});

@@ -18,7 +18,7 @@ const toBen = { case: 'username' as const, value: 'ben' };
 export async function backedUpServer() {
   const [folder, scratch] = [await temporaryFolder(), await temporaryFolder()];
   const at = (name: string): string => joinPath(folder, name);
-  const shell = new CommandLine(folder, 'localhost:1', { TMPDIR: scratch });
+  const shell = new CommandLine(folder, 'localhost:1', { TMPDIR: scratch, NODE_DISABLE_COMPILE_CACHE: '1' });
   const server = await ServerProcess.start(folder, { config: { server_data: at('old') } });
   const client = connect(server.address);
   const ann = await join(client, 'ann');

@@ -4,6 +4,7 @@ import { readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import * as chat from './layers/chat.js';
 import * as clients from './layers/clients.js';
+import { unneededFeatures } from './layers/features.js';
 import * as server from './layers/server.js';
 import * as src from './layers/src.js';
 import * as web from './layers/web.js';
@@ -82,7 +83,11 @@ export function importRules(tree) {
   return [...tree].flatMap(([folder, files]) => {
     const always = arrowPatterns(folder, folders);
     /** @type {Pattern[]} */
-    const ofSource = [];
+    const ofSource = patternsOf(
+      folder,
+      unneededFeatures(folder, folders),
+      'list the feature under `needs` in feature.ts',
+    );
     if (isIn(folder, 'web/src')) always.push({ regex: '^node:', message: 'web runs in browsers' });
     if (isIn(folder, 'src/client'))
       ofSource.push({ regex: '^(node:|@connectrpc/connect-)', message: 'src/client runs on every platform' });

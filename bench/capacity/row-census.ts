@@ -16,7 +16,7 @@ export async function rowCensus(store: Pick<Store, 'read'>): Promise<ReadonlyMap
   const counts = new Map<string, RowCount>();
   for await (const { entries } of readPages(store, everything, limits.readEntries)) {
     for (const { key, value } of entries) {
-      for (const kind of ['all', kindOf(key)?.name ?? 'other']) {
+      for (const kind of ['all', kindOf(key)?.table.name ?? 'other']) {
         const { rows, bytes } = counts.get(kind) ?? noRows;
         counts.set(kind, { rows: rows + 1, bytes: bytes + key.length + value.length });
       }

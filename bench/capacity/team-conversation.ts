@@ -1,7 +1,7 @@
 import { deepStrictEqual } from 'node:assert';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { systemRandom } from '../../src/client/async/random.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { turn } from '../testbed/turn.js';
 import { wordAt } from '../testbed/words.js';
 import type { Pace } from './pace.js';

@@ -1,4 +1,4 @@
-import { noPictures } from '../../src/chat/files/pictures.js';
+import { noPictures } from '../../src/features/files/pictures.js';
 import type { BlobStore } from '../../src/storage/blobs/blob-store.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { Filler, patiently } from '../testbed/fill.js';

@@ -4,8 +4,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Kinds, Target } from '../../src/chat/context/types.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';

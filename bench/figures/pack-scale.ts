@@ -13,11 +13,10 @@ import { noLimits } from '../../harness/no-limits.js';
 import { cpuTime, heldMemory, processTree } from '../../harness/process-tree.js';
 import { MessageService } from '../../src/api/holdfast/v1/message_pb.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
-import { numberOf, packKeys } from '../../src/chat/packs/pack-keys.js';
-import { packRecords, chunksOf } from '../../src/chat/packs/pack-records.js';
-import { records } from '../../src/chat/records/records.js';
+import { numberOf } from '../../src/chat/packs/pack-keys.js';
+import { chunksOf, packTables } from '../../src/chat/packs/pack-tables.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import type { Put } from '../../src/storage/kv/store.js';
 import type { Figure } from '../figure.js';
 import { Row } from '../report/row.js';
@@ -141,19 +140,20 @@ async function repeat({ nodes }: MeasuredCluster, history: OldHistory, from: str
       mkdirSync(dirname(pathOf(node, own)), { recursive: true });
       linkSync(pathOf(node, old), pathOf(node, own));
     }
-    rows.push({ type: 'put', key: packKeys.pack(id, number), value: packRecords.pack.encode(copy) });
+    rows.push({ type: 'put', key: packTables.pack.key(id, number), value: packTables.pack.encode(copy) });
   }
-  const [messages = [], [head] = []] = (await store.read([keys.messages(from), { key: keys.head(from) }]))
-    .results;
+  const [messages = [], [head] = []] = (
+    await store.read([tables.message.range(from), { key: tables.head.key(from) }])
+  ).results;
   for (const { key, value } of messages)
-    rows.push({ type: 'put', key: keys.message(id, numberOf(key)), value });
-  if (head) rows.push({ type: 'put', key: keys.head(id), value: head.value });
+    rows.push({ type: 'put', key: tables.message.key(id, numberOf(key)), value });
+  if (head) rows.push({ type: 'put', key: tables.head.key(id), value: head.value });
   // Messages name their senders by their position among the members.
   const memberIds = async (of: string) =>
-    (await readRecord(store, keys.info(of), records.info))?.record.memberIds;
+    (await readRecord(store, tables.info.key(of), tables.info))?.record.memberIds;
   const { accountId } = history.ann.caller;
   const isAlike = (await memberIds(id))?.indexOf(accountId) === (await memberIds(from))?.indexOf(accountId);
-  await store.commit({ checks: [], writes: [{ type: 'delete', key: keys.message(id, 1) }] });
+  await store.commit({ checks: [], writes: [{ type: 'delete', key: tables.message.key(id, 1) }] });
   await history.write(rows);
   return { id, isAlike };
 }

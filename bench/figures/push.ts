@@ -6,8 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { Client, credentials } from '@grpc/grpc-js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { records } from '../../src/chat/records/records.js';
-import { pushKeys } from '../../src/chat/store-keys/push-keys.js';
+import { pushTables } from '../../src/features/notifications/push/push-tables.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import type { Figure } from '../figure.js';
@@ -156,8 +155,8 @@ async function subscribe(store: Store, callers: readonly Caller[], service: stri
   for (let at = 0; at < callers.length; at += 200) {
     const writes = callers.slice(at, at + 200).map(({ accountId, sessionId }) => {
       const device = { endpoint: service + sessionId, key, secret: randomBytes(16), withText: true };
-      const value = records.pushSubscription.encode({ ...device, createTime: Date.now() });
-      return { type: 'put' as const, key: pushKeys.subscription(accountId, sessionId), value };
+      const value = pushTables.pushSubscription.encode({ ...device, createTime: Date.now() });
+      return { type: 'put' as const, key: pushTables.pushSubscription.key(accountId, sessionId), value };
     });
     await store.commit({ checks: [], writes });
   }

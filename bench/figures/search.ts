@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import Database from 'libsql';
 import { ProcessIndex } from '../../src/adapters/search-index/process-index.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { readNews } from '../../src/chat/search/index-source.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { readNews } from '../../src/features/search/index-source.js';
 import { conversationIds } from '../../src/chat/store-access/conversation-ids.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import type { Figure } from '../figure.js';
@@ -136,7 +136,7 @@ function inBatches(
 /** Reads all messages from the store into the index, and returns the seconds that it took. */
 async function build(store: Store, index: ProcessIndex): Promise<number> {
   const ids: string[] = [];
-  for await (const id of conversationIds(store, keys.conversations())) ids.push(id);
+  for await (const id of conversationIds(store, partitions.conversation.all())) ids.push(id);
   const begin = performance.now();
   const work = async () => {
     while (ids.length > 0) {

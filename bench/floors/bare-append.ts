@@ -2,8 +2,7 @@
 // Its keys and values have the same length as those of the messages that the benchmark sends.
 import { encodeHead } from '../../src/chat/membership/direct-heads.js';
 import { plainMessage } from '../../src/chat/message-log/message-log.js';
-import { records } from '../../src/chat/records/records.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import {
   Compare_CompareResult,
   Compare_CompareTarget,
@@ -31,9 +30,9 @@ export const stored = (() => {
   };
   const head = { seq: 1_000, lastTime: createTime, closed: false, counts: [500, 500], deletions: 0 };
   return {
-    messageKey: dataPrefix.length + keys.message(id, 1_000).length,
-    message: records.message.encode(message, 1).length,
-    headKey: dataPrefix.length + keys.head(id).length,
+    messageKey: dataPrefix.length + tables.message.key(id, 1_000).length,
+    message: tables.message.encode(message, 1).length,
+    headKey: dataPrefix.length + tables.head.key(id).length,
     head: encodeHead(head).length,
   };
 })();
@@ -64,11 +63,11 @@ function keyOf(kind: string, number: number, length: number): Buffer {
 }
 
 function keyOfHead(conversation: number): Buffer {
-  return Buffer.concat([Buffer.from(dataPrefix), keys.head(idOf(conversation))]);
+  return Buffer.concat([Buffer.from(dataPrefix), tables.head.key(idOf(conversation))]);
 }
 
 function keyOfMessage(conversation: number, number: number): Buffer {
-  return Buffer.concat([Buffer.from(dataPrefix), keys.message(idOf(conversation), number)]);
+  return Buffer.concat([Buffer.from(dataPrefix), tables.message.key(idOf(conversation), number)]);
 }
 
 /** An id with the length of a conversation's id. */

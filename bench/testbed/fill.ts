@@ -1,11 +1,10 @@
 // Fills a store through the domain, like a server, but without a transport and without real password hashes,
 // which are slow on purpose.
 import { randomBytes } from 'node:crypto';
-import type { Chat } from '../../src/chat/chat.js';
 import type { PasswordHasher } from '../../src/chat/context/password-hasher.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
-import { createChat } from '../../src/chat/create-chat.js';
-import type { ChatOptions } from '../../src/chat/create-chat.js';
+import { createChat } from '../../src/features/create-chat.js';
+import type { Chat, ChatOptions } from '../../src/features/create-chat.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
 import type { CreateGroupRequest } from '../../src/chat/groups/groups.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';

@@ -3,16 +3,15 @@ import { isGroupId } from '../../src/chat/context/ids.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { encodeHead } from '../../src/chat/membership/direct-heads.js';
 import { plainMessage, putMessage } from '../../src/chat/message-log/message-log.js';
-import { packKeys } from '../../src/chat/packs/pack-keys.js';
-import { records } from '../../src/chat/records/records.js';
-import { blockOf, noSenders, senderBlock, withSender } from '../../src/chat/records/sender-blocks.js';
+import { blockOf, noSenders, senderBlock, withSender } from '../../src/chat/tables/sender-blocks.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { systemRandom } from '../../src/client/async/random.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Put, Store } from '../../src/storage/kv/store.js';
 import { Client, credentials } from '@grpc/grpc-js';
 import type { Metadata } from '@grpc/grpc-js';
+import { packTables } from '../../src/chat/packs/pack-tables.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import { EtcdMembers } from '../floors/etcd-members.js';
 import { join } from './api.js';
@@ -97,7 +96,7 @@ export class OldHistory {
     const isGroup = isGroupId(id);
     const own = isGroup
       ? 1
-      : ((await readRecord(store, keys.info(id), records.info))?.record.memberIds.indexOf(
+      : ((await readRecord(store, tables.info.key(id), tables.info))?.record.memberIds.indexOf(
           this.ann.caller.accountId,
         ) ?? 0);
     const counts = [0, 0];
@@ -114,8 +113,8 @@ export class OldHistory {
       if (isGroup && seq % senderBlock === 0)
         rows.push({
           type: 'put',
-          key: keys.senders(id, blockOf(seq)),
-          value: records.senders.encode({ senders }),
+          key: tables.senders.key(id, blockOf(seq)),
+          value: tables.senders.encode({ senders }),
         });
       if (seq % senderBlock === 0) senders = noSenders;
       rows.push(putMessage(id, seq, { ...plainMessage, ...about, mentions: [], event: '', subjects: [] }));
@@ -147,14 +146,14 @@ export class OldHistory {
 
   /** Resolves once the nodes have begun to pack a conversation. */
   async begun(id: string): Promise<void> {
-    const { start } = packKeys.allLoose(id);
-    const range = { start, end: packKeys.packs(id).end };
+    const { start } = packTables.loose.range(id);
+    const range = { start, end: packTables.pack.range(id).end };
     await this.until('packing has begun', async () => (await this.store.count(range)) > 0);
   }
 
   /** Resolves once the store has let go of all old messages of a conversation. */
   async packed(id: string, count: number): Promise<void> {
-    const key = keys.message(id, count - unpacked);
+    const key = tables.message.key(id, count - unpacked);
     await this.until(
       'all is packed',
       async () => (await this.store.read([{ key }])).results[0]?.length === 0,
@@ -176,12 +175,12 @@ export class OldHistory {
   }
 
   private async headOf(id: string, end: { seq: number; lastTime: number }, counts: number[]): Promise<Put> {
-    const key = isGroupId(id) ? keys.groupHead(id) : keys.head(id);
+    const key = isGroupId(id) ? tables.groupHead.key(id) : tables.head.key(id);
     const [[stored] = []] = (await this.store.read([{ key }])).results;
     if (!stored) throw new Error('there is no such conversation');
     const value = isGroupId(id)
-      ? records.groupHead.encode({ ...records.groupHead.decode(stored.value), ...end, senders: noSenders })
-      : encodeHead({ ...records.head.decode(stored.value), ...end, counts });
+      ? tables.groupHead.encode({ ...tables.groupHead.decode(stored.value), ...end, senders: noSenders })
+      : encodeHead({ ...tables.head.decode(stored.value), ...end, counts });
     return { type: 'put', key, value };
   }
 }

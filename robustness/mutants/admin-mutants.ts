@@ -11,7 +11,7 @@ export const adminMutants: readonly Mutant[] = [
     faults,
     edits: [
       {
-        file: 'chat/admin/account-orders.js',
+        file: 'features/admin/account-orders.js',
         find: "await this.sessions.endAll(accountId, '');",
         replace: ';',
       },
@@ -24,7 +24,7 @@ export const adminMutants: readonly Mutant[] = [
     faults,
     edits: [
       {
-        file: 'chat/admin/admin-store.js',
+        file: 'features/admin/admin-store.js',
         find: 'if (runs || draft.staff.roleOf(id))',
         replace: 'if (runs)',
       },

@@ -21,8 +21,8 @@ const calm: readonly FaultKind[] = ['restart', 'kill'];
  */
 const deafToEndings: Edit = {
   file: 'chat/delivery/create-delivery.js',
-  find: 'new Feed(context, people, blockCache, privacies, (sessionId) => sessions.noteEnding(sessionId),',
-  replace: 'new Feed(context, people, blockCache, privacies, () => undefined,',
+  find: 'blockCache, privacies, (sessionId) => sessions.noteEnding(sessionId),',
+  replace: 'blockCache, privacies, () => undefined,',
 };
 
 export const mutants: readonly Mutant[] = [
@@ -134,7 +134,7 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'chat/accounts/account-store.js',
+        file: 'features/accounts/account-store.js',
         find: 'id: newAccountId(random),',
         replace: "id: Buffer.from(folded.padEnd(16, '.').slice(0, 16)).toString('base64url'),",
       },
@@ -147,7 +147,7 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'chat/accounts/account-store.js',
+        file: 'features/accounts/account-store.js',
         find: "checks: [{ key, revision: null }],\n            writes: [{ type: 'put', key, value: encodeAccount(account) }],",
         replace: "checks: [],\n            writes: [{ type: 'put', key, value: encodeAccount(account) }],",
       },

@@ -8,7 +8,11 @@ export const scheduledMutants: readonly Mutant[] = [
     breaks: ['G6'],
     faults: ['restart', 'kill'],
     edits: [
-      { file: 'chat/scheduled-messages/scheduled-store.js', find: '...before, text,', replace: '...before,' },
+      {
+        file: 'features/scheduled-messages/scheduled-store.js',
+        find: '...before, text,',
+        replace: '...before,',
+      },
     ],
   },
 ];

@@ -11,7 +11,7 @@ export const urgentMutants: readonly Mutant[] = [
     faults: ['restart'],
     edits: [
       {
-        file: 'chat/records/urgent-records.js',
+        file: 'chat/tables/urgent-tables.js',
         find: 'startTime + step.afterSeconds',
         replace: 'startTime + 0',
       },
@@ -31,7 +31,7 @@ export const urgentMutants: readonly Mutant[] = [
     faults: ['crash'],
     edits: [
       {
-        file: 'chat/escalation/urgent-channels.js',
+        file: 'features/escalation/urgent-channels.js',
         find: '...heading,',
         replace: '...heading, seq: performance.now(),',
       },
@@ -75,7 +75,7 @@ export const urgentMutants: readonly Mutant[] = [
     faults: ['restart'],
     edits: [
       {
-        file: 'chat/notifications/pager.js',
+        file: 'features/notifications/pager.js',
         find: "typeof outcome === 'number' ? 'failed' : outcome === 'accepted' ? outcome : 'refused'",
         replace: "'accepted'",
       },

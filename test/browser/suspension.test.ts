@@ -1,8 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { records } from '../../src/chat/records/records.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { TestBrowser } from '../testkit/browser/browser.js';
 import { CommandLine } from '../testkit/cli/command-line.js';
 import { storeInFolder } from '../testkit/data/backup.js';
@@ -16,9 +15,9 @@ const browser = TestBrowser.use();
 it('the command line and the page show a suspended owner, whom another owner enables', async () => {
   const { store, folder } = await storeInFolder();
   const { chat, join: joinAs } = await startChat({ store });
-  const key = serviceKeys.suspension((await joinAs('ben')).accountId);
+  const key = tables.suspension.key((await joinAs('ben')).accountId);
   await chat.administration.setRole(operator, { username: 'ben', role: 'owner' });
-  const value = records.suspension.encode({ provider: 'work', cause: 'logout', createTime: 1_000 });
+  const value = tables.suspension.encode({ provider: 'work', cause: 'logout', createTime: 1_000 });
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   await chat.close();
   await store.close();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { openStore } from '../testkit/data/transfer.js';
 import { allPages, login, password, say, startChat } from '../testkit/domain/test-chat.js';
@@ -262,7 +262,7 @@ describe('deleting an account', () => {
     await eventually('the name is free', async () => {
       return (await reasonOf(survivor.join('ann'))) === 'none';
     });
-    const tasks = await store.read([keys.tasks()]);
+    const tasks = await store.read([tables.task.range()]);
     expect(tasks.results[0]).toEqual([]);
   });
 

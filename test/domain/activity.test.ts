@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import type { ChatOptions } from '../../src/chat/create-chat.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Chat, ChatOptions } from '../../src/features/create-chat.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { maxMentionRows } from '../../src/model/teams.js';
 import { operator } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -250,7 +249,7 @@ it('lists packed messages', async () => {
 it('shows no text that was written after a removal during the call (G11)', async () => {
   const { chat, store, clock, id, ann, ben, bens } = await world();
   const { seq } = await bens.send('@all');
-  const key = Buffer.from(keys.message(id, seq));
+  const key = Buffer.from(tables.message.key(id, seq));
   let isRemoved = false;
   const slow = storeOver(store, {
     async read(requests, options) {

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { ServiceRole } from '../../src/chat/context/types.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import type { Actor } from '../../src/chat/service/staff.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { Subscriber, allPages, login, password, say, startChat } from '../testkit/domain/test-chat.js';
@@ -192,7 +191,7 @@ describe('disabling an account', () => {
   it('says so, and not that the password is wrong, while the account is being enabled again', async () => {
     const { first, store } = await startService();
     await first.join('ben');
-    const key = keys.account('ben');
+    const key = tables.account.key('ben');
     const value = (await store.read([{ key }])).results[0]?.[0]?.value ?? new Uint8Array();
     await first.chat.administration.disable(operator, { username: 'ben' });
     // The first of the two steps.
@@ -203,7 +202,7 @@ describe('disabling an account', () => {
   it('says so to who logs in meanwhile, whatever has been written of it', async () => {
     const { first, store } = await startService();
     await first.join('ben');
-    const key = keys.account('ben');
+    const key = tables.account.key('ben');
     const read = async () => (await store.read([{ key }])).results[0]?.[0]?.value ?? new Uint8Array();
     const enabled = await read();
     await first.chat.administration.disable(operator, { username: 'ben' });
@@ -290,7 +289,7 @@ describe('disabling an account', () => {
       outcome = await reasonOf(dying.chat.administration.disable(operator, { username: 'ben' }));
       const begun = commits > 0;
       await eventually('it is done or was never begun', async () => {
-        const [orders = []] = (await store.read([serviceKeys.orders()])).results;
+        const [orders = []] = (await store.read([tables.order.range()])).results;
         return orders.length === 0;
       });
       const [{ state } = { state: '' }] = (await first.chat.administration.list(operator, everybody)).items;

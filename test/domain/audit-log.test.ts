@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { AuditLog } from '../../src/chat/admin/audit-log.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
+import { AuditLog } from '../../src/features/admin/audit-log.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { serviceKeys } from '../../src/chat/tables/service-keys.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { actorOf, joinAs, operator, startService } from '../testkit/domain/admin.js';
 import { allPages, password, plainHasher, silentLogger } from '../testkit/domain/test-chat.js';
@@ -66,7 +67,7 @@ describe('the audit log', () => {
       ['sign-in.refused', '', '203.0.113.7', 1],
       ['sign-in.refused', 'ann', '203.0.113.7', 2],
     ]);
-    const [stored = []] = (await store.read([serviceKeys.all()])).results;
+    const [stored = []] = (await store.read([partitions.service.all()])).results;
     const text = Buffer.concat(stored.map(({ value }) => value)).toString('latin1');
     expect(text).not.toMatch(/secret|correct horse/);
     expect(await entries(first, { actsOnly: true })).toEqual([]);

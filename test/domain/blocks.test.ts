@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { groupOf, membersOf, textsOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, allPages, login, password, say, startChat } from '../testkit/domain/test-chat.js';
 import { checkStore } from '../testkit/store/check-store.js';
@@ -80,7 +80,8 @@ it('tells all devices of a change, and no others', async () => {
   const other = new Subscriber(first.chat, ben);
   await Promise.all([...devices, other].map(async (one) => one.next()));
   await first.chat.blocks.block(ann, 'ben');
-  for (const device of devices) await device.until(({ body }) => body.type === 'blocksChanged');
+  for (const device of devices)
+    await device.until(({ body }) => body.type === 'listChanged' && body.list === 'blocks');
   await say(first.chat, ben, 'ben', 'to myself');
   await other.message('to myself');
   expect(other.events.map(({ body }) => body.type)).not.toContain('blocksChanged');
@@ -135,7 +136,7 @@ it('shows nothing that somebody who is blocked does to earlier messages, neither
   const live = new Subscriber(chat, ann, { changes: true });
   await live.caughtUp();
   await chat.blocks.block(ann, 'ben');
-  await live.until(({ body }) => body.type === 'blocksChanged');
+  await live.until(({ body }) => body.type === 'listChanged' && body.list === 'blocks');
   const before = live.events.length;
   await react(ben, '👍');
   await react(ben, '💩');
@@ -252,7 +253,7 @@ it('does not count what a blocked person thinks of a group’s messages, for the
   const live = new Subscriber(chat, ann, { changes: true, kinds: both });
   await live.caughtUp();
   await chat.blocks.block(ann, 'ben');
-  await live.until(({ body }) => body.type === 'blocksChanged');
+  await live.until(({ body }) => body.type === 'listChanged' && body.list === 'blocks');
   const seenBy = async (caller: Caller) => {
     const [message] = await chat.changes.get(caller, { conversationId, seqs: [seq] });
     return message?.reactions?.map(({ emoji, count }) => `${emoji} ${count}`);

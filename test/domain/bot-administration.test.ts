@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { botKeys } from '../../src/chat/store-keys/bot-keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { botKeys } from '../../src/features/bots/bot-keys.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
@@ -53,7 +54,7 @@ it('exports an older bot in version 4, even after its use', async () => {
   const { chat, store, clock, addBot } = await startBotWorld({ store: await openStore() });
   const { caller } = await addBot('cat');
   await expect.poll(async () => chat.botAdmin.list(operator)).toMatchObject([{ useTime: clock.now }]);
-  const rows = (await store.read([botKeys.makers(caller.accountId)])).results.flat();
+  const rows = (await store.read([tables.botMaker.range(caller.accountId)])).results.flat();
   await store.commit({ checks: [], writes: rows.map(({ key }) => ({ type: 'delete', key })) });
   const text = await exportText(store);
   expect(text).toContain('"version":4');

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { maxUnconfirmed } from '../../src/chat/bots/event-queue/event-queue.js';
-import { confirmTimeout } from '../../src/chat/bots/event-queue/held-events.js';
-import { noHookClient } from '../../src/chat/bots/outgoing-hooks/hook-client.js';
-import type { QueuedEventRecord } from '../../src/chat/records/bot-event-records.js';
-import { botEventKeys } from '../../src/chat/store-keys/bot-event-keys.js';
+import { maxUnconfirmed } from '../../src/features/bots/event-queue/event-queue.js';
+import { confirmTimeout } from '../../src/features/bots/event-queue/held-events.js';
+import { noHookClient } from '../../src/features/bots/outgoing-hooks/hook-client.js';
+import type { QueuedEventRecord } from '../../src/features/bots/event-queue/bot-event-tables.js';
+import { botEventKeys } from '../../src/features/bots/event-queue/bot-event-keys.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
@@ -124,7 +124,7 @@ it('ends tickets and queues with their time or their token', async () => {
   await react(await say('kept'), '👍');
   await connect({ confirms: false });
   const rows = async () => (await store.read(botEventKeys.all(bot.accountId))).results.flat();
-  for (const { key, value } of await rows()) expect(kindOf(key)?.record.decode(value)).toBeDefined();
+  for (const { key, value } of await rows()) expect(kindOf(key)?.table.decode(value)).toBeDefined();
   await checkStore(store);
 
   const short = await chat.botEvents.issueTicket('bot-connection', home, []);

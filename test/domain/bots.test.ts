@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { noHookClient } from '../../src/chat/bots/outgoing-hooks/hook-client.js';
+import { noHookClient } from '../../src/features/bots/outgoing-hooks/hook-client.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { records } from '../../src/chat/records/records.js';
-import { botKeys } from '../../src/chat/store-keys/bot-keys.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { joinAs, operator } from '../testkit/domain/admin.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, membersOf, write } from '../testkit/domain/group-requests.js';
@@ -203,7 +202,8 @@ it('a bot never inherits a group, and goes with it', async () => {
   expect(await chat.groups.leave(ann, id)).toBe('ben');
   expect(await reasonOf(chat.groups.leave(ben, id))).toBe('LAST_MEMBER');
   await chat.accounts.delete(ben, { password });
-  const left = async () => (await store.read([botKeys.all(), keys.user(caller.accountId)])).results.flat();
+  const left = async () =>
+    (await store.read([partitions.bots.all(), partitions.user.of(caller.accountId)])).results.flat();
   await eventually('the bot is deleted', async () => (await left()).length === 0);
   expect(await reasonOf(chat.sessions.authenticate(token))).toBe('SESSION_ENDED');
   const cat = await join('cat');
@@ -226,8 +226,8 @@ it('a creation that was cut off after any commit can be repeated', async () => {
 
 it('there are no bots while older programs may use the store', async () => {
   const store = new MemoryStore();
-  const value = records.schema.encode({ version: 3 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.schema(), value }] });
+  const value = tables.schema.encode({ version: 3 });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
   const { chat, join } = await startChat({ store });
   const ann = await join('ann');
   const { id } = await chat.groups.create(ann, groupOf());

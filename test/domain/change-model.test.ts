@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Message } from '../../src/chat/context/types.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { startNodesInMemory } from '../testkit/domain/memory-chat.js';
 import { say } from '../testkit/domain/test-chat.js';

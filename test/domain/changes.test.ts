@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Message } from '../../src/chat/context/types.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import type { EditBase } from '../../src/model/edit-base.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { startNodesInMemory } from '../testkit/domain/memory-chat.js';
@@ -210,10 +211,13 @@ describe('editing', () => {
     expect(await reasonOf(chat.changes.listVersions(ben, { conversationId: id, seq: 1 }))).toBe(
       'MESSAGE_DELETED',
     );
-    const [rows = []] = (await store.read([keys.conversation(id)])).results;
+    const [rows = []] = (await store.read([partitions.conversation.of(id)])).results;
     expect(rows.filter(({ value }) => Buffer.from(value).includes('secret'))).toEqual([]);
-    expect((await store.read([keys.reactions(id, 1), keys.annotations(id)])).results).toEqual([[], []]);
-    expect((await store.read([keys.reactedBy(id, ben.accountId)])).results).toEqual([[]]);
+    expect((await store.read([tables.reaction.range(id, 1), tables.annotation.range(id)])).results).toEqual([
+      [],
+      [],
+    ]);
+    expect((await store.read([tables.reacted.range(id, ben.accountId)])).results).toEqual([[]]);
     expect(await chat.changes.listPinned(ben, id)).toEqual([]);
   });
 });
@@ -279,7 +283,7 @@ describe('reactions', () => {
     const { next } = await chat.changes.list(ben, { conversationId: id, after: undefined });
     for (let i = 0; i < 50; i += 1) await react(chat, ben, id, 1, '👍', i % 2 === 1);
     await react(chat, ben, id, 2, '👍');
-    expect(await store.count(keys.deletions(id))).toBe(2);
+    expect(await store.count(tables.deletion.range(id))).toBe(2);
     const changes = await chat.changes.list(ben, { conversationId: id, after: next });
     expect(changes.messages.map(({ seq }) => seq)).toEqual([1, 2]);
     expect(changes).toMatchObject({ next: 51, more: false });

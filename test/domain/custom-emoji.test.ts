@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { FileCollector } from '../../src/chat/files/file-collector.js';
-import { FileQuota } from '../../src/chat/files/file-quota.js';
-import { isPicture } from '../../src/chat/files/shown-pictures.js';
-import { emojiUse } from '../../src/chat/store-keys/emoji-keys.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { emojiUse } from '../../src/chat/tables/emoji-tables.js';
+import { FileCollector } from '../../src/features/files/file-collector.js';
+import { FileQuota } from '../../src/features/files/file-quota.js';
+import { isPicture } from '../../src/features/files/shown-pictures.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { epoch, folderOf, mattermostExport, move, said, slackTeam, total } from '../testkit/data/imports.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -34,7 +34,7 @@ it('shares an emoji with everybody until it is removed, and then only lets react
   const emoji = { name: 'our-logo', fileId };
   await chat.emoji.add(ann, emoji);
   await chat.emoji.add(ann, emoji);
-  await device.until(({ body }) => body.type === 'emojiChanged');
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'emoji');
   expect(await chat.files.get(ben, { fileId })).toMatchObject({ type: 'image/gif' });
   expect(await isPicture(store, emojiUse, fileId)).toBe(true);
   const { conversationId, seq } = await send(ann, 'ben', { text: 'hi' });
@@ -80,7 +80,7 @@ it('keeps a picture without its uploader, through collection, export and backup,
   const { id: fileId } = await upload(ann, 'a.png');
   await chat.emoji.add(ann, { name: 'logo', fileId });
   await chat.accounts.delete(ann, { password });
-  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  await expect.poll(async () => store.count(partitions.user.of(ann.accountId))).toBe(0);
   expect(await collect()).toBe(0);
 
   const [imported, restored, contents] = [await openStore(), await openStore(), new MemoryContents()];

@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { noOrder } from '../../src/chat/admin/account-orders.js';
-import { records } from '../../src/chat/records/records.js';
+import { noOrder } from '../../src/features/admin/account-orders.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -30,7 +28,7 @@ async function start(store: Store = new MemoryStore()) {
   const members = async (id: string) =>
     (await membersOf(chat, ann, id)).map((one) => one.split(' ')[0]).join(' ');
   const settled = async () =>
-    eventually('no order is left', async () => (await store.count(serviceKeys.orders())) === 0);
+    eventually('no order is left', async () => (await store.count(tables.order.range())) === 0);
   return { store, chat, join, ann, ben, general, secret, members, settled };
 }
 
@@ -90,13 +88,13 @@ it('adds an imported member who claims the account, but no imported guest and no
 it('skips a full group, and joins the next one', async () => {
   const { store, chat, join, ann, general, secret, members } = await start();
   await chat.setup.update(actorOf(ann), { defaultGroups: [general, secret] });
-  const key = keys.groupHead(general);
-  const head = (await readRecord(store, key, records.groupHead))?.record ?? expect.fail();
-  const value = records.groupHead.encode({ ...head, memberCount: 50_000, changes: head.changes + 1 });
+  const key = tables.groupHead.key(general);
+  const head = (await readRecord(store, key, tables.groupHead))?.record ?? expect.fail();
+  const value = tables.groupHead.encode({ ...head, memberCount: 50_000, changes: head.changes + 1 });
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   await join('cat');
   expect([await members(general), await members(secret)]).toEqual(['ann', 'ann cat']);
-  expect(await store.count(serviceKeys.orders())).toBe(0);
+  expect(await store.count(tables.order.range())).toBe(0);
 });
 
 it('skips a group while it is archived, and refuses to select it', async () => {
@@ -178,14 +176,14 @@ it.each(['leave', 'ban'])('does not undo a %s when an order runs again', async (
   if (how === 'leave') await chat.groups.leave(cat, general);
   else await chat.groups.removeMember(ann, { conversationId: general, username: 'cat', ban: true });
   const groups = [{ groupId: general, sponsorId: '' }];
-  const value = records.order.encode({
+  const value = tables.order.encode({
     ...noOrder,
     kind: 'create',
     accountId: cat.accountId,
     username: 'cat',
     groups,
   });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: serviceKeys.order('cat'), value }] });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.order.key('cat'), value }] });
   await settled();
   expect(await members(general)).toBe('ann');
 });
@@ -204,14 +202,14 @@ it('refuses a bad change as a whole', async () => {
 
 it('stores nothing new before schema 6', async () => {
   const store = new MemoryStore();
-  const value = records.schema.encode({ version: 5 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.schema(), value }] });
+  const value = tables.schema.encode({ version: 5 });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
   const { chat } = await startChat({ store });
   expect(await reasonOf(chat.setup.update(operator, { name: 'Acme' }))).toBe('UPGRADE_UNFINISHED');
   expect(await reasonOf(chat.invitations.create(operator, { ...invite, groups: ['#ops'] }))).toBe(
     'UPGRADE_UNFINISHED',
   );
-  expect(records.order.encode(noOrder)).toEqual(records.order.encode(noOrder, 2));
+  expect(tables.order.encode(noOrder)).toEqual(tables.order.encode(noOrder, 2));
 });
 
 it('keeps the setup in an export and a backup', async () => {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys, reactedRange } from '../../src/chat/store-keys/keys.js';
+import { reactedRange } from '../../src/chat/tables/key-ranges.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { storeOver } from '../testkit/store/store-over.js';
@@ -29,7 +30,7 @@ it('deletes a hundred messages with their reactions in a few round trips, also w
       await chat.changes.react(ben, { conversationId, seq, emoji, remove: false });
   }
   const reactions = [
-    ...seqs.map((seq) => keys.reactions(conversationId, seq)),
+    ...seqs.map((seq) => tables.reaction.range(conversationId, seq)),
     reactedRange(conversationId, ben.accountId, 1, 101),
   ];
   expect((await stored.read(reactions)).results.flat()).toHaveLength(222);

@@ -41,14 +41,14 @@ it('other devices learn of a new one, on any node, until one of them confirms it
   const stream = new Subscriber(first.chat, old, { personal: true });
   await stream.caughtUp();
   const fresh = await login(phone);
-  await stream.until(({ body }) => body.type === 'devicesChanged');
+  await stream.until(({ body }) => body.type === 'listChanged' && body.list === 'devices');
   const news = async () => (await sessions.list(old)).filter(({ isNew }) => isNew).map(({ id }) => id);
   expect(await news()).toEqual([fresh.sessionId]);
   // Whoever has stolen a password must not be able to hide.
   const request = { sessionId: fresh.sessionId, deviceName: 'my phone', confirm: true };
   expect(await sessions.update(fresh, request)).toMatchObject({ deviceName: 'my phone', isNew: true });
   await sessions.update(old, { ...request, deviceName: undefined });
-  await stream.until(({ body }) => body.type === 'devicesChanged');
+  await stream.until(({ body }) => body.type === 'listChanged' && body.list === 'devices');
   expect(await news()).toEqual([]);
   await sessions.logout(fresh);
   await login(phone);

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { Email, MailResult } from '../../src/chat/notifications/email/mail-service.js';
-import { retryDelays } from '../../src/chat/notifications/pager.js';
+import type { Email, MailResult } from '../../src/features/notifications/email/mail-service.js';
+import { retryDelays } from '../../src/features/notifications/pager.js';
 import type {
   PushMessage,
   PushOutcome,
   PushServices,
-} from '../../src/chat/notifications/push/push-service.js';
-import { drillKeys } from '../../src/chat/store-keys/drill-keys.js';
+} from '../../src/features/notifications/push/push-service.js';
+import { drillTables } from '../../src/features/drills/tables.js';
 import { drillLimits } from '../../src/model/drill.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -108,13 +108,13 @@ it('forgets old drills and deleted accounts', async () => {
     if (i === 0) await sender.round();
   }
   await sender.round();
-  expect(await store.count(drillKeys.deliveries('d0'))).toBe(0);
-  expect(await store.count(drillKeys.drills())).toBe(drillLimits.kept);
-  expect(await store.count(drillKeys.results('d0'))).toBe(0);
-  expect(await store.count(drillKeys.deliveries('d1'))).toBe(1);
+  expect(await store.count(drillTables.drillDelivery.range('d0'))).toBe(0);
+  expect(await store.count(drillTables.drill.range())).toBe(drillLimits.kept);
+  expect(await store.count(drillTables.drillResult.range('d0'))).toBe(0);
+  expect(await store.count(drillTables.drillDelivery.range('d1'))).toBe(1);
   await chat.accounts.delete(ben, { password });
-  await expect.poll(async () => store.count(drillKeys.results('d1'))).toBe(0);
-  expect(await store.count(drillKeys.deliveries('d1'))).toBe(0);
+  await expect.poll(async () => store.count(drillTables.drillResult.range('d1'))).toBe(0);
+  expect(await store.count(drillTables.drillDelivery.range('d1'))).toBe(0);
 });
 
 it('warns twice, and an answer renews only a live login', async () => {
@@ -265,7 +265,8 @@ it('tells a device of a drill, also after a resume, and of the answer on another
     await device.caughtUp();
     return device;
   };
-  const told = async (device: Subscriber) => device.until(({ body }) => body.type === 'drillChanged');
+  const told = async (device: Subscriber) =>
+    device.until(({ body }) => body.type === 'listChanged' && body.list === 'drill');
   const first = await subscribe();
   const before = first.events.at(-1)?.resumeToken;
   await admin.start(operator, 'one', ['ann']);

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { NotifiedPeople } from '../../src/chat/escalation/notified-people.js';
+import { NotifiedPeople } from '../../src/features/escalation/notified-people.js';
 import { handleAcknowledgeLink } from '../../src/server/http/acknowledge-links.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';

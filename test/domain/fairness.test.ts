@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import type { ReadRequest, Snapshot, Store } from '../../src/storage/kv/store.js';
 import { Subscriber, allPages, say, startChat } from '../testkit/domain/test-chat.js';
 import { storeOver } from '../testkit/store/store-over.js';
@@ -120,7 +120,7 @@ describe('unread messages', () => {
 
 it('few sends at a time look far back', async () => {
   const { store, ann, conversationId } = await startLong();
-  const far = keys.message(conversationId, length / 2);
+  const far = tables.message.key(conversationId, length / 2);
   let running = 0;
   let most = 0;
   const counting = watched(store, async (read, [request]) => {

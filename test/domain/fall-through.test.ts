@@ -1,7 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { records } from '../../src/chat/records/records.js';
-import { noticeKeys } from '../../src/chat/store-keys/notice-keys.js';
-import { urgentKeys } from '../../src/chat/store-keys/urgent-keys.js';
+import { noticeTables } from '../../src/features/notices/tables.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
@@ -151,7 +150,7 @@ it('tells only the sender of a direct message, and no operator', async () => {
   await settle();
   await expire(sent);
   expect([await told('page-unreached'), await told('page-unanswered')]).toEqual(['ben', 'ben']);
-  expect(await store.count(noticeKeys.outcomes())).toBe(0);
+  expect(await store.count(noticeTables.noticeOutcome.range())).toBe(0);
   expect(await timeline(sent)).toEqual(expect.arrayContaining(['owners: senderTold', 'owners: expiryTold']));
   expect((await chat.urgent.acknowledge(cat, sent)).content).not.toHaveProperty('reachedNobody');
 });
@@ -281,7 +280,7 @@ it('works in a full store, and its rows go with the message', async () => {
   await chat.messages.delete(ben, { conversationId: id, seqs: [sent.seq], forEveryone: true });
   const late = { attempt: 9, stage: 'repeat', step: 0, time: 1, recipient: 1 } as const;
   await chat.escalations.record(sent, [{ ...late, method: 'push', result: 'accepted' }]);
-  expect(await store.count(urgentKeys.timeline(id, sent.seq))).toBe(0);
+  expect(await store.count(tables.timelineEntry.range(id, sent.seq))).toBe(0);
   expect(await auditChanges(store)).toEqual([]);
 });
 
@@ -296,7 +295,7 @@ it('folds the repeats to many people into one row each, and lists them in pages'
       numbers.map((recipient) => ({ ...common, recipient, method: 'push', result: 'accepted' })),
     );
   }
-  expect(await store.count(urgentKeys.timeline(id, sent.seq))).toBe(numbers.length);
+  expect(await store.count(tables.timelineEntry.range(id, sent.seq))).toBe(numbers.length);
   const counts: number[] = [];
   let pageToken = '';
   do {
@@ -319,8 +318,8 @@ it('writes no new form and keeps the times of the steps at schema 6', async () =
   await settle();
   expect(await summary(sent)).toEqual(sent.content);
   await settle(60);
-  const [[row] = []] = (await store.read([{ key: urgentKeys.escalation(id, sent.seq) }])).results;
-  expect(row && records.escalation.decode(row.value)).toMatchObject({ stepsBegun: 1, reach: undefined });
+  const [[row] = []] = (await store.read([{ key: tables.escalation.key(id, sent.seq) }])).results;
+  expect(row && tables.escalation.decode(row.value)).toMatchObject({ stepsBegun: 1, reach: undefined });
   await expire(sent);
   expect([await timeline(sent), await told('page-unanswered')]).toEqual([[], '']);
   expect(more.outside.notices).toEqual(['page-unanswered olga']);

@@ -1,9 +1,9 @@
 import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
-import { pushContent } from '../../src/chat/notifications/push/push-content.js';
-import type { SearchIndex } from '../../src/chat/search/search-index.js';
+import { pushContent } from '../../src/features/notifications/push/push-content.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import type { SearchIndex } from '../../src/features/search/search-index.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -60,7 +60,10 @@ it('stores only the form of 0.3 before schema 6', async () => {
   const { id } = await upload(ann, 'a.ogg', voice, 'audio/ogg');
   const { conversationId, seq, files } = await send(ann, 'ben', { fileIds: [id] });
   expect(files).toMatchObject([{ name: oldName, kind: coarse }]);
-  const { results } = await store.read([{ key: keys.file(id) }, { key: keys.message(conversationId, seq) }]);
+  const { results } = await store.read([
+    { key: tables.file.key(id) },
+    { key: tables.message.key(conversationId, seq) },
+  ]);
   const [file, message] = results.flat().map(({ value }) => unpack(value) as unknown[]);
   expect(file?.[0]).toBe(1);
   expect(message).toContainEqual([[id, oldName, 'audio/ogg', 9, 0, 0, 0]]);

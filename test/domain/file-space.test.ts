@@ -2,12 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { BlobReconciler } from '../../src/chat/blob-replication/blob-reconciler.js';
 import type { ChatError } from '../../src/chat/errors/chat-error.js';
-import { FileCollector } from '../../src/chat/files/file-collector.js';
-import { FileQuota } from '../../src/chat/files/file-quota.js';
-import { noPictures } from '../../src/chat/files/pictures.js';
-import type { Pictures } from '../../src/chat/files/pictures.js';
-import { records } from '../../src/chat/records/records.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { FileCollector } from '../../src/features/files/file-collector.js';
+import { FileQuota } from '../../src/features/files/file-quota.js';
+import { noPictures } from '../../src/features/files/pictures.js';
+import type { Pictures } from '../../src/features/files/pictures.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { operator } from '../testkit/domain/admin.js';
 import { bytesOf, filesOnDisk, inChunks, uploadTo } from '../testkit/domain/files.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -71,7 +70,7 @@ it('deletes what no message has any more and what was never sent, and gives the 
   expect(await chat.files.get(ann, { fileId: kept.id, message })).toMatchObject({ id: kept.id });
   // Nobody has to wait for the collector.
   expect(await upload()).toMatchObject({ complete: true });
-  expect(await store.count(keys.ownFiles(ann.accountId))).toBe(2);
+  expect(await store.count(tables.ownFile.range(ann.accountId))).toBe(2);
   // Forwarding keeps it, also when the first message is gone.
   const forwarded = await chat.messages.send(ann, {
     ...{ target: { username: 'ben' }, text: '', clientMessageId: 'f', knownSeq: undefined },
@@ -128,7 +127,7 @@ it('deletes nothing that is being sent at the same moment', async () => {
   await collector.collect();
   clock.now += 2 * hour;
   expect([await collector.collect(), raced]).toEqual([0, true]);
-  expect(await store.count(keys.pieces(file.id))).toBe(1);
+  expect(await store.count(tables.piece.range(file.id))).toBe(1);
 });
 
 it('keeps the files of messages under a legal hold until it ends', async () => {
@@ -195,8 +194,8 @@ it('finds damaged copies, and removes what nothing refers to', async () => {
   clock.now += 2 * hour;
   await reconciler.round();
   expect(await stored()).toEqual([expect.stringContaining(id)]);
-  const [[row] = []] = (await store.read([keys.pieces(id)])).results;
-  const piece = records.piece.decode(row?.value ?? new Uint8Array());
+  const [[row] = []] = (await store.read([tables.piece.range(id)])).results;
+  const piece = tables.piece.decode(row?.value ?? new Uint8Array());
   await contents.remove([piece.name]);
   await expect(reconciler.round()).rejects.toThrow('1 parts of files are missing');
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { unnamedGroupId } from '../../src/chat/context/ids.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { readFolders } from '../../src/chat/folders/stored-folders.js';
+import { readFolders } from '../../src/features/folders/stored-folders.js';
 import { maxFolders } from '../../src/model/folder.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { reasonOf } from '../testkit/domain/admin.js';
@@ -40,7 +40,7 @@ it('keeps concurrent changes to folders, announces them, and exports them', asyn
   ];
   expect(await chat.folders.list(ann)).toEqual(expected);
   expect(await chat.folders.list(ben)).toEqual([]);
-  await device.until(({ body }) => body.type === 'foldersChanged');
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'folders');
   const copy = await openStore();
   await importText(copy, await exportText(store));
   const { chat: moved } = await startChat({ store: copy });

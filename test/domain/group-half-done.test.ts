@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { groupOf, membersOf, write } from '../testkit/domain/group-requests.js';
@@ -191,7 +191,7 @@ const scenarios: Record<string, Scenario> = {
       chat.messages.delete(ben, { conversationId: id, seqs: [2], forEveryone: true }),
     async done(chat, { ann, store, id }) {
       const [message] = await chat.changes.get(ann, { conversationId: id, seqs: [2] });
-      const rows = await allRows(store, keys.conversation(id));
+      const rows = await allRows(store, partitions.conversation.of(id));
       const isLeft = rows.some(({ value }) => Buffer.from(value).includes('secret'));
       expect([message?.deleted, isLeft]).toEqual([!isLeft, isLeft]);
       return !isLeft;

@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest';
 import { Random } from '../../robustness/random.js';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import type { CreateGroupRequest } from '../../src/chat/groups/groups.js';
-import { records } from '../../src/chat/records/records.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { groupOf, membersOf, write } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { auditGroups } from '../testkit/store/group-audit.js';
@@ -187,11 +186,11 @@ it('lets in as many as an invitation allows when more come through two nodes at 
 it('takes the 50,000th member and refuses the next one, clearly', async () => {
   const { store, join, one, ann, id } = await start();
   await Promise.all(['cleo', 'dora', 'eve'].map(join));
-  const key = keys.groupHead(id);
+  const key = tables.groupHead.key(id);
   const stored = (await store.read([{ key }])).results[0]?.[0];
   if (!stored) throw new Error('there is no group');
-  const head = records.groupHead.decode(stored.value);
-  const value = records.groupHead.encode({ ...head, memberCount: 49_999, changes: head.changes + 1 });
+  const head = tables.groupHead.decode(stored.value);
+  const value = tables.groupHead.encode({ ...head, memberCount: 49_999, changes: head.changes + 1 });
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   const add = (...usernames: string[]) =>
     one.groups.addMembers(ann, { conversationId: id, usernames, allHistory: false });

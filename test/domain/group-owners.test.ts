@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { encodeAccount } from '../../src/chat/people/account-lookup.js';
-import { records } from '../../src/chat/records/records.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { joinAs, operator, startService } from '../testkit/domain/admin.js';
 import { groupOf, membersOf, write } from '../testkit/domain/group-requests.js';
@@ -58,8 +57,8 @@ it('keeps an owner when nobody else can run the group', async () => {
 
 /** As a program did that gave groups no other owner. */
 async function disableOnly(store: Store, username: string): Promise<void> {
-  const key = keys.account(username);
-  const found = await readRecord(store, key, records.account);
+  const key = tables.account.key(username);
+  const found = await readRecord(store, key, tables.account);
   if (!found) throw new Error(`there is no ${username}`);
   const value = encodeAccount({ ...found.record, state: 'disabled' });
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
@@ -75,6 +74,6 @@ it('gives groups another owner once, whose only one was disabled before that was
   await startChat({ store, retention });
   await eventually('ben owns the group', async () => (await membersOf(chat, ben, id)).includes('ben owner'));
   const isDone = async () =>
-    (await readRecord(store, keys.ownersProvided(), records.ownersProvided)) !== undefined;
+    (await readRecord(store, tables.ownersProvided.key(), tables.ownersProvided)) !== undefined;
   await eventually('it is noted as done', isDone);
 });

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { GroupLog } from '../../src/chat/commits/groups/group-log.js';
 import { newGroupId } from '../../src/chat/context/ids.js';
 import { GroupPeople } from '../../src/chat/membership/group-people.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { ReadRequest, Store } from '../../src/storage/kv/store.js';
 import { groupOf, membersOf, write } from '../testkit/domain/group-requests.js';
@@ -132,7 +132,7 @@ it('keeps a handle that a group takes again while it gives it back', async () =>
   const { store, one, two, ann, id } = await startTwo({
     first: (inner) => ({
       async read(requests) {
-        if (again && asks(requests, keys.handle('a'))) {
+        if (again && asks(requests, tables.handle.key('a'))) {
           const taking = again;
           again = undefined;
           await taking();
@@ -169,7 +169,7 @@ it('delivers nothing to somebody who is removed while the stream begins', async 
       async read(requests) {
         const snapshot = await store.read(requests);
         // What says that Cleo is a member is on its way for so long that it is wrong on arrival.
-        if (hold && asks(requests, keys.member(groupId, 'cleo'))) {
+        if (hold && asks(requests, tables.member.key(groupId, 'cleo'))) {
           const holding = hold;
           hold = undefined;
           await holding();
@@ -229,7 +229,7 @@ it('tells a stream that begins while a group is deleted that it is gone', async 
     first: (store) => ({
       async commit(commit) {
         const result = await store.commit(commit);
-        const head = Buffer.from(keys.groupHead(groupId));
+        const head = Buffer.from(tables.groupHead.key(groupId));
         if (hold && commit.writes.some((write) => 'key' in write && head.equals(write.key))) {
           const holding = hold;
           hold = undefined;
@@ -308,16 +308,17 @@ it('forgets the name of somebody who was banned without having been there', asyn
 
 it('lets somebody who has left many groups join others', async () => {
   const { store, one, ann, dora, id } = await startTwo();
-  const { results } = await store.read([{ key: keys.groupEntry(ann.accountId, id) }]);
+  const { results } = await store.read([{ key: tables.groupEntry.key(ann.accountId, id) }]);
   const value = results[0]?.[0]?.value;
   if (!value) throw new Error('there is no entry');
   await one.groups.addMembers(ann, { conversationId: id, usernames: ['dora'], allHistory: false });
   await one.groups.leave(dora, id);
-  const left = (await store.read([{ key: keys.groupEntry(dora.accountId, id) }])).results[0]?.[0]?.value;
+  const left = (await store.read([{ key: tables.groupEntry.key(dora.accountId, id) }])).results[0]?.[0]
+    ?.value;
   const fill = async (entry: Uint8Array) => {
     for (let at = 0; at < 2_000; at += 400) {
       const writes = Array.from({ length: 400 }, () => {
-        const key = keys.groupEntry(dora.accountId, newGroupId(randomBytes));
+        const key = tables.groupEntry.key(dora.accountId, newGroupId(randomBytes));
         return { type: 'put' as const, key, value: entry };
       });
       await store.commit({ checks: [], writes });
@@ -350,14 +351,14 @@ it('does not delete a group for an owner who is demoted in this very moment', as
     return action;
   };
   const { store, one, two, ann, ben, id } = await startTwo({
-    first: (inner) => interrupted(inner, () => keys.task(groupId), once),
+    first: (inner) => interrupted(inner, () => tables.task.key(groupId), once),
   });
   await two.groups.setRole(ann, { ...named(id, 'ben'), role: 'owner' });
   groupId = id;
   demote = async () => two.groups.setRole(ann, { ...named(id, 'ben'), role: 'member' });
   await expect(one.groups.delete(ben, id)).rejects.toMatchObject({ reason: 'OWNERS_ONLY' });
   expect(await membersOf(two, ann, id)).toEqual(['ann owner', 'ben member', 'cleo member']);
-  expect((await store.read([keys.tasks()])).results).toEqual([[]]);
+  expect((await store.read([tables.task.range()])).results).toEqual([[]]);
   await one.groups.delete(ann, id);
   await expect(membersOf(two, ann, id)).rejects.toMatchObject({ reason: 'CONVERSATION_NOT_FOUND' });
 });
@@ -371,7 +372,7 @@ it('shows nothing that was changed after somebody was removed', async () => {
     return action;
   };
   const { one, two, ann, cleo, id } = await startTwo({
-    second: (inner) => interrupted(inner, () => keys.group(groupId), once),
+    second: (inner) => interrupted(inner, () => tables.group.key(groupId), once),
   });
   groupId = id;
   remove = async () => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
 import { allRows, auditGroups } from '../testkit/store/group-audit.js';

@@ -3,13 +3,13 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { Random } from '../../robustness/random.js';
-import type { Chat } from '../../src/chat/chat.js';
 import type { JoinTarget } from '../../src/chat/context/types.js';
 import type { Caller, MemberRole } from '../../src/chat/context/types.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import { isReadable } from '../../src/chat/records/readable-ranges.js';
+import { isReadable } from '../../src/chat/tables/readable-ranges.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { decodeKey, encodeKey } from '../../src/storage/kv/key-codec.js';
 import { BarrierStore } from '../../src/storage/kv/read-barrier.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
@@ -122,7 +122,7 @@ async function send(caller: Caller, { nodes, groups, pick }: World, text: string
 
 /** Messages of a group that somebody has deleted for itself. */
 async function hiddenFrom(store: Store, accountId: string, groupId: string): Promise<ReadonlySet<unknown>> {
-  const [marks = []] = (await store.read([keys.hiddenAll(accountId)])).results;
+  const [marks = []] = (await store.read([tables.hidden.range(accountId)])).results;
   return new Set(
     marks.map(({ key }) => decodeKey(key)).flatMap((key) => (key[3] === groupId ? [key[4]] : [])),
   );
@@ -229,10 +229,11 @@ async function storm(seed: number, forwards = false): Promise<void> {
   // With this, a late commit is there as well.
   const last = { type: 'put' as const, key: encodeKey(['z', 'the end']), value: Buffer.from('') };
   for (const one of stores) await one.commit({ checks: [], writes: [last] });
-  await eventually('what was begun is done', async () => (await store.count(keys.tasks())) === 0);
+  await eventually('what was begun is done', async () => (await store.count(tables.task.range())) === 0);
   const living = await Promise.all(
     people.map(
-      async ({ accountId }) => (await store.read([{ key: keys.profile(accountId) }])).results[0]?.length,
+      async ({ accountId }) =>
+        (await store.read([{ key: tables.profile.key(accountId) }])).results[0]?.length,
     ),
   );
   // What comes after everything else.

@@ -2,9 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { createChat } from '../../src/chat/create-chat.js';
+import { createChat } from '../../src/features/create-chat.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { encodeTask } from '../../src/chat/tasks/unfinished-tasks.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
@@ -60,7 +60,7 @@ async function reasonOf(call: Promise<unknown>): Promise<string> {
 }
 
 async function isThere(store: Store, { accountId, sessionId }: Caller): Promise<boolean> {
-  const { results } = await store.read([{ key: keys.session(accountId, sessionId) }]);
+  const { results } = await store.read([{ key: tables.session.key(accountId, sessionId) }]);
   return results[0]?.length === 1;
 }
 
@@ -89,7 +89,7 @@ describe.each(faults)('when one commit fails (%s)', (fault) => {
       failures += 1;
       expect(outcome).toBe(commit === 1 ? fault.split(',')[0] : 'OUTCOME_UNKNOWN');
       await eventually('the task is done', async () => {
-        return (await store.read([{ key: keys.task(me.accountId) }])).results[0]?.length === 0;
+        return (await store.read([{ key: tables.task.key(me.accountId) }])).results[0]?.length === 0;
       });
       const changed = (await reasonOf(login(chat, username))) === 'CREDENTIALS_WRONG';
       expect(await isThere(store, other)).toBe(!changed);
@@ -154,12 +154,12 @@ it('a start finishes any number of tasks', async () => {
   const value = encodeTask(record);
   for (let at = 0; at < 1_200; at += 400) {
     const writes = Array.from({ length: 400 }, (_, i) => {
-      return { type: 'put' as const, key: keys.task(`account ${at + i}`), value };
+      return { type: 'put' as const, key: tables.task.key(`account ${at + i}`), value };
     });
     await store.commit({ checks: [], writes });
   }
   await startChat({ store });
-  expect(await store.count(keys.tasks())).toBe(0);
+  expect(await store.count(tables.task.range())).toBe(0);
 });
 
 it('what cannot be finished holds up neither a start nor the rest', async () => {
@@ -170,7 +170,7 @@ it('what cannot be finished holds up neither a start nor the rest', async () => 
     people.map(async ({ accountId }, i) => {
       const folded = i === 0 ? 'ann' : 'ben';
       const value = encodeTask({ kind: 'delete', folded, keepSession: '', passwordHash: '' });
-      await inner.commit({ checks: [], writes: [{ type: 'put', key: keys.task(accountId), value }] });
+      await inner.commit({ checks: [], writes: [{ type: 'put', key: tables.task.key(accountId), value }] });
     }),
   );
   await before.chat.close();
@@ -185,11 +185,11 @@ it('what cannot be finished holds up neither a start nor the rest', async () => 
   });
   await startChat({ store, sweep: 10 });
   const left = async () => {
-    const [entries = []] = (await inner.read([keys.tasks()])).results;
+    const [entries = []] = (await inner.read([tables.task.range()])).results;
     return entries.map(({ key }) => decodeKey(key)[1]);
   };
   expect(await left()).toEqual([first]);
-  expect((await inner.read([{ key: keys.profile(second) }])).results[0]).toEqual([]);
+  expect((await inner.read([{ key: tables.profile.key(second) }])).results[0]).toEqual([]);
   full = false;
   await eventually('there is room again', async () => (await left()).length === 0);
 });
@@ -202,14 +202,14 @@ it('what another node has finished meanwhile ends no session that began since', 
     const folded = i === 0 ? 'ann' : 'ben';
     const passwordHash = await plainHasher.hash(password);
     const value = encodeTask({ kind: 'endSessions', folded, keepSession: '', passwordHash });
-    await inner.commit({ checks: [], writes: [{ type: 'put', key: keys.task(accountId), value }] });
+    await inner.commit({ checks: [], writes: [{ type: 'put', key: tables.task.key(accountId), value }] });
   }
   await before.chat.close();
   const [first, second] = callers.sort((a, b) => (a.accountId < b.accountId ? -1 : 1));
   if (!first || !second) throw new Error('nobody');
   const store = storeOver(inner, {
     commit: async (commit) => {
-      const key = keys.task(second.accountId);
+      const key = tables.task.key(second.accountId);
       await inner.commit({ checks: [], writes: [{ type: 'delete', key }] });
       return inner.commit(commit);
     },
@@ -245,7 +245,7 @@ describe('closing while an account with much is being deleted', () => {
 
   async function expectFinishedBy(store: Store): Promise<void> {
     const { join } = await startChat({ store });
-    expect(await store.count(keys.tasks())).toBe(0);
+    expect(await store.count(tables.task.range())).toBe(0);
     await join('ann');
   }
 
@@ -263,14 +263,14 @@ describe('closing while an account with much is being deleted', () => {
     expect(await reasonOf(deleting)).toBe('OUTCOME_UNKNOWN');
     await closing;
     expect(commits).toBe(8);
-    expect(await inner.count(keys.tasks())).toBe(1);
+    expect(await inner.count(tables.task.range())).toBe(1);
     await expectFinishedBy(inner);
   });
 
   it('does so while a start finishes what a crash has left', async () => {
     const { inner, ann } = await annAndMany();
     const task = { kind: 'delete' as const, folded: 'ann', keepSession: '', passwordHash: '' };
-    const write = { type: 'put' as const, key: keys.task(ann.accountId), value: encodeTask(task) };
+    const write = { type: 'put' as const, key: tables.task.key(ann.accountId), value: encodeTask(task) };
     await inner.commit({ checks: [], writes: [write] });
     let commits = 0;
     let closing: Promise<void> | undefined;
@@ -284,7 +284,7 @@ describe('closing while an account with much is being deleted', () => {
     expect(await reasonOf(chat.start())).toBe('SHUTTING_DOWN');
     await closing;
     expect(commits).toBe(8);
-    expect(await inner.count(keys.tasks())).toBe(1);
+    expect(await inner.count(tables.task.range())).toBe(1);
     await expectFinishedBy(inner);
   });
 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { HookPost } from '../../src/adapters/outgoing-hooks/hook-post.js';
-import { interactionKeys } from '../../src/chat/store-keys/interaction-keys.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
 import type { Button } from '../../src/model/content/content.js';
 import { interactionLimits } from '../../src/model/content/interactions.js';
@@ -70,7 +70,7 @@ it('gives the bot a repeated press once, also after it has removed the button', 
   const stream = new Subscriber(chat, bot, { personal: true });
   await stream.caughtUp();
   await Promise.all([chat.presses.press(ben, press), chat.presses.press(ben, press)]);
-  await stream.until(({ body }) => body.type === 'pressesChanged');
+  await stream.until(({ body }) => body.type === 'listChanged' && body.list === 'presses');
   const presses = await chat.presses.list(bot);
   expect(presses).toMatchObject([{ username: 'ben', seq: press.seq, button: yes }]);
   await chat.presses.confirm(
@@ -127,15 +127,18 @@ it('bounds presses and replies, and deletes them after a day', async () => {
   for (let i = 0; i <= interactionLimits.maxReplies; i += 1)
     await chat.ephemeral.post(bot, { ...post, text: `reply ${i}`, clientReplyId: `r${i}` });
   expect((await chat.ephemeral.list(ben))[0]?.text).toBe('reply 1');
-  const { results } = await store.read([keys.users(), interactionKeys.timers()]);
+  const { results } = await store.read([partitions.user.all(), tables.interactionTimer.range()]);
   for (const { key, value } of results.flat())
-    expect(kindOf(key)?.record.decode(value), 'backups know the row').toBeDefined();
+    expect(kindOf(key)?.table.decode(value), 'backups know the row').toBeDefined();
   clock.now += interactionLimits.lifetime + hour;
-  await eventually('the timers are gone', async () => (await store.count(interactionKeys.timers())) === 0);
+  await eventually(
+    'the timers are gone',
+    async () => (await store.count(tables.interactionTimer.range())) === 0,
+  );
   for (const range of [
-    interactionKeys.presses(bot.accountId),
-    interactionKeys.replies(ben.accountId),
-    interactionKeys.tombstones(ben.accountId),
+    tables.press.range(bot.accountId),
+    tables.ephemeral.range(ben.accountId),
+    tables.interactionTombstone.range(ben.accountId),
   ])
     expect(await store.count(range)).toBe(0);
 });

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
-import type { ChatOptions } from '../../src/chat/create-chat.js';
+import type { ChatOptions } from '../../src/features/create-chat.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { defaultLimits } from '../../src/server/config/limits-config.js';
 import { RequestLimits } from '../../src/server/limits/request-limits.js';

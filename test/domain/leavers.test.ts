@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ServiceRole } from '../../src/chat/context/types.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import type { Actor } from '../../src/chat/service/staff.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { password } from '../testkit/domain/test-chat.js';
@@ -71,10 +71,10 @@ it('more links end than one commit can delete, and none if the change is refused
   const { chat, store, ann, ben, invite } = await start();
   const { administration } = chat;
   await invite(actorOf(ann), 'member');
-  const [[made] = []] = (await store.read([serviceKeys.invitations()])).results;
+  const [[made] = []] = (await store.read([tables.serviceInvitation.range()])).results;
   const value = made?.value ?? new Uint8Array();
   for (const part of ['a', 'b']) {
-    const copies = Array.from({ length: 300 }, (_, i) => serviceKeys.invitation(`${part}${i}`));
+    const copies = Array.from({ length: 300 }, (_, i) => tables.serviceInvitation.key(`${part}${i}`));
     await store.commit({ checks: [], writes: copies.map((key) => ({ type: 'put', key, value })) });
   }
   await invite(actorOf(ben), 'member');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
@@ -54,7 +54,11 @@ it('keep what people delete, out of sight, for as long as there is one', async (
   expect(await reasonOf(chat.accounts.delete(cat, { password }))).toBe('ACCOUNT_HELD');
   await chat.holds.end(operator, { conversationId: id });
   expect(await sentBy(first.chat, 'ben')).toEqual([]);
-  for (const range of [keys.allKept(conversationId), keys.allVersions(conversationId), keys.messages(id)])
+  for (const range of [
+    tables.kept.range(conversationId),
+    tables.version.range(conversationId),
+    tables.message.range(id),
+  ])
     expect(await store.count(range)).toBe(0);
   await chat.accounts.delete(cat, { password });
 
@@ -103,10 +107,13 @@ it('keep the text of an edit that comes between', async () => {
   });
   expect(await reasonOf(failing.chat.holds.end(operator, { username: 'ben' }))).not.toBe('none');
   expect(await first.chat.holds.list(operator)).toEqual([]);
-  expect(await store.count(keys.allKept(conversationId))).toBe(1);
+  expect(await store.count(tables.kept.range(conversationId))).toBe(1);
   await startChat({ store, retention: { first: 1, interval: 5 } });
-  await eventually('it is erased', async () => (await store.count(keys.allVersions(conversationId))) === 0);
-  expect(await store.count(keys.allKept(conversationId))).toBe(0);
+  await eventually(
+    'it is erased',
+    async () => (await store.count(tables.version.range(conversationId))) === 0,
+  );
+  expect(await store.count(tables.kept.range(conversationId))).toBe(0);
 });
 
 it('cost a deletion no read of its own', async () => {

@@ -12,8 +12,8 @@ import { GroupPeople } from '../../src/chat/membership/group-people.js';
 import { lastTimes, readOwnDirects } from '../../src/chat/membership/own-directs.js';
 import { readOwnGroups } from '../../src/chat/membership/own-groups.js';
 import { Usernames } from '../../src/chat/people/usernames.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { BarrierStore, withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -132,7 +132,7 @@ it.each([1, 2, 3])('lists what reading everything would, whatever the feed does 
 /** Deletions go on in the background. */
 async function settled(store: Store): Promise<void> {
   do await setImmediate();
-  while ((await store.count(keys.tasks())) > 0);
+  while ((await store.count(tables.task.range())) > 0);
 }
 
 /** Ann has a group and 200 newer conversations. She lists them through one node, and writes through another. */
@@ -191,6 +191,6 @@ it('includes what another node has acknowledged while the feed stands still (G6)
 
 it('promises no further page for a group of which only the entry is left (G11)', async () => {
   const { shared, group, list } = await longList();
-  await shared.commit({ checks: [], writes: [{ type: 'delete', key: keys.member(group.id, 'ann') }] });
+  await shared.commit({ checks: [], writes: [{ type: 'delete', key: tables.member.key(group.id, 'ann') }] });
   expect(await list(200)).toMatchObject({ nextPageToken: '' });
 });

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, EventBody, Message } from '../../src/chat/context/types.js';
 import type { LiveShare } from '../../src/chat/presence/live-signals.js';
 import type { PresenceTracker } from '../../src/chat/presence/presence-tracker.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Commit } from '../../src/storage/kv/store.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';

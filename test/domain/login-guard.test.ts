@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
 import { checkStore } from '../testkit/store/check-store.js';
 import { storedData } from '../testkit/store/stored-data.js';
@@ -119,7 +119,7 @@ it('keeps little, names no place, and leaves nothing of an account that was dele
   const { chat, store, join, clock } = await startChat();
   const ann = await join('ann');
   for (let i = 0; i < 60; i += 1) await attempts(chat, 1, `192.0.2.${i}`);
-  const [entries = []] = (await store.read([{ key: keys.logins(ann.accountId) }])).results;
+  const [entries = []] = (await store.read([{ key: tables.logins.key(ann.accountId) }])).results;
   const value = Buffer.from(entries[0]?.value ?? randomBytes(9_999));
   expect(value.length).toBeLessThan(1_500);
   expect(value.includes('192.0.2')).toBe(false);

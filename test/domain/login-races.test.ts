@@ -1,11 +1,11 @@
 // What happens on another node while a node with a lagging replica compares a password.
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
-import { serviceRecords } from '../../src/chat/records/service-records.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { serviceTables } from '../../src/chat/tables/service-tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { BarrierStore } from '../../src/storage/kv/read-barrier.js';
 import { reasonOf } from '../testkit/domain/admin.js';
 import { password, plainHasher, startChat } from '../testkit/domain/test-chat.js';
@@ -54,8 +54,8 @@ it('refuses an account that has been deleted', async () => {
 
 it('refuses somebody who has been suspended', async () => {
   const { store, lagging, ann, meanwhile } = await start();
-  const key = serviceKeys.suspension(ann.accountId);
-  const value = serviceRecords.suspension.encode({ provider: 'work', cause: 'logout', createTime: 1 });
+  const key = tables.suspension.key(ann.accountId);
+  const value = serviceTables.suspension.encode({ provider: 'work', cause: 'logout', createTime: 1 });
   meanwhile.push(async () => store.commit({ checks: [], writes: [{ type: 'put', key, value }] }));
   expect(await attempt(lagging)).toBe('PASSWORDS_OFF');
 });

@@ -1,5 +1,4 @@
-import { records } from '../../src/chat/records/records.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import type { Store, Write } from '../../src/storage/kv/store.js';
 
 /**
@@ -8,21 +7,24 @@ import type { Store, Write } from '../../src/storage/kv/store.js';
  */
 export async function lengthen(store: Store, conversationId: string, last: number): Promise<void> {
   const [firsts, heads] = (
-    await store.read([{ key: keys.message(conversationId, 1) }, { key: keys.head(conversationId) }])
+    await store.read([
+      { key: tables.message.key(conversationId, 1) },
+      { key: tables.head.key(conversationId) },
+    ])
   ).results;
   const [first, head] = [firsts?.[0], heads?.[0]];
   if (!first || !head) throw new Error('the conversation has no message yet');
-  const message = records.message.decode(first.value);
+  const message = tables.message.decode(first.value);
   for (let seq = 2; seq <= last;) {
     const writes: Write[] = [];
     for (; seq <= last && writes.length < 500; seq += 1) {
-      const value = records.message.encode({ ...message, ordinal: seq, clientMessageId: `long-${seq}` });
-      writes.push({ type: 'put', key: keys.message(conversationId, seq), value });
+      const value = tables.message.encode({ ...message, ordinal: seq, clientMessageId: `long-${seq}` });
+      writes.push({ type: 'put', key: tables.message.key(conversationId, seq), value });
     }
     await store.commit({ checks: [], writes });
   }
-  const before = records.head.decode(head.value);
+  const before = tables.head.decode(head.value);
   const counts = before.counts.map((count) => (count > 0 ? last : 0));
-  const value = records.head.encode({ ...before, seq: last, counts });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.head(conversationId), value }] });
+  const value = tables.head.encode({ ...before, seq: last, counts });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.head.key(conversationId), value }] });
 }

@@ -1,12 +1,10 @@
 import { expect, it, vi } from 'vitest';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
-import { MailJob } from '../../src/chat/notifications/email/mail-job.js';
-import type { MailJobDependencies } from '../../src/chat/notifications/email/mail-job.js';
-import type { MailService } from '../../src/chat/notifications/email/mail-service.js';
-import { records } from '../../src/chat/records/records.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { mailKeys } from '../../src/chat/store-keys/mail-keys.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
+import { MailJob } from '../../src/features/notifications/email/mail-job.js';
+import type { MailJobDependencies } from '../../src/features/notifications/email/mail-job.js';
+import type { MailService } from '../../src/features/notifications/email/mail-service.js';
+import { mailTables } from '../../src/features/notifications/email/mail-tables.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { silentLogger } from '../testkit/domain/test-chat.js';
 import { MailServer } from '../testkit/external/mail-server.js';
 import { markRewound } from '../testkit/store/mark-rewound.js';
@@ -17,13 +15,19 @@ async function start(count: number) {
   const server = await MailServer.start();
   const store = new MemoryStore();
   for (let i = 0; i < count; i += 1) {
-    const profile = records.profile.encode({ username: `p${i}`, createTime: 1, state: 'active' });
-    const box = records.mailBox.encode({
+    const profile = tables.profile.encode({ username: `p${i}`, createTime: 1, state: 'active' });
+    const box = mailTables.mailBox.encode({
       ...{ address: `p${i}@example.org`, withText: true, language: 'en', secret: 's', isThere: false },
       ...{ awayTime: 1, toldTime: 0, failures: 0, retryTime: 0 },
     });
-    await store.commit({ checks: [], writes: [{ type: 'put', key: keys.profile(`p${i}`), value: profile }] });
-    await store.commit({ checks: [], writes: [{ type: 'put', key: mailKeys.box(`p${i}`), value: box }] });
+    await store.commit({
+      checks: [],
+      writes: [{ type: 'put', key: tables.profile.key(`p${i}`), value: profile }],
+    });
+    await store.commit({
+      checks: [],
+      writes: [{ type: 'put', key: mailTables.mailBox.key(`p${i}`), value: box }],
+    });
   }
   let time = 0;
   const service: MailService = new SmtpMail(server.settings);
@@ -67,8 +71,8 @@ it.each([
 
 it('sends nothing during a restore, and after the rewind nothing of which it may have told', async () => {
   const { store, since, nextMinute } = await start(1);
-  const key = keys.importMarker();
-  const value = records.importMarker.encode({ file: '', run: '', line: 1, state: 'unfinished' });
+  const key = tables.importMarker.key();
+  const value = tables.importMarker.encode({ file: '', run: '', line: 1, state: 'unfinished' });
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   expect(await nextMinute()).toBe(0);
   await markRewound(store, 500, 60_000);
@@ -88,8 +92,8 @@ it('gets past a recipient at whom the server always closes', async () => {
 
 it('sends no texts of messages to somebody whom a provider refuses', async () => {
   const { store, since, nextMinute } = await start(2);
-  const value = records.suspension.encode({ provider: 'work', cause: 'logout', createTime: 0 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: serviceKeys.suspension('p0'), value }] });
+  const value = tables.suspension.encode({ provider: 'work', cause: 'logout', createTime: 0 });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.suspension.key('p0'), value }] });
   await nextMinute();
   expect(since).toHaveBeenCalledWith('p0', 1, false);
   expect(since).toHaveBeenCalledWith('p1', 1, true);

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import type { ChatOptions } from '../../src/chat/create-chat.js';
-import type { MailOptions } from '../../src/chat/notifications/create-notifications.js';
-import type { Email } from '../../src/chat/notifications/email/mail-service.js';
-import { mailKeys } from '../../src/chat/store-keys/mail-keys.js';
+import type { Chat, ChatOptions } from '../../src/features/create-chat.js';
+import type { MailOptions } from '../../src/features/notifications/create-notifications.js';
+import type { Email } from '../../src/features/notifications/email/mail-service.js';
+import { mailTables } from '../../src/features/notifications/email/mail-tables.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
@@ -157,7 +156,7 @@ it('tells of a mention that an edit adds to an unread message from before the ab
 it('tells somebody who is away, once, and again after the next absence', async () => {
   const { chat, store, server, ann, ben, pass } = await world();
   // Somebody whose record is damaged comes before her.
-  const damaged = { type: 'put', key: mailKeys.box('!'), value: Buffer.from('?') } as const;
+  const damaged = { type: 'put', key: mailTables.mailBox.key('!'), value: Buffer.from('?') } as const;
   await store.commit({ checks: [], writes: [damaged] });
   await say(chat, ben, 'ann', 'the *pumps* have stopped\r\n.\r\nTo: eve@example.org');
   await pass(3 * hour);
@@ -300,7 +299,7 @@ it('keeps to the answers of the mail server', async () => {
   const file = await chat.accountFiles.own(ann, '');
   expect(file.text).toContain('{"type":"mail","address":"ann@example.org"}');
   await chat.accounts.delete(ann, { password });
-  const stored = async () => (await store.read([mailKeys.boxes()])).results[0]?.length;
+  const stored = async () => (await store.read([mailTables.mailBox.range()])).results[0]?.length;
   await eventually('the address is gone', async () => (await stored()) === 0);
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Message } from '../../src/chat/context/types.js';
 import { surelyLogged } from '../../src/chat/message-log/change-log.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { allPages, password, say, startChat } from '../testkit/domain/test-chat.js';
 
 const page = { pageSize: 200, pageToken: '' };

@@ -1,9 +1,9 @@
 // An import beside people who are there already: whose history it is, what they notice, and repeated or cut-off runs.
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { pushEvents } from '../../src/chat/notifications/push/push-events.js';
+import { pushEvents } from '../../src/features/notifications/push/push-events.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import type { ImportTarget, ImportedMessage } from '../../src/model/imports.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import {

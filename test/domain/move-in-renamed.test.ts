@@ -1,6 +1,6 @@
 // People who have another username in a later export of Mattermost.
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import {
   claim,
   epoch,

@@ -5,8 +5,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Message } from '../../src/chat/context/types.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import {
   claim,

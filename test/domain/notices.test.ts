@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { NoticeEvent } from '../../src/chat/notices/notice-rows.js';
-import type { Email, MailResult } from '../../src/chat/notifications/email/mail-service.js';
-import type { PushOutcome, PushServices } from '../../src/chat/notifications/push/push-service.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { noticeKeys } from '../../src/chat/store-keys/notice-keys.js';
+import type { NoticeEvent } from '../../src/features/notices/notice-rows.js';
+import type { Email, MailResult } from '../../src/features/notifications/email/mail-service.js';
+import type { PushOutcome, PushServices } from '../../src/features/notifications/push/push-service.js';
 import type { Caller } from '../../src/chat/context/types.js';
+import { noticeTables } from '../../src/features/notices/tables.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { maxNotices } from '../../src/model/notice.js';
 import type { PushPayload } from '../../src/model/push-payload.js';
 import { noticeConditions } from '../../src/server/health/notice-conditions.js';
@@ -71,7 +71,7 @@ it('sends a notice once by push and email, and lists it until it is dismissed', 
     expect(await chat.notices.tell(owners, event)).toBe(true);
     await round(wait);
   }
-  await device.until(({ body }) => body.type === 'noticesChanged');
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'notices');
   const [notice] = await chat.notices.list(ann);
   expect(notice).toMatchObject({ count: 1, urgent: true, isMember: true, message: { seq: event.seq } });
   // These are the fields that a service worker of 0.4 shows.
@@ -85,7 +85,7 @@ it('sends a notice once by push and email, and lists it until it is dismissed', 
     expect(await chat.notices.dismiss(ann, [notice?.id ?? '', '-', 'x'])).toBe(count);
   await chat.notices.tell(owners, event);
   expect([await chat.notices.list(ann), conditions()]).toEqual([[], []]);
-  expect(await store.count(noticeKeys.pointers())).toBe(0);
+  expect(await store.count(noticeTables.noticePointer.range())).toBe(0);
 });
 
 it('merges a storm into few notifications, and dismisses only what the person has seen', async () => {
@@ -118,12 +118,12 @@ it('bounds the list without dropping an urgent notice, and sends one notificatio
     steps.map((step) => chat.notices.tell([ann.accountId], { ...event, kind: 'step-emptied', step })),
   );
   await round();
-  expect(await store.count(noticeKeys.all(ann.accountId))).toBe(maxNotices);
+  expect(await store.count(noticeTables.personalNotice.range(ann.accountId))).toBe(maxNotices);
   expect(pushes.map(({ notice }) => notice?.kind)).toEqual(['page-unreached', 'step-emptied']);
   await chat.accounts.delete(ann, { password });
-  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  await expect.poll(async () => store.count(partitions.user.of(ann.accountId))).toBe(0);
   expect(await chat.notices.tell([ann.accountId], event)).toBe(false);
-  expect(await store.count(keys.user(ann.accountId))).toBe(0);
+  expect(await store.count(partitions.user.of(ann.accountId))).toBe(0);
 });
 
 it('shows the text only to those who may read it, and the name only to members and admins', async () => {
@@ -164,7 +164,7 @@ it('is stored on a full store, and sent by the next leader, whose push waits for
     accept('accepted');
   }
   await sending;
-  expect([emails.length, await store.count(noticeKeys.pointers())]).toEqual([1, 0]);
+  expect([emails.length, await store.count(noticeTables.noticePointer.range())]).toEqual([1, 0]);
 });
 
 it('retries failing services, and raises a condition until one accepts the notice', async () => {
@@ -219,7 +219,7 @@ it('only sends notices while older nodes use the store', async () => {
   for (const id of ['a', 'b']) expect(await chat.notices.tell([ann.accountId], { ...event, id })).toBe(true);
   expect([pushes.length, emails.length, conditions()]).toEqual([1, 1, []]);
   expect([
-    await store.count(noticeKeys.all(ann.accountId)),
-    await store.count(noticeKeys.outcomes()),
+    await store.count(noticeTables.personalNotice.range(ann.accountId)),
+    await store.count(noticeTables.noticeOutcome.range()),
   ]).toEqual([0, 0]);
 });

@@ -5,8 +5,11 @@ import { eventually } from '../../harness/deadline.js';
 import { PackFiles } from '../../src/chat/packs/pack-files.js';
 import { PackedReader } from '../../src/chat/packs/packed-reader.js';
 import { Packer } from '../../src/chat/packs/packer.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys, messageRange } from '../../src/chat/store-keys/keys.js';
+import { messageRange } from '../../src/chat/tables/key-ranges.js';
+import { pushTables } from '../../src/features/notifications/push/push-tables.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import { keyAfter } from '../../src/storage/kv/key-codec.js';
 import type { ReadRequest, Store } from '../../src/storage/kv/store.js';
@@ -47,9 +50,9 @@ async function start(hasPack: boolean) {
   };
   /** As a node sees the rows that has cached nothing. */
   const rows = async (own: Store = store) => {
-    const senders = { start: keys.senders(id, 0), end: keys.senders(id, 99) };
+    const senders = { start: tables.senders.key(id, 0), end: tables.senders.key(id, 99) };
     const { results } = await new PackedReader(own, new PackFiles(contents)).read([
-      keys.messages(id),
+      tables.message.range(id),
       senders,
     ]);
     return results.flat().map(({ key, value, revision }) => `${hex(key)} ${hex(value)} ${revision}`);
@@ -93,7 +96,7 @@ it.each([false, true])(
         const after = await rows();
         clock.now += day;
         await faulty
-          .commit({ checks: [], writes: [{ type: 'delete', key: keys.pushPosition() }] })
+          .commit({ checks: [], writes: [{ type: 'delete', key: pushTables.pushPosition.key() }] })
           .catch(() => undefined);
         expect([fate, step, await rows()]).toEqual([fate, step, after]);
         if (faulty.commits > step + Number(!fate.startsWith('killed'))) continue;
@@ -211,16 +214,19 @@ it.each([false, true])(
       hasPack,
       async ({ chat, store, ann, id }) => {
         await chat.groups.delete(ann, id);
-        await eventually('the group is gone', async () => (await store.count(keys.conversation(id))) === 1);
+        await eventually(
+          'the group is gone',
+          async () => (await store.count(partitions.conversation.of(id))) === 1,
+        );
       },
-      async ({ store, id }) => expect(await store.count(keys.conversation(id))).toBe(1),
+      async ({ store, id }) => expect(await store.count(partitions.conversation.of(id))).toBe(1),
     );
   },
 );
 
 it('answers from one snapshot, although a pack is rewritten in the middle of the read', async () => {
   const { store, contents, id, remove, packerOn } = await start(true);
-  const requests = [{ key: keys.message(id, 5) }, { key: keys.groupHead(id) }];
+  const requests = [{ key: tables.message.key(id, 5) }, { key: tables.groupHead.key(id) }];
   let isFirst = true;
   const racing = storeOver(store, {
     read: async (some, options) => {
@@ -238,14 +244,14 @@ it('answers from one snapshot, although a pack is rewritten in the middle of the
 it('answers every form of request as the store did', async () => {
   const { store, contents, chat, ann, id, remove } = await start(false);
   await sendMany(chat, [ann], id, 2_100);
-  const { start: first, end } = keys.messages(id);
+  const { start: first, end } = tables.message.range(id);
   const requests: ReadRequest[] = [0, 1, 255, 256, 257, 2_040, 2_048, 2_049, 2_140, 2_146].flatMap((seq) => [
-    { key: keys.message(id, seq) },
+    { key: tables.message.key(id, seq) },
     messageRange(id, seq, seq + 20),
     messageRange(id, seq, seq),
-    { start: keyAfter(keys.message(id, seq)), end, limit: 3 },
-    { start: first, end: keys.message(id, seq), limit: 300 },
-    { start: keys.senders(id, seq >> 5), end: keys.senders(id, 99) },
+    { start: keyAfter(tables.message.key(id, seq)), end, limit: 3 },
+    { start: first, end: tables.message.key(id, seq), limit: 300 },
+    { start: tables.senders.key(id, seq >> 5), end: tables.senders.key(id, 99) },
   ]);
   // More than fit into one read with the rows of their packs.
   while (requests.length < 512) requests.push(messageRange(id, 2_047, 2_050));

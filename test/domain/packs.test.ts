@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { BlobReconciler } from '../../src/chat/blob-replication/blob-reconciler.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
-import type { PackTotals } from '../../src/chat/packs/pack-records.js';
+import type { PackTotals } from '../../src/chat/packs/pack-tables.js';
 import type { PacksOptions } from '../../src/chat/packs/packs.js';
-import { records } from '../../src/chat/records/records.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
+import { serviceKeys } from '../../src/chat/tables/service-keys.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import {
@@ -96,7 +96,7 @@ it('answers the same before and after packing, and takes every change to packed 
   ]);
   await chat.packer.survey();
   expect(await inStore(store, id)).toBeLessThan(8);
-  expect(await store.count({ start: keys.senders(id, 0), end: keys.senders(id, 99) })).toBe(0);
+  expect(await store.count({ start: tables.senders.key(id, 0), end: tables.senders.key(id, 99) })).toBe(0);
   expect(await answers()).toEqual(before);
 
   // A subscriber hears nothing of packing, and all of the changes.
@@ -183,7 +183,10 @@ it('retention reaches packed messages, and the packs of a deleted group go with 
   for (const one of [id, group]) await sendMany(chat, [ann], one, 40);
   await chat.packer.survey();
   await chat.groups.delete(ann, group);
-  await eventually('the group is gone', async () => (await store.count(keys.conversation(group))) === 1);
+  await eventually(
+    'the group is gone',
+    async () => (await store.count(partitions.conversation.of(group))) === 1,
+  );
   await startChat({ store, clock, ...packing(contents), retention: { maxMessages: 30, first: 0 } });
   await eventually(
     'old messages have expired',
@@ -213,8 +216,8 @@ it('does not wait for its next round when many packed messages change', async ()
 it('packs nothing while older nodes may run', async () => {
   const { store, ann, chat, id, another } = await start();
   await sendMany(chat, [ann], id, 20);
-  const value = records.schema.encode({ version: 3 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.schema(), value }] });
+  const value = tables.schema.encode({ version: 3 });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
   await (await another(storeOver(store, {}))).packer.survey();
   expect(await inStore(store, id)).toBe(21);
 });

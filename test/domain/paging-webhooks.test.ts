@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { pagerDutyEvent } from '../../src/chat/bots/incoming-webhooks/pagerduty-event.js';
-import type { WebhookRequest } from '../../src/chat/bots/incoming-webhooks/webhooks.js';
-import { records } from '../../src/chat/records/records.js';
-import { botKeys } from '../../src/chat/store-keys/bot-keys.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { pagerDutyEvent } from '../../src/features/bots/incoming-webhooks/pagerduty-event.js';
+import type { WebhookRequest } from '../../src/features/bots/incoming-webhooks/webhooks.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -151,8 +149,8 @@ describe('an urgent webhook', () => {
 
   it('is refused while a node may run the last release', async () => {
     const store = new MemoryStore();
-    const value = records.schema.encode({ version: 6 });
-    await store.commit({ checks: [], writes: [{ type: 'put', key: keys.schema(), value }] });
+    const value = tables.schema.encode({ version: 6 });
+    await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
     const { chat, join } = await startChat({ store });
     const ann = await join('ann');
     const named = { conversationId: (await chat.groups.create(ann, groupOf({}))).id, name: 'alerts' };
@@ -170,8 +168,8 @@ it('a webhook for urgent alerts tells the channel once that other posts do not p
   await Promise.all([post({ text: 'one' }), post({ text: 'one' })]);
   clock.now += 30 * 24 * hour;
   // As the sweep does.
-  const [rows = []] = (await store.read([botKeys.posts(caller.accountId)])).results;
-  const old = rows.filter(({ value }) => records.webhookPost.decode(value).time < clock.now);
+  const [rows = []] = (await store.read([tables.webhookPost.range(caller.accountId)])).results;
+  const old = rows.filter(({ value }) => tables.webhookPost.decode(value).time < clock.now);
   await store.commit({ checks: [], writes: old.map(({ key }) => ({ type: 'delete', key })) });
   await post({ text: 'two' });
   expect((await texts()).sort()).toEqual([

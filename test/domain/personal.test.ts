@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { records } from '../../src/chat/records/records.js';
-import { maxSaved } from '../../src/chat/saved-messages/saved-store.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { maxSaved } from '../../src/features/saved-messages/saved-store.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, allPages, login, password, say, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -195,7 +195,7 @@ it('lists saved messages as they are now, saved last first', async () => {
   const hidden = await say(chat, ben, 'ann', 'hidden');
   for (const { conversationId, seq } of [direct, written, own, hidden, direct])
     await chat.saved.save(ann, { conversationId, seq, remove: false });
-  await device.until(({ body }) => body.type === 'savedChanged');
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'saved');
   const list = async () => {
     const all = await allPages((pageToken) => second.chat.saved.list(ann, { pageSize: 3, pageToken }));
     return all.map(({ message }) => (message?.deleted ? null : message?.text));
@@ -225,14 +225,14 @@ it('keeps at most 1,000 messages, and nothing of a deleted account', async () =>
   const ann = await join('ann');
   const { conversationId, seq } = await say(chat, ann, 'ann', 'a');
   const one = { conversationId, seq };
-  const value = records.saving.encode({ count: maxSaved, lastOrder: maxSaved });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.saving(ann.accountId), value }] });
+  const value = tables.saving.encode({ count: maxSaved, lastOrder: maxSaved });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.saving.key(ann.accountId), value }] });
   await expect(chat.saved.save(ann, { ...one, remove: false })).rejects.toMatchObject({
     reason: 'SAVED_TOO_MANY',
   });
   await chat.drafts.save(ann, { conversationId, text: 'I', knownVersion: 0 });
   await chat.accounts.delete(ann, { password });
-  const { results } = await store.read([keys.user(ann.accountId)]);
+  const { results } = await store.read([partitions.user.of(ann.accountId)]);
   expect(results[0]).toEqual([]);
 });
 

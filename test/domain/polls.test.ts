@@ -2,9 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
 import type { Caller, Message } from '../../src/chat/context/types.js';
-import { records } from '../../src/chat/records/records.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import type { ContentInput, PollInput } from '../../src/model/content/content.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { uploadTo } from '../testkit/domain/files.js';
@@ -40,7 +39,7 @@ async function start(first: ContentInput | string = days, version = 6) {
   const [store, blobs] = [new MemoryStore(), new MemoryContents()];
   await store.commit({
     checks: [],
-    writes: [{ type: 'put', key: keys.schema(), value: records.schema.encode({ version }) }],
+    writes: [{ type: 'put', key: tables.schema.key(), value: tables.schema.encode({ version }) }],
   });
   const { chat, join, clock } = await startChat({ store, ...packing(blobs) });
   const [ann, ben, cat] = [await join('ann'), await join('ben'), await join('cat')];
@@ -237,7 +236,7 @@ it('before schema 6 only the old forms are stored, and they can be edited and cl
   const moved = { ...single, options: [wed, mon, { text: 'Sun' }] };
   await expectRefusal(edit(moved), 'UPGRADE_UNFINISHED');
   await expectRefusal(chat.changes.closePoll(ben, place), 'UPGRADE_UNFINISHED');
-  const { results } = await store.read([keys.messages(id), keys.annotations(id)]);
+  const { results } = await store.read([tables.message.range(id), tables.annotation.range(id)]);
   expect(results.map((rows) => Math.max(...rows.map(({ value }) => (unpack(value) as [number])[0])))).toEqual(
     [3, 1],
   );

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
@@ -15,7 +15,7 @@ it('tells other devices of a layout, copies it with the data, and erases it with
   const device = new Subscriber(chat, ben, { personal: true });
   await device.caughtUp();
   await chat.preferences.setLayout(ben, 'team');
-  await device.until(({ body }) => body.type === 'preferencesChanged');
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'preferences');
   expect(await chat.preferences.get(ann)).toEqual({});
 
   const [imported, restored] = [await openStore(), await openStore()];
@@ -29,7 +29,7 @@ it('tells other devices of a layout, copies it with the data, and erases it with
   await chat.preferences.setLayout(ben, undefined);
   expect(await chat.preferences.get(ben)).toEqual({});
   await chat.accounts.delete(ben, { password });
-  await expect.poll(async () => store.count(keys.user(ben.accountId))).toBe(0);
+  await expect.poll(async () => store.count(partitions.user.of(ben.accountId))).toBe(0);
 });
 
 it('stores no layout before schema 6', async () => {

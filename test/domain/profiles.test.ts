@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { newAccountId } from '../../src/chat/context/ids.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { allPages, login, password, startChat } from '../testkit/domain/test-chat.js';
 import type { TestChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -114,7 +114,7 @@ describe('a profile', () => {
       for await (const { changes } of store.changes(revision, { signal: stop.signal })) {
         for (const change of changes) {
           if (change.type === 'put') written.push(Buffer.from(change.value).toString());
-          else if (Buffer.from(keys.account('ann')).equals(change.key)) return;
+          else if (Buffer.from(tables.account.key('ann')).equals(change.key)) return;
         }
       }
     })();

@@ -2,13 +2,12 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { records } from '../../src/chat/records/records.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { pushKeys } from '../../src/chat/store-keys/push-keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
+import { pushTables } from '../../src/features/notifications/push/push-tables.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
 import { login, password, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
@@ -182,7 +181,7 @@ it('blocking somebody takes away what a device shows of them', async () => {
 it('nothing is left of the devices of a deleted account, although no node sends notifications', async () => {
   const { chat, store, ann } = await world({ retention: { isMyTurn: () => false } });
   await chat.accounts.delete(ann, { password });
-  expect((await store.read([pushKeys.all()])).results).toEqual([[]]);
+  expect((await store.read([partitions.push.all()])).results).toEqual([[]]);
 });
 
 it('nobody is told of what they may not see or do not want to hear', async () => {
@@ -339,7 +338,7 @@ it('a server that has lost its history when it started tells what nobody was tol
   await post('first');
   await told(phone, 1);
   leads = false;
-  const position = async () => readRecord(store, keys.pushPosition(), records.pushPosition);
+  const position = async () => readRecord(store, pushTables.pushPosition.key(), pushTables.pushPosition);
   await eventually('the node has handed over', async () => (await position())?.record.node === '');
   await post('second');
   await post('third');

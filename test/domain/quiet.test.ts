@@ -2,8 +2,8 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { PushPost } from '../../src/adapters/push/push-post.js';
 import { WebPush } from '../../src/adapters/push/web-push.js';
-import { AlertMaker } from '../../src/chat/notifications/push/alert-maker.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { AlertMaker } from '../../src/features/notifications/push/alert-maker.js';
+import { quietTables } from '../../src/features/notifications/quiet-hours/quiet-tables.js';
 import { Subscriber, password, say, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { PushService } from '../testkit/external/push-service.js';
 
@@ -97,9 +97,9 @@ it('other devices are told of a change, and of one that they have missed', async
   const live = new Subscriber(chat, ann, { personal: true });
   const { resumeToken } = await live.caughtUp();
   await chat.quiet.update(ann, { addWords: ['Fire'] });
-  await live.until(({ body }) => body.type === 'quietChanged');
+  await live.until(({ body }) => body.type === 'listChanged' && body.list === 'quietHours');
   const back = new Subscriber(chat, ann, { personal: true, resumeToken });
-  await back.until(({ body }) => body.type === 'quietChanged');
+  await back.until(({ body }) => body.type === 'listChanged' && body.list === 'quietHours');
   await chat.quiet.update(ann, { removeWords: ['fire'] });
   expect((await chat.quiet.get(ann)).words).toEqual([]);
 });
@@ -115,5 +115,5 @@ it('quiet hours name people as they are, and go with the account', async () => {
   expect((await chat.quiet.get(ann)).people.map(({ username }) => username)).toEqual(['ben']);
   await chat.accounts.delete(ann, { password });
 
-  expect((await store.read([{ key: keys.quiet(ann.accountId) }])).results).toEqual([[]]);
+  expect((await store.read([{ key: quietTables.quiet.key(ann.accountId) }])).results).toEqual([[]]);
 });

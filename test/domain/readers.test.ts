@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Event, ReadReceipts } from '../../src/chat/context/types.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { exportText, importText, newForms, openStore } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, say, startChat } from '../testkit/domain/test-chat.js';

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
-import type { PushServices } from '../../src/chat/notifications/push/push-service.js';
-import { records } from '../../src/chat/records/records.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { pushKeys } from '../../src/chat/store-keys/push-keys.js';
-import { reminderKeys } from '../../src/chat/store-keys/reminder-keys.js';
+import type { PushServices } from '../../src/features/notifications/push/push-service.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { pushTables } from '../../src/features/notifications/push/push-tables.js';
+import { reminderTables } from '../../src/features/reminders/tables.js';
 import { maxReminders } from '../../src/model/reminder.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startWithKinds } from '../testkit/domain/file-kinds.js';
@@ -32,8 +31,8 @@ it('comes due at the time that was chosen last, and stays until it is done', asy
     await chat.reminderJob.round();
     expect(await chat.reminders.list(ann)).toMatchObject([{ due, message: { text: 'the secret' } }]);
   }
-  await device.until(({ body }) => body.type === 'remindersChanged');
-  expect(await store.count(reminderKeys.timers())).toBe(0);
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'reminders');
+  expect(await store.count(reminderTables.timer.range())).toBe(0);
   for (const removed of [true, false]) expect(await chat.reminders.remove(ann, request)).toBe(removed);
 });
 
@@ -49,7 +48,7 @@ it('is completed by another node when a commit fails', async () => {
   clock.now += hour;
   await node.chat.reminderJob.round();
   isBroken = false;
-  expect(await store.count(reminderKeys.timers())).toBe(1);
+  expect(await store.count(reminderTables.timer.range())).toBe(1);
   await chat.reminderJob.round();
   expect(await chat.reminders.list(ann)).toMatchObject([{ due: true }]);
 });
@@ -64,18 +63,19 @@ it.each([1, 2])('leaves no reminder without a timer if the node dies after commi
   clock.now += 2 * hour;
   await chat.reminderJob.round();
   expect(await chat.reminders.list(ben)).toMatchObject(last === 1 ? [] : [{ due: true }]);
-  expect(await store.count(reminderKeys.timers())).toBe(0);
+  expect(await store.count(reminderTables.timer.range())).toBe(0);
 });
 
 it('leaves nothing of a deleted account after its time', async () => {
   const { chat, store, clock, ann } = await start();
   await chat.accounts.delete(ann, { password });
-  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  await expect.poll(async () => store.count(partitions.user.of(ann.accountId))).toBe(0);
   clock.now += 2 * hour;
   await chat.reminderJob.round();
-  expect([await store.count(keys.user(ann.accountId)), await store.count(reminderKeys.timers())]).toEqual([
-    0, 0,
-  ]);
+  expect([
+    await store.count(partitions.user.of(ann.accountId)),
+    await store.count(reminderTables.timer.range()),
+  ]).toEqual([0, 0]);
 });
 
 it('shows nothing of a message that the person cannot read', async () => {
@@ -126,7 +126,7 @@ async function startWithDevice() {
     newKeyPair: () => ({ publicKey: bytes, privateKey: bytes }),
     send: async (_, { text }) => Promise.resolve(texts.push(text) === 1 ? 1_000 : 'accepted'),
   });
-  const value = records.pushSubscription.encode({
+  const value = pushTables.pushSubscription.encode({
     endpoint: 'https://push.example/1',
     key: bytes,
     secret: bytes,
@@ -135,7 +135,7 @@ async function startWithDevice() {
   });
   await store.commit({
     checks: [],
-    writes: [{ type: 'put', key: pushKeys.subscription(ann.accountId, ann.sessionId), value }],
+    writes: [{ type: 'put', key: pushTables.pushSubscription.key(ann.accountId, ann.sessionId), value }],
   });
   return { chat, clock, ann, ben, request, texts };
 }

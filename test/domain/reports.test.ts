@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, say, startChat } from '../testkit/domain/test-chat.js';
 

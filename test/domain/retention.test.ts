@@ -2,16 +2,16 @@ import { stat } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Message } from '../../src/chat/context/types.js';
 import { GroupPeople } from '../../src/chat/membership/group-people.js';
-import type { RetentionOptions } from '../../src/chat/retention/retention.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import type { RetentionOptions } from '../../src/features/retention/retention.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { ConversationWriters } from '../../src/chat/writer/conversation-writers.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
-import { isWithin } from '../../src/storage/etcd/final-writes.js';
+import { isWithin } from '../../src/storage/kv/key-codec.js';
 import type { KeyRange } from '../../src/storage/kv/store.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
@@ -186,7 +186,7 @@ it('goes on past a conversation whose last member is gone, and leaves nothing of
   const [gone, ...others] = people.sort((a, b) => (a.id < b.id ? -1 : 1));
   if (!gone) throw new Error('nobody');
   const few = await startChat({ store, clock, ...often({ maxMessages: 3 }) });
-  const retained = async () => (await store.read([{ key: keys.retained(gone.id) }])).results[0];
+  const retained = async () => (await store.read([{ key: tables.retained.key(gone.id) }])).results[0];
   await eventually('the look has been noted', async () => (await retained())?.length === 1);
   await few.chat.close();
   await before.chat.accounts.delete(gone.caller, { password });
@@ -300,7 +300,7 @@ describe('in a group', () => {
     const ann = await join('ann');
     const { id } = await chat.groups.create(ann, groupOf());
     for (let i = 0; i < 9; i += 1) await write(chat, ann, id, `${i}`);
-    const noted = async () => (await store.read([{ key: keys.retained(id) }])).results[0]?.length;
+    const noted = async () => (await store.read([{ key: tables.retained.key(id) }])).results[0]?.length;
     await eventually('the look has been noted', async () => (await noted()) === 1);
     await chat.groups.delete(ann, id);
     await eventually('nothing is noted any more', async () => (await noted()) === 0);
@@ -310,7 +310,7 @@ describe('in a group', () => {
 
 it('puts nothing back of a conversation that is being emptied', async () => {
   const store = await openStore();
-  const hasMessage = (range: KeyRange) => isWithin(keys.message(conversationId, 1), range);
+  const hasMessage = (range: KeyRange) => isWithin(tables.message.key(conversationId, 1), range);
   const stopping = new FaultyStore(store, (_, { writes }) =>
     writes.some((write) => write.type === 'deleteRange' && hasMessage(write)) ? 'unavailable' : 'done',
   );
@@ -343,7 +343,7 @@ it('waits for a restore to be finished, and then ends what it has brought', asyn
   for (let i = 1; i <= last; i += 1) ({ conversationId } = await say(before.chat, ann, 'ben', `${i}`));
   const backup = await backupOf(folder);
   const store = await openStore();
-  const lastKey = Buffer.from(keys.message(conversationId, last));
+  const lastKey = Buffer.from(tables.message.key(conversationId, last));
   const dying = new FaultyStore(store, (_, { writes }) =>
     writes.some((write) => write.type === 'put' && lastKey.equals(write.key)) ? 'killedBefore' : 'done',
   );

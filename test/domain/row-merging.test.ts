@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import type { ChatOptions } from '../../src/chat/create-chat.js';
+import type { ChatOptions } from '../../src/features/create-chat.js';
 import { changesSince, logWrites, readLog } from '../../src/chat/message-log/change-log.js';
-import { records } from '../../src/chat/records/records.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { positionMerges } from '../../src/chat/row-merging/position-merges.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { threadKeys } from '../../src/chat/store-keys/thread-keys.js';
+import { threadKeys } from '../../src/chat/tables/thread-keys.js';
 import { rangeOf } from '../../src/storage/kv/key-codec.js';
 import { bodyOf, exportText } from '../testkit/data/transfer.js';
 import { MemoryContents, newGroup, packing, sendMany } from '../testkit/domain/packs.js';
@@ -52,7 +51,9 @@ it('merges positions once all nodes can read them, and changes nothing that peop
   const { accountId } = ben.caller;
   const rows = async () =>
     Promise.all(
-      [threadKeys.positions, threadKeys.allMergedPositions].map((range) => store.count(range(accountId, id))),
+      [threadKeys.positions(accountId, id), tables.mergedPositions.range(accountId, id)].map((range) =>
+        store.count(range),
+      ),
     );
   await chat.rowMerger.round();
   expect(await rows()).toEqual([22, 0]);
@@ -73,7 +74,7 @@ it('merges by itself on a started node', async () => {
   await readThreads(ann, ben);
   await eventually(
     'a row is merged',
-    async () => (await store.count(threadKeys.allMergedPositions(ben.caller.accountId, id))) > 0,
+    async () => (await store.count(tables.mergedPositions.range(ben.caller.accountId, id))) > 0,
   );
 });
 
@@ -127,7 +128,7 @@ it('tells the same changes from a merged log, also after a restore', async () =>
   const before = await seen();
   expect(before[0]?.length).toBeGreaterThan(351);
   await chat.rowMerger.round();
-  expect(await store.count(keys.deletions(conversationId))).toBe(392 - 255);
+  expect(await store.count(tables.deletion.range(conversationId))).toBe(392 - 255);
   expect(await seen()).toEqual(before);
 
   await react(10, '🎉');
@@ -135,7 +136,7 @@ it('tells the same changes from a merged log, also after a restore', async () =>
   expect(log.filter(({ seqs }) => seqs[0] === 10)).toMatchObject([{ number: 393 }]);
 
   const { store: copy } = await restoredCopy({ store, contents: new MemoryContents() });
-  const { revision } = await copy.read([{ key: keys.schema() }]);
+  const { revision } = await copy.read([{ key: tables.schema.key() }]);
   const restored = await readLog(copy, conversationId, 0);
   expect(restored.map(({ seqs }) => seqs)).toEqual(log.map(({ seqs }) => seqs));
   expect(restored.filter((entry) => entry.revision > revision)).toEqual([]);
@@ -144,10 +145,10 @@ it('tells the same changes from a merged log, also after a restore', async () =>
 
 it('deletes merged entries when the log has moved past them', async () => {
   const { store, chat, id } = await start();
-  const key = keys.groupHead(id);
-  const { record } = (await readRecord(store, key, records.groupHead)) ?? expect.fail();
+  const key = tables.groupHead.key(id);
+  const { record } = (await readRecord(store, key, tables.groupHead)) ?? expect.fail();
   for (let deletions = 100; deletions <= 15_000; deletions += 100) {
-    const value = records.groupHead.encode({ ...record, deletions });
+    const value = tables.groupHead.encode({ ...record, deletions });
     const entry = logWrites(id, deletions, { seqs: [deletions], changed: true });
     await store.commit({ checks: [], writes: [...entry, { type: 'put', key, value }] });
     if (deletions % 5_000 === 0) await chat.rowMerger.round();

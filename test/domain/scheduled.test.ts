@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
-import { records } from '../../src/chat/records/records.js';
-import { scheduledKeys } from '../../src/chat/records/scheduled-records.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
+import { scheduledTables } from '../../src/features/scheduled-messages/tables.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
@@ -54,7 +53,7 @@ it('sends each message at its time, in order, also as the first of a conversatio
   await device.caughtUp();
   const second = request('a', undefined, 2 * hour);
   await chat.scheduled.schedule(ann, second);
-  await device.until(({ body }) => body.type === 'scheduledChanged');
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'scheduled');
   await chat.scheduled.schedule(ann, { ...second, text: 'a repetition' });
   await chat.scheduled.schedule(ann, request('b'));
   await chat.scheduled.schedule(ann, request('c', undefined, 3 * hour));
@@ -84,7 +83,7 @@ it('sends each message at its time, in order, also as the first of a conversatio
   clock.now += 60_000;
   await chat.scheduler.round();
   expect(await chat.scheduled.list(ann)).toEqual([]);
-  expect(await store.count(scheduledKeys.reminders())).toBe(0);
+  expect(await store.count(scheduledTables.reminder.range())).toBe(0);
 });
 
 it.each(['killedBefore', 'killedAfter', 'lost', 'applied', 'late'] as const)(
@@ -101,7 +100,7 @@ it.each(['killedBefore', 'killedAfter', 'lost', 'applied', 'late'] as const)(
       await chat.scheduler.round();
       expect(await texts(chat, ben)).toEqual(['text a']);
       expect(await chat.scheduled.list(ann)).toEqual([]);
-      expect(await store.count(scheduledKeys.reminders())).toBe(0);
+      expect(await store.count(scheduledTables.reminder.range())).toBe(0);
       if (!node.armed.met) break;
     }
     expect(at).toBeGreaterThanOrEqual(4);
@@ -142,7 +141,7 @@ it('after a rewind, holds what came due meanwhile until its author decides, and 
   await chat.scheduler.round();
   const reasons = (await chat.scheduled.list(ann)).map(({ refusal }) => refusal?.reason);
   expect(reasons).toEqual(['SCHEDULED_HELD', 'SCHEDULED_HELD', 'SCHEDULED_HELD', undefined]);
-  await device.until(({ body }) => body.type === 'scheduledChanged');
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'scheduled');
   await chat.scheduled.update(ann, 'a', { sendTime: 'now' });
   await device.message('text a');
   await chat.scheduled.update(ann, 'b', { sendTime: clock.now + 1 });
@@ -186,8 +185,8 @@ it('sends nothing while an import is unfinished', async () => {
   await chat.scheduled.schedule(ann, request('a'));
   clock.now += hour;
   for (const state of ['unfinished', 'done'] as const) {
-    const value = records.importMarker.encode({ file: '', run: '', line: 1, state });
-    await store.commit({ checks: [], writes: [{ type: 'put', key: keys.importMarker(), value }] });
+    const value = tables.importMarker.encode({ file: '', run: '', line: 1, state });
+    await store.commit({ checks: [], writes: [{ type: 'put', key: tables.importMarker.key(), value }] });
     await chat.scheduler.round();
     expect(await texts(chat, ben)).toEqual(state === 'done' ? ['text a'] : []);
   }
@@ -241,7 +240,7 @@ it.each([
   async (delay, call) => {
     const { store, chat, clock, ann, ben, request } = await start();
     const soon = request('a', undefined, 1);
-    const key = scheduledKeys.message(ann.accountId, 'a');
+    const key = scheduledTables.scheduled.key(ann.accountId, 'a');
     const slow = storeOver(store, {
       async commit(commit) {
         if (commit.writes.some((write) => write.type === 'put' && Buffer.compare(write.key, key) === 0)) {
@@ -329,7 +328,7 @@ it('sends nothing of a deleted account, and nothing to a new owner of a name', a
   expect(await chat.scheduled.list(ann)).toMatchObject([
     { username: '', refusal: { reason: 'SCHEDULED_PERSON_GONE' } },
   ]);
-  expect(await store.count(scheduledKeys.reminders())).toBe(0);
+  expect(await store.count(scheduledTables.reminder.range())).toBe(0);
 });
 
 it('refuses past times, bad ids and a message too many', async () => {
@@ -353,8 +352,8 @@ const uuid = '3f9a1c07-b2e4-4c1d-9a55-0e6f7d8c9b1a';
 
 it('refuses a UUID only while a node may be too old to cancel it', async () => {
   const store = new MemoryStore();
-  const value = records.schema.encode({ version: 5 });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.schema(), value }] });
+  const value = tables.schema.encode({ version: 5 });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
   const { chat, clock, join } = await startChat({ store, retention });
   const ann = await join('ann');
   const request = { id: uuid, target: { username: 'ann' }, text: 'hi', sendTime: clock.now + hour };

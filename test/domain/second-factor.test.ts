@@ -2,10 +2,10 @@ import { isoCBOR } from '@simplewebauthn/server/helpers';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SecondStepNeeded } from '../../src/chat/auth/second-factor/second-step.js';
 import type { SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller } from '../../src/chat/context/types.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf } from '../testkit/domain/admin.js';
@@ -88,10 +88,10 @@ it('a ticket survives wrong codes, and opens one session, also if nodes race wit
 
 it('stores at most 20 tickets, only after a right password, and deletes expired ones', async () => {
   const { chat, store, ann, clock, code, recoveryCodes, attempt } = await world();
-  const stored = async () => store.count(keys.loginTickets(ann.accountId));
+  const stored = async () => store.count(tables.loginTicket.range(ann.accountId));
   await reasonOf(chat.sessions.login({ username: 'ann', password: 'wrong password', deviceName: '' }));
   await chat.secondFactors.startPasskeyLogin(site);
-  expect([await stored(), await store.count(keys.signingKeys())]).toEqual([0, 0]);
+  expect([await stored(), await store.count(tables.signingKey.range())]).toEqual([0, 0]);
   await attempt({ code: code() }, { origin: 'home' });
   const flood = async (origin: (i: number) => string) => {
     for (let i = 0; i < 21; i += 1) {
@@ -116,7 +116,7 @@ it('stores no ticket before schema 7, and refuses such tickets afterwards', asyn
   await setSchema(store, 6);
   const { chat, other, ann, code, recoveryCodes, attempt } = await world(store);
   const { ticket } = await stepOf(attempt({}));
-  expect(await store.count(keys.loginTickets(ann.accountId))).toBe(0);
+  expect(await store.count(tables.loginTicket.range(ann.accountId))).toBe(0);
   expect(await reasonOf(redeem(other, ticket, code()))).toBe('done');
   await raiseSchema(store);
   expect(await reasonOf(redeem(chat, ticket, recoveryCodes[0] ?? ''))).toBe('LOGIN_TOO_OLD');

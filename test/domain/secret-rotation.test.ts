@@ -2,12 +2,11 @@ import { expect, it } from 'vitest';
 import type { SecondStepNeeded, SecondStepResponse } from '../../src/chat/auth/second-factor/second-step.js';
 import { SharedSecret } from '../../src/chat/auth/secrets/shared-secret.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { records } from '../../src/chat/records/records.js';
-import type { RotationReport } from '../../src/chat/secret-rotation/secret-items.js';
-import { TokenCipher } from '../../src/chat/single-sign-on/oidc/token-cipher.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import type { RotationReport } from '../../src/features/secret-rotation/secret-items.js';
+import { TokenCipher } from '../../src/features/single-sign-on/oidc/token-cipher.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { mailKeys } from '../../src/chat/store-keys/mail-keys.js';
+import { mailTables } from '../../src/features/notifications/email/mail-tables.js';
 import { provideBackupSecret, readFingerprinter } from '../../src/data/repository/backup-secret.js';
 import { BarrierStore, withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -69,7 +68,7 @@ it('by default, ends what a thief could use, keeps all that pages people, and na
   const cy = await joinWithApp(world, 'cyrus');
   const { remembered: device } = await cy.signIn({ code: cy.code(), remember: true });
   const stopLink = async () =>
-    `${ann.accountId}.${(await readRecord(store, mailKeys.box(ann.accountId), records.mailBox))?.record.secret}`;
+    `${ann.accountId}.${(await readRecord(store, mailTables.mailBox.key(ann.accountId), mailTables.mailBox))?.record.secret}`;
   const fingerprint = async () => {
     await provideBackupSecret(store);
     return (await readFingerprinter(store, []))('test', new Uint8Array());
@@ -126,7 +125,7 @@ it('leaves no subscription for a push key that is gone, even if it stops before 
   const { chat, store, ann } = world;
   await world.addPhone(ann);
   await chat.push.state(ann);
-  const sessionKey = Buffer.from(keys.session(ann.accountId, ann.sessionId));
+  const sessionKey = Buffer.from(tables.session.key(ann.accountId, ann.sessionId));
   const faulty = new FaultyStore(store, (_, { writes }) =>
     writes.some((write) => 'key' in write && sessionKey.equals(write.key)) ? 'unavailable' : 'done',
   );
@@ -221,7 +220,7 @@ it('stops when it is interrupted, and a second run reaches all accounts', async 
   const people: Caller[] = [];
   for (let i = 0; i < 120; i += 1) people.push(await first.join(`user${i}`));
   const signedIn = async () => {
-    const { results } = await store.read(people.map(({ accountId }) => keys.sessions(accountId)));
+    const { results } = await store.read(people.map(({ accountId }) => tables.session.range(accountId)));
     return results.flat().length;
   };
   const stop = new AbortController();

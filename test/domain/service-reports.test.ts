@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Caller, ServiceReport } from '../../src/chat/context/types.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
@@ -36,7 +36,7 @@ async function textsIn({ chat }: Pick<TestChat, 'chat'>): Promise<string[]> {
 
 /** What the service keeps of reports. */
 async function rowsIn(store: Store): Promise<string> {
-  const rows = (await store.read([serviceKeys.all()])).results[0] ?? [];
+  const rows = (await store.read([partitions.service.all()])).results[0] ?? [];
   const kept = rows.filter(({ key }) => ['q', 'qn'].includes(String(decodeKey(key)[2])));
   return kept.map(({ value }) => Buffer.from(value).toString()).join('\n');
 }

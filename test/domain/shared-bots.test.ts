@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
-import { BotMembers } from '../../src/chat/bots/accounts/bot-members.js';
+import { BotMembers } from '../../src/features/bots/accounts/bot-members.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { requireRequestInReach } from '../../src/server/auth/bot-reach.js';
-import { botKeys } from '../../src/chat/store-keys/bot-keys.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
@@ -137,7 +137,7 @@ it('an export keeps groups and reach, also that of files', async () => {
 it("an older bot's direct conversation is not exported for programs that know no reach", async () => {
   const { chat, store, ben, addBot } = await startBotWorld({ store: await openStore() });
   const { accountId } = (await addBot('cat')).caller;
-  await store.commit({ checks: [], writes: [{ type: 'deleteRange', ...botKeys.makers(accountId) }] });
+  await store.commit({ checks: [], writes: [{ type: 'deleteRange', ...tables.botMaker.range(accountId) }] });
   const target = { username: 'cat[bot]' };
   await chat.messages.send(ben, { target, text: 'a', clientMessageId: 'a', knownSeq: undefined });
   const text = await exportText(store);

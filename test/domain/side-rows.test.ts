@@ -4,14 +4,17 @@ import { eventually } from '../../harness/deadline.js';
 import { readFollowers } from '../../src/chat/message-log/reply-rows.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
 import { PackFiles } from '../../src/chat/packs/pack-files.js';
-import { packKeys, packSize } from '../../src/chat/packs/pack-keys.js';
+import { packSize } from '../../src/chat/packs/pack-keys.js';
+import { packTables } from '../../src/chat/packs/pack-tables.js';
 import { PackedReader } from '../../src/chat/packs/packed-reader.js';
 import { decodeSideBlock, encodeSideBlock } from '../../src/chat/packs/side-block.js';
-import { records } from '../../src/chat/records/records.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { annotationRange, keys } from '../../src/chat/store-keys/keys.js';
-import { threadKeys } from '../../src/chat/store-keys/thread-keys.js';
+import { annotationRange } from '../../src/chat/tables/key-ranges.js';
+import { pushTables } from '../../src/features/notifications/push/push-tables.js';
+import { threadKeys } from '../../src/chat/tables/thread-keys.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Key, ReadRequest, Store, Write } from '../../src/storage/kv/store.js';
 import { fitsInCommit } from '../../src/storage/kv/validate.js';
@@ -46,7 +49,7 @@ async function partsIn(store: Store, request: ReadRequest, part: number) {
 /** A group whose old messages have an edit, a reaction, a mention and a thread that Ben has not read. */
 async function startGroup(schema: number) {
   const [store, contents] = [new MemoryStore(), new MemoryContents()];
-  await writeAll(store, [put(keys.schema(), records.schema.encode({ version: schema }))]);
+  await writeAll(store, [put(tables.schema.key(), tables.schema.encode({ version: schema }))]);
   const { chat, join, clock } = await startChat({ store, ...packing(contents, { keep: 128 }) });
   const [ann, ben] = [await join('ann'), await join('ben')];
   const conversationId = await newGroup(chat, ann, ['ben']);
@@ -74,7 +77,7 @@ it('packs only messages under schema 5, and the rows beside them once the schema
     await sideRowsInStore(store, conversationId),
   ];
   await chat.packer.survey();
-  const kinds = (await readRange(store, keys.conversation(conversationId))).map(({ key }) =>
+  const kinds = (await readRange(store, partitions.conversation.of(conversationId))).map(({ key }) =>
     String(decodeKey(key)[2]),
   );
   expect(kinds.filter((kind) => kind.startsWith('l'))).toEqual(['lp']);
@@ -121,7 +124,7 @@ it('removes the earlier texts of a deleted message from its pack, and all rows o
   await chat.groups.delete(ann, conversationId);
   await eventually(
     'the group is gone',
-    async () => (await store.count(keys.conversation(conversationId))) === 1,
+    async () => (await store.count(partitions.conversation.of(conversationId))) === 1,
   );
 });
 
@@ -132,20 +135,21 @@ it.each(['killedBefore', 'killedAfter', 'late'] as const)(
       const { store, visit, node } = await bareGroup(8);
       await writeAll(
         store,
-        times(8, (seq) => [put(keys.annotation(id, seq)), put(keys.version(id, seq, 0))]).flat(),
+        times(8, (seq) => [put(tables.annotation.key(id, seq)), put(tables.version.key(id, seq, 0))]).flat(),
       );
       await visit(4);
       await writeAll(node(), [
-        remove(keys.annotation(id, 2)),
-        { type: 'deleteRange', ...keys.versions(id, 3) },
+        remove(tables.annotation.key(id, 2)),
+        { type: 'deleteRange', ...tables.version.range(id, 3) },
       ]);
       const faulty = new FaultyStore(store, (number) => (number === step ? fate : 'done'));
       if (await visit(8, faulty).catch(() => false)) return expect(step).toBeGreaterThan(6);
-      await writeAll(node(), [remove(keys.annotation(id, 6))]);
-      const lateCommit = async () => writeAll(faulty, [remove(keys.pushPosition())]).catch(() => undefined);
+      await writeAll(node(), [remove(tables.annotation.key(id, 6))]);
+      const lateCommit = async () =>
+        writeAll(faulty, [remove(pushTables.pushPosition.key())]).catch(() => undefined);
       for (const next of [visit, lateCommit, visit]) {
-        expect(await partsIn(node(), keys.annotations(id), 3)).toEqual([1, 3, 4, 5, 7, 8]);
-        expect(await partsIn(node(), keys.allVersions(id), 3)).toEqual([1, 2, 4, 5, 6, 7, 8]);
+        expect(await partsIn(node(), tables.annotation.range(id), 3)).toEqual([1, 3, 4, 5, 7, 8]);
+        expect(await partsIn(node(), tables.version.range(id), 3)).toEqual([1, 2, 4, 5, 6, 7, 8]);
         await next();
       }
       expect(await sideRowsInStore(store)).toBe(0);
@@ -157,12 +161,15 @@ it('takes one request for recent rows, and deletes them without a tombstone', as
   const { store, visit, node } = await bareGroup(8);
   await writeAll(
     store,
-    times(5, (seq) => put(keys.annotation(id, seq))),
+    times(5, (seq) => put(tables.annotation.key(id, seq))),
   );
   await visit(4);
   const [own, reads, commits] = [node(), vi.spyOn(store, 'read'), vi.spyOn(store, 'commit')];
   expect(await partsIn(own, annotationRange(id, 5, 9), 3)).toEqual([5]);
-  await writeAll(own, [remove(keys.annotation(id, 5)), { type: 'deleteRange', ...keys.versions(id, 5) }]);
+  await writeAll(own, [
+    remove(tables.annotation.key(id, 5)),
+    { type: 'deleteRange', ...tables.version.range(id, 5) },
+  ]);
   expect([reads.mock.calls.length, commits.mock.calls.length, await sideRowsInStore(store)]).toEqual([
     1, 1, 0,
   ]);
@@ -171,7 +178,7 @@ it('takes one request for recent rows, and deletes them without a tombstone', as
 it('fails a check for absence if the row is written and packed just before the commit', async () => {
   const { store, visit, node } = await bareGroup(4);
   await visit();
-  const key = keys.annotation(id, 1);
+  const key = tables.annotation.key(id, 1);
   const racing = storeOver(store, {
     commit: async (commit) => {
       await writeAll(store, [put(key)]);
@@ -187,9 +194,9 @@ it('fails a check for absence if the row is written and packed just before the c
 it('reads one snapshot although a range tombstone is folded in meanwhile', async () => {
   for (let step = 1; step <= 4; step += 1) {
     const { store, visit, node } = await bareGroup(4);
-    await writeAll(store, [put(keys.version(id, 1, 0))]);
+    await writeAll(store, [put(tables.version.key(id, 1, 0))]);
     await visit();
-    await writeAll(node(), [{ type: 'deleteRange', ...keys.versions(id, 1) }]);
+    await writeAll(node(), [{ type: 'deleteRange', ...tables.version.range(id, 1) }]);
     let reads = 0;
     const racing = storeOver(store, {
       read: async (requests, options) => {
@@ -198,21 +205,21 @@ it('reads one snapshot although a range tombstone is folded in meanwhile', async
         return store.read(requests, options);
       },
     });
-    expect(await partsIn(node(racing), keys.versions(id, 1), 3)).toEqual([]);
+    expect(await partsIn(node(racing), tables.version.range(id, 1), 3)).toEqual([]);
   }
 });
 
 it('takes the largest commit of deletions that the writer makes', async () => {
   const { visit, node } = await bareGroup(512);
   await visit();
-  const writes = times(512, (seq): Write => ({ type: 'deleteRange', ...keys.versions(id, seq) }));
+  const writes = times(512, (seq): Write => ({ type: 'deleteRange', ...tables.version.range(id, seq) }));
   while (!fitsInCommit({ checks: [], writes })) writes.pop();
   expect((await node().commit({ checks: [], writes })).ok).toBe(true);
 });
 
 it('pages and counts a long thread across thousands of tombstones', async () => {
   const { store, visit, node } = await bareGroup(6_000);
-  const reply = (seq: number) => threadKeys.answer(id, 1, seq);
+  const reply = (seq: number) => tables.answer.key(id, 1, seq);
   await writeAll(
     store,
     times(8_000, (seq) => put(reply(seq))),
@@ -238,16 +245,16 @@ it('opens one block for the messages of a file, and one for a page of many react
   const { store, contents, visit, node } = await bareGroup(4 * packSize);
   await writeAll(
     store,
-    times(80, (i) => put(keys.messageOfFile(id, `file${(37 * i) % 80}`, 100 * i))),
+    times(80, (i) => put(tables.messageOfFile.key(id, `file${(37 * i) % 80}`, 100 * i))),
   );
   await writeAll(
     store,
-    times(5_000, (order) => put(keys.reaction(id, 7, '👍', order, 'ann'))),
+    times(5_000, (order) => put(tables.reaction.key(id, 7, '👍', order, 'ann'))),
   );
   await visit();
   const reads = vi.spyOn(contents, 'read');
-  expect(await partsIn(node(), keys.messagesOfFile(id, 'file40'), 4)).toEqual([4_000]);
-  expect(await partsIn(node(), { ...keys.reactions(id, 7), limit: 2 }, 5)).toEqual([1, 2]);
+  expect(await partsIn(node(), tables.messageOfFile.range(id, 'file40'), 4)).toEqual([4_000]);
+  expect(await partsIn(node(), { ...tables.reaction.range(id, 7), limit: 2 }, 5)).toEqual([1, 2]);
   expect(reads).toHaveBeenCalledTimes(2);
 });
 
@@ -256,19 +263,19 @@ it('leaves in the store what a pack has no room for, and does not rewrite the fu
   const value = Buffer.alloc(60_000);
   for (const seq of [1, packSize + 1, 2 * packSize + 1])
     for (let i = 0; i < (seq > 2 * packSize ? 10 : 220); i += 1)
-      await writeAll(store, [put(keys.version(id, seq, i), value)]);
+      await writeAll(store, [put(tables.version.key(id, seq, i), value)]);
   await visit();
   const packs = await readPacks(store, id);
   await visit();
   expect(await readPacks(store, id)).toEqual(packs);
-  expect([await sideRowsInStore(store), await node().count(keys.allVersions(id))]).toEqual([22, 450]);
+  expect([await sideRowsInStore(store), await node().count(tables.version.range(id))]).toEqual([22, 450]);
 });
 
 it('puts blocks into the file that the index has no room for', async () => {
   const { store, visit, node } = await bareGroup(packSize);
   await writeAll(
     store,
-    times(packSize, (root) => put(threadKeys.thread(id, root), randomBytes(32))),
+    times(packSize, (root) => put(tables.thread.key(id, root), randomBytes(32))),
   );
   const values = async () =>
     (await readRange(node(), threadKeys.threads(id, 0, 9_000))).map(({ value }) => value.join());
@@ -281,9 +288,9 @@ it('goes on packing behind a pack whose file is missing', async () => {
   const { store, contents, visit } = await bareGroup(packSize + 1);
   await visit(packSize);
   contents.pieces.clear();
-  await writeAll(store, [put(keys.annotation(id, 1)), put(keys.annotation(id, packSize + 1))]);
+  await writeAll(store, [put(tables.annotation.key(id, 1)), put(tables.annotation.key(id, packSize + 1))]);
   await expect(visit()).rejects.toThrow('cannot be read');
-  expect([await store.count(packKeys.packs(id)), await sideRowsInStore(store)]).toEqual([2, 1]);
+  expect([await store.count(packTables.pack.range(id)), await sideRowsInStore(store)]).toEqual([2, 1]);
 });
 
 it('keeps the bytes of values that MessagePack would write differently', () => {

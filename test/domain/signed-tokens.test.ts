@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { SignedTokens } from '../../src/chat/auth/secrets/signed-tokens.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { plainHasher, silentLogger } from '../testkit/domain/test-chat.js';
@@ -27,7 +27,7 @@ async function start(schema: number) {
   const confirmedNow = () => (world.isConfirmed ? world.now : undefined);
   const context = { store, now, confirmedNow, elapsed: now, random: randomBytes };
   const node = () => new SignedTokens({ ...context, hasher: plainHasher, logger: silentLogger });
-  return { store, world, node, keyCount: async () => store.count(keys.signingKeys()) };
+  return { store, world, node, keyCount: async () => store.count(tables.signingKey.range()) };
 }
 
 it('accepts a token on every node, for its purpose and with its own signature only', async () => {
@@ -81,6 +81,10 @@ it('signs nothing with a key that could not be stored, and tries again', async (
 it('ends all tokens with the shared secret', async () => {
   const { store, node } = await start(7);
   const token = await node().seal('file', ['a']);
-  await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key: keys.linkSecret() }] });
+  await store.commit({
+    reserve: true,
+    checks: [],
+    writes: [{ type: 'delete', key: tables.linkSecret.key() }],
+  });
   expect(await node().open('file', token)).toBeUndefined();
 });

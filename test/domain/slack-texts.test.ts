@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { postIn } from '../../src/chat/bots/incoming-webhooks/webhooks.js';
 import type { Cell, Item, MarkupNode, TableRow } from '../../src/client/markup/markup-node.js';
 import { parseMarkup, sourceOf } from '../../src/client/markup/parse-markup.js';
 import { fromMattermostMarkup } from '../../src/data/importers/mattermost/mattermost-markup.js';
 import { readSlackMessage } from '../../src/data/importers/slack/slack-message.js';
 import { withCards } from '../../src/data/importers/source/cards.js';
+import { postIn } from '../../src/features/bots/incoming-webhooks/webhooks.js';
 import { loadEmojiNames } from '../../src/model/slack/emoji-names.js';
 import { fromSlackMarkup } from '../../src/model/slack/slack-markup.js';
 

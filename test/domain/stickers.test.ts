@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Message } from '../../src/chat/context/types.js';
-import { FileCollector } from '../../src/chat/files/file-collector.js';
-import { FileQuota } from '../../src/chat/files/file-quota.js';
-import { records } from '../../src/chat/records/records.js';
-import { maxStickers } from '../../src/chat/stickers/sticker-store.js';
+import { FileCollector } from '../../src/features/files/file-collector.js';
+import { FileQuota } from '../../src/features/files/file-quota.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { maxStickers } from '../../src/features/stickers/sticker-store.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { literalPictures, startWithKinds } from '../testkit/domain/file-kinds.js';
@@ -72,7 +72,7 @@ it('keeps the sticker of a deleted message for whoever has added it, until it is
   await expect(chat.stickers.add(cat, { fileId, message })).rejects.toMatchObject(notFound);
   for (const added of [true, false])
     expect(await chat.stickers.add(ben, { fileId, message })).toMatchObject({ added });
-  await device.until(({ body }) => body.type === 'stickersChanged');
+  await device.until(({ body }) => body.type === 'listChanged' && body.list === 'stickers');
   const again = await send(ben, 'ann', { fileIds: [fileId] });
   expect(again.files).toEqual(message.files);
   for (const [sender, { conversationId, seq }] of [
@@ -93,7 +93,7 @@ it('erases stickers with their account', async () => {
   const { chat, store, ann, make, collect } = await start();
   await chat.stickers.add(ann, { fileId: await make(1) });
   await chat.accounts.delete(ann, { password });
-  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  await expect.poll(async () => store.count(partitions.user.of(ann.accountId))).toBe(0);
   expect(await collect()).toBe(1);
 });
 
@@ -104,7 +104,7 @@ it('holds the limit when two nodes add at once, but drops no sticker of 0.3', as
   await chat.stickers.add(ann, { fileId: await make(1) });
   for (let order = 2; order < maxStickers; order += 1) {
     const file = [idOf(order), `Sticker ${idOf(order)}.png`, 'image/png', 9, 0, 0, 0] as const;
-    const [key, value] = [keys.sticker(ann.accountId, file[0]), records.sticker.encode({ file, order })];
+    const [key, value] = [tables.sticker.key(ann.accountId, file[0]), tables.sticker.encode({ file, order })];
     await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   }
   const other = await startChat({ store, clock, files });
@@ -170,7 +170,7 @@ it('keeps a sticker whose uploader has deleted the account, also in an export', 
     forEveryone: true,
   });
   await chat.accounts.delete(ann, { password });
-  await expect.poll(async () => store.count(keys.user(ann.accountId))).toBe(0);
+  await expect.poll(async () => store.count(partitions.user.of(ann.accountId))).toBe(0);
   expect(await collect()).toBe(0);
   const [copy, contents] = [await openStore(), new MemoryContents()];
   await importText(copy, await exportText(store, { contents: files.contents }), { contents });
@@ -204,7 +204,7 @@ it('finds notes and kinds in packs', async () => {
   clock.now += 8 * 86_400_000;
   await chat.packer.survey();
   expect(await packedText(store, contents, conversationId)).toContain('waveform');
-  expect(await store.count(keys.allFilesOfMessages(conversationId))).toBe(0);
+  expect(await store.count(tables.filesOfMessage.range(conversationId))).toBe(0);
   expect(await numbers(chat, ann)).toEqual([2]);
   expect(await chat.changes.get(ann, { conversationId, seqs: [seq] })).toMatchObject([{ files: [voice] }]);
 });
@@ -215,7 +215,9 @@ it('continues an interrupted takeover, and needs no commits for other notes', as
   let commits = 0;
   const { clock, files, ann, note } = await start({ store: memory });
   const store = new FaultyStore(memory, (_, { checks }) => {
-    const isTakeover = checks.some(({ key }) => Buffer.compare(key, keys.stickerHead(ann.accountId)) === 0);
+    const isTakeover = checks.some(
+      ({ key }) => Buffer.compare(key, tables.stickerHead.key(ann.accountId)) === 0,
+    );
     return isTakeover && (commits += 1) === 2 ? 'unavailable' : 'done';
   });
   const { chat } = await startChat({ store, clock, files });

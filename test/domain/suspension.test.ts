@@ -1,10 +1,10 @@
 import { unpack } from 'msgpackr';
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { isSuspended } from '../../src/chat/service/suspension.js';
-import { IdentityLinks } from '../../src/chat/single-sign-on/identities/identity-links.js';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
-import { signInKeys } from '../../src/chat/store-keys/sign-in-keys.js';
+import { IdentityLinks } from '../../src/features/single-sign-on/identities/identity-links.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { actorOf, operator, reasonOf } from '../testkit/domain/admin.js';
@@ -74,7 +74,7 @@ it('writes nothing that a program with schema 5 cannot read', async () => {
   identity.refreshLife = 600;
   await enter('eve');
   await prove('eve');
-  const [entries = []] = (await store.read([signInKeys.all()])).results;
+  const [entries = []] = (await store.read([partitions.signIn.all()])).results;
   expect(new Set(entries.map(({ value }) => (unpack(value) as number[])[0]))).toEqual(new Set([1]));
 });
 
@@ -91,7 +91,7 @@ it('exports and backups carry a suspension, and deleting the account removes it'
   await one.administration.delete(operator, { username: 'ann', freeName: true });
   await eventually(
     'the suspension is gone',
-    async () => (await store.count(serviceKeys.suspensions())) === 0,
+    async () => (await store.count(tables.suspension.range())) === 0,
   );
 });
 

@@ -1,7 +1,7 @@
 // Where threads meet blocks, edits, removals, long absences and Holdfast's export.
 import { expect, it } from 'vitest';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { threadKeys } from '../../src/chat/store-keys/thread-keys.js';
+import { threadKeys } from '../../src/chat/tables/thread-keys.js';
 import { claim, folderOf, move, said, seenBy, slackTeam } from '../testkit/data/imports.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { groupOf } from '../testkit/domain/group-requests.js';

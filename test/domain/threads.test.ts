@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import type { ChatOptions } from '../../src/chat/create-chat.js';
-import { records } from '../../src/chat/records/records.js';
+import type { ChatOptions } from '../../src/features/create-chat.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { threadKeys } from '../../src/chat/store-keys/thread-keys.js';
+import { threadKeys } from '../../src/chat/tables/thread-keys.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { reasonOf } from '../testkit/domain/admin.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
@@ -152,7 +152,11 @@ it('refuses what has no place in a thread', async () => {
 
 it('writes nothing of threads while an older program may use the store', async () => {
   const store = new MemoryStore();
-  const schema = { type: 'put', key: keys.schema(), value: records.schema.encode({ version: 3 }) } as const;
+  const schema = {
+    type: 'put',
+    key: tables.schema.key(),
+    value: tables.schema.encode({ version: 3 }),
+  } as const;
   await store.commit({ checks: [], writes: [schema] });
   const { chat, join } = await startChat({ store });
   const caller = await join('ann');
@@ -168,7 +172,8 @@ it('writes nothing of threads while an older program may use the store', async (
   ];
   expect(new Set(await Promise.all(tries.map(reasonOf)))).toEqual(new Set(['UPGRADE_UNFINISHED']));
   await ann.readConversation(seq);
-  const [[entry] = []] = (await store.read([{ key: keys.groupEntry(caller.accountId, ann.id) }])).results;
+  const [[entry] = []] = (await store.read([{ key: tables.groupEntry.key(caller.accountId, ann.id) }]))
+    .results;
   expect([entry?.value[1], (await ann.messages(1)).messages.length]).toEqual([1, 1]);
 });
 
@@ -209,7 +214,7 @@ it('deleting an account or the group leaves nothing of its threads', async () =>
   ]);
   await chat.groups.delete(ann.caller, id);
   expect(await inner.count(threadKeys.positions(ann.caller.accountId, id))).toBe(0);
-  expect(await inner.count(keys.conversation(id))).toBe(1);
+  expect(await inner.count(partitions.conversation.of(id))).toBe(1);
 });
 
 describe('at the same time', () => {

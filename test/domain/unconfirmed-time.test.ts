@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { FileCollector } from '../../src/chat/files/file-collector.js';
-import { FileQuota } from '../../src/chat/files/file-quota.js';
+import { FileCollector } from '../../src/features/files/file-collector.js';
+import { FileQuota } from '../../src/features/files/file-quota.js';
 import { operator } from '../testkit/domain/admin.js';
 import { filesOnDisk, uploadTo } from '../testkit/domain/files.js';
 import { groupOf } from '../testkit/domain/group-requests.js';

@@ -1,8 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { records } from '../../src/chat/records/records.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { isWithin } from '../../src/storage/etcd/final-writes.js';
-import { decodeKey } from '../../src/storage/kv/key-codec.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { decodeKey, isWithin } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Commit, CommitResult, ReadRequest, Snapshot } from '../../src/storage/kv/store.js';
 import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
@@ -91,14 +89,14 @@ it('of a send stays unknown when so much was said since that it would have to be
       const head = commit.writes.find((write) => write.type === 'put' && decodeKey(write.key)[2] === 'h');
       if (!lost || head?.type !== 'put') return lmdb.commit(commit);
       // Others have sent, through other nodes.
-      const record = records.head.decode(head.value);
-      const value = records.head.encode({ ...record, seq: record.seq + 10_000 });
+      const record = tables.head.decode(head.value);
+      const value = tables.head.encode({ ...record, seq: record.seq + 10_000 });
       await lmdb.commit({ checks: [], writes: [{ ...head, value }] });
       throw new StoreError('UNKNOWN_OUTCOME', 'no answer');
     },
     async read(requests) {
       const [first] = requests;
-      const isPage = first && 'start' in first && isWithin(first.start, keys.messages(conversationId));
+      const isPage = first && 'start' in first && isWithin(first.start, tables.message.range(conversationId));
       if (lost && isPage) throw new StoreError('UNAVAILABLE', 'out of reach');
       return lmdb.read(requests);
     },

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { records } from '../../src/chat/records/records.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
-import { urgentKeys } from '../../src/chat/store-keys/urgent-keys.js';
 import { recordRewind } from '../../src/data/store-io/record-rewind.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import { maxNameLength } from '../../src/model/limits.js';
@@ -83,7 +82,7 @@ it('a legal hold keeps the acknowledgements of a deleted message, for administra
   await importText(copy, await exportText(store));
   expect(await exportText(copy)).toContain(line);
   await chat.holds.end(operator, { username: 'ben' });
-  expect(await store.count(urgentKeys.acknowledgementsOf(id, sent.seq))).toBe(0);
+  expect(await store.count(tables.acknowledgement.range(id, sent.seq))).toBe(0);
   expect(await auditChanges(store)).toEqual([]);
 });
 
@@ -114,10 +113,10 @@ it('the largest escalation fits its row, and has room for its last step', async 
     })),
   });
   const sent = await send('@cat fire');
-  const key = urgentKeys.escalation(id, sent.seq);
-  const row = (await readRecord(store, key, records.escalation))?.record ?? expect.unreachable();
+  const key = tables.escalation.key(id, sent.seq);
+  const row = (await readRecord(store, key, tables.escalation))?.record ?? expect.unreachable();
   const teams = Array.from({ length: maxNames - 1 }, (_, i) => String(i).padStart(maxNameLength, 't'));
-  const value = records.escalation.encode({
+  const value = tables.escalation.encode({
     ...row,
     steps: row.steps.map((one) => ({ ...one, teams })),
     stepsBegun: maxSteps - 2,

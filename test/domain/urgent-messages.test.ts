@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { textsOf } from '../../src/chat/search/searched-texts.js';
-import { urgentKeys } from '../../src/chat/store-keys/urgent-keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { textsOf } from '../../src/features/search/searched-texts.js';
 import { urgentLimits } from '../../src/model/content/urgent.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { operator } from '../testkit/domain/admin.js';
@@ -133,7 +133,7 @@ it('expires after the last repeat, once every step is delivered, and its pointer
   expect(await summary(sent)).toMatchObject({ state: 'expired', stepsBegun: 1 });
   for (const count of [1, 0]) {
     await chat.escalations.dropIdlePointers();
-    expect(await store.count(urgentKeys.pointers())).toBe(count);
+    expect(await store.count(tables.escalationPointer.range())).toBe(count);
     clock.now += hour;
   }
 });

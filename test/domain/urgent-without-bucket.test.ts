@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import { BucketFailure } from '../../src/chat/errors/unreadable-pack.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { startBotWorld, titled } from '../testkit/domain/bots.js';
 import { Bucket, packing, sendMany } from '../testkit/domain/packs.js';
 import { startChat } from '../testkit/domain/test-chat.js';

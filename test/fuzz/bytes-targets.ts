@@ -6,8 +6,8 @@ import type { DescMessage } from '@bufbuild/protobuf';
 import { pack } from 'msgpackr';
 import { onTestFinished } from 'vitest';
 import { parseSessionToken } from '../../src/chat/auth/sessions/session-token.js';
-import { PayloadError } from '../../src/chat/bots/incoming-webhooks/incoming-post.js';
-import { postIn } from '../../src/chat/bots/incoming-webhooks/webhooks.js';
+import { PayloadError } from '../../src/features/bots/incoming-webhooks/incoming-post.js';
+import { postIn } from '../../src/features/bots/incoming-webhooks/webhooks.js';
 import { decodeChange } from '../../src/chat/delivery/feed-change.js';
 import { ResumePosition } from '../../src/chat/delivery/resume-position.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
@@ -18,11 +18,11 @@ import { makeToken } from '../../src/chat/paging/checked-token.js';
 import { Paging } from '../../src/chat/paging/paging.js';
 import { parseWildcard } from '../../src/chat/paging/wildcard.js';
 import { encodeAccount } from '../../src/chat/people/account-lookup.js';
-import { records } from '../../src/chat/records/records.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { partitionOf } from '../../src/chat/store-keys/partition.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { partitionOf } from '../../src/chat/tables/partition-of.js';
 import { readExport } from '../../src/data/export/read/read-export.js';
 import { TransferError } from '../../src/data/store-io/transfer-error.js';
+import { allTables } from '../../src/features/features.js';
 import { ConfigError, readConfig } from '../../src/server/config/config.js';
 import { payloadIn } from '../../src/server/http/webhook-body.js';
 import { networkOf } from '../../src/server/limits/client-address.js';
@@ -131,10 +131,10 @@ function tokens(): Target[] {
 }
 
 function stored(): Target[] {
-  const types = Object.values(records);
+  const types = allTables;
   const corpus = [
     encodeAccount({ id, username: 'ann', passwordHash: 'x', createTime: 1.7e12, state: 'active' }),
-    records.message.encode({
+    tables.message.encode({
       sender: 0,
       ordinal: 1,
       createTime: 1.7e12,
@@ -147,15 +147,15 @@ function stored(): Target[] {
       ...plainMessage,
     }),
     encodeHead({ seq: 3, lastTime: 1.7e12, closed: false, counts: [1, 2], deletions: 0 }),
-    records.logins.encode({
+    tables.logins.encode({
       names: ['a'],
       known: [true],
       failures: [3],
       times: [1.7e12],
       strangersDue: 1.7e12,
     }),
-    records.deletion.encode({ seqs: [3], changed: true }),
-    records.annotation.encode({
+    tables.deletion.encode({ seqs: [3], changed: true }),
+    tables.annotation.encode({
       entry: 1,
       versions: 1,
       edits: ['x'],
@@ -163,18 +163,18 @@ function stored(): Target[] {
       emojis: ['👍'],
       counts: [2],
     }),
-    records.info.encode({ memberIds: [id], memberNames: ['ann'], memberDeleted: [false] }),
+    tables.info.encode({ memberIds: [id], memberNames: ['ann'], memberDeleted: [false] }),
   ].map((bytes) => Buffer.from(bytes));
   const keysKnown = [
-    keys.account('ann'),
-    keys.session(id, 'x'),
-    keys.entry(id, id),
-    keys.hidden(id, id, 7),
-    keys.info(id),
-    keys.message(id, 3),
-    keys.deletion(id, 1),
-    keys.annotation(id, 3),
-    keys.reaction(id, 3, '👍', 1, id),
+    tables.account.key('ann'),
+    tables.session.key(id, 'x'),
+    tables.entry.key(id, id),
+    tables.hidden.key(id, id, 7),
+    tables.info.key(id),
+    tables.message.key(id, 3),
+    tables.deletion.key(id, 1),
+    tables.annotation.key(id, 3),
+    tables.reaction.key(id, 3, '👍', 1, id),
   ].map((bytes) => Buffer.from(bytes));
   return [
     {

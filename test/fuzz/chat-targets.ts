@@ -3,7 +3,7 @@ import { CommitRequestSchema, CommitResponseSchema } from '../../src/api/holdfas
 import { ContentSchema } from '../../src/api/holdfast/v1/content_pb.js';
 import { ChatError } from '../../src/chat/errors/chat-error.js';
 import { checkContent, newContent } from '../../src/chat/message-log/message-content.js';
-import { isStoredContent } from '../../src/chat/records/stored-content.js';
+import { isStoredContent } from '../../src/chat/tables/stored-content.js';
 import { sendOperation } from '../../src/chat/writer/append-request.js';
 import type { ContentInput } from '../../src/model/content/content.js';
 import { fallbackText, replacesText } from '../../src/model/content/fallback.js';

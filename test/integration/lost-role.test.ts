@@ -1,7 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { timestampNow } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
-import { serviceKeys } from '../../src/chat/store-keys/service-keys.js';
+import { serviceKeys } from '../../src/chat/tables/service-keys.js';
 import { machineClock } from '../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { defaultLimits } from '../../src/server/config/limits-config.js';

@@ -11,12 +11,11 @@ import { LoginTickets } from '../../src/chat/auth/second-factor/login-tickets.js
 import { base32 } from '../../src/chat/auth/second-factor/totp.js';
 import { SharedSecret } from '../../src/chat/auth/secrets/shared-secret.js';
 import type { ChatContext } from '../../src/chat/context/chat-context.js';
-import { FileLinks } from '../../src/chat/files/file-links.js';
-import { records } from '../../src/chat/records/records.js';
+import { FileLinks } from '../../src/features/files/file-links.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { readRange } from '../../src/chat/store-access/read-all.js';
 import { newestSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { put } from '../../src/cluster/etcd-client/txn-operations.js';
 import { etcdFolder } from '../../src/cluster/etcd-supervisor/member-flags.js';
 import { acknowledgePath } from '../../src/model/push-payload.js';
@@ -104,14 +103,14 @@ async function forge(rows: readonly Entry[], schema: number, workspace: Workspac
   for (const { key, value } of rows)
     await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   await setSchema(store, schema);
-  const [stolenKey] = await idsIn(store, keys.signingKeys());
+  const [stolenKey] = await idsIn(store, tables.signingKey.range());
   const context: ChatContext = {
     ...{ store, now: Date.now, elapsed: Date.now, random: randomBytes },
     ...{ hasher: plainHasher, logger: silentLogger },
   };
   const { chat } = await startChat({ store, context, retention: { isMyTurn: () => false } });
   const callerOf = async (accountId: string) => {
-    const [sessionId = ''] = await idsIn(store, keys.sessions(accountId));
+    const [sessionId = ''] = await idsIn(store, tables.session.range(accountId));
     return { accountId, sessionId };
   };
   const tickets = new LoginTickets(
@@ -120,7 +119,7 @@ async function forge(rows: readonly Entry[], schema: number, workspace: Workspac
     new SharedSecret(context),
   );
   const person = async (folded: string) => {
-    const account = (await readRecord(store, keys.account(folded), records.account))?.record;
+    const account = (await readRecord(store, tables.account.key(folded), tables.account))?.record;
     assert(account);
     return {
       ...(await callerOf(account.id)),
@@ -128,7 +127,7 @@ async function forge(rows: readonly Entry[], schema: number, workspace: Workspac
     };
   };
   const [ann, ben, bot] = [await person('ann'), await person('ben'), await callerOf(botId)];
-  const factors = await readRecord(store, keys.factors(ann.accountId), records.factors);
+  const factors = await readRecord(store, tables.factors.key(ann.accountId), tables.factors);
   const { message } = await chat.urgent.get(ben, { conversationId, seq: seq + 1 });
   const links = new FileLinks(context);
   const tokens = {
@@ -147,7 +146,7 @@ async function forge(rows: readonly Entry[], schema: number, workspace: Workspac
   };
   const each = (change: (token: string) => string) =>
     Object.fromEntries(Object.entries(tokens).map(([name, token]) => [name, change(token)])) as typeof tokens;
-  const hashes = [...(await idsIn(store, keys.loginTickets(ann.accountId))), ann.sessionId];
+  const hashes = [...(await idsIn(store, tables.loginTicket.range(ann.accountId))), ann.sessionId];
   return {
     // The code that Ann has used for the setup is spent.
     code: appCode(base32(factors?.record.secret ?? new Uint8Array()), Date.now() + 30_000),

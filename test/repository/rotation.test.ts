@@ -1,6 +1,6 @@
 import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { expect, it } from 'vitest';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { manifestPath } from '../../src/data/repository/layout.js';
 import { chooseSnapshot, listSnapshots, manifestNames } from '../../src/data/repository/list-snapshots.js';
 import { retained } from '../../src/data/repository/retention.js';
@@ -194,7 +194,7 @@ it('a restore of older data does not shadow the newer', async () => {
 
 it('an older copy of the data folder neither shadows nor removes the last state', async () => {
   const [real, copy, target] = [await newSource(), await newSource(), new MemoryTarget()];
-  const { results } = await real.store.read([{ key: keys.incarnation() }]);
+  const { results } = await real.store.read([{ key: tables.incarnation.key() }]);
   await copy.put(results.flat().map(({ key, value }) => ({ key, value })));
   for (const id of ['a', 'b', 'c']) await real.addMessages(id, 1, 1);
   const names = [await run(real, target), (await copy.write(target)).name];

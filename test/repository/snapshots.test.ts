@@ -2,7 +2,7 @@ import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { generateHybridIdentity, generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { expect, it, vi } from 'vitest';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { sha256 } from '../../src/data/repository/bytes.js';
 import { manifestPath } from '../../src/data/repository/layout.js';
 import { chooseSnapshot, listSnapshots } from '../../src/data/repository/list-snapshots.js';
@@ -74,7 +74,10 @@ it('a new message in every conversation costs a small part, also if the first sn
   const first = await source.write(target);
   await Promise.all(ids.map((id) => source.addMessages(id, 101, 1)));
   expect((await source.write(target)).writtenBytes).toBeLessThan(first.writtenBytes / 30);
-  await source.store.commit({ checks: [], writes: [{ type: 'delete', key: keys.message('talk0', 1) }] });
+  await source.store.commit({
+    checks: [],
+    writes: [{ type: 'delete', key: tables.message.key('talk0', 1) }],
+  });
   const { name, writtenObjects } = await source.write(target);
   // One segment, and the root.
   expect(writtenObjects).toBe(2);
@@ -86,7 +89,7 @@ it('nothing in the target confirms a guess', async () => {
   const all = [...target.files].flat().join('');
   for (const text of ['secret', file.id, sha256(file.bytes).slice(0, 32), recipient])
     expect(all).not.toContain(text);
-  await source.store.commit({ checks: [], writes: [{ type: 'delete', key: keys.backupSecret() }] });
+  await source.store.commit({ checks: [], writes: [{ type: 'delete', key: tables.backupSecret.key() }] });
   const other = await source.write(target);
   for (const { fingerprint } of (await readManifest(target, name)).objects)
     expect(target.bytes(manifestPath(other.name)).toString()).not.toContain(fingerprint);
@@ -177,7 +180,7 @@ it('a bad write, file or record makes no snapshot', async () => {
   put.mockRestore();
   const contents = { read: () => inOrder([Buffer.alloc(100)]) };
   await expect(source.write(target, { contents })).rejects.toMatchObject({ code: 'CORRUPT' });
-  await source.put([{ key: keys.message('first', 2), value: Buffer.from('x') }]);
+  await source.put([{ key: tables.message.key('first', 2), value: Buffer.from('x') }]);
   await expect(source.write(target)).rejects.toMatchObject({ code: 'CORRUPT' });
   expect((await listSnapshots(target)).snapshots).toEqual([]);
   await source.rotate(target);
@@ -202,7 +205,7 @@ it('the comparison finds another file, a further row, and a changed row', async 
   await compare();
   const other = { read: () => inOrder([Buffer.alloc(100)]) };
   await expect(compareRestored(chunksOf(text), source.store, other)).rejects.toThrow('the file of line');
-  await source.put([{ key: keys.task('more'), value: Buffer.from('x') }]);
+  await source.put([{ key: tables.task.key('more'), value: Buffer.from('x') }]);
   await expect(compare()).rejects.toThrow('number of rows');
   await source.addMessages('first', 2, 1);
   await expect(compare()).rejects.toThrow('the row of line 3');

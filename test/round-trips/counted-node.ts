@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { createChat } from '../../src/chat/create-chat.js';
-import type { ChatOptions } from '../../src/chat/create-chat.js';
-import type { Email } from '../../src/chat/notifications/email/mail-service.js';
+import { createChat } from '../../src/features/create-chat.js';
+import type { ChatOptions } from '../../src/features/create-chat.js';
+import type { Email } from '../../src/features/notifications/email/mail-service.js';
 import type { WriterOptions } from '../../src/chat/writer/forwarding/remote-writer.js';
 import { machineClock } from '../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';

@@ -2,7 +2,8 @@
 // method takes. Time stands still, so that no periodic job adds operations.
 import type * as Timers from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { tokenIn } from '../../src/server/http/file-paths.js';
 import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { shared } from '../testkit/lifetime.js';
@@ -85,13 +86,13 @@ it('has a row for every public method', () => {
 
 it('counts parallel operations as one round, and local reads as none', async () => {
   const store = new CountingStore(new MemoryStore());
-  const requests = [{ key: keys.schema() }];
+  const requests = [{ key: tables.schema.key() }];
   const rounds = await store.measure(async () => {
     await Promise.all([
       store.read(requests),
-      store.read(requests, { atLeast: 0 }).then(async () => store.count(keys.users())),
+      store.read(requests, { atLeast: 0 }).then(async () => store.count(partitions.user.all())),
     ]);
-    await store.commit({ checks: [], writes: [{ type: 'delete', key: keys.schema() }] });
+    await store.commit({ checks: [], writes: [{ type: 'delete', key: tables.schema.key() }] });
   });
   expect(rounds).toEqual([['read', 'read'], ['commit']]);
 });

@@ -3,9 +3,8 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { ChatError } from '../../src/chat/errors/chat-error.js';
-import { records } from '../../src/chat/records/records.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { encodeTask } from '../../src/chat/tasks/unfinished-tasks.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
 import { checkBackup } from '../../src/data/backup/read-backup.js';
@@ -38,7 +37,7 @@ function bodyOf(text: string): string[] {
       Buffer.from(part, 'base64'),
     );
     if (!isMessage(key)) return line;
-    const record = records.message.decode(value);
+    const record = tables.message.decode(value);
     return JSON.stringify({ ...record, appended: record.appended === null ? null : 0 });
   });
 }
@@ -102,7 +101,7 @@ beforeEach(async () => {
   await chat.messages.delete(ann, { conversationId: id, seqs: [3], forEveryone: true });
   const task = { kind: 'delete' as const, folded: 'cat', keepSession: '', passwordHash: '' };
   const value = encodeTask(task);
-  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.task(cat.accountId), value }] });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.task.key(cat.accountId), value }] });
   sample = await backupOf(folder);
   const kinds = linesOf(sample).map((line) =>
     kindOf(Buffer.from((JSON.parse(line) as string[])[0] ?? '', 'base64')),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Message } from '../../src/chat/context/types.js';
 import type { ExportLine } from '../../src/data/export/format/export-line.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import {
   answersOf,
   bodyOf,

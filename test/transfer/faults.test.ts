@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { tables } from '../../src/chat/tables/tables.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import type { ExportLine } from '../../src/data/export/format/export-line.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
@@ -267,7 +267,7 @@ describe('an import', () => {
     const stranger = Buffer.from('not from the file');
     await store.commit({
       checks: [],
-      writes: [{ type: 'put', key: Buffer.concat([keys.account('eve')]), value: stranger }],
+      writes: [{ type: 'put', key: Buffer.concat([tables.account.key('eve')]), value: stranger }],
     });
     const blind = storeOver(store, {
       // Does not see it before it writes.
@@ -275,7 +275,7 @@ describe('an import', () => {
         requests.length === 5 ? { revision: 0, results: [[], [], [], [], []] } : store.read(requests),
     });
     await expect(importText(blind, text)).rejects.toMatchObject({ code: 'CONFLICT' });
-    const [found] = (await store.read([{ key: keys.account('eve') }])).results;
+    const [found] = (await store.read([{ key: tables.account.key('eve') }])).results;
     expect(Buffer.from(found?.[0]?.value ?? [])).toEqual(stranger);
     expect(await importUnfinished(store)).toBe(true);
   });

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { checkBackup } from '../../src/data/backup/read-backup.js';
 import { exportStore } from '../../src/data/export/write/export-store.js';
 import { writeExport } from '../../src/data/export/write/write-export.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';
 import { backupText, restoreText, storeInFolder } from '../testkit/data/backup.js';
@@ -97,5 +97,5 @@ it('an export has files with their messages, and an import brings all of it into
   expect((await imported.chat.files.list(again, page)).items).toEqual(
     (await chat.files.list(ben, page)).items,
   );
-  expect(await copy.count(keys.files())).toBe(7);
+  expect(await copy.count(partitions.file.all())).toBe(7);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import type { ExportLine } from '../../src/data/export/format/export-line.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { operator, reasonOf, startService } from '../testkit/domain/admin.js';
@@ -55,7 +55,11 @@ it('legal holds move with what they keep, and end where that has come to', async
   await moved.holds.end(operator, { conversationId: gone });
   expect(await sentBy(moved, 'ben')).toMatchObject([{ text: 'last' }]);
   expect(await sentBy(moved, 'cat')).toEqual([]);
-  for (const range of [keys.allKept(conversationId), keys.allKept(open), keys.messages(gone)])
+  for (const range of [
+    tables.kept.range(conversationId),
+    tables.kept.range(open),
+    tables.message.range(gone),
+  ])
     expect(await copy.count(range)).toBe(0);
   // What is left of a hold that has ended, and not been cleared up yet, is not exported.
   expect(await exportText(copy)).not.toContain('held_message');

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { packSize } from '../../src/chat/packs/pack-keys.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { operator } from '../testkit/domain/admin.js';
 import { PackTwins, restoredCopy } from '../testkit/models/pack-twins.js';
 import { howOften } from '../testkit/runner/how-often.js';
@@ -30,7 +31,9 @@ it.each(seeds)(
     await twins.restart((data) => data, { retention: { first: 0, maxMessages: 10 } });
     for (const { store } of [twins.plain, twins.packed])
       await eventually('retention has run', async () => {
-        const { results } = await store.read(history.rooms.map(({ id }) => ({ key: keys.retained(id) })));
+        const { results } = await store.read(
+          history.rooms.map(({ id }) => ({ key: tables.retained.key(id) })),
+        );
         return results.flat().length === history.rooms.length;
       });
     await twins.compare();
@@ -41,8 +44,8 @@ it.each(seeds)(
     await twins.perform('delete the group', (chat) => chat.groups.delete(history.owner, history.group.id));
     while (history.people.length > 0) await history.deleteAccount(false);
     await twins.pack();
-    expect(await twins.packed.store.count(keys.conversations())).toBe(
-      await twins.plain.store.count(keys.conversations()),
+    expect(await twins.packed.store.count(partitions.conversation.all())).toBe(
+      await twins.plain.store.count(partitions.conversation.all()),
     );
   },
   timeout,

@@ -2,16 +2,15 @@
 import { randomBytes } from 'node:crypto';
 import { pack } from 'msgpackr';
 import { expect, it } from 'vitest';
-import { FileCollector } from '../../src/chat/files/file-collector.js';
-import { FileQuota } from '../../src/chat/files/file-quota.js';
+import { FileCollector } from '../../src/features/files/file-collector.js';
+import { FileQuota } from '../../src/features/files/file-quota.js';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
 import { PackFiles } from '../../src/chat/packs/pack-files.js';
-import { packKeys } from '../../src/chat/packs/pack-keys.js';
-import { chunksOf as chunksOfPack, packRecords } from '../../src/chat/packs/pack-records.js';
+import { chunksOf as chunksOfPack, packTables } from '../../src/chat/packs/pack-tables.js';
 import { PackedStore } from '../../src/chat/packs/packed-store.js';
 import { isTombstone } from '../../src/chat/packs/tombstones.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { verifyDeep } from '../../src/data/repository/verify-deep.js';
 import { takeInventory } from '../../src/server/recovery/inventory.js';
 import { replaceLostPacks } from '../../src/server/recovery/lost-packs.js';
@@ -74,7 +73,7 @@ it('a backup with tombstones is verified, and restored without the revisions of 
   const { store, contents } = packed;
   await history.deleteAccount(false);
   expect((await storedData(store)).some(({ value }) => isTombstone(value))).toBe(true);
-  expect(await store.count(packKeys.rangeTombstones(history.group.id))).toBeGreaterThan(0);
+  expect(await store.count(packTables.rangeTombstone.range(history.group.id))).toBeGreaterThan(0);
   expect(await newestRecordTime(momentOf(store))).toBeGreaterThan(0);
   const text = await backupText(momentOf(store), { contents });
   const { header } = await verifyDeep({ open: () => chunksOf(text), scratch: await temporaryFolder() });
@@ -174,7 +173,7 @@ it('a file stays while a packed message or a legal hold has it, and while its pa
   await open(kept);
   await expect(open(held)).rejects.toMatchObject({ reason: 'FILE_NOT_FOUND' });
   await chat.groups.delete(ann, old.id);
-  expect([await collect(data), await store.count(keys.files())]).toEqual([1, 0]);
+  expect([await collect(data), await store.count(partitions.file.all())]).toEqual([1, 0]);
 });
 
 it.each(['index', 'file'])(
@@ -185,9 +184,9 @@ it.each(['index', 'file'])(
     const { store, contents } = packed;
     for (const { id } of history.rooms) {
       await contents.remove((await readPacks(store, id)).packs.flatMap(chunksOfPack).map(({ name }) => name));
-      const key = packKeys.index(id, 'seq', 0);
-      const { record } = (await readRecord(store, key, packRecords.index)) ?? expect.fail();
-      const value = packRecords.index.encode({ ...record, blocks: pack([]) });
+      const key = packTables.index.key(id, 'seq', 0);
+      const { record } = (await readRecord(store, key, packTables.index)) ?? expect.fail();
+      const value = packTables.index.encode({ ...record, blocks: pack([]) });
       if (place === 'file') await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
     }
     const survivor = { moment: momentOf(store), blobs: contents };

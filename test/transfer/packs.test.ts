@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Chat } from '../../src/chat/chat.js';
 import { readMessages } from '../../src/chat/message-log/message-log.js';
 import { PackFiles } from '../../src/chat/packs/pack-files.js';
 import { PackedReader } from '../../src/chat/packs/packed-reader.js';
 import { checkBackup } from '../../src/data/backup/read-backup.js';
 import { exportStore } from '../../src/data/export/write/export-store.js';
 import { writeExport } from '../../src/data/export/write/write-export.js';
+import type { Chat } from '../../src/features/create-chat.js';
 import { BlobError } from '../../src/storage/blobs/blob-store.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { LmdbMoment } from '../../src/storage/lmdb/lmdb-moment.js';

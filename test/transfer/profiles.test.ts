@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Email } from '../../src/chat/notifications/email/mail-service.js';
-import { IdentityLinks } from '../../src/chat/single-sign-on/identities/identity-links.js';
+import type { Email } from '../../src/features/notifications/email/mail-service.js';
+import { IdentityLinks } from '../../src/features/single-sign-on/identities/identity-links.js';
 import type { ExportLine } from '../../src/data/export/format/export-line.js';
 import {
   newForms,

@@ -1,11 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
 import { readPacks } from '../../src/chat/packs/conversation-packs.js';
-import { chunksOf } from '../../src/chat/packs/pack-records.js';
-import { records } from '../../src/chat/records/records.js';
-import { TokenCipher } from '../../src/chat/single-sign-on/oidc/token-cipher.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
-import { signInKeys } from '../../src/chat/store-keys/sign-in-keys.js';
+import { chunksOf } from '../../src/chat/packs/pack-tables.js';
+import { tables } from '../../src/chat/tables/tables.js';
+import { TokenCipher } from '../../src/features/single-sign-on/oidc/token-cipher.js';
 import { exportStore } from '../../src/data/export/write/export-store.js';
 import { writeExport } from '../../src/data/export/write/write-export.js';
 import { acmeKeys } from '../../src/server/acme/acme-records.js';
@@ -87,18 +85,18 @@ it("a recovery keeps public certificates and providers' tokens, but no secret of
     old.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   const get = async (key: Key) => (await store.read([{ key }])).results[0]?.[0]?.value ?? new Uint8Array();
   const cipherOf = (of: Store) => new TokenCipher({ store: of, random: randomBytes });
-  const secrets = [acmeKeys.certificate('chat.example'), acmeKeys.account('ca'), keys.linkSecret()];
+  const secrets = [acmeKeys.certificate('chat.example'), acmeKeys.account('ca'), tables.linkSecret.key()];
   for (const key of secrets) await put(key, Buffer.from('old'));
-  const key = signInKeys.session('a'.repeat(22), 's');
+  const key = tables.outsideSession.key('a'.repeat(22), 's');
   const session = { provider: 'work', issuer: 'i', subject: 'ann', sid: '', refreshExpireTime: 0 };
   await put(
     key,
-    records.outsideSession.encode({ ...session, refreshToken: await cipherOf(old).close('token') }),
+    tables.outsideSession.encode({ ...session, refreshToken: await cipherOf(old).close('token') }),
   );
 
   await carryOver(old, store, 'new');
   expect((await Promise.all(secrets.map(get))).map(({ length }) => length)).toEqual([3, 0, 0]);
-  const { refreshToken } = records.outsideSession.decode(await get(key));
+  const { refreshToken } = tables.outsideSession.decode(await get(key));
   expect(await cipherOf(store).open(refreshToken)).toBe('token');
   expect(await cipherOf(old).open(refreshToken)).toBeUndefined();
 });

@@ -2,8 +2,8 @@ import { writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { SessionReads } from '../../src/chat/auth/sessions/session-reads.js';
 import { allowPacking } from '../../src/chat/packs/packable-import.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
-import { keys } from '../../src/chat/store-keys/keys.js';
 import { ImportMarker } from '../../src/data/store-io/import-marker.js';
 import { finishRestore } from '../../src/server/backup/finish-restore.js';
 import { pendingPaths } from '../../src/server/backup/pending-restore.js';
@@ -17,15 +17,15 @@ import { markRewound } from '../testkit/store/mark-rewound.js';
 it('no job reads partial data, even before the feed has reported the restore', async () => {
   const { store } = await storeInFolder();
   const gate = new RestoreGate(store);
-  expect(await gate.count(keys.tasks())).toBe(0);
+  expect(await gate.count(tables.task.range())).toBe(0);
   const marker = await ImportMarker.read(store, noWait);
   await marker.put({ file: 'f', run: 'r', line: 0, state: 'unfinished' });
-  await expect(gate.read([keys.tasks()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
-  await expect(gate.count(keys.tasks())).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+  await expect(gate.read([tables.task.range()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+  await expect(gate.count(tables.task.range())).rejects.toMatchObject({ code: 'UNAVAILABLE' });
   expect(await importUnfinished(gate)).toBe(true);
   await markRewound(store, 5);
   await marker.put({ file: 'f', run: 'r', line: 1, state: 'done' });
-  expect([await gate.count(keys.tasks()), gate.mayLackData]).toEqual([0, false]);
+  expect([await gate.count(tables.task.range()), gate.mayLackData]).toEqual([0, false]);
   expect(gate.rewind).toMatchObject({ keptUntil: 5 });
 });
 
@@ -35,18 +35,18 @@ it('only the packer reads partial data, and only that of a large import', async 
   const forPacker = gate.forPacker();
   await (await ImportMarker.read(store, noWait)).put({ file: 'f', run: 'r', line: 0, state: 'unfinished' });
   expect(await importUnfinished(forPacker)).toBe(true);
-  await expect(forPacker.read([keys.tasks()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+  await expect(forPacker.read([tables.task.range()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
   await allowPacking(store, 'f');
-  expect(await forPacker.count(keys.tasks())).toBe(0);
-  await expect(gate.read([keys.tasks()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
+  expect(await forPacker.count(tables.task.range())).toBe(0);
+  await expect(gate.read([tables.task.range()])).rejects.toMatchObject({ code: 'UNAVAILABLE' });
 });
 
 it('an account counts although it was deleted on another node', async () => {
   const { store } = await storeInFolder();
   const gate = new RestoreGate(store);
-  const { revision } = await gate.read([keys.accounts()]);
+  const { revision } = await gate.read([tables.account.range()]);
   expect(gate.mayLackData).toBe(true);
-  const key = keys.account('ann');
+  const key = tables.account.key('ann');
   await store.commit({ checks: [], writes: [{ type: 'put', key, value: Uint8Array.of(1) }] });
   await store.commit({ checks: [], writes: [{ type: 'delete', key }] });
   for await (const { changes } of gate.changes(revision)) if (changes[0]?.type === 'delete') break;
@@ -57,7 +57,7 @@ it('sessions are read without a quorum again once a restore is done', async () =
   const { store } = await storeInFolder();
   const { join } = await startChat({ store });
   const { accountId, sessionId } = await join('ann');
-  const key = keys.session(accountId, sessionId);
+  const key = tables.session.key(accountId, sessionId);
   const marker = await ImportMarker.read(store, noWait);
   await marker.put({ file: 'f', run: 'r', line: 0, state: 'unfinished' });
   expect(await new SessionReads(store).local(key)).toBeUndefined();

@@ -35,7 +35,7 @@ const limits = {
     ['Members of teams whom a message mentions', 'maxTeamMentions'],
     ['People whom a message makes follow a thread', 'maxMentionRows'],
   ],
-  'src/chat/stickers/sticker-store.ts': [['Own stickers', 'maxStickers']],
+  'src/features/stickers/sticker-store.ts': [['Own stickers', 'maxStickers']],
   'src/model/folder.ts': [
     ['Own folders', 'maxFolders'],
     ['Conversations in all folders', 'maxFolderEntries'],
@@ -69,7 +69,7 @@ const limits = {
     ['Hours of a break-glass session', 'breakGlassLimits.sessionLifetime', hour],
   ],
   'src/model/file-name.ts': [['Files in a message', 'maxFiles']],
-  'src/chat/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],
+  'src/features/saved-messages/saved-store.ts': [['Saved messages', 'maxSaved']],
   'src/model/content/interactions.ts': [
     ['Buttons of a message', 'interactionLimits.maxButtons'],
     ['Presses that wait for a bot', 'interactionLimits.maxPresses'],
@@ -78,14 +78,14 @@ const limits = {
     ['Suggested commands of a bot', 'interactionLimits.maxCommands'],
   ],
   'src/server/slack/arguments.ts': [["JSON values in a request to Slack's API", 'maxJsonValues']],
-  'src/chat/bots/event-queue/event-queue.ts': [
+  'src/features/bots/event-queue/event-queue.ts': [
     ['Unconfirmed events of a token in Socket Mode', 'maxUnconfirmed'],
     ['Minutes that a command waits for Socket Mode', 'commandLifetime', 60_000],
   ],
-  'src/chat/bots/event-queue/held-events.ts': [
+  'src/features/bots/event-queue/held-events.ts': [
     ['Seconds to confirm an event in Socket Mode', 'confirmTimeout', 1_000],
   ],
-  'src/chat/bots/event-queue/bot-events.ts': [
+  'src/features/bots/event-queue/bot-events.ts': [
     ['Seconds to connect to an address of Socket Mode', 'ticketLifetimes.bot-connection', 1_000],
     ['Minutes for which a `response_url` works', 'ticketLifetimes.bot-response', 60_000],
   ],
@@ -93,8 +93,8 @@ const limits = {
     ['Scheduled messages', 'maxScheduled'],
     ['Days that a message can be scheduled ahead', 'maxScheduleDelay', 24 * hour],
   ],
-  'src/chat/bots/accounts/bot-accounts.ts': [['Bots in a group, including removed ones', 'maxBots']],
-  'src/chat/bots/bot-store.ts': [
+  'src/features/bots/accounts/bot-accounts.ts': [['Bots in a group, including removed ones', 'maxBots']],
+  'src/features/bots/bot-store.ts': [
     ['Tokens of a bot', 'maxTokens'],
     ['Outgoing hooks and slash commands in a group', 'maxHooks'],
   ],

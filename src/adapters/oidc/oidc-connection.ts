@@ -6,8 +6,8 @@ import type {
   ExternalPerson,
   ProviderRequest,
   TokenCheck,
-} from '../../chat/single-sign-on/identities/sign-in-provider.js';
-import { namesTeams } from '../../chat/single-sign-on/identities/team-sync.js';
+} from '../../features/single-sign-on/identities/sign-in-provider.js';
+import { namesTeams } from '../../features/single-sign-on/identities/team-sync.js';
 import { describePerson, hasTooMany } from './claims.js';
 import type { Claims } from './claims.js';
 import type { OidcSettings } from './oidc-settings.js';

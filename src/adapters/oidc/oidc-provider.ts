@@ -1,12 +1,12 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { GroupSyncRules } from '../../chat/single-sign-on/identities/group-sync.js';
+import type { GroupSyncRules } from '../../features/single-sign-on/identities/group-sync.js';
 import type {
   LogoutNotice,
   ExternalPerson,
   ProviderRequest,
   SignInProvider,
   TokenCheck,
-} from '../../chat/single-sign-on/identities/sign-in-provider.js';
+} from '../../features/single-sign-on/identities/sign-in-provider.js';
 import { boundedFetch, outageIn } from './bounded-fetch.js';
 import type { OidcConnection } from './oidc-connection.js';
 import type { OidcSettings } from './oidc-settings.js';

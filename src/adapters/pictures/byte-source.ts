@@ -1,5 +1,5 @@
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
-import type { ReadContent } from '../../chat/files/pictures.js';
+import type { ReadContent } from '../../storage/blobs/read-content.js';
 
 /** What is read at once: the more, the longer the reads go on without a gap, as the content can be far away. */
 const windowBytes = { least: 256 * 1_024, most: 4 * 1_024 * 1_024 };

@@ -1,4 +1,4 @@
-import type { ReadContent } from '../../chat/files/pictures.js';
+import type { ReadContent } from '../../storage/blobs/read-content.js';
 import type { ByteSource } from './byte-source.js';
 
 /** Replaces the bytes with from <= position < to. */

@@ -1,4 +1,9 @@
-import type { IndexResponse, IndexedPart, IndexQuery, IndexWrite } from '../../chat/search/search-index.js';
+import type {
+  IndexResponse,
+  IndexedPart,
+  IndexQuery,
+  IndexWrite,
+} from '../../features/search/search-index.js';
 
 /** What the process of the index does, and its answers. */
 export type IndexJobs = {

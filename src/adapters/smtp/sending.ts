@@ -5,7 +5,7 @@ import { domainToASCII } from 'node:url';
 import MailComposer from 'nodemailer/lib/mail-composer';
 import SMTPConnection from 'nodemailer/lib/smtp-connection';
 import XOAuth2 from 'nodemailer/lib/xoauth2';
-import type { Email, MailOutcome, MailResult } from '../../chat/notifications/email/mail-service.js';
+import type { Email, MailOutcome, MailResult } from '../../features/notifications/email/mail-service.js';
 import type { AccessTokens } from './access-tokens.js';
 import type { SmtpSettings } from './smtp-settings.js';
 

@@ -6,12 +6,11 @@ import type { Uploader } from '../context/reach.js';
 import { isId } from '../context/ids.js';
 import type { FileInfo } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { toAttached } from '../records/attached-file.js';
-import type { AttachedFile } from '../records/attached-file.js';
-import type { FileRecord } from '../records/file-records.js';
-import { records } from '../records/records.js';
+import { toAttached } from '../tables/attached-file.js';
+import type { AttachedFile } from '../tables/attached-file.js';
+import type { FileRecord } from '../tables/file-tables.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 
 /** Stands for a person's picture and stickers where a file is said to be used. */
 export function ownPicture(accountId: string): string {
@@ -24,7 +23,7 @@ export async function hasSticker(
   accountId: string,
   fileId: string,
 ): Promise<boolean> {
-  return (await readRecord(store, keys.sticker(accountId, fileId), records.sticker)) !== undefined;
+  return (await readRecord(store, tables.sticker.key(accountId, fileId), tables.sticker)) !== undefined;
 }
 
 /**
@@ -78,23 +77,23 @@ export class Attachments {
     const { store, now } = this.context;
     if (!isId(id)) throw new ChatError('FILE_NOT_FOUND');
     return optimistically(async () => {
-      const file = await readRecord(store, keys.file(id), records.file);
+      const file = await readRecord(store, tables.file.key(id), tables.file);
       if (!file || !(await mayUse(file.record))) throw new ChatError('FILE_NOT_FOUND');
       if (file.record.state !== 'complete') throw new ChatError('FILE_INCOMPLETE');
       const time = now();
       const result = await store.commit({
-        checks: [{ key: keys.file(id), revision: file.revision }],
+        checks: [{ key: tables.file.key(id), revision: file.revision }],
         writes: [
           // Shows the collector that the file is in use, even before the message is written.
           {
             type: 'put',
-            key: keys.file(id),
-            value: records.file.encode({ ...file.record, useTime: Math.max(time, file.record.useTime) }),
+            key: tables.file.key(id),
+            value: tables.file.encode({ ...file.record, useTime: Math.max(time, file.record.useTime) }),
           },
           {
             type: 'put',
-            key: keys.fileUse(id, conversationId),
-            value: records.fileUse.encode({ time }),
+            key: tables.fileUse.key(id, conversationId),
+            value: tables.fileUse.encode({ time }),
           },
         ],
       });

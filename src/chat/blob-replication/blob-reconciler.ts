@@ -4,11 +4,10 @@ import { BlobError, chunkName } from '../../storage/blobs/blob-store.js';
 import type { BlobStore, FoundChunk, Chunk } from '../../storage/blobs/blob-store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { readAllPacks } from '../packs/conversation-packs.js';
-import { packFileOf } from '../packs/pack-records.js';
-import { records } from '../records/records.js';
+import { packFileOf } from '../packs/pack-tables.js';
+import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 import { BlobScrubber } from './blob-scrubber.js';
 import type { BlobScrubberOptions } from './blob-scrubber.js';
 import { storedChunks } from './stored-chunks.js';
@@ -126,7 +125,7 @@ export class BlobReconciler {
    */
   private async awaitsData(): Promise<boolean> {
     const { store } = this.context;
-    const [accounts = []] = (await store.read([{ ...keys.accounts(), limit: 1 }])).results;
+    const [accounts = []] = (await store.read([{ ...tables.account.range(), limit: 1 }])).results;
     return accounts.length === 0 || importUnfinished(store);
   }
 
@@ -149,9 +148,9 @@ export class BlobReconciler {
       const files = [...new Set(found.map(({ name }) => chunkName.exec(name)?.[1] ?? ''))];
       const rows = await readAll(
         this.context.store,
-        files.map((id) => keys.pieces(id)),
+        files.map((id) => tables.piece.range(id)),
       );
-      const known = new Set(rows.flat().map(({ value }) => records.piece.decode(value).name));
+      const known = new Set(rows.flat().map(({ value }) => tables.piece.decode(value).name));
       const unknown = found.flatMap(({ name }) => (known.has(name) ? [] : [name]));
       ofPacks.push(...unknown.filter((name) => packFileOf(name) !== undefined));
       await remove(unknown.filter((name) => packFileOf(name) === undefined));

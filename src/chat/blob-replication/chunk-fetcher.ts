@@ -4,8 +4,8 @@ import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { ChangeBatch, Key } from '../../storage/kv/store.js';
 import { isPackKey } from '../packs/pack-keys.js';
-import { packRecords, chunksOf } from '../packs/pack-records.js';
-import { records } from '../records/records.js';
+import { chunksOf, packTables } from '../packs/pack-tables.js';
+import { tables } from '../tables/tables.js';
 
 /** Milliseconds in which the node that wrote a chunk has usually sent it here. */
 const usualDelay = 3_000;
@@ -46,8 +46,8 @@ export class ChunkFetcher {
       if (!isPack && !isPieceKey(change.key)) continue;
       const name = Buffer.from(change.key).toString('latin1');
       if (change.type !== 'put') this.waiting.delete(name);
-      else if (isPack) this.waiting.set(name, () => chunksOf(packRecords.pack.decode(change.value)));
-      else this.waiting.set(name, () => [records.piece.decode(change.value)]);
+      else if (isPack) this.waiting.set(name, () => chunksOf(packTables.pack.decode(change.value)));
+      else this.waiting.set(name, () => [tables.piece.decode(change.value)]);
     }
     this.plan();
   }

@@ -3,9 +3,9 @@ import type { Chunk } from '../../storage/blobs/blob-store.js';
 import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
-import { packFileOf } from '../packs/pack-records.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { packFileOf } from '../packs/pack-tables.js';
+import { partitions } from '../tables/partitions.js';
+import { tables } from '../tables/tables.js';
 
 /**
  * The chunks of all packs, then those of all files, always in the same order. `from`: the name of a chunk, which need not
@@ -19,10 +19,10 @@ export async function* storedChunks(
   const fileId = packFileOf(from) === undefined ? chunkName.exec(from)?.[1] : undefined;
   if (fileId === undefined)
     yield* packed.filter(({ name }) => name >= from).sort((a, b) => (a.name < b.name ? -1 : 1));
-  const { end } = keys.files();
-  for (let { start } = fileId === undefined ? keys.files() : keys.pieces(fileId); ;) {
+  const { end } = partitions.file.all();
+  for (let { start } = fileId === undefined ? partitions.file.all() : tables.piece.range(fileId); ;) {
     const [rows = []] = (await store.read([{ start, end }])).results;
-    for (const { key, value } of rows) if (decodeKey(key)[2] === 'p') yield records.piece.decode(value);
+    for (const { key, value } of rows) if (decodeKey(key)[2] === 'p') yield tables.piece.decode(value);
     const last = rows.at(-1);
     if (!last) return;
     start = keyAfter(last.key);

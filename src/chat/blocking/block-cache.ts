@@ -1,7 +1,7 @@
 import type { Store } from '../../storage/kv/store.js';
 import { LoadingCache } from '../concurrency/loading-cache.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 import { readBlocked } from './ignored-senders.js';
 import type { Blocked } from './ignored-senders.js';
 
@@ -45,7 +45,7 @@ export class BlockCache {
     // Most people have never blocked anybody, and have no such record.
     const counts = await readAll(
       this.store,
-      ids.map((id) => ({ key: keys.blocking(id) })),
+      ids.map((id) => ({ key: tables.blocking.key(id) })),
     );
     const found = new Map<string, Blocked>();
     for (const [i, id] of ids.entries())

@@ -11,12 +11,10 @@ import { Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
 import { isTeamReservation } from '../people/team-reservation.js';
 import { foldUsername, validateAnyName } from '../people/username.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { readAll, readRange } from '../store-access/read-all.js';
 import { requireSchema } from '../store-access/schema.js';
-import { interactionKeys } from '../store-keys/interaction-keys.js';
-import { keys } from '../store-keys/keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { Blocks } from './blocks.js';
 
@@ -55,10 +53,10 @@ export class BlockStore implements Blocks {
     const { accountId } = caller;
     const paging = new Paging(['blocked', accountId], request, namePosition);
     await callerProfile(store, accountId);
-    const [entries = []] = (await store.read([keys.blocks(accountId)])).results;
+    const [entries = []] = (await store.read([tables.block.range(accountId)])).results;
     const profiles = await readAll(
       store,
-      entries.map(({ key }) => ({ key: keys.profile(idIn(key)) })),
+      entries.map(({ key }) => ({ key: tables.profile.key(idIn(key)) })),
     );
     const people = entries
       .flatMap((entry, i) => blockedPerson(entry, profiles[i]?.[0]) ?? [])
@@ -84,7 +82,7 @@ export class BlockStore implements Blocks {
     await requireSchema(store, 3);
     validateAnyName(username);
     await callerProfile(store, caller.accountId);
-    const account = await readRecord(store, keys.account(foldUsername(username)), records.account);
+    const account = await readRecord(store, tables.account.key(foldUsername(username)), tables.account);
     // Disabled accounts can be blocked too.
     if (!account || account.record.state === 'deleting' || isTeamReservation(account.record))
       throw new ChatError('ACCOUNT_NOT_FOUND');
@@ -94,24 +92,24 @@ export class BlockStore implements Blocks {
 
   private async requireRoom({ accountId }: Caller, blockedId: string): Promise<void> {
     const { results } = await this.context.store.read([
-      { key: keys.block(accountId, blockedId) },
-      { key: keys.blocking(accountId) },
+      { key: tables.block.key(accountId, blockedId) },
+      { key: tables.blocking.key(accountId) },
     ]);
     const blocking = results[1]?.[0];
     // Write this record before the first block: exports use it to tell whether a user may have blocks.
     if (!blocking) await this.begin(accountId);
-    const count = blocking ? records.blocking.decode(blocking.value).count : 0;
+    const count = blocking ? tables.blocking.decode(blocking.value).count : 0;
     if (!results[0]?.[0] && count >= mostBlocked) throw new ChatError('BLOCKS_TOO_MANY');
   }
 
   private async begin(accountId: string): Promise<void> {
     const { store } = this.context;
-    const key = keys.blocking(accountId);
+    const key = tables.blocking.key(accountId);
     await optimistically(async () => {
       const profile = await callerProfile(store, accountId);
-      if (await readRecord(store, key, records.blocking)) return true;
+      if (await readRecord(store, key, tables.blocking)) return true;
       const checks = [profileCheck(accountId, profile), { key, revision: null }];
-      const value = records.blocking.encode({ count: 0 });
+      const value = tables.blocking.encode({ count: 0 });
       return applied(await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] }));
     });
   }
@@ -133,15 +131,15 @@ export class BlockStore implements Blocks {
 
   private async note({ accountId }: Caller, blockedId: string, blocks: boolean): Promise<void> {
     const { store, now } = this.context;
-    const [key, countKey] = [keys.block(accountId, blockedId), keys.blocking(accountId)];
+    const [key, countKey] = [tables.block.key(accountId, blockedId), tables.blocking.key(accountId)];
     await optimistically(async () => {
       const profile = await callerProfile(store, accountId);
       const { results } = await store.read([{ key }, { key: countKey }]);
       const [known, counted] = [results[0]?.[0], results[1]?.[0]];
       if ((known !== undefined) === blocks) return true;
-      const before = counted ? records.blocking.decode(counted.value).count : 0;
-      const count = records.blocking.encode({ count: before + (blocks ? 1 : -1) });
-      const row = records.block.encode({ createTime: now() });
+      const before = counted ? tables.blocking.decode(counted.value).count : 0;
+      const count = tables.blocking.encode({ count: before + (blocks ? 1 : -1) });
+      const row = tables.block.encode({ createTime: now() });
       const result = await store.commit({
         reserve: true,
         checks: [profileCheck(accountId, profile), { key: countKey, revision: counted?.revision ?? null }],
@@ -158,9 +156,9 @@ export class BlockStore implements Blocks {
   /** Deletes the ephemeral replies that a bot has written during a block, so that they don't appear after it. */
   private async replyDeletions(accountId: string, botId: string, block: Entry): Promise<readonly Write[]> {
     const { store, now } = this.context;
-    return (await readRange(store, interactionKeys.replies(accountId)))
+    return (await readRange(store, tables.ephemeral.range(accountId)))
       .filter(({ value, revision }) => {
-        const reply = records.ephemeral.decode(value);
+        const reply = tables.ephemeral.decode(value);
         return reply.botId === botId && revision > block.revision && reply.expireTime > now();
       })
       .map(({ key }) => ({ type: 'delete', key }));
@@ -173,8 +171,8 @@ function idIn(key: Entry['key']): string {
 
 /** Undefined if the blocked account was deleted: that ends the block. */
 export function blockedPerson({ key, value }: Entry, profile: Entry | undefined): BlockedPerson | undefined {
-  const record = profile && records.profile.decode(profile.value);
+  const record = profile && tables.profile.decode(profile.value);
   if (!record || record.state === 'deleting') return undefined;
-  const { createTime } = records.block.decode(value);
+  const { createTime } = tables.block.decode(value);
   return { accountId: idIn(key), username: record.username, createTime };
 }

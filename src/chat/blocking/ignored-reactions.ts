@@ -4,7 +4,7 @@ import { isGroupId } from '../context/ids.js';
 import type { EventBody, Message } from '../context/types.js';
 import { keyOfEmoji, optionIdsOf, talliesOf, withReactions } from '../message-log/votes.js';
 import { readRange } from '../store-access/read-all.js';
-import { reactedRange } from '../store-keys/keys.js';
+import { reactedRange } from '../tables/key-ranges.js';
 import type { BlockCache } from './block-cache.js';
 
 type Counted = { readonly emoji: string; readonly count: number };

@@ -1,18 +1,18 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
 import type { GroupPeople } from '../membership/group-people.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 
 /** Ids of the accounts that a user blocks. */
 export type Blocked = ReadonlySet<string>;
 
-/** `entries`: from the range `keys.blocks`, which fits into one read. */
+/** `entries`: from the range `tables.block.range`, which fits into one read. */
 export function decodeBlocked(entries: readonly Entry[] | undefined): Blocked {
   return new Set((entries ?? []).map(({ key }) => String(decodeKey(key)[3])));
 }
 
 export async function readBlocked(store: Pick<Store, 'read'>, accountId: string): Promise<Blocked> {
-  return decodeBlocked((await store.read([keys.blocks(accountId)])).results[0]);
+  return decodeBlocked((await store.read([tables.block.range(accountId)])).results[0]);
 }
 
 /** Tells which members of a group the reader blocks. Their messages don't count as unread. */

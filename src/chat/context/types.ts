@@ -141,28 +141,10 @@ export type EventBody =
   | { readonly type: 'accountDeleted'; readonly conversationId: string; readonly accountId: string }
   /** The subscriber is no longer in this group. */
   | { readonly type: 'left'; readonly conversationId: string }
-  /** The subscriber's list of blocked people has changed. */
-  | { readonly type: 'blocksChanged' }
   /** The current state of a draft. */
   | { readonly type: 'draft'; readonly draft: Draft }
-  /** Drafts, saved messages or quiet hours have changed: the client should read them again. */
-  | { readonly type: 'draftsChanged' }
-  | { readonly type: 'savedChanged' }
-  | { readonly type: 'scheduledChanged' }
-  | { readonly type: 'stickersChanged' }
-  | { readonly type: 'remindersChanged' }
-  | { readonly type: 'noticesChanged' }
-  | { readonly type: 'emojiChanged' }
-  | { readonly type: 'drillChanged' }
-  | { readonly type: 'pressesChanged' }
-  | { readonly type: 'ephemeralChanged' }
-  | { readonly type: 'preferencesChanged' }
-  | { readonly type: 'foldersChanged' }
-  | { readonly type: 'devicesChanged' }
-  | { readonly type: 'quietChanged' }
-  | { readonly type: 'keywordsChanged' }
-  /** The second factors may have changed, for example because an administrator has removed them. */
-  | { readonly type: 'securityChanged' }
+  /** The client should read one of the subscriber's lists again. `list`: see `ChangeEvent`. */
+  | { readonly type: 'listChanged'; readonly list: string }
   /** The client should read the conversation again; `conversationId` undefined: everything. */
   | { readonly type: 'resync'; readonly conversationId: string | undefined }
   /** A short-lived event, which is not repeated after a reconnect. */

@@ -22,13 +22,12 @@ import { countedAfter, endedMark, markPoint, unreadFromAfter } from '../membersh
 import type { MarkedFrom } from '../membership/unread-marks.js';
 import { Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
-import { readIn } from '../records/group-records.js';
-import { isReadable, readableUpTo } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { EntryRecord } from '../records/records.js';
+import { readIn } from '../tables/group-tables.js';
+import { isReadable, readableUpTo } from '../tables/readable-ranges.js';
+import type { EntryRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireGroups, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { readNews } from '../threads/thread-scans.js';
 import { cursorAt } from '../unread/direct-cursor.js';
@@ -108,13 +107,13 @@ export class ConversationStore implements Conversations {
     if (isGroupId(id)) {
       const { results } = await store.read(await this.accesses.requests(accountId, id));
       const access = this.accesses.decode(accountId, id, results);
-      const entry = await readRecord(store, keys.groupEntry(accountId, id), records.groupEntry);
+      const entry = await readRecord(store, tables.groupEntry.key(accountId, id), tables.groupEntry);
       if (access?.kind !== 'group' || !entry) return undefined;
       const own = { id, access, entry: entry.record, revision: entry.revision };
       return (await this.groups.show(accountId, [own]))[0];
     }
     const state = await readDirectOf(store, id, accountId);
-    const entry = await readRecord(store, keys.entry(accountId, id), records.entry);
+    const entry = await readRecord(store, tables.entry.key(accountId, id), tables.entry);
     if (!state || !entry) return undefined;
     const own = ownDirect(accountId, { id, state, entry: entry.record, revision: entry.revision });
     return own && (await this.direct.show(accountId, [own]))[0];
@@ -193,12 +192,10 @@ export class ConversationStore implements Conversations {
     const { store } = this.context;
     await optimistically(async () => {
       const profile = await callerProfile(store, accountId);
-      const key = isGroupId(id) ? keys.groupEntry(accountId, id) : keys.entry(accountId, id);
+      const key = isGroupId(id) ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id);
       const entry = (await store.read([{ key }])).results[0]?.[0];
       if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
-      const before = isGroupId(id)
-        ? records.groupEntry.decode(entry.value)
-        : records.entry.decode(entry.value);
+      const before = isGroupId(id) ? tables.groupEntry.decode(entry.value) : tables.entry.decode(entry.value);
       const changed = { ...before, ...(await fieldsOf(before)) };
       const value = 'joined' in changed ? encodeGroupEntry(changed) : encodeEntry(changed);
       const checks = [profileCheck(accountId, profile), { key, revision: entry.revision }];
@@ -229,10 +226,10 @@ export class ConversationStore implements Conversations {
     const { store } = this.context;
     const { accountId } = caller;
     return optimistically(async () => {
-      const key = keys.groupEntry(accountId, id);
+      const key = tables.groupEntry.key(accountId, id);
       const access = await this.accesses.require(caller, id);
       const profile = await callerProfile(store, accountId);
-      const entry = await readRecord(store, key, records.groupEntry);
+      const entry = await readRecord(store, key, tables.groupEntry);
       if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
       if (seq > access.head.seq) throw new ChatError('MESSAGE_NOT_FOUND');
       const readSeq = access.kind === 'group' ? readIn(entry.record, access.member) : entry.record.readSeq;
@@ -268,8 +265,8 @@ export class ConversationStore implements Conversations {
     return optimistically(async () => {
       const profile = await callerProfile(store, accountId);
       const state = await readDirectOf(store, conversationId, accountId);
-      const key = keys.entry(accountId, conversationId);
-      const entry = await readRecord(store, key, records.entry);
+      const key = tables.entry.key(accountId, conversationId);
+      const entry = await readRecord(store, key, tables.entry);
       if (!state || !entry) throw new ChatError('CONVERSATION_NOT_FOUND');
       const head = state.head.record;
       if (seq > readableUpTo(readableBy(head, accountId), head.seq)) throw new ChatError('MESSAGE_NOT_FOUND');

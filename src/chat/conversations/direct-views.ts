@@ -12,8 +12,7 @@ import { directMembers } from '../message-log/member-lookup.js';
 import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 import type { DirectUnreadCounts } from '../unread/direct-unread-counts.js';
 
 /** Builds the `Conversation`s that clients see, for direct conversations. */
@@ -28,19 +27,19 @@ export class DirectViews {
     const { store, now } = this.context;
     const memberIds = idsOfMembers(accountId, peerId);
     const { results } = await store.read([
-      { key: keys.head(id) },
-      { key: keys.entry(accountId, id) },
-      ...memberIds.map((member) => ({ key: keys.profile(member) })),
+      { key: tables.head.key(id) },
+      { key: tables.entry.key(accountId, id) },
+      ...memberIds.map((member) => ({ key: tables.profile.key(member) })),
     ]);
     const [[head] = [], [entry] = [], ...profiles] = results;
-    const names = profiles.map(([one]) => (one ? records.profile.decode(one.value).username : ''));
+    const names = profiles.map(([one]) => (one ? tables.profile.decode(one.value).username : ''));
     const info = { memberIds, memberNames: names, memberDeleted: names.map((name) => name === '') };
-    const record = head ? records.head.decode(head.value) : emptyHead(memberIds.length);
+    const record = head ? tables.head.decode(head.value) : emptyHead(memberIds.length);
     const state = { info: { record: info, revision: 0 }, head: { record, revision: 0 } };
     return toConversation(id, state, accountId, {
       ...{ headSeq: 0, readSeq: 0, unreadCount: 0, lastMessage: undefined },
       ...(isBlocking(readableBy(record, accountId)) && { blocked: true }),
-      ...(entry && notificationsOf(records.entry.decode(entry.value), now())),
+      ...(entry && notificationsOf(tables.entry.decode(entry.value), now())),
     });
   }
 
@@ -74,7 +73,7 @@ export class DirectViews {
     page: readonly OwnDirect[],
   ): Promise<readonly (readonly StoredMessage[])[]> {
     const stretches = page.map(({ id, last }) => ({ id, from: last }));
-    const hidden = stretches.map(({ id, from }) => ({ key: keys.hidden(accountId, id, from) }));
+    const hidden = stretches.map(({ id, from }) => ({ key: tables.hidden.key(accountId, id, from) }));
     const { messages, beside } = await readMessages(this.context.store, stretches, hidden);
     return messages.map((found, i) => (beside[i]?.[0] ? [] : found));
   }

@@ -6,10 +6,9 @@ import type { ChatContext } from '../context/chat-context.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { mayBrowse } from '../people/restrictions.js';
-import type { GroupRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
+import type { GroupRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 
 /**
  * Milliseconds after which the reservation of a handle for a group that does not exist yet can be taken over.
@@ -32,7 +31,7 @@ export class GroupHandles {
   async require(handle: string): Promise<string> {
     validateHandle(handle);
     const folded = handle.toLowerCase();
-    const found = await readRecord(this.context.store, keys.handle(folded), records.handle);
+    const found = await readRecord(this.context.store, tables.handle.key(folded), tables.handle);
     const group = found && (await this.summary(found.record.groupId));
     if (!found || !hasHandle(group, folded)) throw new ChatError('GROUP_NOT_FOUND');
     return found.record.groupId;
@@ -52,9 +51,9 @@ export class GroupHandles {
   async reserve(handle: string, groupId: string): Promise<void> {
     const { store, now } = this.context;
     const folded = handle.toLowerCase();
-    const key = keys.handle(folded);
+    const key = tables.handle.key(folded);
     await optimistically(async () => {
-      const found = await readRecord(store, key, records.handle);
+      const found = await readRecord(store, key, tables.handle);
       if (found && found.record.groupId !== groupId) {
         const { groupId: other, time } = found.record;
         const fresh = Math.abs(now() - time) < patience;
@@ -65,7 +64,7 @@ export class GroupHandles {
         )
           throw new ChatError('HANDLE_TAKEN');
       }
-      const value = records.handle.encode({ groupId, time: now() });
+      const value = tables.handle.encode({ groupId, time: now() });
       const checks = [{ key, revision: found?.revision ?? null }];
       return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] }));
     });
@@ -76,8 +75,8 @@ export class GroupHandles {
     if (handle === '') return;
     const { store } = this.context;
     const folded = handle.toLowerCase();
-    const key = keys.handle(folded);
-    const found = await readRecord(store, key, records.handle);
+    const key = tables.handle.key(folded);
+    const found = await readRecord(store, key, tables.handle);
     if (found?.record.groupId !== groupId || hasHandle(await disturb(store, groupId), folded)) return;
     const checks = [{ key, revision: found.revision }];
     await store.commit({ reserve: true, checks, writes: [{ type: 'delete', key }] });
@@ -100,15 +99,15 @@ export function validateHandle(handle: string): void {
  */
 async function disturb(store: Store, groupId: string): Promise<GroupRecord | undefined> {
   const { group } = await optimistically(async () => {
-    const key = keys.groupHead(groupId);
-    const { results } = await store.read([{ key }, { key: keys.group(groupId) }]);
+    const key = tables.groupHead.key(groupId);
+    const { results } = await store.read([{ key }, { key: tables.group.key(groupId) }]);
     const [stored, found] = [results[0]?.[0], results[1]?.[0]];
-    const head = stored ? records.groupHead.decode(stored.value) : { ...emptyGroupHead, closed: true };
+    const head = stored ? tables.groupHead.decode(stored.value) : { ...emptyGroupHead, closed: true };
     const value = encodeGroupHead({ ...head, changes: head.changes + 1 });
     const checks = [{ key, revision: stored?.revision ?? null }];
     const result = await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] });
     return result.ok
-      ? { group: found && !head.closed ? records.group.decode(found.value) : undefined }
+      ? { group: found && !head.closed ? tables.group.decode(found.value) : undefined }
       : undefined;
   });
   return group;

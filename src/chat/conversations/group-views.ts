@@ -16,12 +16,11 @@ import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { foldUsername } from '../people/username.js';
-import { readIn } from '../records/group-records.js';
-import type { GroupRecord } from '../records/group-records.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
+import { readIn } from '../tables/group-tables.js';
+import type { GroupRecord } from '../tables/group-tables.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 import { forGroups } from '../threads/thread-readers.js';
 import type { ThreadReaders } from '../threads/thread-readers.js';
 import { readNews } from '../threads/thread-scans.js';
@@ -61,9 +60,9 @@ export class GroupViews {
     const hidden = page.filter(({ entry, access }) => entry.lastHidden === access.head.seq);
     const changed = page.filter(({ id, access }) => this.settings.get(id)?.changes !== access.head.changes);
     const { messages, beside } = await readMessages(this.context.store, last, [
-      keys.blocks(accountId),
-      ...changed.map(({ id }) => ({ key: keys.group(id) })),
-      ...hidden.map(({ id, access }) => ({ key: keys.hidden(accountId, id, access.head.seq) })),
+      tables.block.range(accountId),
+      ...changed.map(({ id }) => ({ key: tables.group.key(id) })),
+      ...hidden.map(({ id, access }) => ({ key: tables.hidden.key(accountId, id, access.head.seq) })),
     ]);
     const [blocks, ...rest] = beside;
     const read = new Map<OwnGroup, GroupRecord | undefined>();
@@ -71,7 +70,7 @@ export class GroupViews {
     const doubtful = page.filter(({ access }, i) => (messages[i]?.[0]?.revision ?? 0) > access.headRevision);
     changed.forEach((own, i) => {
       const entry = rest[i]?.[0];
-      const record = entry && records.group.decode(entry.value);
+      const record = entry && tables.group.decode(entry.value);
       read.set(own, record);
       const { head, headRevision } = own.access;
       if (record && entry.revision <= headRevision)
@@ -160,12 +159,14 @@ export class GroupViews {
   private async removed(doubtful: readonly OwnGroup[]): Promise<ReadonlySet<OwnGroup>> {
     if (doubtful.length === 0) return new Set();
     const { results } = await this.context.store.read(
-      doubtful.map(({ id, access }) => ({ key: keys.member(id, foldUsername(access.member.username)) })),
+      doubtful.map(({ id, access }) => ({
+        key: tables.member.key(id, foldUsername(access.member.username)),
+      })),
     );
     return new Set(
       doubtful.filter(({ access }, i) => {
         const entry = results[i]?.[0];
-        const member = entry && records.member.decode(entry.value);
+        const member = entry && tables.member.decode(entry.value);
         // A different turn means that the user left and joined again. The message in between may not be for
         // the user.
         return member?.state !== 'in' || member.turn !== access.member.turn;
@@ -235,12 +236,12 @@ async function readReportCounts(
   if (reported.length === 0) return new Map();
   const rows = await readAll(
     store,
-    reported.map(({ id }) => ({ key: keys.reported(id) })),
+    reported.map(({ id }) => ({ key: tables.reported.key(id) })),
   );
   return new Map(
     reported.map(({ id, access }, i) => {
       const entry = rows[i]?.[0];
-      const seqs = entry ? records.reported.decode(entry.value).seqs : [];
+      const seqs = entry ? tables.reported.decode(entry.value).seqs : [];
       return [id, seqs.filter((seq) => isReadable(access.member.readable, seq)).length];
     }),
   );

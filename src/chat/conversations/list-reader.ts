@@ -11,8 +11,7 @@ import { lastTimes, ownDirect } from '../membership/own-directs.js';
 import type { OwnDirect } from '../membership/own-directs.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import type { Sectioned } from '../membership/sections.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 
 export type OwnConversation = OwnDirect | OwnGroup;
 
@@ -53,11 +52,11 @@ export class ListReader {
     const { accountId, kinds } = this.query;
     let revision = Infinity;
     const scanKind = async (kind: Kinds[number]): Promise<void> => {
-      const range = kind === 'group' ? keys.groupEntries(accountId) : keys.entries(accountId);
+      const range = kind === 'group' ? tables.groupEntry.range(accountId) : tables.entry.range(accountId);
       for await (const page of readEntryPages(this.store, range)) {
         revision = Math.min(revision, page.revision);
         page.entries.forEach((entry, i) => {
-          if (kind === 'direct' || records.groupEntry.decode(entry.value).joined)
+          if (kind === 'direct' || tables.groupEntry.decode(entry.value).joined)
             this.entries.set(page.ids[i] ?? '', entry);
         });
       }
@@ -72,20 +71,20 @@ export class ListReader {
     const blocked: string[] = [];
     for await (const part of inParts(ids, limits.readRequests)) {
       const { results } = await this.store.read(
-        part.map((id) => ({ key: isGroupId(id) ? keys.groupHead(id) : keys.head(id) })),
+        part.map((id) => ({ key: isGroupId(id) ? tables.groupHead.key(id) : tables.head.key(id) })),
       );
       part.forEach((id, i) => {
         const [head, entry] = [results[i]?.[0], this.entries.get(id)];
         if (!head || !entry) ranks.push(unlistedRank(id));
         else if (isGroupId(id)) {
-          const { lastTime } = records.groupHead.decode(head.value);
-          ranks.push(this.rank(id, records.groupEntry.decode(entry.value), lastTime));
+          const { lastTime } = tables.groupHead.decode(head.value);
+          ranks.push(this.rank(id, tables.groupEntry.decode(entry.value), lastTime));
         } else {
-          const { seq, lastTime, blockers } = records.head.decode(head.value);
+          const { seq, lastTime, blockers } = tables.head.decode(head.value);
           // A block can hide the last message, and with it the head's time.
           if (blockers.length > 0) blocked.push(id);
           else if (seq === 0) ranks.push(unlistedRank(id));
-          else ranks.push(this.rank(id, records.entry.decode(entry.value), lastTime));
+          else ranks.push(this.rank(id, tables.entry.decode(entry.value), lastTime));
         }
       });
     }
@@ -112,7 +111,8 @@ export class ListReader {
 
   private async read(ids: readonly string[]): Promise<(OwnConversation | undefined)[]> {
     const { accountId } = this.query;
-    const entryKey = (id: string): Key => (isGroupId(id) ? keys.groupEntry : keys.entry)(accountId, id);
+    const entryKey = (id: string): Key =>
+      (isGroupId(id) ? tables.groupEntry : tables.entry).key(accountId, id);
     const unscanned = ids.filter((id) => !this.entries.has(id));
     const requests: ReadRequest[] = [];
     for (const id of ids) requests.push(...(await this.accesses.requests(accountId, id)));
@@ -134,9 +134,9 @@ export class ListReader {
     const { value, revision } = stored;
     if (!isGroupId(id)) {
       const state = decodeDirect(about, head);
-      return state && ownDirect(accountId, { id, state, entry: records.entry.decode(value), revision });
+      return state && ownDirect(accountId, { id, state, entry: tables.entry.decode(value), revision });
     }
-    const entry = records.groupEntry.decode(value);
+    const entry = tables.groupEntry.decode(value);
     const access = entry.joined ? decodeGroupAccess(accountId, id, about, head) : undefined;
     return access && { id, access, entry, revision };
   }

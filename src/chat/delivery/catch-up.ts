@@ -11,11 +11,11 @@ import type { ChangeEntry } from '../message-log/change-entries.js';
 import { changesSince } from '../message-log/change-log.js';
 import { readMessage, readMessages } from '../message-log/message-log.js';
 import type { MessageViews } from '../message-views/message-views.js';
-import { isImported } from '../records/imported-id.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { InfoRecord } from '../records/records.js';
-import { hiddenRange, keys } from '../store-keys/keys.js';
+import { isImported } from '../tables/imported-id.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import type { InfoRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
+import { hiddenRange } from '../tables/key-ranges.js';
 
 const pageSize = 200;
 const maxHidden = 1_000;
@@ -67,16 +67,16 @@ export class CatchUp {
     const about = await this.accesses.requests(accountId, id);
     const { results, revision: readAt } = await this.context.store.read([
       ...about,
-      { key: group ? keys.groupEntry(accountId, id) : keys.entry(accountId, id) },
+      { key: group ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id) },
       { ...hiddenRange(accountId, id, 0, Number.MAX_SAFE_INTEGER), limit: maxHidden },
-      ...(group ? [{ key: keys.reported(id) }] : []),
+      ...(group ? [{ key: tables.reported.key(id) }] : []),
     ]);
     const [[entry] = [], hidden = [], reports = []] = results.slice(about.length);
     const [reported] = reports;
     const access = this.accesses.decode(accountId, id, results);
     // A person who was never a member gets no event.
     const row = group ? results[0]?.[0] : undefined;
-    const wasIn = !row || records.member.decode(row.value).since > 0;
+    const wasIn = !row || tables.member.decode(row.value).since > 0;
     if (!access && group) leave(readAt);
     if (!access && group && wasIn) yield left(id);
     if (!access || !entry) return;
@@ -116,7 +116,7 @@ export class CatchUp {
         .map((mark) => decodeKey(mark.key)[4] as number)
         .filter((hiddenSeq) => hiddenSeq < first);
       yield* deleted(id, seqs, false);
-      const record = (group ? records.groupEntry : records.entry).decode(entry.value);
+      const record = (group ? tables.groupEntry : tables.entry).decode(entry.value);
       const { readSeq, notifications, notificationsUntil, marked, sectionTime } = record;
       if (
         notifications !== '' ||

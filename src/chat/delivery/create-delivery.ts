@@ -8,8 +8,10 @@ import type { Accesses } from '../membership/access.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import type { PrivacyStore } from '../people/privacy-store.js';
+import type { AnyTable } from '../tables/table.js';
 import type { ThreadEvents } from '../threads/thread-events.js';
 import type { ReadReceiptStore } from '../unread/read-receipt-store.js';
+import { ChangeEvents } from './change-events.js';
 import { Feed } from './feed.js';
 import { Subscriptions } from './subscriptions.js';
 
@@ -27,6 +29,7 @@ export type DeliveryHooks = {
 type DeliveryDependencies = {
   readonly context: ChatContext;
   readonly accesses: Accesses;
+  readonly allTables: readonly AnyTable[];
   readonly blockCache: BlockCache;
   readonly conversations: ConversationStore;
   readonly ignored: IgnoredReactions;
@@ -52,6 +55,7 @@ export function createDelivery(
   const { people, privacies, readers, sessions, threadEvents, views } = dependencies;
   const feed = new Feed(
     context,
+    new ChangeEvents(dependencies.allTables),
     people,
     blockCache,
     privacies,

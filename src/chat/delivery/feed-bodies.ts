@@ -8,10 +8,9 @@ import type { MemberLookup } from '../message-log/member-lookup.js';
 import { toMessage } from '../message-log/to-message.js';
 import { peopleInUpdate, readReactors, updateBody, withOwn } from '../message-views/message-updates.js';
 import type { MessageUpdate } from '../message-views/message-updates.js';
-import { records } from '../records/records.js';
-import type { InfoRecord } from '../records/records.js';
+import type { InfoRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import type { FeedChange } from './feed-change.js';
 
 type NewMessage = FeedChange & { readonly type: 'message' };
@@ -96,7 +95,7 @@ export class FeedBodies {
     const known = this.infos.get(conversationId);
     if (known) return known;
     const revision = this.revision();
-    const info = await readRecord(this.store, keys.info(conversationId), records.info);
+    const info = await readRecord(this.store, tables.info.key(conversationId), tables.info);
     // Don't cache a record that was read before a change the feed has passed on meanwhile.
     if (info && revision === this.revision()) this.infos.set(conversationId, info.record);
     return info?.record;

@@ -39,10 +39,8 @@ export class FeedQueue {
 /** Estimated size in bytes. */
 function sizeOf({ changes }: FeedBatch): number {
   return changes.reduce((sum, change) => {
-    const { record } =
-      change.type === 'message' || change.type === 'updated' || change.type === 'draft'
-        ? change
-        : { record: undefined };
+    if (change.type === 'personal') return sum + changeBytes + change.bytes;
+    const record = change.type === 'message' || change.type === 'updated' ? change.record : undefined;
     return sum + changeBytes + (record?.text?.length ?? 0);
   }, 0);
 }

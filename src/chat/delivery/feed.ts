@@ -10,21 +10,19 @@ import type { ListenerAccess } from '../membership/access.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { MessageUpdates } from '../message-views/message-updates.js';
 import type { PrivacyStore } from '../people/privacy-store.js';
-import { everything } from '../records/readable-ranges.js';
-import type { Readable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import { drilledAccount } from '../store-keys/drill-keys.js';
-import { emojiKeys } from '../store-keys/emoji-keys.js';
-import { partitionOf } from '../store-keys/partition.js';
-import type { Partition } from '../store-keys/partition.js';
+import { everything } from '../tables/readable-ranges.js';
+import type { Readable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
+import { partitionOf } from '../tables/partition-of.js';
+import type { Partition } from '../tables/partition-of.js';
 import { decodeThreadChange } from '../threads/thread-events.js';
+import type { ChangeEvents } from './change-events.js';
 import { FeedBodies } from './feed-bodies.js';
 import { decodeChange, groupEntryOf, headsWithBlocks } from './feed-change.js';
 import { FeedListeners, Offers } from './feed-listeners.js';
 import type { FeedListener } from './feed-listeners.js';
 
 const retryDelays = [50, 200, 1_000] as const;
-const emojiHead = Buffer.from(emojiKeys.head());
 
 /**
  * Follows the store's change feed once for the whole node and passes each change to the subscribers
@@ -44,6 +42,7 @@ export class Feed {
 
   constructor(
     private readonly context: ChatContext,
+    readonly events: ChangeEvents,
     private readonly people: GroupPeople,
     private readonly blocks: BlockCache,
     private readonly privacies: PrivacyStore,
@@ -223,12 +222,9 @@ export class Feed {
     // Apply changes of membership first: people removed by this commit get none of its changes, and people
     // added get all.
     for (const change of changes) {
-      if (isAccount(change)) this.followAccount(change, revision);
-      if (change.key.length === emojiHead.length && emojiHead.equals(change.key))
-        offers.add([...this.joined.keys()], { type: 'emoji' });
-      const drilled = change.type === 'put' ? drilledAccount(change.key) : undefined;
-      if (drilled !== undefined) offers.add(this.byAccount.all(drilled), { type: 'drill' });
-      if (isMemberRow(change))
+      if (tables.account.has(change.key)) this.followAccount(change, revision);
+      this.followRow(change, revision, offers);
+      if (tables.member.has(change.key))
         act(change, (partition) => this.followMember(change, partition, revision, offers));
     }
     const heads = headsWithBlocks(changes);
@@ -274,9 +270,22 @@ export class Feed {
   private followAccount(change: Change, revision: number): void {
     try {
       if (change.type !== 'put') return;
-      const account = records.account.decode(change.value);
+      const account = tables.account.decode(change.value);
       this.privacies.follow(account, revision);
       this.altered.add(account.id);
+    } catch (error) {
+      this.warn(error, revision);
+    }
+  }
+
+  private followRow(change: Change, revision: number, offers: Offers): void {
+    try {
+      const event = this.events.of(change, revision);
+      if (event)
+        offers.add(
+          event.to === undefined ? [...this.joined.keys()] : this.byAccount.all(event.to),
+          event.change,
+        );
     } catch (error) {
       this.warn(error, revision);
     }
@@ -294,7 +303,7 @@ export class Feed {
     offers: Offers,
   ): void {
     if (change.type === 'delete') return;
-    const { accountId, state, readable, role, since, number } = records.member.decode(change.value);
+    const { accountId, state, readable, role, since, number } = tables.member.decode(change.value);
     for (const listener of this.byAccount.all(accountId)) {
       if (!listener.groups) continue;
       if (state === 'in') {
@@ -374,14 +383,3 @@ export class Feed {
 }
 
 const wholeConversation: ListenerAccess = { revision: 0, readable: everything };
-
-/** The key is 02 'a' 00, 02, the folded username, 00. */
-function isAccount({ key }: Change): boolean {
-  return key[1] === 0x61 && key[2] === 0x00;
-}
-
-/** Compares bytes instead of decoding, for speed. */
-function isMemberRow({ key }: Change): boolean {
-  // The key is 02 'c' 00, 02, 23 bytes of group id, 00, 02 'p' 00.
-  return key[1] === 0x63 && key[28] === 0x02 && key[29] === 0x70 && key[30] === 0x00;
-}

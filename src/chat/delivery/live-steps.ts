@@ -1,35 +1,16 @@
-import { reaches } from '../context/reach.js';
 import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import { isGroupId } from '../context/ids.js';
 import { isBlocking, readableBy } from '../membership/direct-heads.js';
 import type { MessageUpdate } from '../message-views/message-updates.js';
-import { isReadable } from '../records/readable-ranges.js';
+import { isReadable } from '../tables/readable-ranges.js';
 import type { ThreadChange, ThreadEvents } from '../threads/thread-events.js';
 import type { ReadReceiptStore } from '../unread/read-receipt-store.js';
 import type { CatchUp, Step } from './catch-up.js';
+import { listEvents } from './change-events.js';
 import type { FeedBatch, FeedChange } from './feed-change.js';
 import type { Feed } from './feed.js';
 import { wants } from './subscriber.js';
 import type { Subscriber } from './subscriber.js';
-
-/** Data of the user about which subscribers only learn that it has changed. */
-const personalLists = [
-  'saved',
-  'scheduled',
-  'stickers',
-  'reminders',
-  'notices',
-  'emoji',
-  'drill',
-  'presses',
-  'ephemeral',
-  'preferences',
-  'folders',
-  'devices',
-  'quiet',
-  'keywords',
-  'security',
-] as const;
 
 export type LiveStep = Step & { readonly conversationId: string };
 
@@ -75,7 +56,6 @@ export class LiveSteps {
    * `caughtUp`: changes up to this revision were already delivered.
    */
   async of({ revision, changes }: FeedBatch, caughtUp: number): Promise<LiveStep[]> {
-    const { caller, personal } = this.subscriber;
     const byConversation = new Map<string, FeedChange[]>();
     for (const change of changes) {
       // `CatchUp` does not deliver read positions of others.
@@ -87,15 +67,8 @@ export class LiveSteps {
       else byConversation.set(change.conversationId, [change]);
     }
     const steps: LiveStep[] = [];
-    if (revision > caughtUp && changes.some(({ type }) => type === 'blocks')) {
-      steps.push({ body: { type: 'blocksChanged' }, conversationId: '' });
-    }
-    for (const list of personal && revision > caughtUp ? personalLists : []) {
-      if (
-        changes.some((one) => one.type === list && (!('pressedIn' in one) || reaches(caller, one.pressedIn)))
-      )
-        steps.push({ body: { type: `${list}Changed` }, conversationId: '' });
-    }
+    if (revision > caughtUp)
+      for (const body of listEvents(changes, this.subscriber)) steps.push({ body, conversationId: '' });
     for (const conversationId of [...byConversation.keys()].sort()) {
       for (const step of await this.conversationSteps(
         conversationId,
@@ -150,9 +123,8 @@ export class LiveSteps {
         if (readSeq <= (this.readSeqs.get(conversationId) ?? 0)) continue;
         this.readSeqs.set(conversationId, readSeq);
         steps.push({ body: { type: 'read', conversationId, readSeq } });
-      } else if (change.type === 'draft') {
-        const draft = { conversationId, ...change.record };
-        if (personal) steps.push({ body: { type: 'draft', draft } });
+      } else if (change.type === 'personal') {
+        if (personal) steps.push({ body: change.body });
       } else if (change.type === 'message') {
         const { head, seq } = change;
         if (head && !isReadable(readableBy(head, caller.accountId), seq)) continue;

@@ -12,10 +12,11 @@ import { ChatError } from '../errors/chat-error.js';
 import { noKeywords } from '../keywords/keyword-matcher.js';
 import { readKeywords } from '../keywords/keyword-store.js';
 import type { Accesses } from '../membership/access.js';
-import { isReadable } from '../records/readable-ranges.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
 import type { ThreadEvents } from '../threads/thread-events.js';
 import type { ReadReceiptStore } from '../unread/read-receipt-store.js';
-import { changedLists, joinAll, readOwn } from './catch-up-scope.js';
+import { joinAll, readOwn } from './catch-up-scope.js';
 import type { CatchUp } from './catch-up.js';
 import type { SubscribeRequest, TakenStream, Taker } from './delivery.js';
 import type { FeedBatch, FeedChange } from './feed-change.js';
@@ -405,7 +406,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     }
     const [{ conversations, revision }, lists] = await Promise.all([
       readOwn(this.parts, this),
-      changedLists(this.parts, this),
+      this.parts.feed.events.lastChanges(this.parts.context.store, this),
       this.loadKeywords(),
     ]);
     this.caughtUp = revision;
@@ -450,7 +451,8 @@ export class Subscription implements Subscriber, TakenStream<Event> {
   }
 
   private async *live(batch: FeedBatch): AsyncGenerator<Event> {
-    if (batch.changes.some(({ type }) => type === 'keywords')) await this.loadKeywords();
+    if (batch.changes.some((one) => one.type === 'list' && one.event === tables.keywords.changeEvent))
+      await this.loadKeywords();
     this.steps ??= new LiveSteps(this.parts, this);
     yield* this.eventsOf(batch, await this.steps.of(batch, this.caughtUp));
   }

@@ -9,10 +9,9 @@ import { readPolicy } from '../membership/read-policy.js';
 import { checkedTeamName, readTeams } from '../people/team-lookup.js';
 import { foldUsername, validateUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
-import type { PolicyRecord } from '../records/policy-records.js';
-import { records } from '../records/records.js';
+import type { PolicyRecord } from '../tables/policy-tables.js';
+import { tables } from '../tables/tables.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 
@@ -69,7 +68,7 @@ export class EscalationPolicies {
           ...policy,
           steps: steps.map((step) => ({ ...step, people: step.people.map(numberOf) })),
         };
-        commit.putRow(keys.escalationPolicy(groupId), records.escalationPolicy.encode(record));
+        commit.putRow(tables.escalationPolicy.key(groupId), tables.escalationPolicy.encode(record));
         commit.changeHead({});
         return record;
       },

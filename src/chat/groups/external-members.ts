@@ -6,10 +6,9 @@ import { ignoreUnavailable } from '../errors/ignore-unavailable.js';
 import { GroupEntries } from '../membership/group-entries.js';
 import { findProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
-import type { MemberRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
+import type { MemberRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { GroupMembers } from './group-members.js';
@@ -79,8 +78,8 @@ export class ExternalMembers {
     const { store } = this.context;
     const profile = await findProfile(store, accountId);
     if (!profile) throw new ChatError('ACCOUNT_NOT_FOUND');
-    const key = keys.member(groupId, foldUsername(profile.record.username));
-    const member = (await readRecord(store, key, records.member))?.record;
+    const key = tables.member.key(groupId, foldUsername(profile.record.username));
+    const member = (await readRecord(store, key, tables.member))?.record;
     return member?.accountId === accountId ? member : undefined;
   }
 }

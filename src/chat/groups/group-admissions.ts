@@ -8,15 +8,14 @@ import { ChatError } from '../errors/chat-error.js';
 import { authorize, refusal, requireWritable } from '../membership/group-permissions.js';
 import { findProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
-import type { GroupRecord, MemberRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
-import type { Admission } from '../records/service-records.js';
+import type { GroupRecord, MemberRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
+import type { Admission } from '../tables/service-tables.js';
 import { adminReader } from '../service/admin-reader.js';
 import type { Actor } from '../service/staff.js';
 import { isSuspended } from '../service/suspension.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { GroupMembers } from './group-members.js';
@@ -126,8 +125,8 @@ export class GroupAdmissions {
     if (!profile) return undefined;
     const row = await readRecord(
       store,
-      keys.member(groupId, foldUsername(profile.record.username)),
-      records.member,
+      tables.member.key(groupId, foldUsername(profile.record.username)),
+      tables.member,
     );
     return row?.record.accountId === accountId ? row.record : undefined;
   }

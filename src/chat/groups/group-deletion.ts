@@ -5,11 +5,11 @@ import { ChatError } from '../errors/chat-error.js';
 import { requireWritable } from '../membership/group-permissions.js';
 import { GroupEntries } from '../membership/group-entries.js';
 import type { Writer } from '../people/usernames.js';
-import { records } from '../records/records.js';
+import { partitions } from '../tables/partitions.js';
+import { tables } from '../tables/tables.js';
 import { LegalHoldList } from '../service/legal-hold-list.js';
 import { clearRange } from '../store-access/clear-range.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 
@@ -68,14 +68,14 @@ export class GroupDeletion {
   async run(groupId: string, by?: Writer): Promise<void> {
     const { store } = this.context;
     if (await this.close(groupId, by)) return;
-    const group = await readRecord(store, keys.group(groupId), records.group);
+    const group = await readRecord(store, tables.group.key(groupId), tables.group);
     if (group) await this.handles.release(group.record.handle, groupId);
     // A legal hold keeps the data out of sight. The end of the hold deletes it.
     const isHeld = (await (await LegalHoldList.read(store)).inConversation(store, groupId)) !== undefined;
     await this.tellMembers(groupId, isHeld);
     if (isHeld) return;
-    const { start, end } = keys.conversation(groupId);
-    const head = keys.groupHead(groupId);
+    const { start, end } = partitions.conversation.of(groupId);
+    const head = tables.groupHead.key(groupId);
     await this.clear({ start, end: head });
     await this.clear({ start: keyAfter(head), end });
   }
@@ -83,7 +83,7 @@ export class GroupDeletion {
   /** Marks the group as left in all members' partitions. Deletes the members' rows unless `keep` is set. */
   private async tellMembers(groupId: string, keep: boolean): Promise<void> {
     const { store } = this.context;
-    const { start: first, end } = keys.members(groupId);
+    const { start: first, end } = tables.member.range(groupId);
     for (let start = first; ;) {
       this.requireGoing();
       const [entries = []] = (await store.read([{ start, end, limit: width }])).results;
@@ -91,7 +91,7 @@ export class GroupDeletion {
       if (!last) return;
       await Promise.all(
         entries.map(async ({ value }) => {
-          const { accountId } = records.member.decode(value);
+          const { accountId } = tables.member.decode(value);
           await this.entries.markLeft(accountId, groupId, Number.MAX_SAFE_INTEGER);
         }),
       );

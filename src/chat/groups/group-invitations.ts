@@ -12,12 +12,10 @@ import type { GroupPeople } from '../membership/group-people.js';
 import { shownReceipts } from '../membership/read-receipt-settings.js';
 import { foldUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
-import type { InvitationRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
+import type { InvitationRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
 import { decodeSettings } from '../service/service-settings.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
-import { serviceKeys } from '../store-keys/service-keys.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { Groups } from './groups.js';
@@ -57,7 +55,7 @@ export class GroupInvitations {
     const { expireTime = now() + usualLife } = request;
     if (expireTime <= now() || expireTime >= now() + longestLife + clockSlack)
       throw new ChatError('INVITATION_TIME_INVALID');
-    const [settings] = (await this.context.store.read([{ key: serviceKeys.settings() }])).results;
+    const [settings] = (await this.context.store.read([{ key: tables.settings.key() }])).results;
     // The limits that administrators set for invitations apply to groups too.
     const { invitationDays, invitationUses } = decodeSettings(settings?.[0]);
     const id = Buffer.from(random(16)).toString('base64url');
@@ -88,7 +86,7 @@ export class GroupInvitations {
                   !active[i] || !lets(one.record, draft.member(one.creator), draft.group, confirmed),
               );
         if (known.length - ended.length >= maxInvitations) throw new ChatError('INVITATIONS_TOO_MANY');
-        for (const old of ended) draft.deleteRow(keys.invitation(groupId, old.id));
+        for (const old of ended) draft.deleteRow(tables.invitation.key(groupId, old.id));
         const created: InvitationRecord = {
           creator: number,
           createTime: draft.now,
@@ -97,7 +95,7 @@ export class GroupInvitations {
           uses: 0,
           readable: allHistory ? readable : [],
         };
-        draft.putRow(keys.invitation(groupId, id), records.invitation.encode(created));
+        draft.putRow(tables.invitation.key(groupId, id), tables.invitation.encode(created));
         draft.changeHead({});
         return created;
       },
@@ -148,13 +146,13 @@ export class GroupInvitations {
     const { conversationId: groupId, invitationId: id } = request;
     const actor = await this.usernames.writer(caller);
     if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw new ChatError('INVITATION_ENDED');
-    const key = keys.invitation(groupId, id);
+    const key = tables.invitation.key(groupId, id);
     let found: InvitationRecord | undefined;
     await changeGroup(this.writers.group(groupId), {
       names: [actor.folded],
       frees: true,
       prepare: async () => {
-        found = (await readRecord(this.context.store, key, records.invitation))?.record;
+        found = (await readRecord(this.context.store, key, tables.invitation))?.record;
       },
       apply: (draft) => {
         const { number } = draft.actor(actor);
@@ -170,10 +168,10 @@ export class GroupInvitations {
   /** Also reads the creators into `state`. */
   private async all(groupId: string, { members }: GroupState): Promise<readonly UsedInvitation[]> {
     const { store } = this.context;
-    const [entries = []] = (await store.read([keys.invitations(groupId)])).results;
+    const [entries = []] = (await store.read([tables.invitation.range(groupId)])).results;
     const found = entries.map(({ key, value }) => ({
       id: decodeKey(key)[3] as string,
-      record: records.invitation.decode(value),
+      record: tables.invitation.decode(value),
     }));
     const creators = found.map(({ record }) => record.creator);
     const people = await this.people.of(groupId, [], creators);

@@ -13,10 +13,9 @@ import { authorize, requireWritable } from '../membership/group-permissions.js';
 import { callerProfile, findAccount } from '../people/account-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
-import type { MemberRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
+import type { MemberRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { Groups } from './groups.js';
@@ -46,10 +45,10 @@ export class GroupMembers {
     if (usernames.length > addedAtOnce) throw new ChatError('USERNAMES_TOO_MANY');
     for (const name of usernames) validateUsername(name, usernames.length > 1);
     const { results } = await this.context.store.read(
-      usernames.map((name) => ({ key: keys.account(foldUsername(name)) })),
+      usernames.map((name) => ({ key: tables.account.key(foldUsername(name)) })),
     );
     const ids = results.map(([entry], i) => {
-      const account = entry && records.account.decode(entry.value);
+      const account = entry && tables.account.decode(entry.value);
       if (account?.state !== 'active') {
         throw new ChatError('ACCOUNT_NOT_FOUND', { about: usernames[i] ?? '' });
       }
@@ -87,7 +86,7 @@ export class GroupMembers {
     await callerProfile(store, accountId);
     const folded = await this.usernames.of(accountId);
     const group = await this.handles.summary(groupId);
-    const known = await readRecord(store, keys.member(groupId, folded), records.member);
+    const known = await readRecord(store, tables.member.key(groupId, folded), tables.member);
     if (group && known?.record.accountId === accountId && known.record.state === 'in') return;
     // Check what is certain to be refused before writing anything.
     if (!group) throw new ChatError(invitation === undefined ? 'GROUP_NOT_FOUND' : 'INVITATION_ENDED');
@@ -205,7 +204,7 @@ export class GroupMembers {
     const account = await findAccount(store, folded);
     if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
     const { id } = account.record;
-    const known = await readRecord(store, keys.member(groupId, folded), records.member);
+    const known = await readRecord(store, tables.member.key(groupId, folded), tables.member);
     if (known?.record.accountId === id) return undefined;
     return (await this.enter([id], groupId))[0];
   }

@@ -6,11 +6,10 @@ import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { readEntryPages } from '../membership/conversation-entries.js';
 import { foldUsername } from '../people/username.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 
@@ -29,14 +28,14 @@ export class GroupOwners {
    */
   async provide(accountId: string, folded: string, isCurrent: () => Promise<boolean>): Promise<void> {
     const { store } = this.context;
-    for await (const { ids } of readEntryPages(store, keys.groupEntries(accountId))) {
+    for await (const { ids } of readEntryPages(store, tables.groupEntry.range(accountId))) {
       const rows = await readAll(
         store,
-        ids.map((id) => ({ key: keys.member(id, folded) })),
+        ids.map((id) => ({ key: tables.member.key(id, folded) })),
       );
       const owned = ids.filter((_, i) => {
         const entry = rows[i]?.[0];
-        const member = entry && records.member.decode(entry.value);
+        const member = entry && tables.member.decode(entry.value);
         return member?.accountId === accountId && member.state === 'in' && member.role === 'owner';
       });
       for (const id of owned) if (await isCurrent()) await this.provideIn(id, accountId, folded);
@@ -49,10 +48,10 @@ export class GroupOwners {
    */
   async catchUp(): Promise<void> {
     const { store, now, logger } = this.context;
-    const key = keys.ownersProvided();
-    if ((await importUnfinished(store)) || (await readRecord(store, key, records.ownersProvided))) return;
+    const key = tables.ownersProvided.key();
+    if ((await importUnfinished(store)) || (await readRecord(store, key, tables.ownersProvided))) return;
     let isWhole = true;
-    const { start: first, end } = keys.accounts();
+    const { start: first, end } = tables.account.range();
     for (let start = first; ;) {
       const [entries = []] = (await store.read([{ start, end }])).results;
       for (const entry of entries) {
@@ -70,7 +69,7 @@ export class GroupOwners {
       await yieldToEventLoop();
     }
     if (!isWhole) return;
-    const value = records.ownersProvided.encode({ time: now() });
+    const value = tables.ownersProvided.encode({ time: now() });
     await store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
   }
 
@@ -80,11 +79,11 @@ export class GroupOwners {
   }
 
   private async provideForAccount({ key, value }: Entry): Promise<void> {
-    const { id, username, state } = records.account.decode(value);
+    const { id, username, state } = tables.account.decode(value);
     if (state !== 'disabled') return;
     await this.provide(id, foldUsername(username), async () => {
       if (this.isStopped) return false;
-      const account = await readRecord(this.context.store, key, records.account);
+      const account = await readRecord(this.context.store, key, tables.account);
       return account?.record.id === id && account.record.state === 'disabled';
     });
   }

@@ -4,8 +4,8 @@ import { validateHandle } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
 import { noReaders } from '../membership/read-receipt-settings.js';
 import { validateTitle } from '../people/profile-text.js';
-import type { GroupRecord } from '../records/group-records.js';
-import { everything } from '../records/readable-ranges.js';
+import type { GroupRecord } from '../tables/group-tables.js';
+import { everything } from '../tables/readable-ranges.js';
 import type { CreateGroupRequest, UpdateGroupRequest } from './groups.js';
 
 const maxRetention = 3_650;

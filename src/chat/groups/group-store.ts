@@ -15,12 +15,11 @@ import { callerProfile } from '../people/account-lookup.js';
 import { requireMember, assertNotSilenced } from '../people/restrictions.js';
 import { foldUsername } from '../people/username.js';
 import type { Usernames } from '../people/usernames.js';
-import type { MemberRecord } from '../records/group-records.js';
-import { closedAt, openedAt } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
+import type { MemberRecord } from '../tables/group-tables.js';
+import { closedAt, openedAt } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireGroups, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import type { UnfinishedTasks } from '../tasks/unfinished-tasks.js';
 import { changeGroup } from '../writer/change-group.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
@@ -162,7 +161,7 @@ export class GroupStore implements Groups {
     const record = { kind: 'deleteGroup' as const, ...by, keepSession: '', passwordHash: '' };
     await optimistically(async () => {
       // Replaces another member's task, because that member may not be allowed to delete the group.
-      const task = await readRecord(context.store, keys.task(id), records.task);
+      const task = await readRecord(context.store, tables.task.key(id), tables.task);
       return applied(await tasks.plan(id, record, task?.revision ?? null));
     });
     const refused = await tasks.carryOut(id, async () => deletion.close(id, by));
@@ -287,7 +286,7 @@ export class GroupStore implements Groups {
       if (!(await this.tryToCreate(caller, id, titled, others))) continue;
       // If somebody else was faster, the next attempt checks the members of that group.
       const own = await afterCommit(async () =>
-        readRecord(context.store, keys.member(id, usernames[0] ?? ''), records.member),
+        readRecord(context.store, tables.member.key(id, usernames[0] ?? ''), tables.member),
       );
       if (own?.record.number === 1) return this.show(caller, id);
     }

@@ -9,10 +9,10 @@ import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { parseWildcard } from '../paging/wildcard.js';
 import { anyone, requireShortText } from '../people/people-search.js';
 import { foldUsername } from '../people/username.js';
-import type { MemberRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
+import type { MemberRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys, memberRange } from '../store-keys/keys.js';
+import { memberRange } from '../tables/key-ranges.js';
 import type { Groups } from './groups.js';
 
 /** Lists a group's members or the people banned from it, by name. */
@@ -37,7 +37,7 @@ export class MemberList {
     if (wildcard.nothing) return { items: [], nextPageToken: '' };
     const wanted = banned ? 'banned' : 'in';
     const show = async (entries: readonly Entry[]) => {
-      const members = entries.map(({ value }) => records.member.decode(value));
+      const members = entries.map(({ value }) => tables.member.decode(value));
       const found = text === '' ? members : await this.called(text, members);
       return members.map((one): Member | undefined => {
         const { accountId, username, state, role } = one;
@@ -59,11 +59,11 @@ export class MemberList {
     const matches = nameMatcher(text);
     const accounts = await readAll(
       this.store,
-      members.map(({ username }) => ({ key: keys.account(foldUsername(username)) })),
+      members.map(({ username }) => ({ key: tables.account.key(foldUsername(username)) })),
     );
     return members.filter(({ accountId, username }, i) => {
       const entry = accounts[i]?.[0];
-      const account = entry && records.account.decode(entry.value);
+      const account = entry && tables.account.decode(entry.value);
       const displayName = account?.id === accountId ? account.displayName : '';
       return matches({ username, displayName });
     });

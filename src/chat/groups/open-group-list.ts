@@ -13,8 +13,8 @@ import { parseWildcard } from '../paging/wildcard.js';
 import type { Wildcard } from '../paging/wildcard.js';
 import { anyone, requireShortText } from '../people/people-search.js';
 import type { Usernames } from '../people/usernames.js';
-import { records } from '../records/records.js';
-import { handleRange, keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
+import { handleRange } from '../tables/key-ranges.js';
 
 /** A page token for a text contains the part of the results in which the page ends, and the last handle. */
 const textPosition = ['number', 'text'] as const;
@@ -116,26 +116,26 @@ export class OpenGroupList {
   ): Promise<readonly (GroupSummary | undefined)[]> {
     const { store, usernames } = this;
     const folded = await usernames.of(caller.accountId);
-    const ids = entries.map(({ value }) => records.handle.decode(value).groupId);
+    const ids = entries.map(({ value }) => tables.handle.decode(value).groupId);
     const shown: (GroupSummary | undefined)[] = [];
     for (let at = 0; at < ids.length; at += 150) {
       const part = ids.slice(at, at + 150);
       const { results } = await store.read(
         part.flatMap((id) => [
-          { key: keys.group(id) },
-          { key: keys.groupHead(id) },
-          { key: keys.member(id, folded) },
+          { key: tables.group.key(id) },
+          { key: tables.groupHead.key(id) },
+          { key: tables.member.key(id, folded) },
         ]),
       );
       part.forEach((id, i) => {
         const [group, head, member] = [results[3 * i]?.[0], results[3 * i + 1]?.[0], results[3 * i + 2]?.[0]];
-        const record = group && records.group.decode(group.value);
-        const state = head && records.groupHead.decode(head.value);
+        const record = group && tables.group.decode(group.value);
+        const state = head && tables.groupHead.decode(head.value);
         const handle = entries[at + i];
-        const owns = record && handle && keys.handle(record.handle.toLowerCase());
+        const owns = record && handle && tables.handle.key(record.handle.toLowerCase());
         if (!record || !state || state.closed || !isJoinable(record) || !owns) return shown.push(undefined);
         if (!Buffer.from(handle.key).equals(owns)) return shown.push(undefined);
-        const own = member && records.member.decode(member.value);
+        const own = member && tables.member.decode(member.value);
         const joined = own?.accountId === caller.accountId && own.state === 'in';
         const { title, topic } = record;
         return shown.push({

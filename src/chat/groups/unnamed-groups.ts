@@ -7,10 +7,9 @@ import { decodeGroupAccess } from '../membership/access.js';
 import type { Accesses } from '../membership/access.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import { foldUsername } from '../people/username.js';
-import type { GroupRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
+import type { GroupRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 
 const idsPerRead = 16;
 
@@ -27,19 +26,20 @@ export async function findUnnamedGroup(
   const own = (await readOwnGroups(store, accesses, callerId)).groups.map(({ id }) => id);
   const settings = await readAll(
     store,
-    own.map((id) => ({ key: keys.group(id) })),
+    own.map((id) => ({ key: tables.group.key(id) })),
   );
   const candidates = own.filter((id, i) => {
     const [entry] = settings[i] ?? [];
-    const group = entry && records.group.decode(entry.value);
+    const group = entry && tables.group.decode(entry.value);
     return group && isPrivateTalk(group) && (used.includes(id) || isListOf(group.title, usernames));
   });
   const found: { readonly id: string; readonly lastTime: number }[] = [];
   for (const id of candidates) {
-    const members = usernames.map((name) => ({ key: keys.member(id, foldUsername(name)) }));
-    const [[head] = [], ...rows] = (await store.read([{ key: keys.groupHead(id) }, ...members])).results;
+    const members = usernames.map((name) => ({ key: tables.member.key(id, foldUsername(name)) }));
+    const [[head] = [], ...rows] = (await store.read([{ key: tables.groupHead.key(id) }, ...members]))
+      .results;
     if (!head) continue;
-    const { memberCount, lastTime } = records.groupHead.decode(head.value);
+    const { memberCount, lastTime } = tables.groupHead.decode(head.value);
     const areIn = accountIds.every((one, i) => decodeGroupAccess(one, id, rows[i]?.[0], head));
     if (areIn && memberCount === accountIds.length) found.push({ id, lastTime });
   }
@@ -68,7 +68,7 @@ async function usedIds(store: Store, accountIds: readonly string[]): Promise<rea
   const used: string[] = [];
   for (;;) {
     const ids = Array.from({ length: idsPerRead }, (_, i) => unnamedGroupId(accountIds, used.length + i));
-    const { results } = await store.read(ids.map((id) => ({ key: keys.groupHead(id) })));
+    const { results } = await store.read(ids.map((id) => ({ key: tables.groupHead.key(id) })));
     const free = results.findIndex((entries) => entries.length === 0);
     if (free >= 0) return [...used, ...ids.slice(0, free)];
     used.push(...ids);

@@ -4,10 +4,9 @@ import type { Entry, Store } from '../../storage/kv/store.js';
 import type { Caller } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import { KeywordMatcher, noKeywords } from './keyword-matcher.js';
 
 export const maxKeywords = 50;
@@ -29,10 +28,10 @@ export class KeywordStore {
     const added = add.map((word) => word.trim());
     if (!added.every(isKeyword)) throw new ChatError('KEYWORD_INVALID');
     await requireSchema(store, firstSchemaWith.keywords);
-    const key = keys.keywords(accountId);
+    const key = tables.keywords.key(accountId);
     return optimistically(async () => {
       const profile = await callerProfile(store, accountId);
-      const stored = await readRecord(store, key, records.keywords);
+      const stored = await readRecord(store, key, tables.keywords);
       const byFolded = new Map((stored?.record.words ?? []).map((word) => [foldWords(word), word]));
       for (const word of remove) byFolded.delete(foldWords(word));
       for (const word of added) byFolded.set(foldWords(word), word);
@@ -40,7 +39,7 @@ export class KeywordStore {
       const words = [...byFolded.values()];
       const result = await store.commit({
         checks: [profileCheck(accountId, profile), { key, revision: stored?.revision ?? null }],
-        writes: [{ type: 'put', key, value: records.keywords.encode({ words }), erase: true }],
+        writes: [{ type: 'put', key, value: tables.keywords.encode({ words }), erase: true }],
       });
       return applied(result) && words;
     });
@@ -52,11 +51,11 @@ export function isKeyword(word: string): boolean {
   return isOneLine && Array.from(word).length <= maxKeywordLength && foldWords(word) !== '';
 }
 
-/** `entry`: of `keys.keywords`. */
+/** `entry`: of `tables.keywords.key`. */
 export function decodeKeywords(entry: Entry | undefined): KeywordMatcher {
-  return entry ? new KeywordMatcher(records.keywords.decode(entry.value).words) : noKeywords;
+  return entry ? new KeywordMatcher(tables.keywords.decode(entry.value).words) : noKeywords;
 }
 
 export async function readKeywords(store: Pick<Store, 'read'>, accountId: string): Promise<KeywordMatcher> {
-  return decodeKeywords((await store.read([{ key: keys.keywords(accountId) }])).results[0]?.[0]);
+  return decodeKeywords((await store.read([{ key: tables.keywords.key(accountId) }])).results[0]?.[0]);
 }

@@ -10,12 +10,11 @@ import type { MemberLookup } from '../message-log/member-lookup.js';
 import { callerProfile } from '../people/account-lookup.js';
 import { mayBrowse } from '../people/restrictions.js';
 import type { Usernames } from '../people/usernames.js';
-import type { GroupHeadRecord, MemberRecord } from '../records/group-records.js';
-import { union } from '../records/readable-ranges.js';
-import type { Readable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { HeadRecord, InfoRecord, MessageRecord } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import type { GroupHeadRecord, MemberRecord } from '../tables/group-tables.js';
+import { union } from '../tables/readable-ranges.js';
+import type { Readable } from '../tables/readable-ranges.js';
+import type { HeadRecord, InfoRecord, MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { readableBy } from './direct-heads.js';
 import type { GroupPeople } from './group-people.js';
 import { isJoinable, requireWritable } from './group-permissions.js';
@@ -74,18 +73,18 @@ export class Accesses {
 
   /** The read requests that `decode` needs: two, unless for a preview. Throws SESSION_ENDED when the account is gone. */
   async requests(accountId: string, id: string, { preview }: AccessOptions = {}): Promise<ReadRequest[]> {
-    if (!isGroupId(id)) return [{ key: keys.info(id) }, { key: keys.head(id) }];
+    if (!isGroupId(id)) return [{ key: tables.info.key(id) }, { key: tables.head.key(id) }];
     return [
-      { key: keys.member(id, await this.usernames.of(accountId)) },
-      { key: keys.groupHead(id) },
-      ...(preview ? [{ key: keys.group(id) }] : []),
+      { key: tables.member.key(id, await this.usernames.of(accountId)) },
+      { key: tables.groupHead.key(id) },
+      ...(preview ? [{ key: tables.group.key(id) }] : []),
     ];
   }
 
   /** Like `requests`, for many groups: two requests for each, in the order of `ids`. */
   async requestsOfGroups(accountId: string, ids: readonly string[]): Promise<ReadRequest[]> {
     const folded = await this.usernames.of(accountId);
-    return ids.flatMap((id) => [{ key: keys.member(id, folded) }, { key: keys.groupHead(id) }]);
+    return ids.flatMap((id) => [{ key: tables.member.key(id, folded) }, { key: tables.groupHead.key(id) }]);
   }
 
   /** Undefined when the account is not a member. Takes the same options as `requests`. */
@@ -128,9 +127,9 @@ export class Accesses {
 
   /** Like `require`, and also throws GROUP_ARCHIVED. For work that precedes the commit, which checks again. */
   async requireWritable(caller: Caller, id: string): Promise<void> {
-    const { results } = await this.read(caller, id, isGroupId(id) ? [{ key: keys.group(id) }] : []);
+    const { results } = await this.read(caller, id, isGroupId(id) ? [{ key: tables.group.key(id) }] : []);
     const [[group] = []] = results;
-    if (group) requireWritable(records.group.decode(group.value));
+    if (group) requireWritable(tables.group.decode(group.value));
   }
 
   /** Finds the people to whom these messages refer by number. `others`: further numbers to look up. */
@@ -152,10 +151,10 @@ function decodeDirectAccess(
   stored: Entry | undefined,
 ): Access | undefined {
   if (!about || !stored) return undefined;
-  const info = records.info.decode(about.value);
+  const info = tables.info.decode(about.value);
   const self = info.memberIds.indexOf(accountId);
   if (self < 0) return undefined;
-  const head = records.head.decode(stored.value);
+  const head = tables.head.decode(stored.value);
   return {
     kind: 'direct',
     id,
@@ -177,9 +176,9 @@ function decodePreview(
   settings: Entry | undefined,
 ): GroupAccess | undefined {
   if (!stored || !settings) return undefined;
-  const head = records.groupHead.decode(stored.value);
-  const group = records.group.decode(settings.value);
-  const named = row && records.member.decode(row.value);
+  const head = tables.groupHead.decode(stored.value);
+  const group = tables.group.decode(settings.value);
+  const named = row && tables.member.decode(row.value);
   const former = named?.accountId === accountId ? named : undefined;
   if (head.closed || !group.preview || !isJoinable(group) || former?.state === 'banned') return undefined;
   const readable = union(former?.readable ?? [], group.newcomers);
@@ -214,9 +213,9 @@ export function decodeGroupAccess(
   stored: Entry | undefined,
 ): GroupAccess | undefined {
   if (!row || !stored) return undefined;
-  const member = records.member.decode(row.value);
+  const member = tables.member.decode(row.value);
   if (member.accountId !== accountId || member.state !== 'in') return undefined;
-  const head = records.groupHead.decode(stored.value);
+  const head = tables.groupHead.decode(stored.value);
   if (head.closed) return undefined;
   return {
     kind: 'group',

@@ -3,9 +3,9 @@ import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { findBotHome } from '../people/bot-homes.js';
 import { foldUsername } from '../people/username.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import { decodeGroupAccess } from './access.js';
 import { readEntryPages } from './conversation-entries.js';
 
@@ -31,12 +31,12 @@ export async function requireBotContact(
 
 async function shareGroup(store: Store, bot: Party, person: Party): Promise<boolean> {
   const both = [bot, person];
-  for await (const { ids } of readEntryPages(store, keys.groupEntries(bot.id))) {
+  for await (const { ids } of readEntryPages(store, tables.groupEntry.range(bot.id))) {
     const rows = await readAll(
       store,
       ids.flatMap((id) => [
-        { key: keys.groupHead(id) },
-        ...both.map(({ username }) => ({ key: keys.member(id, foldUsername(username)) })),
+        { key: tables.groupHead.key(id) },
+        ...both.map(({ username }) => ({ key: tables.member.key(id, foldUsername(username)) })),
       ]),
     );
     const hasBoth = (id: string, i: number): boolean =>

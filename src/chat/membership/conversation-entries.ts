@@ -1,9 +1,9 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry, KeyRange, Store } from '../../storage/kv/store.js';
 import type { Notifications } from '../context/types.js';
-import type { GroupEntryRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
-import type { EntryRecord } from '../records/records.js';
+import type { GroupEntryRecord } from '../tables/group-tables.js';
+import type { EntryRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { readPages } from '../store-access/read-pages.js';
 import { neverMoved } from './sections.js';
 import type { Sectioned } from './sections.js';
@@ -40,8 +40,8 @@ export function encodeEntry(record: Omit<EntryRecord, keyof Added> & Partial<Add
   const { notifications = '', notificationsUntil = 0, marked = '', markedAt = 0 } = record;
   const isKnown = notifications === '' && notificationsUntil === 0;
   const whole = { ...neverMoved, ...record, notifications, notificationsUntil, marked, markedAt };
-  if (whole.markVersion) return records.entry.encode(whole, 5);
-  return records.entry.encode(whole, whole.sectionTime > 0 ? 4 : marked !== '' ? 3 : isKnown ? 1 : 2);
+  if (whole.markVersion) return tables.entry.encode(whole, 5);
+  return tables.entry.encode(whole, whole.sectionTime > 0 ? 4 : marked !== '' ? 3 : isKnown ? 1 : 2);
 }
 
 /** Like `encodeEntry`, for a group. */
@@ -51,8 +51,8 @@ export function encodeGroupEntry(
   const { marked = '', markedAt = 0, answersRead = 0, threadsChecked = 0, threadsOpen = [] } = record;
   const version = answersRead > 0 || threadsChecked > 0 ? 3 : marked === '' ? 1 : 2;
   const whole = { ...neverMoved, ...record, marked, markedAt, answersRead, threadsChecked, threadsOpen };
-  if (whole.markVersion) return records.groupEntry.encode(whole, 5);
-  return records.groupEntry.encode(whole, whole.sectionTime > 0 ? 4 : version);
+  if (whole.markVersion) return tables.groupEntry.encode(whole, 5);
+  return tables.groupEntry.encode(whole, whole.sectionTime > 0 ? 4 : version);
 }
 
 /** The user's notification setting for a conversation; empty if it is the default or has expired. */

@@ -9,12 +9,11 @@ import { ChatError } from '../errors/chat-error.js';
 import { activeProfile, callerProfile, profileCheck } from '../people/account-lookup.js';
 import { requireMember } from '../people/restrictions.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
-import { records } from '../records/records.js';
-import type { InfoRecord, ProfileRecord } from '../records/records.js';
+import type { InfoRecord, ProfileRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { optimistically, readRecord, storedRecord } from '../store-access/optimistic.js';
 import type { Stored } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import { requireBotContact } from './bot-contact.js';
 import { encodeEntry } from './conversation-entries.js';
 
@@ -48,9 +47,9 @@ export class DirectConversations {
     const name = nameOf(caller, target.username);
     const known = this.known.get(name);
     if (known) return known;
-    const key = keys.account(foldUsername(target.username));
+    const key = tables.account.key(foldUsername(target.username));
     const { results } = await this.context.store.read([{ key }], local);
-    const account = storedRecord(results[0]?.[0], records.account)?.record;
+    const account = storedRecord(results[0]?.[0], tables.account)?.record;
     // A refusal needs the current state.
     if (account?.state !== 'active') return this.resolve(caller, target);
     const found = { conversationId: directConversationId(caller.accountId, account.id), peerId: account.id };
@@ -74,12 +73,12 @@ export class DirectConversations {
     if (isBot(target.username)) await requireSchema(this.context.store, firstSchemaWith.sharedBots);
     const folded = foldUsername(target.username);
     const { store } = this.context;
-    const account = await readRecord(store, keys.account(folded), records.account);
+    const account = await readRecord(store, tables.account.key(folded), tables.account);
     if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
     const { id: peerId, state } = account.record;
     const found = { conversationId: directConversationId(caller.accountId, peerId), peerId };
     const hasTalked = async () =>
-      readRecord(store, keys.entry(caller.accountId, found.conversationId), records.entry);
+      readRecord(store, tables.entry.key(caller.accountId, found.conversationId), tables.entry);
     if (state !== 'active' && !(state === 'disabled' && (await hasTalked())))
       throw new ChatError('ACCOUNT_NOT_FOUND');
     this.known.set(nameOf(caller, folded), found);
@@ -155,8 +154,8 @@ export class DirectConversations {
     options?: ReadOptions,
   ): Promise<readonly Member[]> {
     const requests = accountIds.flatMap((id) => [
-      { key: keys.profile(id) },
-      { key: keys.entry(id, conversationId) },
+      { key: tables.profile.key(id) },
+      { key: tables.entry.key(id, conversationId) },
     ]);
     const { results } = await this.context.store.read(requests, options);
     return accountIds.flatMap((id, i) => {
@@ -175,7 +174,7 @@ export class DirectConversations {
     const commits = members
       .filter(({ hasEntry }) => !hasEntry)
       .map(async ({ id, profile }) => {
-        const key = keys.entry(id, conversationId);
+        const key = tables.entry.key(id, conversationId);
         return this.context.store.commit({
           checks: [profileCheck(id, profile), { key, revision: null }],
           writes: [{ type: 'put', key, value }],

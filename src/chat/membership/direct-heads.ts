@@ -1,8 +1,8 @@
 import { ChatError } from '../errors/chat-error.js';
-import { everything, intersection, isReadable } from '../records/readable-ranges.js';
-import type { Readable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { HeadRecord } from '../records/records.js';
+import { everything, intersection, isReadable } from '../tables/readable-ranges.js';
+import type { Readable } from '../tables/readable-ranges.js';
+import type { HeadRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 
 // A block closes the direct conversation for the person who blocks, from the next message on. This is stored
 // in the head of the conversation, which every commit checks. So each message is either sent before the block
@@ -11,7 +11,7 @@ import type { HeadRecord } from '../records/records.js';
 type Blocks = Pick<HeadRecord, 'blockers' | 'readable'>;
 
 /**
- * Maximum length of a `Readable` list here. Beyond it, src/chat/records/readable-ranges.ts would drop the oldest messages for the
+ * Maximum length of a `Readable` list here. Beyond it, src/chat/tables/readable-ranges.ts would drop the oldest messages for the
  * person who blocks.
  */
 const mostParts = 190;
@@ -23,7 +23,7 @@ export function encodeHead(
   record: Omit<HeadRecord, keyof Blocks | 'epoch'> & Partial<HeadRecord>,
 ): Uint8Array {
   const whole = { ...none, epoch: 0, ...record };
-  return records.head.encode(whole, whole.epoch > 0 ? 3 : whole.blockers.length === 0 ? 1 : 2);
+  return tables.head.encode(whole, whole.epoch > 0 ? 3 : whole.blockers.length === 0 ? 1 : 2);
 }
 
 export function emptyHead(members: number): HeadRecord {

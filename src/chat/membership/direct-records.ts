@@ -1,9 +1,8 @@
 import type { Entry, Store } from '../../storage/kv/store.js';
 import type { Conversation, Message, Notifications } from '../context/types.js';
-import { records } from '../records/records.js';
-import type { HeadRecord, InfoRecord, MessageRecord } from '../records/records.js';
+import type { HeadRecord, InfoRecord, MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import type { Stored } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 
 /** A direct conversation's records without its messages. */
 export type DirectRecords = { readonly info: Stored<InfoRecord>; readonly head: Stored<HeadRecord> };
@@ -12,15 +11,15 @@ export type DirectRecords = { readonly info: Stored<InfoRecord>; readonly head: 
 export function decodeDirect(info: Entry | undefined, head: Entry | undefined): DirectRecords | undefined {
   if (!info || !head) return undefined;
   return {
-    info: { record: records.info.decode(info.value), revision: info.revision },
-    head: { record: records.head.decode(head.value), revision: head.revision },
+    info: { record: tables.info.decode(info.value), revision: info.revision },
+    head: { record: tables.head.decode(head.value), revision: head.revision },
   };
 }
 
 export async function readDirect(store: Store, conversationId: string): Promise<DirectRecords | undefined> {
   const { results } = await store.read([
-    { key: keys.info(conversationId) },
-    { key: keys.head(conversationId) },
+    { key: tables.info.key(conversationId) },
+    { key: tables.head.key(conversationId) },
   ]);
   return decodeDirect(results[0]?.[0], results[1]?.[0]);
 }

@@ -2,11 +2,10 @@ import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { findProfile, profileCheck } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
-import type { GroupEntryRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
+import type { GroupEntryRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
+import { threadKeys } from '../tables/thread-keys.js';
 import { encodeGroupEntry, readEntryPages } from './conversation-entries.js';
 import { movedTo, neverMoved } from './sections.js';
 import { endedMark } from './unread-marks.js';
@@ -54,19 +53,19 @@ export class GroupEntries {
    */
   async enter(accountId: string, groupId: string): Promise<Newcomer | undefined> {
     const { store } = this;
-    const key = keys.groupEntry(accountId, groupId);
+    const key = tables.groupEntry.key(accountId, groupId);
     const { newcomer } = await optimistically(async () => {
       const profile = await findProfile(store, accountId);
       if (!profile) return { newcomer: undefined };
       const { username } = profile.record;
       const folded = foldUsername(username);
-      const { results } = await store.read([{ key }, { key: keys.member(groupId, folded) }]);
+      const { results } = await store.read([{ key }, { key: tables.member.key(groupId, folded) }]);
       const [found, row] = [results[0]?.[0], results[1]?.[0]];
-      const entry = found ? records.groupEntry.decode(found.value) : noGroupEntry;
+      const entry = found ? tables.groupEntry.decode(found.value) : noGroupEntry;
       if (!entry.joined && (await this.isFull(accountId))) {
         throw new ChatError('GROUPS_TOO_MANY', { about: username });
       }
-      const member = row && records.member.decode(row.value);
+      const member = row && tables.member.decode(row.value);
       const turn = Math.max(entry.turn, member?.accountId === accountId ? member.turn : 0) + 1;
       const value = encodeGroupEntry({
         ...entry,
@@ -87,19 +86,19 @@ export class GroupEntries {
   /** Entries of groups that the user has left don't count. */
   async isFull(accountId: string): Promise<boolean> {
     const { store } = this;
-    const range = keys.groupEntries(accountId);
+    const range = tables.groupEntry.range(accountId);
     if ((await store.count(range)) < maxGroups) return false;
     let joined = 0;
     for await (const { entries } of readEntryPages(store, range)) {
-      joined += entries.filter(({ value }) => records.groupEntry.decode(value).joined).length;
+      joined += entries.filter(({ value }) => tables.groupEntry.decode(value).joined).length;
     }
     return joined >= maxGroups;
   }
 
   /** Whether all these accounts still exist and are active. */
   async active(accountIds: readonly string[]): Promise<boolean> {
-    const { results } = await this.store.read(accountIds.map((id) => ({ key: keys.profile(id) })));
-    return results.every(([entry]) => entry && records.profile.decode(entry.value).state === 'active');
+    const { results } = await this.store.read(accountIds.map((id) => ({ key: tables.profile.key(id) })));
+    return results.every(([entry]) => entry && tables.profile.decode(entry.value).state === 'active');
   }
 
   /** Throws ACCOUNT_NOT_FOUND unless all their accounts are active. */
@@ -110,7 +109,9 @@ export class GroupEntries {
 
   /** Those of these accounts that block `blockedId`. */
   async blocking(accountIds: readonly string[], blockedId: string): Promise<ReadonlySet<string>> {
-    const { results } = await this.store.read(accountIds.map((id) => ({ key: keys.block(id, blockedId) })));
+    const { results } = await this.store.read(
+      accountIds.map((id) => ({ key: tables.block.key(id, blockedId) })),
+    );
     return new Set(accountIds.filter((_, i) => results[i]?.[0]));
   }
 
@@ -119,13 +120,13 @@ export class GroupEntries {
    */
   async markLeft(accountId: string, groupId: string, turn: number): Promise<void> {
     const { store } = this;
-    const key = keys.groupEntry(accountId, groupId);
+    const key = tables.groupEntry.key(accountId, groupId);
     await optimistically(async () => {
-      const found = await readRecord(store, key, records.groupEntry);
+      const found = await readRecord(store, key, tables.groupEntry);
       // Somebody who comes back finds the positions in threads again, unless the group is deleted.
       const ranges = [
         threadKeys.positions(accountId, groupId),
-        threadKeys.allMergedPositions(accountId, groupId),
+        tables.mergedPositions.range(accountId, groupId),
       ];
       const positions =
         turn === Number.MAX_SAFE_INTEGER
@@ -140,7 +141,7 @@ export class GroupEntries {
       }
       const value = encodeGroupEntry({ ...found.record, ...movedTo('main', found.record, 0), joined: false });
       const checks = [{ key, revision: found.revision }];
-      const draft = { type: 'delete' as const, key: keys.draft(accountId, groupId) };
+      const draft = { type: 'delete' as const, key: tables.draft.key(accountId, groupId) };
       const writes = [{ type: 'put' as const, key, value }, draft, ...positions];
       return applied(await store.commit({ reserve: true, checks, writes }));
     });

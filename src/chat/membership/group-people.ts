@@ -1,13 +1,12 @@
-import { peopleInContent } from '../records/stored-content.js';
+import { peopleInContent } from '../tables/stored-content.js';
 import type { Store } from '../../storage/kv/store.js';
 import { lruCache } from '../concurrency/lru-cache.js';
 import type { Member } from '../context/types.js';
 import { membersIn } from '../message-log/member-lookup.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
-import { records } from '../records/records.js';
-import type { MessageRecord } from '../records/records.js';
+import type { MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 
 const most = 100_000;
 
@@ -101,12 +100,12 @@ export class GroupPeople {
     const { forgotten } = this;
     const rows = await readAll(
       this.store,
-      wanted.map(({ groupId, number }) => ({ key: keys.person(groupId, number) })),
+      wanted.map(({ groupId, number }) => ({ key: tables.person.key(groupId, number) })),
     );
     return wanted.map(({ groupId, number, changes }, i) => {
       const entry = rows[i]?.[0];
       if (!entry) return undefined;
-      const { accountId, username } = records.person.decode(entry.value);
+      const { accountId, username } = tables.person.decode(entry.value);
       const member = { accountId, username, deleted: username === '' };
       // Don't cache a person that was read before the feed reported a change.
       if (forgotten === this.forgotten) this.remembered.set(nameOf(groupId, number), { member, changes });

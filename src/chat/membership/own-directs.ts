@@ -3,11 +3,10 @@ import type { ReadRequest, Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import { eachUnlessUnreadable } from '../errors/unreadable-pack.js';
 import { readMessages } from '../message-log/message-log.js';
-import { readableUpTo } from '../records/readable-ranges.js';
-import type { Readable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { EntryRecord } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { readableUpTo } from '../tables/readable-ranges.js';
+import type { Readable } from '../tables/readable-ranges.js';
+import type { EntryRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { readEntryPages } from './conversation-entries.js';
 import { readableBy } from './direct-heads.js';
 import { decodeDirect } from './direct-records.js';
@@ -40,16 +39,19 @@ export function ownDirect(
 export async function readOwnDirects(store: Store, accountId: string) {
   const conversations: OwnDirect[] = [];
   let revision: number | undefined;
-  for await (const page of readEntryPages(store, keys.entries(accountId))) {
+  for await (const page of readEntryPages(store, tables.entry.range(accountId))) {
     revision ??= page.revision;
     const { entries, ids } = page;
-    const requests: ReadRequest[] = ids.flatMap((id) => [{ key: keys.info(id) }, { key: keys.head(id) }]);
+    const requests: ReadRequest[] = ids.flatMap((id) => [
+      { key: tables.info.key(id) },
+      { key: tables.head.key(id) },
+    ]);
     const { results } = await store.read(requests);
     entries.forEach((entry, i) => {
       const state = decodeDirect(results[2 * i]?.[0], results[2 * i + 1]?.[0]);
       const id = ids[i];
       if (!state || id === undefined) return;
-      const record = records.entry.decode(entry.value);
+      const record = tables.entry.decode(entry.value);
       const own = ownDirect(accountId, { id, state, entry: record, revision: entry.revision });
       if (own) conversations.push(own);
     });

@@ -1,7 +1,6 @@
 import type { Store } from '../../storage/kv/store.js';
-import type { GroupEntryRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import type { GroupEntryRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
 import { decodeGroupAccess } from './access.js';
 import type { Accesses, GroupAccess } from './access.js';
 import { readEntryPages } from './conversation-entries.js';
@@ -23,11 +22,11 @@ export async function readOwnGroups(store: Store, accesses: Accesses, accountId:
   const groups: OwnGroup[] = [];
   const former: FormerGroup[] = [];
   let revision: number | undefined;
-  for await (const page of readEntryPages(store, keys.groupEntries(accountId))) {
+  for await (const page of readEntryPages(store, tables.groupEntry.range(accountId))) {
     revision ??= page.revision;
     const found = page.entries.map((entry, i) => ({
       id: page.ids[i] ?? '',
-      entry: records.groupEntry.decode(entry.value),
+      entry: tables.groupEntry.decode(entry.value),
       revision: entry.revision,
     }));
     former.push(...found.filter(({ entry }) => !entry.joined));
@@ -42,7 +41,7 @@ export async function readOwnGroups(store: Store, accesses: Accesses, accountId:
         return;
       }
       // The deletion of a group closes it first, and updates the members' entries later.
-      const closed = head && records.groupHead.decode(head.value).closed ? head.revision : 0;
+      const closed = head && tables.groupHead.decode(head.value).closed ? head.revision : 0;
       former.push({ id: own.id, revision: Math.max(own.revision, row?.revision ?? 0, closed) });
     });
   }

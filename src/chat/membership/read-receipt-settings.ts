@@ -1,5 +1,5 @@
 import type { ReadReceipts } from '../context/types.js';
-import type { GroupRecord } from '../records/group-records.js';
+import type { GroupRecord } from '../tables/group-tables.js';
 
 // Whether a group shows who has read its messages. A change of the setting applies only to later messages.
 

@@ -1,5 +1,5 @@
 import type { Conversation, Section, Time } from '../context/types.js';
-import type { EntryRecord } from '../records/records.js';
+import type { EntryRecord } from '../tables/tables.js';
 
 /** The fields of an entry that say where the conversation is in its user's list. */
 export type Sectioned = Pick<EntryRecord, 'section' | 'sectionTime'>;

@@ -1,7 +1,7 @@
 import type { Store } from '../../storage/kv/store.js';
 import type { Conversation } from '../context/types.js';
 import { readMessages } from '../message-log/message-log.js';
-import type { GroupEntryRecord } from '../records/group-records.js';
+import type { GroupEntryRecord } from '../tables/group-tables.js';
 import type { Access, GroupAccess } from './access.js';
 import type { DirectRecords } from './direct-records.js';
 

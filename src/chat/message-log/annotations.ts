@@ -2,10 +2,10 @@ import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, ReadRange, Store } from '../../storage/kv/store.js';
 import type { Message, Reaction } from '../context/types.js';
-import type { AnnotationRecord } from '../records/change-records.js';
-import { records } from '../records/records.js';
+import type { AnnotationRecord } from '../tables/change-tables.js';
+import { tables } from '../tables/tables.js';
 import { readRange } from '../store-access/read-all.js';
-import { reactedRange, annotationRange } from '../store-keys/keys.js';
+import { reactedRange, annotationRange } from '../tables/key-ranges.js';
 import { emojiOfKey, keyOfEmoji, withReactions } from './votes.js';
 
 /** The annotations of some messages, as one reader sees them. */
@@ -73,7 +73,7 @@ export function reactionsOf({
 export function toAnnotations(annotations: readonly Entry[], own: readonly Entry[]): Annotations {
   return {
     bySeq: new Map(
-      annotations.map(({ key, value }) => [decodeKey(key)[3] as number, records.annotation.decode(value)]),
+      annotations.map(({ key, value }) => [decodeKey(key)[3] as number, tables.annotation.decode(value)]),
     ),
     own: new Set(
       own.map(({ key }) => {

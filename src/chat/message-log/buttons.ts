@@ -2,7 +2,7 @@ import { isBot } from '../../model/bots.js';
 import type { Button, ContentInput } from '../../model/content/content.js';
 import { interactionLimits as limits } from '../../model/content/interactions.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { StoredContent } from '../records/stored-content.js';
+import type { StoredContent } from '../tables/stored-content.js';
 
 export function requireBotName(username: string): void {
   if (!isBot(username)) throw new ChatError('BOTS_ONLY');

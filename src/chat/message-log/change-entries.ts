@@ -1,9 +1,9 @@
 // The two stored forms of the change log: a row for each entry, and merged rows for the older ones.
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry, Revision } from '../../storage/kv/store.js';
-import { changeRecords } from '../records/change-records.js';
-import type { ChangeRecord } from '../records/change-records.js';
-import { fromDeltas, toDeltas } from '../records/deltas.js';
+import type { ChangeRecord } from '../tables/change-tables.js';
+import { changeTables } from '../tables/change-tables.js';
+import { fromDeltas, toDeltas } from '../tables/deltas.js';
 
 /** A merged row covers this many numbers of the log. Part of the format. */
 export const changeBlockSize = 128;
@@ -16,11 +16,11 @@ export function changeBlockOf(number: number): number {
 }
 
 export function toChangeEntry({ key, value, revision }: Entry): ChangeEntry {
-  return { ...changeRecords.deletion.decode(value), number: Number(decodeKey(key)[3]), revision };
+  return { ...changeTables.deletion.decode(value), number: Number(decodeKey(key)[3]), revision };
 }
 
 export function encodeMergedChanges(entries: readonly ChangeEntry[]): Uint8Array {
-  return changeRecords.mergedChanges.encode({
+  return changeTables.mergedChanges.encode({
     numbers: toDeltas(entries.map(({ number }) => number)),
     revisions: toDeltas(entries.map(({ revision }) => revision)),
     deleted: entries.map(({ changed, seqs }) => (changed ? null : seqs.length)),
@@ -29,7 +29,7 @@ export function encodeMergedChanges(entries: readonly ChangeEntry[]): Uint8Array
 }
 
 export function decodeMergedChanges(row: Entry): ChangeEntry[] {
-  const record = changeRecords.mergedChanges.decode(row.value);
+  const record = changeTables.mergedChanges.decode(row.value);
   const [revisions, seqs] = [fromDeltas(record.revisions), fromDeltas(record.seqs)];
   let end = 0;
   return fromDeltas(record.numbers).map((number, i) => {

@@ -1,8 +1,7 @@
 import { limits } from '../../storage/kv/limits.js';
 import type { ReadRequest, Revision, Store, Write } from '../../storage/kv/store.js';
-import type { ChangeRecord } from '../records/change-records.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import type { ChangeRecord } from '../tables/change-tables.js';
+import { tables } from '../tables/tables.js';
 import { changeBlockOf, decodeMergedChanges, toChangeEntry } from './change-entries.js';
 import type { ChangeEntry } from './change-entries.js';
 
@@ -22,9 +21,11 @@ const firstLook = 64;
 /** The writes that add an entry. `number`: one more than the number of the last entry. */
 export function logWrites(id: string, number: number, record: ChangeRecord): readonly Write[] {
   // Programs without schema 3 can read deletions.
-  const value = records.deletion.encode(record, record.changed ? 2 : 1);
-  const put: Write = { type: 'put', key: keys.deletion(id, number), value };
-  return number > logLength ? [put, { type: 'delete', key: keys.deletion(id, number - logLength) }] : [put];
+  const value = tables.deletion.encode(record, record.changed ? 2 : 1);
+  const put: Write = { type: 'put', key: tables.deletion.key(id, number), value };
+  return number > logLength
+    ? [put, { type: 'delete', key: tables.deletion.key(id, number - logLength) }]
+    : [put];
 }
 
 /** Reads the entries with after < number <= last from one snapshot, at most 1,000. Default: no upper bound. */
@@ -34,7 +35,7 @@ export async function readLog(
   after: number,
   last = Number.MAX_SAFE_INTEGER - 1,
 ): Promise<readonly ChangeEntry[]> {
-  const range = { start: keys.deletion(id, after + 1), end: keys.deletion(id, last + 1) };
+  const range = { start: tables.deletion.key(id, after + 1), end: tables.deletion.key(id, last + 1) };
   return (await readEntries(store, id, [range], after + 1, last)).slice(0, limits.readEntries);
 }
 
@@ -95,7 +96,7 @@ async function readTail(
   for (let start = from; start <= last; start += limits.readEntries) {
     const next = start + limits.readEntries;
     const end = next > last ? Number.MAX_SAFE_INTEGER : next;
-    ranges.push({ start: keys.deletion(id, start), end: keys.deletion(id, end) });
+    ranges.push({ start: tables.deletion.key(id, start), end: tables.deletion.key(id, end) });
   }
   return readEntries(store, id, ranges, from, Number.MAX_SAFE_INTEGER);
 }
@@ -109,8 +110,8 @@ async function readEntries(
   last: number,
 ): Promise<readonly ChangeEntry[]> {
   const blocks = {
-    start: keys.mergedChanges(id, changeBlockOf(from)),
-    end: keys.mergedChanges(id, changeBlockOf(last) + 1),
+    start: tables.mergedChanges.key(id, changeBlockOf(from)),
+    end: tables.mergedChanges.key(id, changeBlockOf(last) + 1),
   };
   const [merged = [], ...rows] = (await store.read([blocks, ...ranges])).results;
   const single = rows.flat().map(toChangeEntry);

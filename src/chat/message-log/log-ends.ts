@@ -1,8 +1,7 @@
 import type { Entry, ReadRequest } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import type { Time } from '../context/types.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 
 // How far the log of a conversation goes, for code that is no member of it, such as retention.
 
@@ -18,8 +17,8 @@ export type LogHead = {
 /** The two read requests whose results `decodeLogEnd` needs. */
 export function logEndRequests(id: string): ReadRequest[] {
   return isGroupId(id)
-    ? [{ key: keys.group(id) }, { key: keys.groupHead(id) }]
-    : [{ key: keys.info(id) }, { key: keys.head(id) }];
+    ? [{ key: tables.group.key(id) }, { key: tables.groupHead.key(id) }]
+    : [{ key: tables.info.key(id) }, { key: tables.head.key(id) }];
 }
 
 /**
@@ -33,10 +32,10 @@ export function decodeLogEnd(
 ): { readonly head: LogHead; readonly over: boolean } | undefined {
   if (!stored) return undefined;
   if (isGroupId(id)) {
-    const head = records.groupHead.decode(stored.value);
+    const head = tables.groupHead.decode(stored.value);
     return { head, over: head.closed };
   }
   if (!about) return undefined;
-  const over = records.info.decode(about.value).memberDeleted.every(Boolean);
-  return { head: records.head.decode(stored.value), over };
+  const over = tables.info.decode(about.value).memberDeleted.every(Boolean);
+  return { head: tables.head.decode(stored.value), over };
 }

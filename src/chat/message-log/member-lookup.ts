@@ -1,5 +1,5 @@
 import type { Member } from '../context/types.js';
-import type { InfoRecord } from '../records/records.js';
+import type { InfoRecord } from '../tables/tables.js';
 
 /** Returns the person to whom stored messages refer by this number. */
 export type MemberLookup = (number: number) => Member;

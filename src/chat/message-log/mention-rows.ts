@@ -1,9 +1,9 @@
 // A message has a row for each mentioned member, and row 0 for everybody. The rows of a large team would not fit into a
 // commit, so such a message has only row 0, which lists the members. Every member reads that row anyway.
 import { maxMentionRows } from '../../model/teams.js';
-import type { MentionRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
-import type { MessageRecord } from '../records/records.js';
+import type { MentionRecord } from '../tables/group-tables.js';
+import type { MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 
 type Mentioning = Pick<MessageRecord, 'sender' | 'mentions' | 'teams'>;
 
@@ -40,5 +40,5 @@ export function mentionsMember({ members }: MentionRecord, self: number): boolea
 
 /** Whom an edit notifies by writing this row. */
 export function newlyMentioned(number: number, value: Uint8Array): readonly number[] {
-  return records.mention.decode(value).added ?? [number];
+  return tables.mention.decode(value).added ?? [number];
 }

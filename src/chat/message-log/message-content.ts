@@ -4,8 +4,8 @@ import { pollLimits } from '../../model/content/content.js';
 import type { Call, Content, ContentInput, PollInput } from '../../model/content/content.js';
 import { legacyContent } from '../../model/content/legacy.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { MessageRecord } from '../records/records.js';
-import type { StoredContent, StoredPoll, StoredUrgent } from '../records/stored-content.js';
+import type { MessageRecord } from '../tables/tables.js';
+import type { StoredContent, StoredPoll, StoredUrgent } from '../tables/stored-content.js';
 import { areValidButtons } from './buttons.js';
 
 /** The most that the fallback text can say. */

@@ -1,9 +1,9 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Entry, Put, ReadRequest, Revision, Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
-import { records } from '../records/records.js';
-import type { MessageRecord } from '../records/records.js';
-import { keys, messageRange } from '../store-keys/keys.js';
+import type { MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
+import { messageRange } from '../tables/key-ranges.js';
 
 /** Fields of a new message that is neither a reply nor forwarded, and has no files. */
 export const plainMessage = {
@@ -50,7 +50,7 @@ export async function readMessages(
   beside: readonly ReadRequest[] = [],
 ): Promise<Reading> {
   const requests = stretches.map(({ id, from, to }): ReadRequest =>
-    to === undefined ? { key: keys.message(id, from) } : messageRange(id, from, Math.max(from, to)),
+    to === undefined ? { key: tables.message.key(id, from) } : messageRange(id, from, Math.max(from, to)),
   );
   const { revision, results } = await store.read([...requests, ...beside]);
   return {
@@ -70,7 +70,7 @@ export async function readMessage(
 }
 
 export function decodeMessage({ key, value, revision }: Entry): StoredMessage {
-  const record = records.message.decode(value);
+  const record = tables.message.decode(value);
   return { seq: decodeKey(key)[3] as number, record, revision, appended: record.appended ?? revision };
 }
 
@@ -79,6 +79,6 @@ export function putMessage(id: string, seq: number, record: MessageRecord): Put 
   const isPlain = replyTo === 0 && forwardedFrom === null && editTime === 0 && files.length === 0;
   // Use the oldest version that can hold the message, because older programs may read it.
   const untyped = record.thread > 0 || record.title !== '' ? 4 : isPlain ? (isGroupId(id) ? 2 : 1) : 3;
-  const value = records.message.encode(record, record.teams ? 6 : record.content ? 5 : untyped);
-  return { type: 'put', key: keys.message(id, seq), value };
+  const value = tables.message.encode(record, record.teams ? 6 : record.content ? 5 : untyped);
+  return { type: 'put', key: tables.message.key(id, seq), value };
 }

@@ -1,12 +1,13 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
-import { intersection } from '../records/readable-ranges.js';
-import type { Readable } from '../records/readable-ranges.js';
-import { threadRecords } from '../records/thread-records.js';
-import type { ReplyRecord } from '../records/thread-records.js';
+import { intersection } from '../tables/readable-ranges.js';
+import type { Readable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
+import type { ReplyRecord } from '../tables/thread-tables.js';
+import { threadTables } from '../tables/thread-tables.js';
 import { readAll, readRange } from '../store-access/read-all.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
+import { threadKeys } from '../tables/thread-keys.js';
 
 export type Reply = ReplyRecord & { readonly seq: number };
 
@@ -68,7 +69,7 @@ export async function repliesAmong(
   root: number,
   seqs: readonly number[],
 ): Promise<Reply[]> {
-  const requests = seqs.map((seq) => ({ key: threadKeys.answer(id, root, seq) }));
+  const requests = seqs.map((seq) => ({ key: tables.answer.key(id, root, seq) }));
   return (await readAll(store, requests)).flat().map(toAnswer);
 }
 
@@ -78,10 +79,10 @@ export async function readFollowers(
   id: string,
   root: number,
 ): Promise<Set<number>> {
-  const rows = await readRange(store, threadKeys.followers(id, root));
+  const rows = await readRange(store, tables.follower.range(id, root));
   return new Set(rows.map(({ key }) => Number(decodeKey(key)[4])));
 }
 
 function toAnswer({ key, value }: Entry): Reply {
-  return { ...threadRecords.answer.decode(value), seq: Number(decodeKey(key)[4]) };
+  return { ...threadTables.answer.decode(value), seq: Number(decodeKey(key)[4]) };
 }

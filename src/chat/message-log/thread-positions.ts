@@ -3,10 +3,11 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, Key, ReadRequest, Store } from '../../storage/kv/store.js';
-import { fromDeltas, toDeltas } from '../records/deltas.js';
-import { threadRecords } from '../records/thread-records.js';
+import { fromDeltas, toDeltas } from '../tables/deltas.js';
+import { tables } from '../tables/tables.js';
+import { threadTables } from '../tables/thread-tables.js';
 import { readRange } from '../store-access/read-all.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
+import { threadKeys } from '../tables/thread-keys.js';
 
 /** A merged row covers this many message numbers. It fits into a value even if each begins a thread. Part of the format. */
 const blockSize = 4_096;
@@ -20,15 +21,15 @@ function blockOf(root: number): number {
 
 /** The merged row that the position in this thread belongs into. */
 export function mergedKeyOf(accountId: string, id: string, root: number): Key {
-  return threadKeys.mergedPositions(accountId, id, blockOf(root));
+  return tables.mergedPositions.key(accountId, id, blockOf(root));
 }
 
 /** Requests for `decodePositions`. */
 export function positionRequests(accountId: string, id: string, roots: readonly number[]): ReadRequest[] {
   const blocks = [...new Set(roots.map(blockOf))];
   return [
-    ...roots.map((root) => ({ key: threadKeys.position(accountId, id, root) })),
-    ...blocks.map((block) => ({ key: threadKeys.mergedPositions(accountId, id, block) })),
+    ...roots.map((root) => ({ key: tables.position.key(accountId, id, root) })),
+    ...blocks.map((block) => ({ key: tables.mergedPositions.key(accountId, id, block) })),
   ];
 }
 
@@ -43,7 +44,7 @@ export function positionRanges(
     threadKeys.positions(accountId, id, from, to),
     {
       start: mergedKeyOf(accountId, id, from),
-      end: threadKeys.mergedPositions(accountId, id, blockOf(to - 1) + 1),
+      end: tables.mergedPositions.key(accountId, id, blockOf(to - 1) + 1),
     },
   ];
 }
@@ -56,9 +57,9 @@ export function decodePositions(entries: readonly Entry[]): Positions {
   };
   for (const { key, value } of entries) {
     const [, , kind, , number] = decodeKey(key);
-    if (kind === 'tp') note(Number(number), threadRecords.position.decode(value).readSeq);
+    if (kind === 'tp') note(Number(number), threadTables.position.decode(value).readSeq);
     else {
-      const { roots, distances } = threadRecords.mergedPositions.decode(value);
+      const { roots, distances } = threadTables.mergedPositions.decode(value);
       fromDeltas(roots).forEach((root, i) => note(root, root + (distances[i] ?? 0)));
     }
   }
@@ -68,7 +69,7 @@ export function decodePositions(entries: readonly Entry[]): Positions {
 /** The value of a merged row. */
 export function encodePositions(positions: Positions): Uint8Array {
   const pairs = sorted(positions);
-  return threadRecords.mergedPositions.encode({
+  return threadTables.mergedPositions.encode({
     roots: toDeltas(pairs.map(([root]) => root)),
     distances: pairs.map(([root, seq]) => seq - root),
   });
@@ -80,10 +81,7 @@ export async function readAllPositions(
   accountId: string,
   id: string,
 ): Promise<[root: number, readSeq: number][]> {
-  const [single, merged] = [
-    threadKeys.positions(accountId, id),
-    threadKeys.allMergedPositions(accountId, id),
-  ];
+  const [single, merged] = [threadKeys.positions(accountId, id), tables.mergedPositions.range(accountId, id)];
   let { results } = await store.read([single, merged]);
   if (results.some(({ length }) => length >= limits.readEntries))
     results = [await readRange(store, single), await readRange(store, merged)];

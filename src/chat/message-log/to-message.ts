@@ -1,6 +1,6 @@
 import type { GroupEvent, Member, MemberRole, Mention, Message } from '../context/types.js';
-import { toFile } from '../records/attached-file.js';
-import type { MessageRecord } from '../records/records.js';
+import { toFile } from '../tables/attached-file.js';
+import type { MessageRecord } from '../tables/tables.js';
 import type { MemberLookup } from './member-lookup.js';
 import { contentIn, toContent } from './message-content.js';
 

@@ -3,7 +3,7 @@
 import type { Content, PollTally } from '../../model/content/content.js';
 import { voteEmoji } from '../../model/content/fallback.js';
 import type { Message, Reaction } from '../context/types.js';
-import type { StoredContent } from '../records/stored-content.js';
+import type { StoredContent } from '../tables/stored-content.js';
 
 /** The first ten keys are the emoji under which version 0.3 stores votes. The others are the ids themselves. */
 export function voteKey(optionId: number): string {

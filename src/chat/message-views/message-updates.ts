@@ -1,4 +1,4 @@
-import { peopleInContent } from '../records/stored-content.js';
+import { peopleInContent } from '../tables/stored-content.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Change, Store } from '../../storage/kv/store.js';
 import type { EventBody } from '../context/types.js';
@@ -14,12 +14,11 @@ import {
   voteKey,
   withReactions,
 } from '../message-log/votes.js';
-import type { AnnotationRecord } from '../records/change-records.js';
-import { records } from '../records/records.js';
-import type { HeadRecord, MessageRecord } from '../records/records.js';
+import type { AnnotationRecord } from '../tables/change-tables.js';
+import type { HeadRecord, MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { readRange } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
-import type { Partition } from '../store-keys/partition.js';
+import type { Partition } from '../tables/partition-of.js';
 
 /** A message that a commit has changed, with the details from other rows of the commit. */
 export type MessageUpdate = {
@@ -80,12 +79,12 @@ export class MessageUpdates {
     if (kind === 'r') {
       const reaction = { emoji: String(second), accountId: String(accountId) };
       if (change.type === 'delete') update.reacted.push(reaction);
-      else update.reacted.push({ ...reaction, number: records.reaction.decode(change.value).number });
+      else update.reacted.push({ ...reaction, number: tables.reaction.decode(change.value).number });
     }
     if (change.type === 'delete') return;
-    if (kind === 'e') update.annotation = records.annotation.decode(change.value);
+    if (kind === 'e') update.annotation = tables.annotation.decode(change.value);
     if (kind === 'm') {
-      const record = records.message.decode(change.value);
+      const record = tables.message.decode(change.value);
       // Without a text, the same commit has deleted the message, which has its own log entry.
       if (record.text !== null) update.record = record;
     }
@@ -139,7 +138,7 @@ export async function readReactors(
   seq: number,
 ): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const reactors = new Map<string, Set<string>>();
-  for (const { key } of await readRange(store, keys.reactions(id, seq))) {
+  for (const { key } of await readRange(store, tables.reaction.range(id, seq))) {
     const [, , , , emoji, , accountId] = decodeKey(key).map(String);
     const own = reactors.get(accountId ?? '') ?? new Set();
     reactors.set(accountId ?? '', own.add(emoji ?? ''));

@@ -9,8 +9,9 @@ import { decodeMessage } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { withReactions } from '../message-log/votes.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { keys, reactedRange } from '../store-keys/keys.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
+import { reactedRange } from '../tables/key-ranges.js';
 
 /** Number of messages per read. Each needs four requests. */
 const together = 100;
@@ -64,9 +65,9 @@ export class MessageViews {
       const { results } = await this.store.read([
         ...about,
         ...part.flatMap((seq): ReadRequest[] => [
-          { key: keys.message(id, seq) },
-          { key: keys.annotation(id, seq) },
-          { key: keys.hidden(accountId, id, seq) },
+          { key: tables.message.key(id, seq) },
+          { key: tables.annotation.key(id, seq) },
+          { key: tables.hidden.key(accountId, id, seq) },
           reactedRange(id, accountId, seq, seq + 1),
         ]),
       ]);

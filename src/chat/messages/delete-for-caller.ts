@@ -6,9 +6,8 @@ import { encodeEntry, encodeGroupEntry } from '../membership/conversation-entrie
 import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 
 /** Deletes messages for the caller only: all of them or none. */
 export async function deleteForCaller(
@@ -18,7 +17,7 @@ export async function deleteForCaller(
   seqs: readonly number[],
 ): Promise<void> {
   const { id, kind, self } = access;
-  const entryKey = kind === 'group' ? keys.groupEntry(accountId, id) : keys.entry(accountId, id);
+  const entryKey = kind === 'group' ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id);
   await optimistically(async () => {
     const profile = await callerProfile(store, accountId);
     const { messages } = await readMessages(
@@ -27,7 +26,7 @@ export async function deleteForCaller(
     );
     const own = await store.read([
       { key: entryKey },
-      ...seqs.map((seq) => ({ key: keys.hidden(accountId, id, seq) })),
+      ...seqs.map((seq) => ({ key: tables.hidden.key(accountId, id, seq) })),
     ]);
     const entry = own.results[0]?.[0];
     if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
@@ -40,8 +39,8 @@ export async function deleteForCaller(
     if (fresh.length === 0) return true;
     const marks = fresh.map(({ seq, record }) => ({
       type: 'put' as const,
-      key: keys.hidden(accountId, id, seq),
-      value: records.hidden.encode({ own: record.sender === self }),
+      key: tables.hidden.key(accountId, id, seq),
+      value: tables.hidden.encode({ own: record.sender === self }),
     }));
     const value = kind === 'group' ? ofGroup(entry, fresh) : ofTwo(entry, fresh, self);
     return applied(
@@ -56,13 +55,13 @@ export async function deleteForCaller(
 
 /** The new entry of a direct conversation. It also counts how many unread messages are hidden. */
 function ofTwo({ value }: Entry, fresh: readonly StoredMessage[], self: number): Uint8Array {
-  const entry = records.entry.decode(value);
+  const entry = tables.entry.decode(value);
   const unread = fresh.filter(({ seq, record }) => record.sender !== self && seq > entry.readSeq);
   return encodeEntry({ ...entry, hiddenUnread: entry.hiddenUnread + unread.length });
 }
 
 function ofGroup({ value }: Entry, fresh: readonly StoredMessage[]): Uint8Array {
-  const entry = records.groupEntry.decode(value);
+  const entry = tables.groupEntry.decode(value);
   const lastHidden = Math.max(entry.lastHidden, ...fresh.map(({ seq }) => seq));
   return encodeGroupEntry({ ...entry, lastHidden });
 }

@@ -13,10 +13,9 @@ import { isTeamName, readTeams, teamInGroup, toTeam } from '../people/team-looku
 import { foldUsername } from '../people/username.js';
 import type { Writer } from '../people/usernames.js';
 import type { PresenceTracker } from '../presence/presence-tracker.js';
-import { records } from '../records/records.js';
-import type { TeamRecord } from '../records/team-records.js';
+import { tables } from '../tables/tables.js';
+import type { TeamRecord } from '../tables/team-tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 
 /**
  * Finds out whom a message in a group mentions. `@here` means the members who are online. That is not stored
@@ -66,11 +65,11 @@ export class MentionResolver {
     if (guest && !isBot(folded)) return [];
     // Known people need no quorum read. Any other name does: another node may just have created or changed the team.
     const possible = names.filter(isTeamName);
-    const requests = possible.map((name) => ({ key: keys.account(name) }));
+    const requests = possible.map((name) => ({ key: tables.account.key(name) }));
     const rows = await withLocalReads(async () => readAll(this.store, requests));
     const others = possible.filter((_, i) => {
       const entry = rows[i]?.[0];
-      return !entry || records.account.decode(entry.value).state !== 'active';
+      return !entry || tables.account.decode(entry.value).state !== 'active';
     });
     return readTeams(this.store, others);
   }

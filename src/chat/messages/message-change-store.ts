@@ -29,12 +29,11 @@ import { PageBuilder } from '../paging/page-builder.js';
 import { Paging } from '../paging/paging.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames, Writer } from '../people/usernames.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { MessageRecord } from '../records/records.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import type { MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
-import { emojiKeys } from '../store-keys/emoji-keys.js';
-import { keys, reactorRange } from '../store-keys/keys.js';
+import { reactorRange } from '../tables/key-ranges.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { EditOperation } from '../writer/forwarding/operation.js';
 import { botButtons } from './bot-buttons.js';
@@ -112,16 +111,16 @@ export class MessageChangeStore implements MessageChanges {
     const { access, results } = await this.accesses.read(
       caller,
       id,
-      [{ key: keys.message(id, seq) }, keys.versions(id, seq)],
+      [{ key: tables.message.key(id, seq) }, tables.version.range(id, seq)],
       previewFor(caller),
     );
     const [[entry] = [], versions = []] = results;
     if (!entry || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-    const { text, createTime, editTime, event } = records.message.decode(entry.value);
+    const { text, createTime, editTime, event } = tables.message.decode(entry.value);
     if (text === null) throw new ChatError('MESSAGE_DELETED');
     if (event !== '') throw new ChatError('EVENT_NOT_CHANGEABLE');
     const earlier = versions.map(({ value }): MessageVersion => {
-      const version = records.version.decode(value);
+      const version = tables.version.decode(value);
       return { text: version.text, createTime: version.time };
     });
     return [...earlier, { text, createTime: editTime || createTime }];
@@ -136,7 +135,7 @@ export class MessageChangeStore implements MessageChanges {
     const name = nameInShortcode(emoji);
     // A reaction can be taken back after its emoji was removed.
     if (name !== undefined && !remove) {
-      const { results } = await this.context.store.read([{ key: emojiKeys.emoji(name) }]);
+      const { results } = await this.context.store.read([{ key: tables.emoji.key(name) }]);
       if (!results[0]?.[0]) throw new ChatError('EMOJI_INVALID');
     }
     const typed = isVoteKey(emoji) && (await this.storesContent());
@@ -163,11 +162,11 @@ export class MessageChangeStore implements MessageChanges {
     const { results } = await this.accesses.read(
       caller,
       id,
-      [{ key: keys.annotation(id, seq) }],
+      [{ key: tables.annotation.key(id, seq) }],
       previewFor(caller),
     );
     const [[stored] = []] = results;
-    const optionIds = stored && records.annotation.decode(stored.value).optionIds;
+    const optionIds = stored && tables.annotation.decode(stored.value).optionIds;
     const key = keyOfEmoji(emoji, optionIds);
     const page = await this.listByKey(caller, request, key);
     return emojiOfKey(key, optionIds) === emoji ? page : { items: [], nextPageToken: '' };
@@ -199,22 +198,22 @@ export class MessageChangeStore implements MessageChanges {
     const [order, accountId] = paging.position ?? [];
     const after =
       order !== undefined && accountId !== undefined
-        ? keyAfter(keys.reaction(id, seq, key, order, accountId))
+        ? keyAfter(tables.reaction.key(id, seq, key, order, accountId))
         : start;
     const { access, results } = await this.accesses.read(
       caller,
       id,
-      [{ key: keys.message(id, seq) }, { start: after, end, limit: paging.size + 1 }],
+      [{ key: tables.message.key(id, seq) }, { start: after, end, limit: paging.size + 1 }],
       previewFor(caller),
     );
     const [[message] = [], rows = []] = results;
     if (!message || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-    const record = records.message.decode(message.value);
+    const record = tables.message.decode(message.value);
     // The reactions of a deleted message may remain for a moment.
     if (record.text === null) return { items: [], nextPageToken: '' };
     check?.(record);
     const page = rows.slice(0, paging.size);
-    const numbers = page.map(({ value }) => records.reaction.decode(value).number);
+    const numbers = page.map(({ value }) => tables.reaction.decode(value).number);
     const people = await this.accesses.membersIn(access, [], numbers);
     const last = page.at(-1);
     const blocked = await this.ignored.blocks.by(caller.accountId);

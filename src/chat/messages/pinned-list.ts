@@ -2,9 +2,8 @@ import { checkConversationId } from '../context/ids.js';
 import type { Caller, Message } from '../context/types.js';
 import { eachUnlessUnreadable } from '../errors/unreadable-pack.js';
 import type { Accesses } from '../membership/access.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
 import type { PinnedMessage, ReadablePinned } from './message-changes.js';
 
 type ReadMessages = (caller: Caller, id: string, seqs: readonly number[]) => Promise<readonly Message[]>;
@@ -42,17 +41,17 @@ export class PinnedList {
     seqs: readonly number[],
   ): Promise<readonly number[]> {
     if (seqs.length === 0) return [];
-    const marks = seqs.map((seq) => ({ key: keys.hidden(caller.accountId, id, seq) }));
+    const marks = seqs.map((seq) => ({ key: tables.hidden.key(caller.accountId, id, seq) }));
     const { results } = await this.accesses.read(caller, id, marks);
     return seqs.filter((_, i) => !results[i]?.[0]);
   }
 
   private async pinsOf(caller: Caller, id: string): Promise<Pins> {
     checkConversationId(id);
-    const { access, results } = await this.accesses.read(caller, id, [{ key: keys.pins(id) }]);
+    const { access, results } = await this.accesses.read(caller, id, [{ key: tables.pins.key(id) }]);
     const [[stored] = []] = results;
     if (!stored) return new Map();
-    const { seqs, people } = records.pins.decode(stored.value);
+    const { seqs, people } = tables.pins.decode(stored.value);
     const names = await this.accesses.membersIn(access, [], people);
     const pins = seqs.map((seq, i) => [seq, names(people[i] ?? 0).username] as const);
     return new Map(pins.filter(([seq]) => isReadable(access.readable, seq)).sort(([a], [b]) => b - a));

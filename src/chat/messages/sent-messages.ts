@@ -2,9 +2,8 @@ import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
 import { readMessages } from '../message-log/message-log.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { readRecord } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 
 const together = 100;
@@ -20,10 +19,12 @@ export class SentMessages {
   async numberOf(accountId: string, folded: string, id: string): Promise<number | undefined> {
     const { store } = this.context;
     if (isGroupId(id)) {
-      const member = await readRecord(store, keys.member(id, folded), records.member);
+      const member = await readRecord(store, tables.member.key(id, folded), tables.member);
       return member?.record.accountId === accountId ? member.record.number : undefined;
     }
-    const at = (await readRecord(store, keys.info(id), records.info))?.record.memberIds.indexOf(accountId);
+    const at = (await readRecord(store, tables.info.key(id), tables.info))?.record.memberIds.indexOf(
+      accountId,
+    );
     return at === undefined || at < 0 ? undefined : at;
   }
 

@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import { BucketFailure, UnreadablePack } from '../errors/unreadable-pack.js';
 import type { PackFiles } from './pack-files.js';
-import type { PackRecord } from './pack-records.js';
+import type { PackRecord } from './pack-tables.js';
 
 /** Milliseconds. A request has time to finish afterwards, whereas a failing bucket is retried for 20 s. */
 const timeout = 2_000;

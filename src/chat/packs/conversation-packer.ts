@@ -4,12 +4,13 @@ import type { Store } from '../../storage/kv/store.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
 import { readRange } from '../store-access/read-all.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
-import { messageRange } from '../store-keys/keys.js';
+import { messageRange } from '../tables/key-ranges.js';
 import { PackFence } from './pack-fence.js';
 import type { PackFiles } from './pack-files.js';
-import { firstIn, messageSeries, numberOf, packKeys, packOf, packSize } from './pack-keys.js';
+import { firstIn, messageSeries, numberOf, packOf, packSize } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 import { emptyMark, indexName, readMark } from './pack-mark.js';
+import { packTables } from './pack-tables.js';
 import type { SideRange } from './side-keys.js';
 import { collectSideRows, lastOldTurn, scanSideRows } from './side-scan.js';
 import { SideUpdate } from './side-update.js';
@@ -94,7 +95,7 @@ export class ConversationPacker {
       const window = { axis, from, to: Math.min(last, base + stride) };
       if (!(await fence.raise({ [axis]: window.to }))) return false;
       const found = await collectSideRows(store, this.id, window, rest);
-      const cleared = decodeRanges(await readRange(store, packKeys.rangeTombstones(this.id)));
+      const cleared = decodeRanges(await readRange(store, packTables.rangeTombstone.range(this.id)));
       const numbers = [...found.keys(), ...(axis === 'seq' ? await this.dueByMessages(from, window.to) : [])];
       const changesOf = (number: number) => ({ fence, axis, number, rows: found.get(number) ?? [], cleared });
       if (!(await this.writePacks(numbers, changesOf))) return false;
@@ -134,7 +135,8 @@ export class ConversationPacker {
   /** A pack of turns has no file: at most 2,048 short rows always fit into its index. */
   private async writeTurns(number: number, side: SideUpdate): Promise<boolean> {
     const { store, files } = this.dependencies;
-    const [[index] = []] = (await store.read([{ key: packKeys.index(this.id, 'turn', number) }])).results;
+    const [[index] = []] = (await store.read([{ key: packTables.index.key(this.id, 'turn', number) }]))
+      .results;
     await side.prepare(files, index);
     if (side.isFileChanged) throw new StoreError('CORRUPT', 'the stored activities of threads are too long');
     if (side.isIndexChanged && !(await side.commit())) return false;
@@ -145,7 +147,7 @@ export class ConversationPacker {
   /** Removes their rows from all packs, and then the tombstones themselves. */
   private async foldRangeTombstones(fence: PackFence): Promise<boolean> {
     const { id } = this;
-    const all = packKeys.rangeTombstones(id);
+    const all = packTables.rangeTombstone.range(id);
     const rows = await readRange(this.dependencies.store, all);
     const last = rows.at(-1);
     if (!last) return true;

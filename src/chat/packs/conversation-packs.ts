@@ -4,9 +4,8 @@ import { limits } from '../../storage/kv/limits.js';
 import type { Entry, KeyRange, ReadRequest, Store } from '../../storage/kv/store.js';
 import { readRange } from '../store-access/read-all.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
-import { packKeys } from './pack-keys.js';
-import { packRecords, chunksOf } from './pack-records.js';
-import type { PackRecord } from './pack-records.js';
+import { chunksOf, packTables } from './pack-tables.js';
+import type { PackRecord } from './pack-tables.js';
 
 /** All files of one conversation's packs. */
 export type ConversationPacks = {
@@ -18,9 +17,9 @@ export type ConversationPacks = {
 
 /** A file that existed before the call and is or becomes a pack is in the result, even if that needs several reads. */
 export async function readPacks(store: Pick<Store, 'read'>, id: string): Promise<ConversationPacks> {
-  const ranges = [packKeys.allLoose(id), packKeys.packs(id)] as const;
+  const ranges = [packTables.loose.range(id), packTables.pack.range(id)] as const;
   const [loose = [], packs = []] = (await store.read(ranges)).results;
-  const decode = (rows: readonly Entry[]) => rows.map(({ value }) => packRecords.pack.decode(value));
+  const decode = (rows: readonly Entry[]) => rows.map(({ value }) => packTables.pack.decode(value));
   if (loose.length < limits.readEntries) return { loose, packs: decode(await all(store, ranges[1], packs)) };
   // A file is loose before it is a pack, so the packs have to be read last.
   return { loose: await all(store, ranges[0], loose), packs: decode(await readRange(store, ranges[1])) };

@@ -1,10 +1,9 @@
 import type { Check, Put, Revision, Store, Write } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
-import { packKeys } from './pack-keys.js';
 import { decodeMark, emptyMark } from './pack-mark.js';
-import { packRecords } from './pack-records.js';
-import type { MarkRecord, Watermark } from './pack-records.js';
+import type { MarkRecord, Watermark } from './pack-tables.js';
+import { packTables } from './pack-tables.js';
 
 /** How often a commit begins again because a range tombstone has changed the mark. */
 const attempts = 20;
@@ -63,7 +62,7 @@ export class PackFence {
     writes: readonly Write[],
     change: (mark: MarkRecord) => MarkRecord,
   ): Promise<boolean> {
-    const key = packKeys.mark(this.id);
+    const key = packTables.mark.key(this.id);
     let tried: Revision | null | undefined;
     for (let i = 0; i < attempts && !this.isLost; i += 1) {
       const before = decodeMark((await this.store.read([{ key }])).results[0]?.[0]);
@@ -71,7 +70,7 @@ export class PackFence {
       if (revision === tried) break;
       tried = revision;
       const mark = change(before?.record ?? emptyMark);
-      const put: Put = { type: 'put', key, value: packRecords.mark.encode(mark) };
+      const put: Put = { type: 'put', key, value: packTables.mark.encode(mark) };
       if (!(await this.commit([...checks, { key, revision }], [...writes, put]))) continue;
       this.watermark = mark;
       return true;
@@ -81,5 +80,5 @@ export class PackFence {
 }
 
 function fenceRow(id: string, watermark: Watermark): Put {
-  return { type: 'put', key: packKeys.fence(id), value: packRecords.fence.encode(watermark) };
+  return { type: 'put', key: packTables.fence.key(id), value: packTables.fence.encode(watermark) };
 }

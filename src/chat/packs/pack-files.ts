@@ -1,15 +1,15 @@
 import { LRUCache } from 'lru-cache';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
+import { contentOf } from '../../storage/blobs/read-content.js';
 import { Semaphore } from '../concurrency/semaphore.js';
 import { UnreadablePack } from '../errors/unreadable-pack.js';
-import { contentOf } from '../files/stored-file.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { decodeBlock } from './pack-block.js';
 import type { PackedRow } from './pack-block.js';
 import { messageSeries, seriesBlocks } from './pack-keys.js';
-import { chunksOf, sizeOf } from './pack-records.js';
-import type { PackRecord } from './pack-records.js';
+import { chunksOf, sizeOf } from './pack-tables.js';
+import type { PackRecord } from './pack-tables.js';
 
 /** Memory for decompressed blocks: some 50,000 usual messages. */
 const cacheBytes = 16 * 1_024 * 1_024;
@@ -103,8 +103,8 @@ async function rowsIn(pack: PackRecord, index: number, bytes: Uint8Array): Promi
 /** Only a message that was rewritten has a revision in its record. */
 function asOld(value: Uint8Array): Uint8Array {
   try {
-    const record = records.message.decode(value);
-    return record.appended ? records.message.encode({ ...record, appended: 0 }) : value;
+    const record = tables.message.decode(value);
+    return record.appended ? tables.message.encode({ ...record, appended: 0 }) : value;
   } catch {
     // Whoever reads this message is told that it is damaged. The others in its block are not.
     return value;

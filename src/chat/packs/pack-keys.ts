@@ -1,6 +1,6 @@
 import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange, ReadRequest } from '../../storage/kv/store.js';
-import { senderBlock } from '../records/sender-blocks.js';
+import { senderBlock } from '../tables/sender-blocks.js';
 
 /** Pack n has the messages from n * packSize + 1 on. A part of the stored format. */
 export const packSize = 2_048;
@@ -8,22 +8,7 @@ export const packSize = 2_048;
 /** What the anchor of a side row counts: messages, or the turns of threads. Each axis has its own packs. */
 export type Axis = 'seq' | 'turn';
 
-export const packKeys = {
-  /** Before all other rows of packs, so that the deletion of a conversation stops the packer first. */
-  fence: (conversationId: string): Key => encodeKey(['c', conversationId, 'lf']),
-  mark: (conversationId: string): Key => encodeKey(['c', conversationId, 'lm']),
-  index: (conversationId: string, axis: Axis, number: number): Key =>
-    encodeKey(['c', conversationId, 'lr', axis, number]),
-  rangeTombstone: (conversationId: string, number: number): Key =>
-    encodeKey(['c', conversationId, 'lv', number]),
-  rangeTombstones: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'lv']),
-  pack: (conversationId: string, number: number): Key => encodeKey(['c', conversationId, 'lp', number]),
-  packs: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'lp']),
-  loose: (conversationId: string, fileId: string): Key => encodeKey(['c', conversationId, 'll', fileId]),
-  allLoose: (conversationId: string): KeyRange => rangeOf(['c', conversationId, 'll']),
-  packable: (): Key => encodeKey(['z', 'packable']),
-  totals: (): Key => encodeKey(['z', 'packs']),
-};
+export const packKeys = {};
 
 /** Rows of a conversation that are numbered without gaps, and go into packs. A part of the stored format. */
 export type Series = {

@@ -1,10 +1,9 @@
 import type { Entry, ReadOptions, Store } from '../../storage/kv/store.js';
 import { storedRecord } from '../store-access/optimistic.js';
 import type { Stored } from '../store-access/optimistic.js';
-import { packKeys } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
-import { packRecords } from './pack-records.js';
-import type { MarkRecord, Watermark } from './pack-records.js';
+import type { MarkRecord, Watermark } from './pack-tables.js';
+import { packTables } from './pack-tables.js';
 import type { SideRange } from './side-keys.js';
 
 export type Mark = Stored<MarkRecord>;
@@ -22,7 +21,7 @@ export const emptyMark: MarkRecord = {
 const maxRewritten = 16;
 
 export function decodeMark(entry: Entry | undefined): Mark | undefined {
-  return storedRecord(entry, packRecords.mark);
+  return storedRecord(entry, packTables.mark);
 }
 
 export async function readMark(
@@ -30,7 +29,7 @@ export async function readMark(
   id: string,
   options?: ReadOptions,
 ): Promise<Mark | undefined> {
-  return decodeMark((await store.read([{ key: packKeys.mark(id) }], options)).results[0]?.[0]);
+  return decodeMark((await store.read([{ key: packTables.mark.key(id) }], options)).results[0]?.[0]);
 }
 
 /** Whether packs may have rows of this range, now or before the watermark rises again. */

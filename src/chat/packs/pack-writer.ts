@@ -17,10 +17,10 @@ import { decodeBlock, encodeBlock } from './pack-block.js';
 import type { PackedRow } from './pack-block.js';
 import type { PackFiles } from './pack-files.js';
 import { blockOf, endOf, firstIn, messageSeries, numberOf } from './pack-keys.js';
-import { packKeys, rowKey, senderSeries } from './pack-keys.js';
+import { rowKey, senderSeries } from './pack-keys.js';
 import type { Series } from './pack-keys.js';
-import { packRecords, chunkNames, sizeOf } from './pack-records.js';
-import type { PackRecord } from './pack-records.js';
+import { chunkNames, packTables, sizeOf } from './pack-tables.js';
+import type { PackRecord } from './pack-tables.js';
 import type { SideUpdate } from './side-update.js';
 
 /** Number of rows in a read, and in a commit of step 4. Sends wait for such a commit, so it has to be short. */
@@ -62,13 +62,13 @@ export class PackWriter {
   async write(id: string, number: number, upTo: number, side?: SideUpdate): Promise<Growth | undefined> {
     const { store, files } = this.parts;
     // Read the pack first. If the store lets go of a row after this, the pack has changed too, and step 3 fails.
-    const key = packKeys.pack(id, number);
+    const key = packTables.pack.key(id, number);
     const [[row] = [], [index] = []] = (
-      await store.read([{ key }, { key: packKeys.index(id, 'seq', number) }])
+      await store.read([{ key }, { key: packTables.index.key(id, 'seq', number) }])
     ).results;
     // The schema has risen meanwhile.
     if (index && !side) return undefined;
-    const before = storedRecord(row, packRecords.pack);
+    const before = storedRecord(row, packTables.pack);
     const first = firstIn(messageSeries, number);
     const known = before?.record.last ?? first - 1;
     const last = Math.max(known, Math.min(upTo, firstIn(messageSeries, number + 1) - 1));
@@ -100,8 +100,7 @@ export class PackWriter {
     const writes = [{ type: 'delete' as const, key }];
     const { ok } = await store.commit({ reserve: true, checks: [{ key, revision }], writes });
     // What can't be deleted now is found by each node's reconciler.
-    if (ok)
-      await contents.remove(chunkNames(String(decodeKey(key)[3]), packRecords.loose.decode(value).size));
+    if (ok) await contents.remove(chunkNames(String(decodeKey(key)[3]), packTables.loose.decode(value).size));
   }
 
   private async readRows(id: string, series: Series, number: number, last: number): Promise<Entry[]> {
@@ -128,7 +127,7 @@ export class PackWriter {
     const { id, number, before, witness, side } = base;
     const { bytes, ends } = await this.encode(blocks, side?.fileBlocks ?? []);
     const fileId = Buffer.from(random(16)).toString('base64url');
-    const [key, loose] = [packKeys.pack(id, number), this.loose(id, fileId, bytes.length)];
+    const [key, loose] = [packTables.pack.key(id, number), this.loose(id, fileId, bytes.length)];
     const checks: Check[] = [
       { key, revision: before?.revision ?? null },
       ...(witness ? [{ key: witness.key, revision: witness.revision }] : []),
@@ -138,7 +137,7 @@ export class PackWriter {
     const pack = { last, fileId, ends, hashes: await this.put(fileId, bytes), restored: false };
     await rest();
     const writes: Write[] = [
-      { type: 'put', key, value: packRecords.pack.encode(pack) },
+      { type: 'put', key, value: packTables.pack.encode(pack) },
       { type: 'delete', key: loose.key },
       ...(before ? [this.loose(id, before.record.fileId, sizeOf(before.record))] : []),
     ];
@@ -191,8 +190,8 @@ export class PackWriter {
   }
 
   private loose(id: string, fileId: string, size: number): Put {
-    const value = packRecords.loose.encode({ size, time: this.parts.now() });
-    return { type: 'put', key: packKeys.loose(id, fileId), value };
+    const value = packTables.loose.encode({ size, time: this.parts.now() });
+    return { type: 'put', key: packTables.loose.key(id, fileId), value };
   }
 }
 

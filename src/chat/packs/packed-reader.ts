@@ -3,10 +3,10 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { Entry, ReadOptions, ReadRequest, Snapshot, Store } from '../../storage/kv/store.js';
 import { readAll } from '../store-access/read-all.js';
 import type { PackFiles } from './pack-files.js';
-import { blockOf, endOf, messageSeries, numberOf, packKeys, packOf, rowKey, rowsOf } from './pack-keys.js';
+import { blockOf, endOf, messageSeries, numberOf, packOf, rowKey, rowsOf } from './pack-keys.js';
 import type { Rows } from './pack-keys.js';
 import type { Mark } from './pack-mark.js';
-import { packRecords } from './pack-records.js';
+import { packTables } from './pack-tables.js';
 import { SideReader } from './side-reader.js';
 
 /** How often a read begins again because a pack was written in the middle of it. */
@@ -92,7 +92,7 @@ export class PackedReader implements Pick<Store, 'read'> {
     const packed: Entry[] = [];
     for (let at = from; at < to; at += series.perBlock - ((at - series.first) % series.perBlock)) {
       const row = packs.get(nameOf(id, packOf(series, at)));
-      const pack = row && packRecords.pack.decode(row.value);
+      const pack = row && packTables.pack.decode(row.value);
       if (!pack || at >= endOf(series, pack.last)) continue;
       for (const { number, revision, value } of await this.files.block(pack, blockOf(series, at))) {
         if (number >= from && number < to && !inStore.has(number))
@@ -127,7 +127,7 @@ function packRequests(wanted: readonly Rows[]): ReadonlyMap<string, ReadRequest>
   const requests = new Map<string, ReadRequest>();
   for (const { id, series, from, to } of wanted) {
     for (let pack = packOf(series, from); pack <= packOf(series, to - 1); pack += 1)
-      requests.set(nameOf(id, pack), { key: packKeys.pack(id, pack) });
+      requests.set(nameOf(id, pack), { key: packTables.pack.key(id, pack) });
   }
   return requests;
 }

@@ -19,11 +19,11 @@ import type {
   Write,
 } from '../../storage/kv/store.js';
 import type { PackFiles } from './pack-files.js';
-import { isFenceKey, packKeys } from './pack-keys.js';
+import { isFenceKey } from './pack-keys.js';
 import { decodeMark, reachesPacks } from './pack-mark.js';
 import type { Mark } from './pack-mark.js';
-import { packRecords } from './pack-records.js';
-import type { Watermark } from './pack-records.js';
+import type { Watermark } from './pack-tables.js';
+import { packTables } from './pack-tables.js';
 import { PackedReader } from './packed-reader.js';
 import { sideKindOf, sideRangeOf } from './side-keys.js';
 import type { SideRange } from './side-keys.js';
@@ -77,10 +77,12 @@ export class PackedStore implements Store {
     const others = commit.checks.filter((check) => !isSideCheck(check));
     const ranges = [...commit.writes.map(deletedBy), ...sideChecks.map(sideRangeOf)];
     const ids = [...new Set(ranges.flatMap((range) => range?.id ?? []))];
-    const keys = [...ids.map(packKeys.mark), ...sideChecks.map(({ key }) => key)].map((key) => ({ key }));
+    const keys = [...ids.map((id) => packTables.mark.key(id)), ...sideChecks.map(({ key }) => key)].map(
+      (key) => ({ key }),
+    );
     let marks: Marks = new Map(ids.map((id) => [id, this.marks.get(id)]));
     let guards = [...marks].map(([id, mark]): Check => ({
-      key: packKeys.mark(id),
+      key: packTables.mark.key(id),
       revision: mark?.revision ?? null,
     }));
     let failure: CommitResult | undefined;
@@ -138,10 +140,10 @@ function withTombstones(writes: readonly Write[], marks: Marks): Write[] {
     if (!mark || ranges.length === 0) continue;
     const lastTombstone = mark.record.lastTombstone + 1;
     const kinds = new Set([...mark.record.cleared, ...ranges.map(({ kind }) => kind.name)]);
-    const value = packRecords.mark.encode({ ...mark.record, lastTombstone, cleared: [...kinds] });
+    const value = packTables.mark.encode({ ...mark.record, lastTombstone, cleared: [...kinds] });
     all.push(
-      { type: 'put', key: packKeys.rangeTombstone(id, lastTombstone), value: encodeRanges(ranges) },
-      { type: 'put', key: packKeys.mark(id), value },
+      { type: 'put', key: packTables.rangeTombstone.key(id, lastTombstone), value: encodeRanges(ranges) },
+      { type: 'put', key: packTables.mark.key(id), value },
     );
   }
   return all;
@@ -156,7 +158,7 @@ function withoutPacking({ revision, changes }: ChangeBatch): ChangeBatch {
   const fences = new Map<unknown, Watermark>();
   for (const change of changes) {
     if (change.type === 'put' && isFenceKey(change.key))
-      fences.set(decodeKey(change.key)[1], packRecords.fence.decode(change.value));
+      fences.set(decodeKey(change.key)[1], packTables.fence.decode(change.value));
   }
   const shown = changes.flatMap((change): Change | [] => {
     const range = sideRangeOf(change);

@@ -11,8 +11,8 @@ import { conversationIds } from '../store-access/conversation-ids.js';
 import { ConversationPacker } from './conversation-packer.js';
 import { readPacks } from './conversation-packs.js';
 import type { PackFiles } from './pack-files.js';
-import { messageSeries, packKeys, rowsOf } from './pack-keys.js';
-import { packRecords, sizeOf } from './pack-records.js';
+import { messageSeries, rowsOf } from './pack-keys.js';
+import { packTables, sizeOf } from './pack-tables.js';
 import { PackWriter } from './pack-writer.js';
 import { readImport } from './packable-import.js';
 import type { PackingOptions } from './packing-options.js';
@@ -143,9 +143,9 @@ export class Packer {
   /** Returns false if a pack could not be written because something has changed meanwhile. */
   private async visit(id: string): Promise<boolean> {
     const { store } = this.context;
-    const count = await store.count(packKeys.packs(id));
+    const count = await store.count(packTables.pack.range(id));
     const pack =
-      count > 0 ? await readRecord(store, packKeys.pack(id, count - 1), packRecords.pack) : undefined;
+      count > 0 ? await readRecord(store, packTables.pack.key(id, count - 1), packTables.pack) : undefined;
     const packer = await this.packerOf(id, pack?.record.last ?? 0);
     return !(await packer.isDue()) || packer.run();
   }
@@ -235,17 +235,17 @@ export class Packer {
   private isOver(loose: Uint8Array): boolean {
     const { keepReplaced = 6 * hour } = this.options;
     const now = confirmedTime(this.context);
-    return now > 0 && Math.abs(now - packRecords.loose.decode(loose).time) >= keepReplaced;
+    return now > 0 && Math.abs(now - packTables.loose.decode(loose).time) >= keepReplaced;
   }
 
   /** Writes only what has changed, so that an idle cluster writes nothing. */
   private async noteTotals(): Promise<void> {
     const { store } = this.context;
-    const key = packKeys.totals();
+    const key = packTables.totals.key();
     const waiting = [...this.waiting.values()].reduce((sum, count) => sum + count, 0);
-    const value = packRecords.totals.encode({ ...this.packed, waiting });
+    const value = packTables.totals.encode({ ...this.packed, waiting });
     const [[stored] = []] = (await store.read([{ key }])).results;
-    const before = stored?.value ?? packRecords.totals.encode({ messages: 0, bytes: 0, waiting: 0 });
+    const before = stored?.value ?? packTables.totals.encode({ messages: 0, bytes: 0, waiting: 0 });
     this.last.totals = performance.now();
     if (Buffer.compare(value, before) === 0) return;
     await store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });

@@ -3,7 +3,7 @@ import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
 import { readMessage } from '../message-log/message-log.js';
-import { urgentKeys } from '../store-keys/urgent-keys.js';
+import { tables } from '../tables/tables.js';
 import { packSize } from './pack-keys.js';
 
 /** Messages of this age are packed even if few have followed them. Most conversations never get long. */
@@ -53,7 +53,7 @@ export class PackingRule {
 
   /** An open urgent message must ring, escalate and be acknowledged while the bucket is down. */
   private async beforeUrgent(id: string, due: number): Promise<number> {
-    const [[open] = []] = (await this.store.read([{ ...urgentKeys.escalations(id), limit: 1 }])).results;
+    const [[open] = []] = (await this.store.read([{ ...tables.escalation.range(id), limit: 1 }])).results;
     if (!open) return due;
     const step = Math.min(this.step, oldStep);
     return Math.min(due, Math.floor((Number(decodeKey(open.key)[3]) - 1) / step) * step);

@@ -4,9 +4,8 @@ import type { ChatContext } from '../context/chat-context.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { BucketPackFiles } from './bucket-pack-files.js';
 import { PackFiles } from './pack-files.js';
-import { packKeys } from './pack-keys.js';
-import { packRecords } from './pack-records.js';
-import type { PackTotals } from './pack-records.js';
+import type { PackTotals } from './pack-tables.js';
+import { packTables } from './pack-tables.js';
 import { PackedStore } from './packed-store.js';
 import { Packer } from './packer.js';
 import type { PackingOptions } from './packing-options.js';
@@ -25,7 +24,7 @@ export class Packs {
   readonly packer: Packer;
   /** As in `ChatContext`. */
   readonly prioritize: ChatContext['prioritize'];
-  private readonly totalsKey = packKeys.totals();
+  private readonly totalsKey = packTables.totals.key();
   /** Revision of the totals that were last reported. */
   private told = 0;
 
@@ -67,14 +66,14 @@ export class Packs {
       const totals = batch.changes.find(
         ({ key }) => key[1] === 0x7a && Buffer.compare(key, this.totalsKey) === 0,
       );
-      if (totals?.type === 'put') this.tell(packRecords.totals.decode(totals.value), batch.revision);
+      if (totals?.type === 'put') this.tell(packTables.totals.decode(totals.value), batch.revision);
     } catch (error) {
       this.context.logger.warn({ err: error }, 'the row of a pack cannot be read');
     }
   }
 
   private async readTotals(): Promise<void> {
-    const stored = await readRecord(this.context.store, this.totalsKey, packRecords.totals);
+    const stored = await readRecord(this.context.store, this.totalsKey, packTables.totals);
     if (stored) this.tell(stored.record, stored.revision);
   }
 

@@ -6,8 +6,8 @@ import type { Entry } from '../../storage/kv/store.js';
 import { buildFilter, mayContain } from './bloom-filter.js';
 import type { PackFiles } from './pack-files.js';
 import { seriesBlocks } from './pack-keys.js';
-import { packRecords } from './pack-records.js';
-import type { PackRecord } from './pack-records.js';
+import type { PackRecord } from './pack-tables.js';
+import { packTables } from './pack-tables.js';
 import { decodeSideBlock, encodeSideBlock, sortRows } from './side-block.js';
 import type { SideRow } from './side-block.js';
 import { anchorOf, latin1, prefixOf, sideKey, sideKinds } from './side-keys.js';
@@ -49,7 +49,7 @@ export class SideIndex {
     value: Uint8Array,
     private readonly pack: PackRecord | undefined,
   ) {
-    const { blocks, filter, restored } = packRecords.index.decode(value);
+    const { blocks, filter, restored } = packTables.index.decode(value);
     this.blocks = intact(() =>
       (unpack(blocks) as StoredBlock[]).map(([kind, first, last, count, place]) => {
         return { kind, first: latin1(first), last: latin1(last), count, place };
@@ -109,7 +109,7 @@ export async function buildIndex(
   }
   const filter = buildFilter(prefixes);
   const valueNow = () =>
-    packRecords.index.encode({ blocks: encode(blocks.map(({ stored }) => stored)), filter, restored: false });
+    packTables.index.encode({ blocks: encode(blocks.map(({ stored }) => stored)), filter, restored: false });
   // MessagePack needs up to 3 bytes more for a place than for the 0 that stands there now.
   let room = Math.min(maxInlineBytes, limits.valueBytes - valueNow().length - 3 * blocks.length);
   const fileBlocks: Buffer[] = [];
@@ -123,9 +123,9 @@ export async function buildIndex(
 
 /** The value of an index whose pack has lost its file: only the inline blocks are left. */
 export function withoutFile(value: Uint8Array): Uint8Array {
-  const index = packRecords.index.decode(value);
+  const index = packTables.index.decode(value);
   const blocks = (unpack(index.blocks) as StoredBlock[]).filter((block) => typeof block[4] !== 'number');
-  return packRecords.index.encode({ ...index, blocks: encode(blocks) });
+  return packTables.index.encode({ ...index, blocks: encode(blocks) });
 }
 
 /** All side rows of a pack. Throws StoreError. */

@@ -11,9 +11,9 @@ import type {
   Store,
 } from '../../storage/kv/store.js';
 import type { PackFiles } from './pack-files.js';
-import { packKeys } from './pack-keys.js';
 import { decodeMark, reachesPacks, readMark } from './pack-mark.js';
 import type { Mark } from './pack-mark.js';
+import { packTables } from './pack-tables.js';
 import { sortRows } from './side-block.js';
 import type { SideRow } from './side-block.js';
 import { keyRangeOf, sideKey, sideRange, sideRangeOf, suffixOf } from './side-keys.js';
@@ -64,7 +64,7 @@ export class SideReader implements Pick<Store, 'read'> {
     const { id, kind } = range;
     const all = keyRangeOf(range);
     return untilFresh(options, async (fresh) => {
-      const { revision, results } = await this.store.read([all, { key: packKeys.mark(id) }], fresh);
+      const { revision, results } = await this.store.read([all, { key: packTables.mark.key(id) }], fresh);
       const [mark, near] = [decodeMark(results[1]?.[0]), { ...options, atLeast: revision }];
       const isRestRecent = (key: Key) =>
         !reachesPacks(sideRange(id, kind, suffixOf(kind, key), range.end), mark?.record);
@@ -106,7 +106,7 @@ export class SideReader implements Pick<Store, 'read'> {
       }),
     );
     const ids = [...new Set(wanted.map(({ range }) => range.id))];
-    const marks = ids.map((id) => ({ key: packKeys.mark(id) }));
+    const marks = ids.map((id) => ({ key: packTables.mark.key(id) }));
     const { revision, results: found } = await this.readMany([...all, ...marks], requests.length, options);
     const near = { ...options, atLeast: revision };
     const views = new Map<string, SideView>();

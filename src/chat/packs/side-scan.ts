@@ -2,9 +2,9 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
-import { threadRecords } from '../records/thread-records.js';
-import { latestFirst } from '../store-keys/keys.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
+import { threadTables } from '../tables/thread-tables.js';
+import { latestFirst } from '../tables/key-ranges.js';
+import { threadKeys } from '../tables/thread-keys.js';
 import { packSize } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 import type { SideRow } from './side-block.js';
@@ -111,7 +111,7 @@ export async function lastOldTurn(
     const [rows = []] = (await store.read([threadKeys.activities(id, after, after + limits.readEntries)]))
       .results;
     const recent = rows.findLast(
-      ({ value }) => !isTombstone(value) && threadRecords.activity.decode(value).seq > seq,
+      ({ value }) => !isTombstone(value) && threadTables.activity.decode(value).seq > seq,
     );
     if (recent) return turnOf(recent) - 1;
   }

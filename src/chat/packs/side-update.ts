@@ -1,10 +1,11 @@
 import type { Check, Entry, Write } from '../../storage/kv/store.js';
 import type { PackFence } from './pack-fence.js';
 import type { PackFiles } from './pack-files.js';
-import { packKeys, seriesBlocks } from './pack-keys.js';
+import { seriesBlocks } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 import { indexName, withRewritten } from './pack-mark.js';
-import type { PackRecord } from './pack-records.js';
+import type { PackRecord } from './pack-tables.js';
+import { packTables } from './pack-tables.js';
 import { sortRows } from './side-block.js';
 import { SideIndex, buildIndex } from './side-index.js';
 import type { RowsByKind } from './side-index.js';
@@ -62,7 +63,7 @@ export class SideUpdate {
     if (!index || Buffer.compare(value, index.value) !== 0)
       this.writes.push({
         type: 'put',
-        key: packKeys.index(fence.id, axis, number),
+        key: packTables.index.key(fence.id, axis, number),
         value,
         erase: index !== undefined,
       });

@@ -2,11 +2,10 @@ import { LRUCache } from 'lru-cache';
 import type { Entry, ReadOptions, ReadRequest, Revision, Store } from '../../storage/kv/store.js';
 import { readRange } from '../store-access/read-all.js';
 import type { PackFiles } from './pack-files.js';
-import { packKeys } from './pack-keys.js';
 import type { Axis } from './pack-keys.js';
 import { indexName, isUnchanged, readMark } from './pack-mark.js';
 import type { Mark } from './pack-mark.js';
-import { packRecords } from './pack-records.js';
+import { packTables } from './pack-tables.js';
 import { sortRows } from './side-block.js';
 import type { SideRow } from './side-block.js';
 import { SideIndex } from './side-index.js';
@@ -163,8 +162,9 @@ export class SideView {
   private load(axis: Axis, wanted: readonly number[]): void {
     const isMissing = (name: string) => !this.loading.has(name) && !this.cached(name);
     const numbers = wanted.filter((number) => isMissing(indexName(axis, number)));
-    const indexes = numbers.map((number) => ({ key: packKeys.index(this.id, axis, number) }));
-    const packs = axis === 'seq' ? numbers.map((number) => ({ key: packKeys.pack(this.id, number) })) : [];
+    const indexes = numbers.map((number) => ({ key: packTables.index.key(this.id, axis, number) }));
+    const packs =
+      axis === 'seq' ? numbers.map((number) => ({ key: packTables.pack.key(this.id, number) })) : [];
     const reading = this.store.read([...indexes, ...packs], this.options);
     for (const [i, number] of numbers.entries()) {
       const name = indexName(axis, number);
@@ -184,7 +184,7 @@ export class SideView {
     // Copied, because the values are views of the whole response.
     const index =
       row &&
-      new SideIndex(new Uint8Array(row.value), pack && packRecords.pack.decode(new Uint8Array(pack.value)));
+      new SideIndex(new Uint8Array(row.value), pack && packTables.pack.decode(new Uint8Array(pack.value)));
     const size = row ? 16 * itemBytes + row.value.length : itemBytes;
     this.cache.indexes.set(
       `${this.id} ${name}`,
@@ -212,7 +212,7 @@ export class SideView {
         return snapshot;
       },
     };
-    const ranges = decodeRanges(await readRange(monotonic, packKeys.rangeTombstones(id)));
+    const ranges = decodeRanges(await readRange(monotonic, packTables.rangeTombstone.range(id)));
     // Each commit that adds or removes a range tombstone writes the mark.
     if ((await readMark(monotonic, id))?.revision !== this.mark.revision) throw new StaleSnapshot(atLeast);
     cache.cleared.set(id, { revision: this.mark.revision, ranges });

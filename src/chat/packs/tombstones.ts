@@ -1,6 +1,6 @@
 import { pack, unpack } from 'msgpackr';
 import type { Entry } from '../../storage/kv/store.js';
-import { packRecords } from './pack-records.js';
+import { packTables } from './pack-tables.js';
 import { keyRangeOf, sideRangeOf } from './side-keys.js';
 import type { SideRange } from './side-keys.js';
 
@@ -14,13 +14,13 @@ export function isTombstone(value: Uint8Array): boolean {
 /** The value of a range tombstone. It hides the packed rows in these ranges, but no row of the store. */
 export function encodeRanges(ranges: readonly SideRange[]): Uint8Array {
   const bounds = ranges.map(keyRangeOf).map(({ start, end }) => [start, end]);
-  return packRecords.rangeTombstone.encode({ ranges: pack(bounds) });
+  return packTables.rangeTombstone.encode({ ranges: pack(bounds) });
 }
 
 export function decodeRanges(rows: readonly Entry[]): SideRange[] {
   return rows
     .flatMap(
-      ({ value }) => unpack(packRecords.rangeTombstone.decode(value).ranges) as [Uint8Array, Uint8Array][],
+      ({ value }) => unpack(packTables.rangeTombstone.decode(value).ranges) as [Uint8Array, Uint8Array][],
     )
     .flatMap(([start, end]) => sideRangeOf({ start, end }) ?? []);
 }

@@ -1,11 +1,12 @@
 import type { Check, Entry, Store } from '../../storage/kv/store.js';
 import type { Account, Profile } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { records } from '../records/records.js';
-import type { AccountRecord, ProfileRecord } from '../records/records.js';
+import type { AccountRecord, ProfileRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { readRecord } from '../store-access/optimistic.js';
 import type { Stored } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
+import { transact } from '../store-access/transaction.js';
+import type { Transaction } from '../store-access/transaction.js';
 import { foldUsername } from './username.js';
 
 type Added = Pick<
@@ -38,7 +39,7 @@ export function encodeAccount(record: Omit<AccountRecord, keyof Added> & Partial
   const isKnown =
     (record.state === 'active' || record.state === 'deleting') &&
     names.every((name) => whole[name] === added[name]);
-  return records.account.encode(whole, isKnown ? 1 : 3);
+  return tables.account.encode(whole, isKnown ? 1 : 3);
 }
 
 /** The public data of an account. */
@@ -63,7 +64,7 @@ export function profileView(record: AccountRecord): Profile {
 
 /** The account with this folded username, if it is active. */
 export async function findAccount(store: Store, folded: string): Promise<Stored<AccountRecord> | undefined> {
-  const account = await readRecord(store, keys.account(folded), records.account);
+  const account = await readRecord(store, tables.account.key(folded), tables.account);
   return account?.record.state === 'active' ? account : undefined;
 }
 
@@ -72,14 +73,14 @@ export async function findProfile(
   store: Store,
   accountId: string,
 ): Promise<Stored<ProfileRecord> | undefined> {
-  const [entries] = (await store.read([{ key: keys.profile(accountId) }])).results;
+  const [entries] = (await store.read([{ key: tables.profile.key(accountId) }])).results;
   const entry = entries?.[0];
   return entry && activeProfile(entry);
 }
 
 /** The profile in an entry, unless its account is being deleted or disabled. */
 export function activeProfile({ value, revision }: Entry): Stored<ProfileRecord> | undefined {
-  const record = records.profile.decode(value);
+  const record = tables.profile.decode(value);
   return record.state === 'active' ? { record, revision } : undefined;
 }
 
@@ -92,7 +93,22 @@ export async function callerProfile(store: Store, accountId: string): Promise<St
 
 /** Makes a commit to the user's partition fail if the account was deleted or disabled in the meantime. */
 export function profileCheck(accountId: string, profile: Stored<ProfileRecord>): Check {
-  return { key: keys.profile(accountId), revision: profile.revision };
+  return { key: tables.profile.key(accountId), revision: profile.revision };
+}
+
+/**
+ * `transact` for the caller's own partition: nothing is written once the account is deleted or disabled. Throws
+ * SESSION_ENDED then.
+ */
+export async function transactAs<T>(
+  store: Store,
+  accountId: string,
+  work: (tx: Transaction) => T | Promise<T>,
+): Promise<T> {
+  return transact(store, async (tx) => {
+    tx.check(tables.profile.at(accountId), await callerProfile(store, accountId));
+    return work(tx);
+  });
 }
 
 /** The caller's own account. Throws SESSION_ENDED when it is gone. */

@@ -8,9 +8,9 @@ import { Paging } from '../paging/paging.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { parseWildcard } from '../paging/wildcard.js';
 import type { Wildcard } from '../paging/wildcard.js';
-import { records } from '../records/records.js';
-import type { AccountRecord } from '../records/records.js';
-import { accountRange } from '../store-keys/keys.js';
+import type { AccountRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
+import { accountRange } from '../tables/key-ranges.js';
 import { profileView } from './account-lookup.js';
 import { botHomes } from './bot-homes.js';
 import type { PeopleRequest } from './profiles.js';
@@ -88,7 +88,7 @@ export class PeopleSearch {
     const show = async (entries: readonly Entry[]) =>
       Promise.resolve(
         entries.map(({ value }) => {
-          const record = records.account.decode(value);
+          const record = tables.account.decode(value);
           return record.state === 'active' && isFound(record) ? profileView(record) : undefined;
         }),
       );

@@ -1,12 +1,11 @@
 import { LoadingCache } from '../concurrency/loading-cache.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, Privacy } from '../context/types.js';
-import { records } from '../records/records.js';
-import type { AccountRecord } from '../records/records.js';
+import type { AccountRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { optimistically } from '../store-access/optimistic.js';
 import { readAll } from '../store-access/read-all.js';
 import { requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import { callerAccount, encodeAccount } from './account-lookup.js';
 import { foldUsername } from './username.js';
 
@@ -44,7 +43,7 @@ export class PrivacyStore {
         hidesTyping: hideTyping ?? before.hidesTyping,
         hidesReading: hideReading ?? before.hidesReading,
       };
-      const key = keys.account(folded);
+      const key = tables.account.key(folded);
       const result = await store.commit({
         checks: [{ key, revision: account.revision }],
         writes: [{ type: 'put', key, value: encodeAccount(record), erase: true }],
@@ -71,19 +70,17 @@ export class PrivacyStore {
     const { store } = this.context;
     const profiles = await readAll(
       store,
-      ids.map((id) => ({ key: keys.profile(id) })),
+      ids.map((id) => ({ key: tables.profile.key(id) })),
     );
-    const names = profiles.flatMap(([entry]) =>
-      entry ? [records.profile.decode(entry.value).username] : [],
-    );
+    const names = profiles.flatMap(([entry]) => (entry ? [tables.profile.decode(entry.value).username] : []));
     const accounts = await readAll(
       store,
-      names.map((name) => ({ key: keys.account(foldUsername(name)) })),
+      names.map((name) => ({ key: tables.account.key(foldUsername(name)) })),
     );
     return new Map(
       accounts.flatMap(([entry]) => {
         if (!entry) return [];
-        const account = records.account.decode(entry.value);
+        const account = tables.account.decode(entry.value);
         return [[account.id, { privacy: privacyOf(account), revision: entry.revision }]];
       }),
     );

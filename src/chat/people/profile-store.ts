@@ -6,11 +6,10 @@ import type { Caller, Page, Profile } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { maxPageSize } from '../paging/paging.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically } from '../store-access/optimistic.js';
 import { readAll } from '../store-access/read-all.js';
 import { requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
 import { callerAccount, encodeAccount, profileView } from './account-lookup.js';
 import { PeopleSearch } from './people-search.js';
 import { cleanDisplayName, cleanStatus } from './profile-text.js';
@@ -62,7 +61,7 @@ export class ProfileStore implements Profiles {
       const profile = profileView(record);
       const { displayName: name, status: words, picture: shown } = account.record;
       if (record.displayName === name && record.status === words && record.picture === shown) return profile;
-      const key = keys.account(folded);
+      const key = tables.account.key(folded);
       const result = await store.commit({
         reserve: !displayName && !status && !picture,
         checks: [{ key, revision: account.revision }],
@@ -78,17 +77,17 @@ export class ProfileStore implements Profiles {
     const ids = [...new Set(accountIds)].filter(isId);
     const rows = await readAll(
       store,
-      ids.map((id) => ({ key: keys.profile(id) })),
+      ids.map((id) => ({ key: tables.profile.key(id) })),
     );
-    const names = rows.flatMap(([entry]) => (entry ? [records.profile.decode(entry.value).username] : []));
+    const names = rows.flatMap(([entry]) => (entry ? [tables.profile.decode(entry.value).username] : []));
     const accounts = await readAll(
       store,
-      names.map((name) => ({ key: keys.account(foldUsername(name)) })),
+      names.map((name) => ({ key: tables.account.key(foldUsername(name)) })),
     );
     // Compare ids: the name of a deleted account may belong to another one by now.
     const found = new Map(
       accounts.flatMap(([entry]) => {
-        const record = entry && records.account.decode(entry.value);
+        const record = entry && tables.account.decode(entry.value);
         return record && record.state !== 'deleting' ? [[record.id, profileView(record)] as const] : [];
       }),
     );

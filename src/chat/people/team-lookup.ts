@@ -3,11 +3,9 @@ import { aliasesOfAll, bareName } from '../../model/markup/mentions.js';
 import type { Team, TeamMember } from '../../model/teams.js';
 import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
-import { records } from '../records/records.js';
-import type { TeamRecord } from '../records/team-records.js';
+import { tables } from '../tables/tables.js';
+import type { TeamRecord } from '../tables/team-tables.js';
 import { readAll, readRange } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
-import { serviceKeys } from '../store-keys/service-keys.js';
 import { foldUsername } from './username.js';
 
 type Reader = Pick<Store, 'read'>;
@@ -29,13 +27,13 @@ export function checkedTeamName(given: string): string {
 export async function readTeams(store: Reader, names: readonly string[]): Promise<readonly TeamRecord[]> {
   const rows = await readAll(
     store,
-    names.filter(isTeamName).map((name) => ({ key: serviceKeys.team(name) })),
+    names.filter(isTeamName).map((name) => ({ key: tables.team.key(name) })),
   );
-  return rows.flat().map(({ value }) => records.team.decode(value));
+  return rows.flat().map(({ value }) => tables.team.decode(value));
 }
 
 export async function readAllTeams(store: Reader): Promise<readonly TeamRecord[]> {
-  return (await readRange(store, serviceKeys.teams())).map(({ value }) => records.team.decode(value));
+  return (await readRange(store, tables.team.range())).map(({ value }) => tables.team.decode(value));
 }
 
 /** The names of a person's teams. */
@@ -48,13 +46,13 @@ export async function teamsOf(store: Reader, accountId: string): Promise<readonl
 export async function toTeam(store: Reader, { name, members }: TeamRecord): Promise<Team> {
   const rows = await readAll(
     store,
-    members.map(([accountId]) => ({ key: keys.profile(accountId) })),
+    members.map(([accountId]) => ({ key: tables.profile.key(accountId) })),
   );
   return {
     name,
     members: members.flatMap(([accountId, username, source], i) => {
       const entry = rows[i]?.[0];
-      const state = entry && records.profile.decode(entry.value).state;
+      const state = entry && tables.profile.decode(entry.value).state;
       if (!state || state === 'deleting') return [];
       return [{ accountId, username, synced: source !== '', disabled: state === 'disabled' }];
     }),
@@ -77,11 +75,11 @@ export async function teamInGroup(
   const active = team.members.filter(({ disabled }) => !disabled);
   const rows = await readAll(
     store,
-    active.map(({ username }) => ({ key: keys.member(groupId, foldUsername(username)) })),
+    active.map(({ username }) => ({ key: tables.member.key(groupId, foldUsername(username)) })),
   );
   const states = active.map(({ accountId }, i) => {
     const entry = rows[i]?.[0];
-    const member = entry && records.member.decode(entry.value);
+    const member = entry && tables.member.decode(entry.value);
     return member?.accountId === accountId ? member.state : undefined;
   });
   return {

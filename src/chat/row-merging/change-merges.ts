@@ -8,7 +8,7 @@ import {
 } from '../message-log/change-entries.js';
 import { oldestLogged } from '../message-log/change-log.js';
 import { decodeLogEnd, logEndRequests } from '../message-log/log-ends.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 import { mergeCommit } from './merge-commit.js';
 
 /** The latest entries stay single, because further reactions are likely to replace them. */
@@ -19,13 +19,13 @@ export async function* changeMerges(store: Pick<Store, 'read'>, id: string): Asy
   const [about, head] = (await store.read(logEndRequests(id))).results;
   const last = decodeLogEnd(id, about?.[0], head?.[0])?.head.deletions ?? 0;
   const [first, end] = [changeBlockOf(oldestLogged(last)), changeBlockOf(last - unmerged)];
-  const expired = { start: keys.mergedChanges(id, 0), end: keys.mergedChanges(id, first) };
+  const expired = { start: tables.mergedChanges.key(id, 0), end: tables.mergedChanges.key(id, first) };
   if (first > 0 && (await store.read([{ ...expired, limit: 1 }])).results[0]?.[0])
     yield { reserve: true, checks: [], writes: [{ type: 'deleteRange', ...expired }] };
   for (let block = first; block < end; block += 1) {
     const range = {
-      start: keys.deletion(id, block * changeBlockSize),
-      end: keys.deletion(id, end * changeBlockSize),
+      start: tables.deletion.key(id, block * changeBlockSize),
+      end: tables.deletion.key(id, end * changeBlockSize),
     };
     const [rows = []] = (await store.read([{ ...range, limit: changeBlockSize }])).results;
     const entries = rows.map(toChangeEntry);
@@ -37,7 +37,7 @@ export async function* changeMerges(store: Pick<Store, 'read'>, id: string): Asy
     if (value.length <= limits.valueBytes)
       yield mergeCommit(
         rows.slice(0, inBlock.length),
-        { key: keys.mergedChanges(id, found), revision: null },
+        { key: tables.mergedChanges.key(id, found), revision: null },
         value,
       );
     block = found;

@@ -2,8 +2,8 @@ import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Commit, Entry, Store } from '../../storage/kv/store.js';
 import { decodePositions, encodePositions, mergedKeyOf } from '../message-log/thread-positions.js';
+import { tables } from '../tables/tables.js';
 import { readPages } from '../store-access/read-pages.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
 import { mergeCommit } from './merge-commit.js';
 
 /** Each row takes a check and a write, as does the merged one. */
@@ -11,7 +11,7 @@ const maxRows = limits.commitOperations / 2 - 1;
 
 /** Yields the commits that merge a person's positions in threads. Apply each before asking for the next. */
 export async function* positionMerges(store: Pick<Store, 'read'>, accountId: string): AsyncGenerator<Commit> {
-  for await (const { entries } of readPages(store, threadKeys.allPositions(accountId), maxRows)) {
+  for await (const { entries } of readPages(store, tables.position.range(accountId), maxRows)) {
     const blocks: { readonly key: Uint8Array; readonly rows: Entry[] }[] = [];
     for (const row of entries) {
       const [, , , id, root] = decodeKey(row.key);

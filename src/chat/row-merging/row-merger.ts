@@ -7,13 +7,11 @@ import type { Commit } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { conversationIds } from '../store-access/conversation-ids.js';
 import type { PackingOptions } from '../packs/packing-options.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { readAll } from '../store-access/read-all.js';
 import { readPages } from '../store-access/read-pages.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
 import { changeMerges } from './change-merges.js';
 import { positionMerges } from './position-merges.js';
 
@@ -88,11 +86,11 @@ export class RowMerger {
   private async *partitions(): AsyncGenerator<AsyncIterable<Commit>> {
     const { store } = this.context;
     for await (const id of conversationIds(store)) yield changeMerges(store, id);
-    for await (const { entries } of readPages(store, keys.accounts(), accountsPerRead)) {
-      const ids = entries.map(({ value }) => records.account.decode(value).id);
+    for await (const { entries } of readPages(store, tables.account.range(), accountsPerRead)) {
+      const ids = entries.map(({ value }) => tables.account.decode(value).id);
       const rows = await readAll(
         store,
-        ids.map((id) => ({ ...threadKeys.allPositions(id), limit: minPositions })),
+        ids.map((id) => ({ ...tables.position.range(id), limit: minPositions })),
       );
       for (const [i, id] of ids.entries())
         if (rows[i]?.length === minPositions) yield positionMerges(store, id);

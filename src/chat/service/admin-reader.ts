@@ -1,5 +1,5 @@
 import type { Store } from '../../storage/kv/store.js';
-import { serviceKeys } from '../store-keys/service-keys.js';
+import { tables } from '../tables/tables.js';
 import { Staff } from './staff.js';
 import type { Actor } from './staff.js';
 
@@ -7,7 +7,7 @@ import type { Actor } from './staff.js';
 export function adminReader(store: Store, actor: Actor): Pick<Store, 'read'> {
   return {
     read: async (requests) => {
-      const { revision, results } = await store.read([...requests, { key: serviceKeys.staff() }]);
+      const { revision, results } = await store.read([...requests, { key: tables.staff.key() }]);
       Staff.from(results.at(-1)?.[0]).requireAdministrator(actor);
       return { revision, results: results.slice(0, -1) };
     },

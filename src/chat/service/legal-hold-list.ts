@@ -2,12 +2,10 @@ import type { Entry, ReadRequest, Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../context/ids.js';
 import { ChatError } from '../errors/chat-error.js';
 import { foldUsername } from '../people/username.js';
-import { records } from '../records/records.js';
-import { serviceRecords } from '../records/service-records.js';
-import type { HoldsRecord } from '../records/service-records.js';
+import { tables } from '../tables/tables.js';
+import type { HoldsRecord } from '../tables/service-tables.js';
+import { serviceTables } from '../tables/service-tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
-import { serviceKeys } from '../store-keys/service-keys.js';
 
 /** Whether a legal hold covers a sender's messages. `sender`: the person's number in the conversation. */
 export type IsHeld = (sender: number) => boolean;
@@ -19,12 +17,12 @@ export class LegalHoldList {
   constructor(readonly record: HoldsRecord = nothing) {}
 
   static from(entry: Entry | undefined): LegalHoldList {
-    return new LegalHoldList(entry && serviceRecords.holds.decode(entry.value));
+    return new LegalHoldList(entry && serviceTables.holds.decode(entry.value));
   }
 
   /** For `from`: put beside another read, it costs next to nothing. */
   static get request(): ReadRequest {
-    return { key: serviceKeys.holds() };
+    return { key: tables.holds.key() };
   }
 
   static async read(store: Pick<Store, 'read'>): Promise<LegalHoldList> {
@@ -56,16 +54,16 @@ export class LegalHoldList {
     if (isGroupId(id)) {
       const rows = await readAll(
         store,
-        people.map(({ folded }) => ({ key: keys.member(id, folded) })),
+        people.map(({ folded }) => ({ key: tables.member.key(id, folded) })),
       );
       people.forEach((person, i) => {
         const entry = rows[i]?.[0];
-        const member = entry && records.member.decode(entry.value);
+        const member = entry && tables.member.decode(entry.value);
         if (member?.accountId === person.id) numbers.add(member.number);
       });
     } else {
-      const info = (await store.read([{ key: keys.info(id) }])).results[0]?.[0];
-      const members = info ? records.info.decode(info.value).memberIds : [];
+      const info = (await store.read([{ key: tables.info.key(id) }])).results[0]?.[0];
+      const members = info ? tables.info.decode(info.value).memberIds : [];
       for (const person of people) numbers.add(members.indexOf(person.id));
       numbers.delete(-1);
     }
@@ -85,7 +83,7 @@ export class LegalHoldList {
     const holds = await LegalHoldList.read(store);
     const entries = await readAll(
       store,
-      holds.groups.map((id) => ({ key: keys.groupEntry(accountId, id) })),
+      holds.groups.map((id) => ({ key: tables.groupEntry.key(accountId, id) })),
     );
     return !holds.has(accountId) && entries.every((found) => found.length === 0);
   }

@@ -1,9 +1,9 @@
 import type { Key, Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import { foldUsername } from '../people/username.js';
-import { resetLife, serviceRecords } from '../records/service-records.js';
+import { tables } from '../tables/tables.js';
+import { resetLife, serviceTables } from '../tables/service-tables.js';
 import { readAll, readRange } from '../store-access/read-all.js';
-import { serviceKeys } from '../store-keys/service-keys.js';
 import { recentAuditEntries } from './recent-audit-entries.js';
 import type { Staff } from './staff.js';
 
@@ -27,8 +27,8 @@ export async function orphanedLinks(
 
   // An invitation has only the name of its maker, so it also ends if an operator with that name has made it.
   const roles = new Map(demoted.map((id) => [foldUsername(before.nameOf(id)), after.roleOf(id)]));
-  const invitations = (await readRange(store, serviceKeys.invitations())).filter(({ value }) => {
-    const { creator, role } = serviceRecords.serviceInvitation.decode(value);
+  const invitations = (await readRange(store, tables.serviceInvitation.range())).filter(({ value }) => {
+    const { creator, role } = serviceTables.serviceInvitation.decode(value);
     const name = foldUsername(creator);
     return roles.has(name) && (!roles.get(name) || role === 'owner' || role === 'administrator');
   });
@@ -39,7 +39,7 @@ export async function orphanedLinks(
   );
   const resets = await readAll(
     store,
-    subjects.map(([subject]) => ({ key: serviceKeys.reset(subject) })),
+    subjects.map(([subject]) => ({ key: tables.reset.key(subject) })),
   );
   return [...invitations, ...resets.flat()].map(({ key }) => key);
 }

@@ -1,9 +1,9 @@
 import type { Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { Time } from '../context/types.js';
-import { serviceRecords } from '../records/service-records.js';
-import type { LogRecord } from '../records/service-records.js';
-import { serviceKeys } from '../store-keys/service-keys.js';
+import type { LogRecord } from '../tables/service-tables.js';
+import { serviceTables } from '../tables/service-tables.js';
+import { serviceKeys } from '../tables/service-keys.js';
 
 /** The entries of the audit log since a time, newest first, without sign-ins. */
 export async function* recentAuditEntries(
@@ -14,7 +14,7 @@ export async function* recentAuditEntries(
   for (let end = last; ;) {
     const [entries = []] = (await store.read([{ start, end, reverse: true, limit: 500 }])).results;
     for (const { value } of entries) {
-      const record = serviceRecords.log.decode(value);
+      const record = serviceTables.log.decode(value);
       if (record.time < since) return;
       yield record;
     }

@@ -2,9 +2,8 @@ import type { Entry, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { ServiceSettings } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { serviceRecords } from '../records/service-records.js';
-import { keys } from '../store-keys/keys.js';
-import { serviceKeys } from '../store-keys/service-keys.js';
+import { tables } from '../tables/tables.js';
+import { serviceTables } from '../tables/service-tables.js';
 import { adminReader } from './admin-reader.js';
 import type { ServiceStore } from './service-store.js';
 import type { Actor } from './staff.js';
@@ -26,28 +25,28 @@ const ranges = {
 } as const;
 
 export function decodeSettings(entry: Entry | undefined): ServiceSettings {
-  return entry ? serviceRecords.settings.decode(entry.value) : defaultSettings;
+  return entry ? serviceTables.settings.decode(entry.value) : defaultSettings;
 }
 
 /** Makes a service that has neither accounts nor settings one by invitation only. Idempotent. Throws StoreError. */
 export async function requireInvitationsIfNew(store: Pick<Store, 'read' | 'commit'>): Promise<void> {
-  const key = serviceKeys.settings();
+  const key = tables.settings.key();
   const { results } = await store.read([
     { key },
-    { key: keys.importMarker() },
-    { ...keys.accounts(), limit: 1 },
+    { key: tables.importMarker.key() },
+    { ...tables.account.range(), limit: 1 },
   ]);
   if (results.flat().length > 0) return;
-  const value = serviceRecords.settings.encode({ ...defaultSettings, registration: 'invited' });
+  const value = serviceTables.settings.encode({ ...defaultSettings, registration: 'invited' });
   await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });
 }
 
 /** Closes an open registration. Only for a store that nobody else writes to. Throws StoreError. */
 export async function requireInvitations(store: Pick<Store, 'read' | 'commit'>): Promise<void> {
-  const key = serviceKeys.settings();
+  const key = tables.settings.key();
   const settings = decodeSettings((await store.read([{ key }])).results[0]?.[0]);
   if (settings.registration !== 'open') return;
-  const value = serviceRecords.settings.encode({ ...settings, registration: 'invited' });
+  const value = serviceTables.settings.encode({ ...settings, registration: 'invited' });
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
 }
 
@@ -59,7 +58,7 @@ export class SettingsStore {
   ) {}
 
   async current(store: Pick<Store, 'read'> = this.context.store): Promise<ServiceSettings> {
-    const { results } = await store.read([{ key: serviceKeys.settings() }]);
+    const { results } = await store.read([{ key: tables.settings.key() }]);
     return decodeSettings(results[0]?.[0]);
   }
 
@@ -79,12 +78,12 @@ export class SettingsStore {
       const value = given[name as keyof typeof ranges];
       if (value !== undefined && (value < least || value > most)) throw new ChatError('SETTING_INVALID');
     }
-    const key = serviceKeys.settings();
+    const key = tables.settings.key();
     return this.service.change({
       reads: [key],
       apply: (draft) => {
         draft.staff.requireAdministrator(actor);
-        const before = draft.read(key, serviceRecords.settings) ?? defaultSettings;
+        const before = draft.read(key, serviceTables.settings) ?? defaultSettings;
         const wanted = Object.entries(given).filter(
           ([name, value]) => value !== undefined && value !== before[name as keyof ServiceSettings],
         );
@@ -100,7 +99,7 @@ export class SettingsStore {
           const old = String(before[name as keyof ServiceSettings]);
           draft.log(actor, { action: 'settings.change', subject: name, before: old, after: String(value) });
         }
-        if (wanted.length > 0) draft.put(key, serviceRecords.settings.encode(after));
+        if (wanted.length > 0) draft.put(key, serviceTables.settings.encode(after));
         return after;
       },
     });

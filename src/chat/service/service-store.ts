@@ -2,15 +2,15 @@ import type { Check, Entry, Key, Write } from '../../storage/kv/store.js';
 import { Semaphore } from '../concurrency/semaphore.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Time } from '../context/types.js';
-import type { RecordType } from '../records/record.js';
-import { serviceRecords } from '../records/service-records.js';
-import type { LogRecord } from '../records/service-records.js';
+import type { RecordType } from '../tables/record.js';
+import { tables } from '../tables/tables.js';
+import type { LogRecord } from '../tables/service-tables.js';
+import { serviceTables } from '../tables/service-tables.js';
 import { requireFinished } from '../store-access/import-state.js';
 import { optimistically } from '../store-access/optimistic.js';
 import { requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
-import { serviceKeys } from '../store-keys/service-keys.js';
-import type { LogPart } from '../store-keys/service-keys.js';
+import { serviceKeys } from '../tables/service-keys.js';
+import type { LogPart } from '../tables/service-keys.js';
 import type { AuditAction } from './audit-actions.js';
 import { orphanedLinks } from './orphaned-links.js';
 import { Staff } from './staff.js';
@@ -48,8 +48,8 @@ export class ServiceCommitBuilder {
     suspended?: ReadonlySet<string>,
   ) {
     this.found = new Map(reads.map((key, i) => [nameOf(key), results[i]?.[0]]));
-    this.staff = Staff.from(this.found.get(nameOf(serviceKeys.staff())), suspended);
-    this.head = this.read(serviceKeys.logHead(), serviceRecords.logHead) ?? { last: 0, lastTime: 0 };
+    this.staff = Staff.from(this.found.get(nameOf(tables.staff.key())), suspended);
+    this.head = this.read(tables.logHead.key(), serviceTables.logHead) ?? { last: 0, lastTime: 0 };
     // The times in the log never decrease, even if the clocks of nodes differ. Nothing may expire by them.
     this.logTime = Math.max(now, this.head.lastTime);
   }
@@ -74,7 +74,7 @@ export class ServiceCommitBuilder {
 
   setStaff(staff: Staff): void {
     this.staff = staff;
-    this.put(serviceKeys.staff(), serviceRecords.staff.encode(staff.record));
+    this.put(tables.staff.key(), serviceTables.staff.encode(staff.record));
   }
 
   /** Adds an entry to the audit log in this commit. Returns its number. */
@@ -110,11 +110,11 @@ export class ServiceCommitBuilder {
     const logged: Write[] = entries.map(({ part, record }, i) => ({
       type: 'put',
       key: serviceKeys.log(part, head.last + i + 1),
-      value: serviceRecords.log.encode(record),
+      value: serviceTables.log.encode(record),
     }));
     // Every change writes this record, so that concurrent changes on other nodes fail at their check.
-    const value = serviceRecords.logHead.encode({ last: head.last + entries.length, lastTime: this.logTime });
-    return { checks, writes: [...writes, ...logged, { type: 'put', key: serviceKeys.logHead(), value }] };
+    const value = serviceTables.logHead.encode({ last: head.last + entries.length, lastTime: this.logTime });
+    return { checks, writes: [...writes, ...logged, { type: 'put', key: tables.logHead.key(), value }] };
   }
 
   private describe(actor: Actor | undefined): Pick<LogRecord, 'by'> & Partial<LogRecord> {
@@ -140,8 +140,8 @@ export class ServiceStore {
   async change<T>({ reads = [], adds = false, apply }: ServiceChange<T>): Promise<T> {
     const { store, now } = this.context;
     await requireSchema(store, 3);
-    const wanted = [serviceKeys.staff(), serviceKeys.logHead(), ...reads];
-    const requests = [...wanted, keys.importMarker()].map((key) => ({ key }));
+    const wanted = [tables.staff.key(), tables.logHead.key(), ...reads];
+    const requests = [...wanted, tables.importMarker.key()].map((key) => ({ key }));
     return this.turns.run(async () => {
       for (;;) {
         const done = await optimistically(async () => {
@@ -174,5 +174,5 @@ function nameOf(key: Key): string {
 
 /** A commit can only check keys of one partition. */
 function isOfService(key: Key): boolean {
-  return nameOf(key).startsWith(nameOf(serviceKeys.staff()).slice(0, -3));
+  return nameOf(key).startsWith(nameOf(tables.staff.key()).slice(0, -3));
 }

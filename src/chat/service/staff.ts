@@ -1,8 +1,8 @@
 import type { Entry } from '../../storage/kv/store.js';
 import type { ServiceRole } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
-import { serviceRecords } from '../records/service-records.js';
-import type { StaffRecord } from '../records/service-records.js';
+import type { StaffRecord } from '../tables/service-tables.js';
+import { serviceTables } from '../tables/service-tables.js';
 
 /** Maximum number of owners and administrators. */
 const maxStaff = 100;
@@ -23,7 +23,7 @@ export class Staff {
   ) {}
 
   static from(entry: Entry | undefined, suspended?: ReadonlySet<string>): Staff {
-    return new Staff(entry && serviceRecords.staff.decode(entry.value), suspended);
+    return new Staff(entry && serviceTables.staff.decode(entry.value), suspended);
   }
 
   /** Undefined for members and guests. */

@@ -1,12 +1,12 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange, ReadOptions, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
-import { keys } from '../store-keys/keys.js';
+import { partitions } from '../tables/partitions.js';
 
 const letters = Array.from('-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz');
 const prefixes = [...letters, ...letters.map((letter) => `g${letter}`)]
   .sort()
-  .map((prefix) => keys.conversation(prefix).start);
+  .map((prefix) => partitions.conversation.of(prefix).start);
 /** Number of ranges per read. */
 const together = 8;
 
@@ -26,7 +26,7 @@ export function smallRanges(within: KeyRange): KeyRange[] {
 /** The ids of the conversations that have any row in `within`, in no order. */
 export async function* conversationIds(
   store: Pick<Store, 'read'>,
-  within: KeyRange = keys.conversations(),
+  within: KeyRange = partitions.conversation.all(),
   options?: ReadOptions,
 ): AsyncGenerator<string, undefined> {
   const left = smallRanges(within).map((range) => ({ ...range, limit: 1 }));
@@ -37,7 +37,7 @@ export async function* conversationIds(
       const entry = results[i]?.[0];
       if (!entry) continue;
       const id = String(decodeKey(entry.key)[1]);
-      left.push({ ...range, start: keys.conversation(id).end });
+      left.push({ ...range, start: partitions.conversation.of(id).end });
       yield id;
     }
     await yieldToEventLoop();

@@ -1,8 +1,7 @@
 import type { Entry, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 import { readRecord } from './optimistic.js';
 
 /** Whether an import or a restore into this store has begun and not ended. The data is incomplete then. */
@@ -12,7 +11,7 @@ export async function importUnfinished(store: Pick<Store, 'read'>): Promise<bool
 
 /** Like `importUnfinished`, for a marker that was read in one snapshot with other data. */
 export function saysUnfinished(marker: Entry | undefined): boolean {
-  return marker !== undefined && records.importMarker.decode(marker.value).state === 'unfinished';
+  return marker !== undefined && tables.importMarker.decode(marker.value).state === 'unfinished';
 }
 
 /**
@@ -51,5 +50,5 @@ export function unfinished(): ChatError {
 }
 
 async function readMarker(store: Pick<Store, 'read'>) {
-  return readRecord(store, keys.importMarker(), records.importMarker);
+  return readRecord(store, tables.importMarker.key(), tables.importMarker);
 }

@@ -1,7 +1,6 @@
 import type { ChatContext } from '../context/chat-context.js';
 import { newAccountId } from '../context/ids.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from './optimistic.js';
 
 /** Identifies the store. Created at the first start. */
@@ -10,14 +9,14 @@ export async function readIncarnation({
   random,
 }: Pick<ChatContext, 'random' | 'store'>): Promise<string> {
   return optimistically(async () => {
-    const found = await readRecord(store, keys.incarnation(), records.incarnation);
+    const found = await readRecord(store, tables.incarnation.key(), tables.incarnation);
     if (found) return found.record.id;
     const id = newAccountId(random);
-    const value = records.incarnation.encode({ id });
-    const write = { type: 'put' as const, key: keys.incarnation(), value };
+    const value = tables.incarnation.encode({ id });
+    const write = { type: 'put' as const, key: tables.incarnation.key(), value };
     return (
       applied(
-        await store.commit({ checks: [{ key: keys.incarnation(), revision: null }], writes: [write] }),
+        await store.commit({ checks: [{ key: tables.incarnation.key(), revision: null }], writes: [write] }),
       ) && id
     );
   });

@@ -1,6 +1,6 @@
 import type { CommitResult, Entry, Key, Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
-import type { RecordType } from '../records/record.js';
+import type { RecordType } from '../tables/record.js';
 
 const attempts = 100;
 

@@ -1,11 +1,10 @@
 import type { Rewind } from '../../model/rewind.js';
 import type { ChangeBatch, Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 import { readRewind } from './rewind.js';
 
-const key = keys.rewind();
+const key = tables.rewind.key();
 
 /** Keeps the rewind record in memory. It is written at most once, possibly by a restore into a running cluster. */
 export class RewindWatcher {
@@ -23,17 +22,17 @@ export class RewindWatcher {
   }
 
   /** To be called after the feed has started. */
-  async load(): Promise<void> {
+  async start(): Promise<void> {
     this.rewind = (await readRewind(this.store)) ?? this.rewind;
     this.isUnknown = false;
   }
 
   /** Undefined: the feed has missed commits. */
   take(batch: ChangeBatch | undefined): void {
-    if (!batch) this.load().catch(() => (this.isUnknown = true));
+    if (!batch) this.start().catch(() => (this.isUnknown = true));
     for (const change of batch?.changes ?? []) {
       if (change.type === 'put' && change.key.length === key.length && Buffer.compare(change.key, key) === 0)
-        this.rewind = records.rewind.decode(change.value);
+        this.rewind = tables.rewind.decode(change.value);
     }
   }
 }

@@ -1,10 +1,9 @@
 import type { Rewind } from '../../model/rewind.js';
 import type { Store } from '../../storage/kv/store.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 import { readRecord } from './optimistic.js';
 
 /** Undefined unless a restore or a recovery has filled this store. */
 export async function readRewind(store: Pick<Store, 'read'>): Promise<Rewind | undefined> {
-  return (await readRecord(store, keys.rewind(), records.rewind))?.record;
+  return (await readRecord(store, tables.rewind.key(), tables.rewind))?.record;
 }

@@ -1,7 +1,6 @@
 import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from './optimistic.js';
 
 /**
@@ -37,7 +36,6 @@ export const firstSchemaWith = {
   teams: 6,
   fileKinds: 6,
   customEmoji: 6,
-  reminders: 6,
   urgent: 6,
   interactions: 6,
   sharedBots: 6,
@@ -60,7 +58,7 @@ export const firstSchemaWith = {
 
 /** The schema of a store. A store without a schema record has schema 1. */
 export async function readSchema(store: Pick<Store, 'read'>): Promise<number> {
-  const stored = await readRecord(store, keys.schema(), records.schema);
+  const stored = await readRecord(store, tables.schema.key(), tables.schema);
   return stored?.record.version ?? 1;
 }
 
@@ -103,15 +101,15 @@ export async function requireKnownSchema(store: Pick<Store, 'read'>): Promise<vo
 /** Raises the store's schema to the newest. Call this only when no older program uses the store. */
 export async function raiseSchema(store: Store): Promise<void> {
   await optimistically(async () => {
-    const stored = await readRecord(store, keys.schema(), records.schema);
+    const stored = await readRecord(store, tables.schema.key(), tables.schema);
     const schema = stored?.record.version ?? 1;
     if (schema >= newestSchema) return true;
-    const value = records.schema.encode({ version: newestSchema });
+    const value = tables.schema.encode({ version: newestSchema });
     return applied(
       await store.commit({
         reserve: true,
-        checks: [{ key: keys.schema(), revision: stored?.revision ?? null }],
-        writes: [{ type: 'put', key: keys.schema(), value }],
+        checks: [{ key: tables.schema.key(), revision: stored?.revision ?? null }],
+        writes: [{ type: 'put', key: tables.schema.key(), value }],
       }),
     );
   });

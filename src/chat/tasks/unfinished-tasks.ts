@@ -2,11 +2,10 @@ import { StoreError } from '../../storage/kv/store-error.js';
 import type { CommitResult } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
-import { records } from '../records/records.js';
-import type { TaskRecord } from '../records/records.js';
+import type { TaskRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 import type { Stored } from '../store-access/optimistic.js';
-import { keys } from '../store-keys/keys.js';
 import { WorkReconciler } from './work-reconciler.js';
 import type { WorkReconcilerOptions } from './work-reconciler.js';
 
@@ -25,7 +24,7 @@ export function encodeTask({
   ...task
 }: NewTask): Uint8Array {
   const isKnown = accountId === '' && !keepName && !erase;
-  return records.task.encode({ ...task, accountId, keepName, erase }, isKnown ? 1 : 2);
+  return tables.task.encode({ ...task, accountId, keepName, erase }, isKnown ? 1 : 2);
 }
 
 /** Knows the steps of each kind of task. */
@@ -47,7 +46,7 @@ export class UnfinishedTasks {
   ) {
     const kind = {
       name: 'tasks',
-      range: keys.tasks(),
+      range: tables.task.range(),
       complete: async (accountId: string, revision: number) => this.tryToRun(accountId, revision),
       resume: async (accountId: string) => this.resume(accountId),
       warning: 'a task on an account could not be completed yet; it is tried again',
@@ -68,7 +67,7 @@ export class UnfinishedTasks {
 
   /** Stores a task. `revision`: of the task that it replaces; null if there must be none. */
   async plan(accountId: string, record: NewTask, revision: number | null): Promise<CommitResult> {
-    const key = keys.task(accountId);
+    const key = tables.task.key(accountId);
     try {
       return await this.context.store.commit({
         reserve: true,
@@ -103,7 +102,7 @@ export class UnfinishedTasks {
     { keepName = false, erase = false }: Partial<Pick<TaskRecord, 'keepName' | 'erase'>> = {},
   ): Promise<void> {
     await optimistically(async () => {
-      const task = await readRecord(this.context.store, keys.task(accountId), records.task);
+      const task = await readRecord(this.context.store, tables.task.key(accountId), tables.task);
       if (task?.record.kind === 'delete') return true;
       const record = { kind: 'delete' as const, folded, keepSession: '', passwordHash: '', keepName, erase };
       return applied(await this.plan(accountId, record, task?.revision ?? null));
@@ -113,7 +112,7 @@ export class UnfinishedTasks {
 
   /** Completes the account's task, if any, and returns its kind. */
   async resume(accountId: string): Promise<TaskRecord['kind'] | undefined> {
-    const task = await readRecord(this.context.store, keys.task(accountId), records.task);
+    const task = await readRecord(this.context.store, tables.task.key(accountId), tables.task);
     if (!task) return undefined;
     await this.carryOut(accountId, async () => this.steps.run(accountId, task));
     return task.record.kind;
@@ -127,7 +126,7 @@ export class UnfinishedTasks {
     try {
       // Check again: another node may have completed the task, and sessions that began after that must not
       // end.
-      const now = await readRecord(this.context.store, keys.task(accountId), records.task);
+      const now = await readRecord(this.context.store, tables.task.key(accountId), tables.task);
       if (now?.revision === revision) await this.steps.run(accountId, now);
     } catch (error) {
       const own =

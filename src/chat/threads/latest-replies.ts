@@ -5,8 +5,8 @@ import { readMessages } from '../message-log/message-log.js';
 import type { StoredMessage } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { maxPageSize } from '../paging/paging.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { keys } from '../store-keys/keys.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 
 /** For each thread, the last replies in its tail that the member sees. Check the membership afterwards (G11). */
@@ -23,7 +23,7 @@ export async function latestReplies(
     const { messages, beside } = await readMessages(
       reader.store,
       part.map((from) => ({ id, from })),
-      part.map((seq) => ({ key: keys.hidden(access.member.accountId, id, seq) })),
+      part.map((seq) => ({ key: tables.hidden.key(access.member.accountId, id, seq) })),
     );
     stored.push(...messages.filter((_, i) => !beside[i]?.[0]).flat());
   }

@@ -6,10 +6,10 @@ import type { ListenerAccess } from '../membership/access.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { membersIn } from '../message-log/member-lookup.js';
 import { readFollowers } from '../message-log/reply-rows.js';
-import { closedBetween } from '../records/readable-ranges.js';
-import { noReplies, threadRecords } from '../records/thread-records.js';
-import type { ThreadRecord } from '../records/thread-records.js';
-import type { Partition } from '../store-keys/partition.js';
+import { closedBetween } from '../tables/readable-ranges.js';
+import { noReplies, threadTables } from '../tables/thread-tables.js';
+import type { ThreadRecord } from '../tables/thread-tables.js';
+import type { Partition } from '../tables/partition-of.js';
 import { sharedThread } from './thread-reader.js';
 import type { ThreadReaders } from './thread-readers.js';
 import { readNews } from './thread-scans.js';
@@ -36,7 +36,7 @@ export function decodeThreadChange(change: Change, { type, id, rest }: Partition
       ? { type: 'thread', conversationId: String(first), root: Number(second) }
       : undefined;
   if (kind !== 't') return undefined;
-  const row = threadRecords.thread.decode(change.value);
+  const row = threadTables.thread.decode(change.value);
   return { type: 'thread', conversationId: id, root: Number(first), row };
 }
 

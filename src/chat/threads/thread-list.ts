@@ -5,8 +5,8 @@ import type { Accesses } from '../membership/access.js';
 import { readMessages } from '../message-log/message-log.js';
 import { toMessage } from '../message-log/to-message.js';
 import { Paging } from '../paging/paging.js';
-import { closedBetween, isReadable } from '../records/readable-ranges.js';
-import { keys } from '../store-keys/keys.js';
+import { closedBetween, isReadable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
 import { latestReplies } from './latest-replies.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 import { forGroups } from './thread-readers.js';
@@ -83,7 +83,7 @@ export class ThreadList {
     const { messages, beside } = await readMessages(
       this.store,
       page.map(({ reader, thread }) => ({ id: reader.own.id, from: thread.root })),
-      marked.map(({ reader, thread }) => ({ key: keys.hidden(accountId, reader.own.id, thread.root) })),
+      marked.map(({ reader, thread }) => ({ key: tables.hidden.key(accountId, reader.own.id, thread.root) })),
     );
     const hidden = new Set(marked.filter((_, i) => beside[i]?.[0]));
     const byGroup = new Map<ThreadReader, number[]>();

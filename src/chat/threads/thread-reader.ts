@@ -10,13 +10,14 @@ import type { MemberLookup } from '../message-log/member-lookup.js';
 import { repliesAmong, firstReplies, lastReplies } from '../message-log/reply-rows.js';
 import type { Reply, ReplySpan } from '../message-log/reply-rows.js';
 import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
-import { closedBetween, intersection, isReadable } from '../records/readable-ranges.js';
-import { noReplies, tailLength, threadRecords } from '../records/thread-records.js';
-import type { ThreadRecord } from '../records/thread-records.js';
+import { closedBetween, intersection, isReadable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
+import { noReplies, tailLength, threadTables } from '../tables/thread-tables.js';
+import type { ThreadRecord } from '../tables/thread-tables.js';
 import { readAll, readRange } from '../store-access/read-all.js';
 import { readPages } from '../store-access/read-pages.js';
-import { hiddenRange, mentionRange } from '../store-keys/keys.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
+import { hiddenRange, mentionRange } from '../tables/key-ranges.js';
+import { threadKeys } from '../tables/thread-keys.js';
 
 /** A thread with what is stored of it for one member. */
 export type OwnThread = {
@@ -72,8 +73,8 @@ export class ThreadReader {
     const { id, access } = this.own;
     const results = await readAll(this.store, [
       ...roots.flatMap((root) => [
-        { key: threadKeys.thread(id, root) },
-        { key: threadKeys.follow(id, access.self, root) },
+        { key: tables.thread.key(id, root) },
+        { key: tables.follow.key(id, access.self, root) },
       ]),
       ...positionRequests(access.member.accountId, id, roots),
     ]);
@@ -88,11 +89,11 @@ export class ThreadReader {
   decode(root: number, row?: Entry, follow?: Entry, position = 0): OwnThread {
     const { entry, access } = this.own;
     if (row && row.revision > access.headRevision) this.isDoubtful = true;
-    const since = follow ? threadRecords.follow.decode(follow.value).since : 0;
+    const since = follow ? threadTables.follow.decode(follow.value).since : 0;
     const read = this.planned?.root === root ? this.planned.readSeq : position;
     return {
       root,
-      row: row ? threadRecords.thread.decode(row.value) : noReplies,
+      row: row ? threadTables.thread.decode(row.value) : noReplies,
       following: follow !== undefined,
       readSeq: Math.max(root, since, read, entry.answersRead, access.member.since),
     };

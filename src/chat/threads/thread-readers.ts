@@ -10,8 +10,7 @@ import { noGroupEntry } from '../membership/group-entries.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { readOwnGroups } from '../membership/own-groups.js';
 import type { OwnGroup } from '../membership/own-groups.js';
-import { records } from '../records/records.js';
-import { keys } from '../store-keys/keys.js';
+import { tables } from '../tables/tables.js';
 import { ThreadReader } from './thread-reader.js';
 
 /** Number of groups whose threads are read at the same time. */
@@ -33,14 +32,14 @@ export class ThreadReaders {
   async open(caller: Caller, id: string, options?: AccessOptions): Promise<ThreadReader> {
     const { accountId } = caller;
     checkConversationId(id);
-    const requests = [{ key: keys.groupEntry(accountId, id) }, keys.blocks(accountId)];
+    const requests = [{ key: tables.groupEntry.key(accountId, id) }, tables.block.range(accountId)];
     const { access, results } = await this.accesses.read(caller, id, requests, options);
     if (access.kind !== 'group') throw new ChatError('NOT_A_GROUP');
     if (access.isPreview)
       return this.of({ id, access, entry: noGroupEntry, revision: 0 }, decodeBlocked(results[1]));
     const entry = results[0]?.[0];
     if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
-    const own = { id, access, entry: records.groupEntry.decode(entry.value), revision: entry.revision };
+    const own = { id, access, entry: tables.groupEntry.decode(entry.value), revision: entry.revision };
     return this.of(own, decodeBlocked(results[1]));
   }
 

@@ -4,10 +4,11 @@ import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, KeyRange } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
-import type { GroupEntryRecord } from '../records/group-records.js';
-import { threadRecords } from '../records/thread-records.js';
+import type { GroupEntryRecord } from '../tables/group-tables.js';
+import { tables } from '../tables/tables.js';
+import { threadTables } from '../tables/thread-tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
+import { threadKeys } from '../tables/thread-keys.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 
 // Finds threads of a group without reading all of them. An answer writes nothing for the thread's followers, however
@@ -29,7 +30,7 @@ export async function* allThreads(reader: ThreadReader, { after, upTo }: Turns, 
     const [entries = []] = (await reader.store.read([{ ...range, limit }])).results;
     // The member can read nothing of threads that have been quiet since before its first readable message.
     const rows = entries
-      .map(({ value }) => threadRecords.activity.decode(value))
+      .map(({ value }) => threadTables.activity.decode(value))
       .filter(({ seq }) => seq >= (access.readable[0] ?? 0));
     yield await reader.read(rows.map(({ root }) => root));
     if (rows.length < limit) return;
@@ -59,7 +60,7 @@ export async function* followedThreads(reader: ThreadReader, { after, upTo }: Tu
   if ((upTo ?? access.head.threadTurn) - after < firstRows) {
     const [active = []] = (await store.read([{ ...activities, limit: firstRows }])).results;
     if (active.length < firstRows) {
-      const roots = active.map(({ value }) => threadRecords.activity.decode(value).root);
+      const roots = active.map(({ value }) => threadTables.activity.decode(value).root);
       yield await read(roots.length <= fewThreads ? roots : await amongFollowed(reader, roots));
       return;
     }
@@ -76,7 +77,7 @@ export async function* followedThreads(reader: ThreadReader, { after, upTo }: Tu
       yield await read([...followed]);
       return;
     }
-    const roots = active.map(({ value }) => threadRecords.activity.decode(value).root);
+    const roots = active.map(({ value }) => threadTables.activity.decode(value).root);
     yield await read(
       mine.length < limit ? roots.filter((root) => followed.has(root)) : await amongFollowed(reader, roots),
     );
@@ -88,7 +89,7 @@ export async function* followedThreads(reader: ThreadReader, { after, upTo }: Tu
   if (top === undefined || upTo !== undefined) return;
   // Threads that were answered between the reads have moved to the top.
   const [moved = []] = (await store.read([threadKeys.activities(id, top)])).results;
-  yield await read(moved.map(({ value }) => threadRecords.activity.decode(value).root));
+  yield await read(moved.map(({ value }) => threadTables.activity.decode(value).root));
 }
 
 /**
@@ -143,7 +144,7 @@ export async function* withUnread(reader: ThreadReader) {
 }
 
 async function amongFollowed({ store, own }: ThreadReader, roots: readonly number[]): Promise<number[]> {
-  const requests = roots.map((root) => ({ key: threadKeys.follow(own.id, own.access.self, root) }));
+  const requests = roots.map((root) => ({ key: tables.follow.key(own.id, own.access.self, root) }));
   const rows = await readAll(store, requests);
   return roots.filter((_, i) => rows[i]?.[0]);
 }

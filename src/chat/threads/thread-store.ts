@@ -17,12 +17,11 @@ import { maxPageSize, Paging } from '../paging/paging.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
 import { assertNotSilenced } from '../people/restrictions.js';
 import type { Usernames, Writer } from '../people/usernames.js';
-import { isReadable, readableFrom, readableUpTo } from '../records/readable-ranges.js';
-import { noReplies, threadRecords } from '../records/thread-records.js';
+import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
+import { noReplies, threadTables } from '../tables/thread-tables.js';
 import { applied, optimistically } from '../store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { ThreadList } from './thread-list.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
@@ -104,19 +103,19 @@ export class ThreadStore implements Threads {
       const reader = await readers.open(caller, id);
       const { own } = await this.find(reader, threadSeq);
       if (seq > reader.own.access.head.seq) throw new ChatError('MESSAGE_NOT_FOUND');
-      const key = threadKeys.position(accountId, id, own.root);
+      const key = tables.position.key(accountId, id, own.root);
       const { results } = await store.read(positionRequests(accountId, id, [own.root]));
       const before = decodePositions(results.flat()).get(own.root) ?? own.root;
       if (seq <= before || own.row === noReplies) return own.root;
       // The entry is written too: its revision tells streams that catch up, and orders the member's devices.
-      const entry = keys.groupEntry(accountId, id);
+      const entry = tables.groupEntry.key(accountId, id);
       reader.planned = { root: own.root, readSeq: seq };
       const { check } = await readNews(reader);
       const result = await store.commit({
         reserve: true,
         checks: [profileCheck(accountId, profile), { key: entry, revision: reader.own.revision }],
         writes: [
-          { type: 'put', key, value: threadRecords.position.encode({ readSeq: seq }) },
+          { type: 'put', key, value: threadTables.position.encode({ readSeq: seq }) },
           { type: 'put', key: entry, value: encodeGroupEntry({ ...reader.own.entry, ...check }) },
         ],
       });

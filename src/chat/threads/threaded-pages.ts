@@ -13,12 +13,12 @@ import type { Stretch } from '../message-log/message-log.js';
 import { decodePositions, positionRanges } from '../message-log/thread-positions.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import { PageBuilder } from '../paging/page-builder.js';
-import { isReadable, readableFrom, readableUpTo } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import { blockOf, firstOf, isAside, isAsideAt, noSenders, senderBlock } from '../records/sender-blocks.js';
-import type { Senders } from '../records/sender-blocks.js';
-import { hiddenRange, keys } from '../store-keys/keys.js';
-import { threadKeys } from '../store-keys/thread-keys.js';
+import { isReadable, readableFrom, readableUpTo } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
+import { blockOf, firstOf, isAside, isAsideAt, noSenders, senderBlock } from '../tables/sender-blocks.js';
+import type { Senders } from '../tables/sender-blocks.js';
+import { hiddenRange } from '../tables/key-ranges.js';
+import { threadKeys } from '../tables/thread-keys.js';
 import type { OwnThread, ThreadReader } from './thread-reader.js';
 import type { ThreadReaders } from './thread-readers.js';
 
@@ -100,9 +100,9 @@ export class ThreadedPages {
   private async senders(id: string, from: number, to: number): Promise<ReadonlyMap<number, Senders>> {
     const rows = new Map<number, Senders>();
     for (let block = from; block < to; block += 1) rows.set(block, noSenders);
-    const range = { start: keys.senders(id, from), end: keys.senders(id, to) };
+    const range = { start: tables.senders.key(id, from), end: tables.senders.key(id, to) };
     for (const { key, value } of (await this.store.read([range])).results[0] ?? [])
-      rows.set(Number(decodeKey(key)[3]), records.senders.decode(value).senders);
+      rows.set(Number(decodeKey(key)[3]), tables.senders.decode(value).senders);
     return rows;
   }
 

@@ -5,9 +5,9 @@ import { othersUpTo } from '../membership/direct-records.js';
 import type { OwnDirect } from '../membership/own-directs.js';
 import { countedAfter } from '../membership/unread-marks.js';
 import { readMessage } from '../message-log/message-log.js';
-import { records } from '../records/records.js';
-import type { EntryRecord } from '../records/records.js';
-import { hiddenRange } from '../store-keys/keys.js';
+import type { EntryRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
+import { hiddenRange } from '../tables/key-ranges.js';
 
 /** The fields of an entry for a read cursor at `seq`. Undefined if there is no such message. */
 export async function cursorAt(
@@ -39,7 +39,7 @@ async function hiddenAfter(store: Store, accountId: string, id: string, seq: num
   for (let from = seq + 1; ;) {
     const range = hiddenRange(accountId, id, from, Number.MAX_SAFE_INTEGER);
     const entries = (await store.read([range])).results[0] ?? [];
-    count += entries.filter((entry) => !records.hidden.decode(entry.value).own).length;
+    count += entries.filter((entry) => !tables.hidden.decode(entry.value).own).length;
     const last = entries.at(-1);
     if (!last || entries.length < 1_000) return count;
     await yieldToEventLoop();

@@ -7,8 +7,8 @@ import type { OwnDirect } from '../membership/own-directs.js';
 import { countedAfter } from '../membership/unread-marks.js';
 import { readLog, surelyLogged } from '../message-log/change-log.js';
 import { readMessages } from '../message-log/message-log.js';
-import { closedBetween, isReadable } from '../records/readable-ranges.js';
-import { keys } from '../store-keys/keys.js';
+import { closedBetween, isReadable } from '../tables/readable-ranges.js';
+import { tables } from '../tables/tables.js';
 import { withCursorAtMark } from './direct-cursor.js';
 
 /**
@@ -93,7 +93,7 @@ export class DirectUnreadCounts {
       const { messages, beside } = await readMessages(
         this.store,
         part.map((from) => ({ id, from })),
-        part.map((seq) => ({ key: keys.hidden(accountId, id, seq) })),
+        part.map((seq) => ({ key: tables.hidden.key(accountId, id, seq) })),
       );
       part.forEach((seq, i) => {
         const record = beside[i]?.[0] ? undefined : messages[i]?.[0]?.record;

@@ -10,11 +10,11 @@ import type { GroupPeople } from '../membership/group-people.js';
 import type { OwnGroup } from '../membership/own-groups.js';
 import { countedAfter } from '../membership/unread-marks.js';
 import { mentionsMember } from '../message-log/mention-rows.js';
-import { records } from '../records/records.js';
-import { blockOf, firstOf, isAsideAt, noSenders, senderAt, senderBlock } from '../records/sender-blocks.js';
-import type { Senders } from '../records/sender-blocks.js';
+import { tables } from '../tables/tables.js';
+import { blockOf, firstOf, isAsideAt, noSenders, senderAt, senderBlock } from '../tables/sender-blocks.js';
+import type { Senders } from '../tables/sender-blocks.js';
 import { readAll } from '../store-access/read-all.js';
-import { hiddenRange, keys, mentionRange } from '../store-keys/keys.js';
+import { hiddenRange, mentionRange } from '../tables/key-ranges.js';
 
 /** Number of rows of senders in the first read. Each further read has eight times as many. */
 const firstRows = 4;
@@ -98,12 +98,12 @@ class Count {
     const first = Math.max(blockOf(this.from), last - rows + 1);
     // Count a missing row as empty: the group is being deleted.
     for (let block = first; block <= last; block += 1) this.rows.set(block, noSenders);
-    return { start: keys.senders(this.own.id, first), end: keys.senders(this.own.id, last + 1) };
+    return { start: tables.senders.key(this.own.id, first), end: tables.senders.key(this.own.id, last + 1) };
   }
 
   add(entries: readonly Entry[]): void {
     for (const { key, value } of entries) {
-      this.rows.set(decodeKey(key)[3] as number, records.senders.decode(value).senders);
+      this.rows.set(decodeKey(key)[3] as number, tables.senders.decode(value).senders);
     }
   }
 }
@@ -178,7 +178,7 @@ export class GroupUnreadCounts {
       const block = blockOf(seq);
       const to = Math.min(block + firstRows, Math.floor(last / senderBlock));
       if (block < to) {
-        const range = { start: keys.senders(own.id, block), end: keys.senders(own.id, to) };
+        const range = { start: tables.senders.key(own.id, block), end: tables.senders.key(own.id, to) };
         count.add((await this.store.read([range])).results[0] ?? []);
       }
       await count.lookAtSenders();
@@ -227,7 +227,7 @@ export class GroupUnreadCounts {
       const entries = results[i] ?? [];
       for (const { key, value } of entries) {
         const { self } = count.own.access;
-        const mention = kind === 'mentioned' && records.mention.decode(value);
+        const mention = kind === 'mentioned' && tables.mention.decode(value);
         const seq = decodeKey(key)[4] as number;
         if (!mention) count.hidden.add(seq);
         // Ignore the reader's own messages to everybody.
@@ -255,7 +255,7 @@ export class GroupUnreadCounts {
     const wanted = counts.flatMap((count) =>
       [...new Set([...count.mentioned.keys()].map(blockOf))]
         .filter((block) => !count.rows.has(block))
-        .map((block) => ({ count, key: keys.senders(count.own.id, block) })),
+        .map((block) => ({ count, key: tables.senders.key(count.own.id, block) })),
     );
     const results = await readAll(
       this.store,

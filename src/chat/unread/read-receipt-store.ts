@@ -10,12 +10,11 @@ import { receiptsFor } from '../membership/read-receipt-settings.js';
 import { decodePositions, positionRequests } from '../message-log/thread-positions.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import { foldUsername } from '../people/username.js';
-import type { MemberRecord } from '../records/group-records.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { MessageRecord } from '../records/records.js';
+import type { MemberRecord } from '../tables/group-tables.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import type { MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 
 /** Number of readers whose names are returned. */
 const named = 50;
@@ -42,12 +41,12 @@ export class ReadReceiptStore {
   async list(caller: Caller, { conversationId: id, seq }: MessageRequest): Promise<Readers> {
     checkConversationId(id);
     const { access, results } = await this.accesses.read(caller, id, [
-      { key: keys.message(id, seq) },
-      { key: keys.group(id) },
+      { key: tables.message.key(id, seq) },
+      { key: tables.group.key(id) },
     ]);
     const [[stored], [settings]] = [results[0] ?? [], results[1] ?? []];
     if (!stored || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-    const message = records.message.decode(stored.value);
+    const message = tables.message.decode(stored.value);
     if (access.kind === 'direct') {
       const { readSeq, hidesOwn, other } = await this.other(caller, access);
       if (hidesOwn) return withheld;
@@ -55,7 +54,7 @@ export class ReadReceiptStore {
       return { ...nobody, readSeq, ...(isReader && other && { members: [other], count: 1 }) };
     }
     if (message.text === null || message.event !== '') return nobody;
-    const receipts = settings ? receiptsFor(records.group.decode(settings.value), seq) : 'off';
+    const receipts = settings ? receiptsFor(tables.group.decode(settings.value), seq) : 'off';
     const isRequired = receipts === 'required';
     if (receipts === 'off' || (!isRequired && (await this.hides(access.member)))) return withheld;
     const find = async () => this.inGroup(access, { seq, record: message, isRequired });
@@ -80,8 +79,8 @@ export class ReadReceiptStore {
     const names = [info.memberNames[self] ?? '', username];
     // Use one snapshot: a person who starts to hide what it reads, and then reads, must not be seen.
     const { results } = await this.store.read([
-      { key: keys.entry(other, id) },
-      ...names.map((name) => ({ key: keys.account(foldUsername(name)) })),
+      { key: tables.entry.key(other, id) },
+      ...names.map((name) => ({ key: tables.account.key(foldUsername(name)) })),
     ]);
     const [[entry] = [], own, others] = results;
     const hidesOwn = isHiding(own);
@@ -89,14 +88,16 @@ export class ReadReceiptStore {
     // person who was blocked does not learn of it.
     const isShown = entry && !hidesOwn && !isHiding(others) && !head.readable.some(isBlocking);
     return {
-      readSeq: isShown ? records.entry.decode(entry.value).readSeq : 0,
+      readSeq: isShown ? tables.entry.decode(entry.value).readSeq : 0,
       hidesOwn,
       other: { accountId: other, username, deleted: false },
     };
   }
 
   private async hides({ username }: MemberRecord): Promise<boolean> {
-    return isHiding((await this.store.read([{ key: keys.account(foldUsername(username)) }])).results[0]);
+    return isHiding(
+      (await this.store.read([{ key: tables.account.key(foldUsername(username)) }])).results[0],
+    );
   }
 
   private async inGroup(
@@ -106,7 +107,7 @@ export class ReadReceiptStore {
     const { id, self } = access;
     const { seq, record, isRequired } = message;
     const { accountId } = access.member;
-    const blocked = decodeBlocked((await this.store.read([keys.blocks(accountId)])).results[0]);
+    const blocked = decodeBlocked((await this.store.read([tables.block.range(accountId)])).results[0]);
     const members: Member[] = [];
     let count = 0;
     for await (const found of memberPages(this.store, id)) {
@@ -138,7 +139,7 @@ export class ReadReceiptStore {
   ): Promise<readonly MemberRecord[]> {
     const entries = await readAll(
       this.store,
-      members.map(({ accountId }) => ({ key: keys.groupEntry(accountId, id) })),
+      members.map(({ accountId }) => ({ key: tables.groupEntry.key(accountId, id) })),
     );
     const positions = await readAll(
       this.store,
@@ -147,7 +148,7 @@ export class ReadReceiptStore {
     return members.filter((_, i) => {
       const entry = entries[i]?.[0];
       if (!entry) return false;
-      const { readSeq, answersRead } = records.groupEntry.decode(entry.value);
+      const { readSeq, answersRead } = tables.groupEntry.decode(entry.value);
       // An answer is read where it is shown.
       if ((thread === 0 || alsoToGroup ? readSeq : answersRead) >= seq) return true;
       return (decodePositions(positions.slice(2 * i, 2 * i + 2).flat()).get(thread) ?? 0) >= seq;
@@ -163,8 +164,8 @@ export class ReadReceiptStore {
     const rows = await readAll(
       this.store,
       readers.flatMap((reader) => [
-        { key: keys.account(foldUsername(reader.username)) },
-        { key: keys.block(reader.accountId, accountId) },
+        { key: tables.account.key(foldUsername(reader.username)) },
+        { key: tables.block.key(reader.accountId, accountId) },
       ]),
     );
     return readers.filter(
@@ -175,5 +176,5 @@ export class ReadReceiptStore {
 
 function isHiding(account: readonly Entry[] | undefined): boolean {
   const entry = account?.[0];
-  return entry === undefined || records.account.decode(entry.value).hidesReading;
+  return entry === undefined || tables.account.decode(entry.value).hidesReading;
 }

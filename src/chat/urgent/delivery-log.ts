@@ -3,9 +3,9 @@ import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Key, Store, Write } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
-import { records } from '../records/records.js';
-import { timelinePosition } from '../records/timeline-records.js';
-import type { TimelineRecord } from '../records/timeline-records.js';
+import { tables } from '../tables/tables.js';
+import { timelinePosition } from '../tables/timeline-records.js';
+import type { TimelineRecord } from '../tables/timeline-records.js';
 import { applied, optimistically } from '../store-access/optimistic.js';
 import { readRange } from '../store-access/read-all.js';
 
@@ -49,14 +49,14 @@ export class DeliveryLog {
     if (!guarding) return true;
     const stored = await readRange(this.store, rangeOf(prefix));
     const known = new Map(
-      stored.map(({ value }) => records.timelineEntry.decode(value)).map((row) => [foldName(row), row]),
+      stored.map(({ value }) => tables.timelineEntry.decode(value)).map((row) => [foldName(row), row]),
     );
     const writes = deliveries.flatMap((one): Write[] => {
       const first = known.get(foldName(one)) ?? { ...one, event: null, count: 0, lastAttempt: 0 };
       if (first.lastAttempt >= one.attempt) return [];
       const row = { ...first, count: first.count + 1, lastAttempt: one.attempt, lastTime: one.time };
       const key = encodeKey([...prefix, ...timelinePosition(row)]);
-      return [{ type: 'put', key, value: records.timelineEntry.encode(row) }];
+      return [{ type: 'put', key, value: tables.timelineEntry.encode(row) }];
     });
     const checks = [{ key: guard, revision: guarding.revision }];
     for (let at = 0; at < writes.length; at += rowsPerCommit) {

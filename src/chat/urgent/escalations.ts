@@ -17,9 +17,9 @@ import { directMembers } from '../message-log/member-lookup.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
 import { urgentIn } from '../message-log/message-content.js';
 import { toMessage } from '../message-log/to-message.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { HeadRecord, MessageRecord } from '../records/records.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import type { HeadRecord, MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
 import {
   dueTimeOf,
   isExhausted,
@@ -27,14 +27,13 @@ import {
   noticeStep,
   ownersStep,
   waitingIn,
-} from '../records/urgent-records.js';
-import type { EscalationRecord, StoredAttempt } from '../records/urgent-records.js';
+} from '../tables/urgent-tables.js';
+import type { EscalationRecord, StoredAttempt } from '../tables/urgent-tables.js';
 import { readSuspensions } from '../service/suspension.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { readAll } from '../store-access/read-all.js';
 import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
-import { urgentKeys } from '../store-keys/urgent-keys.js';
+import { urgentKeys } from '../tables/urgent-keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { DeliveryLog } from './delivery-log.js';
 import type { LoggedDelivery } from './delivery-log.js';
@@ -123,7 +122,7 @@ export function escalationChange(
   const target = { conversationId: String(id), seq: Number(seq) };
   return {
     ...target,
-    open: change.type === 'put' ? toOpen(target, records.escalation.decode(change.value)) : undefined,
+    open: change.type === 'put' ? toOpen(target, tables.escalation.decode(change.value)) : undefined,
   };
 }
 
@@ -163,7 +162,10 @@ export class Escalations {
 
   async list(): Promise<readonly OpenEscalation[]> {
     const { store } = this.parts.context;
-    const rows = await readAll(store, (await readPointers(store)).map(urgentKeys.escalations));
+    const rows = await readAll(
+      store,
+      (await readPointers(store)).map((id) => tables.escalation.range(id)),
+    );
     return rows.flat().flatMap(({ key, value }) => escalationChange({ type: 'put', key, value })?.open ?? []);
   }
 
@@ -178,8 +180,8 @@ export class Escalations {
       await this.commit(target, { type: 'stop', state: 'expired', isExpiryTold });
     } else if (dueTimeOf(loaded.row) > context.now()) return toOpen(target, loaded.row);
     else await this.commit(target, await this.advanceOf(target, loaded));
-    const key = urgentKeys.escalation(target.conversationId, target.seq);
-    const after = await readRecord(context.store, key, records.escalation);
+    const key = tables.escalation.key(target.conversationId, target.seq);
+    const after = await readRecord(context.store, key, tables.escalation);
     return after && toOpen(target, after.record);
   }
 
@@ -209,7 +211,7 @@ export class Escalations {
     // People who have deleted the message for themselves could not find it to acknowledge it.
     const hidden = await readAll(
       context.store,
-      ids.map((one) => ({ key: keys.hidden(one, id, seq) })),
+      ids.map((one) => ({ key: tables.hidden.key(one, id, seq) })),
     );
     const waiting = readers.filter((_, i) => !hidden[i]?.[0]);
     return {
@@ -256,7 +258,10 @@ export class Escalations {
     { conversationId: id, seq }: UrgentTarget,
     deliveries: readonly LoggedDelivery[],
   ): Promise<void> {
-    const place = { prefix: urgentKeys.timelinePrefix(id, seq), guard: urgentKeys.recipients(id, seq, 0) };
+    const place = {
+      prefix: urgentKeys.timelinePrefix(id, seq),
+      guard: tables.urgentRecipients.key(id, seq, 0),
+    };
     await this.log.add(place, deliveries);
   }
 
@@ -364,27 +369,27 @@ export class Escalations {
   private async load({ conversationId: id, seq }: UrgentTarget): Promise<Loaded | undefined> {
     const isGroup = isGroupId(id);
     const { results } = await this.parts.context.store.read([
-      { key: urgentKeys.escalation(id, seq) },
-      { key: keys.message(id, seq) },
-      { key: isGroup ? keys.group(id) : keys.info(id) },
-      { key: isGroup ? keys.groupHead(id) : keys.head(id) },
-      { key: keys.rewind() },
+      { key: tables.escalation.key(id, seq) },
+      { key: tables.message.key(id, seq) },
+      { key: isGroup ? tables.group.key(id) : tables.info.key(id) },
+      { key: isGroup ? tables.groupHead.key(id) : tables.head.key(id) },
+      { key: tables.rewind.key() },
     ]);
     const [open, message, about, head] = results.map(([entry]) => entry?.value);
     if (!open || !message || !about || !head) return undefined;
-    const row = records.escalation.decode(open);
-    const record = records.message.decode(message);
+    const row = tables.escalation.decode(open);
+    const record = tables.message.decode(message);
     const common = { row, record, isOutdated: isOutdated(this.parts.context, row, results.at(-1)?.[0]) };
     if (!isGroup) {
-      const info = records.info.decode(about);
+      const info = tables.info.decode(about);
       if (info.memberDeleted.every(Boolean)) return undefined;
-      const directHead = records.head.decode(head);
+      const directHead = tables.head.decode(head);
       return { ...common, people: directMembers(info), directHead, owners: [], isStopped: directHead.closed };
     }
-    const { closed, changes } = records.groupHead.decode(head);
+    const { closed, changes } = tables.groupHead.decode(head);
     if (closed) return undefined;
     const people = await this.parts.people.of(id, [record], [], changes);
-    const { owners, readOnly } = records.group.decode(about);
+    const { owners, readOnly } = tables.group.decode(about);
     return { ...common, people, owners, isStopped: readOnly || people(record.sender).deleted };
   }
 }

@@ -9,13 +9,12 @@ import type { Access, Accesses } from '../membership/access.js';
 import type { MemberLookup } from '../message-log/member-lookup.js';
 import { urgentIn } from '../message-log/message-content.js';
 import { Paging } from '../paging/paging.js';
-import { isReadable } from '../records/readable-ranges.js';
-import { records } from '../records/records.js';
-import type { MessageRecord } from '../records/records.js';
-import { timelinePosition } from '../records/timeline-records.js';
-import type { TimelineRecord } from '../records/timeline-records.js';
-import { keys } from '../store-keys/keys.js';
-import { urgentKeys } from '../store-keys/urgent-keys.js';
+import { isReadable } from '../tables/readable-ranges.js';
+import type { MessageRecord } from '../tables/tables.js';
+import { tables } from '../tables/tables.js';
+import { timelinePosition } from '../tables/timeline-records.js';
+import type { TimelineRecord } from '../tables/timeline-records.js';
+import { urgentKeys } from '../tables/urgent-keys.js';
 
 type Dependencies = { readonly accesses: Accesses; readonly blockCache: BlockCache };
 type Shown = { readonly row: TimelineRecord; readonly entry: TimelineEntry };
@@ -26,7 +25,7 @@ const rowsPerRead = 500;
 /** Throws MESSAGE_NOT_FOUND, MESSAGE_DELETED or NOT_URGENT. */
 export function readableUrgent(access: Access, seq: number, stored: Entry | undefined): MessageRecord {
   if (!stored || !isReadable(access.readable, seq)) throw new ChatError('MESSAGE_NOT_FOUND');
-  const record = records.message.decode(stored.value);
+  const record = tables.message.decode(stored.value);
   if (record.text === null) throw new ChatError('MESSAGE_DELETED');
   if (!urgentIn(record)) throw new ChatError('NOT_URGENT');
   return record;
@@ -44,19 +43,19 @@ export async function readTimeline(
   request: PageRequest,
 ): Promise<UrgentTimelinePage> {
   const paging = new Paging(['urgentTimeline', id, seq], request, ['number', 'number', 'number', 'number']);
-  const { start, end } = urgentKeys.timeline(id, seq);
+  const { start, end } = tables.timelineEntry.range(id, seq);
   const shown: Shown[] = [];
   let from = paging.position ? keyAfter(urgentKeys.timelineEntry(id, seq, paging.position)) : start;
   // Neither a token nor a short page may reveal a withheld row.
   for (let limit = paging.size + 1; ; limit = rowsPerRead) {
     const { access, results } = await dependencies.accesses.read(caller, id, [
-      { key: keys.message(id, seq) },
+      { key: tables.message.key(id, seq) },
       { start: from, end, limit },
     ]);
     const [[stored] = [], found = []] = results;
     const seesAll = seesDeliveries(access, readableUrgent(access, seq, stored));
     const rows = found
-      .map(({ value }) => records.timelineEntry.decode(value))
+      .map(({ value }) => tables.timelineEntry.decode(value))
       .filter(({ event, recipient }) => seesAll || event !== null || recipient === access.self);
     shown.push(...(await show(dependencies, caller, access, rows)));
     const last = shown.length > paging.size ? shown[paging.size - 1] : undefined;

@@ -3,11 +3,10 @@ import type { EscalationStep } from '../../model/content/urgent.js';
 import type { Store } from '../../storage/kv/store.js';
 import { readTeams } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
-import type { MemberRecord } from '../records/group-records.js';
-import type { PolicyStep } from '../records/policy-records.js';
-import { records } from '../records/records.js';
+import type { MemberRecord } from '../tables/group-tables.js';
+import type { PolicyStep } from '../tables/policy-tables.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 
 /** Leaves out bots, and accounts that are disabled or deleted. */
 export async function activePeople<T extends { readonly accountId: string; readonly username: string }>(
@@ -17,10 +16,10 @@ export async function activePeople<T extends { readonly accountId: string; reado
   const people = all.filter(({ username }) => !isBot(username));
   const rows = await readAll(
     store,
-    people.map(({ accountId }) => ({ key: keys.profile(accountId) })),
+    people.map(({ accountId }) => ({ key: tables.profile.key(accountId) })),
   );
   return people.filter((_, i) =>
-    rows[i]?.some(({ value }) => records.profile.decode(value).state === 'active'),
+    rows[i]?.some(({ value }) => tables.profile.decode(value).state === 'active'),
   );
 }
 
@@ -37,11 +36,11 @@ export async function membersNamed(
   const names = new Set([...named, ...inTeams.map(([, username]) => foldUsername(username))]);
   const rows = await readAll(
     store,
-    [...names].map((name) => ({ key: keys.member(groupId, name) })),
+    [...names].map((name) => ({ key: tables.member.key(groupId, name) })),
   );
   const members = rows
     .flat()
-    .map(({ value }) => records.member.decode(value))
+    .map(({ value }) => tables.member.decode(value))
     .filter((one) => one.state === 'in' && (ids.has(one.accountId) || named.has(foldUsername(one.username))));
   return activePeople(store, members);
 }
@@ -54,9 +53,9 @@ export async function membersNumbered(
 ): Promise<readonly MemberRecord[]> {
   const rows = await readAll(
     store,
-    numbers.map((number) => ({ key: keys.person(groupId, number) })),
+    numbers.map((number) => ({ key: tables.person.key(groupId, number) })),
   );
-  const people = rows.flat().flatMap(({ value }) => records.person.decode(value).username || []);
+  const people = rows.flat().flatMap(({ value }) => tables.person.decode(value).username || []);
   const wanted = new Set(numbers);
   return (await membersNamed(store, groupId, { people, teams: [] })).filter(({ number }) =>
     wanted.has(number),

@@ -15,12 +15,10 @@ import type { Accesses } from '../membership/access.js';
 import { toMessage } from '../message-log/to-message.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import type { Usernames } from '../people/usernames.js';
-import { records } from '../records/records.js';
-import { nextStepTime, ownersStep, waitingIn } from '../records/urgent-records.js';
+import { tables } from '../tables/tables.js';
+import { nextStepTime, ownersStep, waitingIn } from '../tables/urgent-tables.js';
 import { readAll, readRange } from '../store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
-import { urgentKeys } from '../store-keys/urgent-keys.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { readPointers } from './escalation-pointers.js';
 import { isOutdated } from './is-outdated.js';
@@ -78,16 +76,16 @@ export class UrgentMessages {
     const { accesses, context } = this.parts;
     checkConversationId(id);
     const { access, results } = await accesses.read(caller, id, [
-      { key: keys.message(id, seq) },
-      { key: urgentKeys.escalation(id, seq) },
-      urgentKeys.recipientsOf(id, seq),
+      { key: tables.message.key(id, seq) },
+      { key: tables.escalation.key(id, seq) },
+      tables.urgentRecipients.range(id, seq),
     ]);
     const [[stored] = [], [open] = [], lists = []] = results;
     const record = readableUrgent(access, seq, stored);
     const steps = stepsIn(lists);
-    const rows = await readRange(context.store, urgentKeys.acknowledgementsOf(id, seq));
+    const rows = await readRange(context.store, tables.acknowledgement.range(id, seq));
     const times = new Map(
-      rows.map(({ key, value }) => [Number(decodeKey(key)[4]), records.acknowledgement.decode(value).time]),
+      rows.map(({ key, value }) => [Number(decodeKey(key)[4]), tables.acknowledgement.decode(value).time]),
     );
     const numbers = [...new Set([...steps.keys(), ...times.keys()])];
     const people = await accesses.membersIn(access, [record], numbers);
@@ -103,7 +101,7 @@ export class UrgentMessages {
         ? []
         : [{ accountId, username, ...since, ...(acknowledgeTime !== undefined && { acknowledgeTime }) }];
     });
-    const next = open && nextStepTime(records.escalation.decode(open.value));
+    const next = open && nextStepTime(tables.escalation.decode(open.value));
     return {
       message,
       urgent: message.content,
@@ -123,7 +121,9 @@ export class UrgentMessages {
     const ids = await readPointers(store);
     const entries = await readAll(
       store,
-      ids.map((id) => ({ key: isGroupId(id) ? keys.groupEntry(accountId, id) : keys.entry(accountId, id) })),
+      ids.map((id) => ({
+        key: isGroupId(id) ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id),
+      })),
     );
     const pending: Message[] = [];
     for (const [i, id] of ids.entries())
@@ -136,16 +136,16 @@ export class UrgentMessages {
     const about = await accesses.requests(accountId, id);
     const { results } = await context.store.read([
       ...about,
-      { key: keys.group(id) },
-      urgentKeys.escalations(id),
-      { key: keys.rewind() },
+      { key: tables.group.key(id) },
+      tables.escalation.range(id),
+      { key: tables.rewind.key() },
     ]);
     const access = accesses.decode(accountId, id, results);
     const [[group] = [], rows = [], [rewind] = []] = results.slice(about.length);
-    if (!access || (group && records.group.decode(group.value).readOnly)) return [];
+    if (!access || (group && tables.group.decode(group.value).readOnly)) return [];
     const seqs = rows
       .filter(({ value }) => {
-        const row = records.escalation.decode(value);
+        const row = tables.escalation.decode(value);
         return waitingIn(row).includes(access.self) && !isOutdated(context, row, rewind);
       })
       .map(({ key }) => Number(decodeKey(key)[3]));
@@ -178,11 +178,11 @@ export class UrgentMessages {
   ): Promise<Pick<AnswerUrgent, 'reader' | 'departed'>> {
     const { accesses, context } = this.parts;
     const { access, results } = await accesses.read(caller, id, [
-      { key: urgentKeys.escalation(id, seq) },
-      urgentKeys.recipientsOf(id, seq),
+      { key: tables.escalation.key(id, seq) },
+      tables.urgentRecipients.range(id, seq),
     ]);
     const [[open] = [], lists = []] = results;
-    const waiting = open && isGroupId(id) ? records.escalation.decode(open.value).addressed : [];
+    const waiting = open && isGroupId(id) ? tables.escalation.decode(open.value).addressed : [];
     return {
       reader: { number: access.self, step: stepsIn(lists).get(access.self) },
       departed: await departedAmong(context.store, id, waiting.slice(0, checkedForLeavers)),
@@ -195,7 +195,7 @@ function stepsIn(lists: readonly Entry[]): ReadonlyMap<number, number> {
   const steps = new Map<number, number>();
   for (const { key, value } of lists) {
     const step = Number(decodeKey(key)[4]);
-    for (const number of records.urgentRecipients.decode(value).numbers)
+    for (const number of tables.urgentRecipients.decode(value).numbers)
       steps.set(number, steps.get(number) ?? step);
   }
   return steps;

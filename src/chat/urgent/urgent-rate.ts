@@ -3,9 +3,8 @@ import { urgentLimits } from '../../model/content/urgent.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
 import { callerProfile, profileCheck } from '../people/account-lookup.js';
-import { records } from '../records/records.js';
+import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { urgentKeys } from '../store-keys/urgent-keys.js';
 
 const hour = 3_600_000;
 
@@ -28,10 +27,10 @@ export async function chargeUrgentSend(
   burst = { most: Infinity, within: 0 },
 ): Promise<void> {
   const { store } = context;
-  const key = urgentKeys.rate(accountId);
+  const key = tables.urgentRate.key(accountId);
   await optimistically(async () => {
     const profile = await callerProfile(store, accountId);
-    const stored = await readRecord(store, key, records.urgentRate);
+    const stored = await readRecord(store, key, tables.urgentRate);
     const { names = [], times = [] } = stored?.record ?? {};
     if (names.includes(name)) return true;
     const now = context.now();
@@ -42,7 +41,7 @@ export async function chargeUrgentSend(
     const inBurst = after.times.filter((time) => Math.abs(now - time) < burst.within).length;
     if (after.names.length > limit || inBurst > burst.most) throw new ChatError('URGENT_RATE_EXCEEDED');
     const checks = [{ key, revision: stored?.revision ?? null }, profileCheck(accountId, profile)];
-    const value = records.urgentRate.encode(after);
+    const value = tables.urgentRate.encode(after);
     return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }], reserve: true }));
   });
 }

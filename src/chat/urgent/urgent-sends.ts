@@ -13,15 +13,13 @@ import { authorize, mayMentionAll } from '../membership/group-permissions.js';
 import { memberPages } from '../membership/member-pages.js';
 import { readTeams } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
-import type { MemberRecord } from '../records/group-records.js';
-import { records } from '../records/records.js';
+import type { MemberRecord } from '../tables/group-tables.js';
 import { readRecord } from '../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
-import { keys } from '../store-keys/keys.js';
-import { urgentKeys } from '../store-keys/urgent-keys.js';
 import { writePointer } from './escalation-pointers.js';
 import { readPolicy } from '../membership/read-policy.js';
-import type { PolicyRecord } from '../records/policy-records.js';
+import type { PolicyRecord } from '../tables/policy-tables.js';
+import { tables } from '../tables/tables.js';
 import { activePeople, membersNamed, membersNumbered, membersOfStep } from './recipients.js';
 import { chargeUrgentSend, urgentSendName } from './urgent-rate.js';
 
@@ -58,7 +56,7 @@ export class UrgentSends {
         throw new ChatError('URGENT_NO_RECIPIENTS');
       if (addressedCount > urgentLimits.maxRecipients) throw new ChatError('URGENT_RECIPIENTS_TOO_MANY');
       // The commit checks this again. A refusal here costs no rate.
-      if ((await store.count(urgentKeys.escalations(id))) >= urgentLimits.maxOpen)
+      if ((await store.count(tables.escalation.range(id))) >= urgentLimits.maxOpen)
         throw new ChatError('URGENT_OPEN_TOO_MANY');
       await chargeUrgentSend(this.context, caller.accountId, urgentSendName(id, send));
       await writePointer(store, id);
@@ -102,7 +100,7 @@ export class UrgentSends {
     id: string,
     { opening, to = [] }: Send,
   ): Promise<NewEscalation> {
-    const info = opening ?? (await readRecord(this.context.store, keys.info(id), records.info))?.record;
+    const info = opening ?? (await readRecord(this.context.store, tables.info.key(id), tables.info))?.record;
     if (!info) throw new ChatError('CONVERSATION_NOT_FOUND');
     if (info.memberDeleted.includes(true)) throw new ChatError('CONVERSATION_CLOSED');
     const addressed = info.memberNames.flatMap((name, number) => {
@@ -113,11 +111,11 @@ export class UrgentSends {
   }
 
   private async inGroup(caller: Caller, id: string, send: Send): Promise<NewEscalation & Addressed> {
-    const { access, results } = await this.accesses.read(caller, id, [{ key: keys.group(id) }]);
+    const { access, results } = await this.accesses.read(caller, id, [{ key: tables.group.key(id) }]);
     const [[group] = []] = results;
     if (access.kind !== 'group' || !group) throw new ChatError('CONVERSATION_NOT_FOUND');
     const { member } = access;
-    authorize(member, 'post', records.group.decode(group.value));
+    authorize(member, 'post', tables.group.decode(group.value));
     const policy = await readPolicy(this.context.store, id);
     // An owner has put a bot here to raise alerts.
     const isTrusted = member.role !== 'member' || isBot(member.username);

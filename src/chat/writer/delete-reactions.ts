@@ -1,8 +1,8 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import type { Entry, Store, Write } from '../../storage/kv/store.js';
+import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import { keys } from '../store-keys/keys.js';
 
 /** Number of reactions removed per commit. */
 const together = 200;
@@ -17,7 +17,7 @@ export async function deleteReactions(store: Store, id: string, seqs: readonly n
     const limit = Math.ceil(limits.readEntries / left.length);
     const found = await readAll(
       store,
-      left.map((seq) => ({ ...keys.reactions(id, seq), limit })),
+      left.map((seq) => ({ ...tables.reaction.range(id, seq), limit })),
     );
     const rows = found.flat();
     for (let at = 0; at < rows.length; at += together) {
@@ -32,6 +32,6 @@ function erasures(id: string, { key }: Entry): readonly Write[] {
   const [, , , seq, emoji, , accountId] = decodeKey(key);
   return [
     { type: 'delete', key },
-    { type: 'delete', key: keys.reacted(id, String(accountId), Number(seq), String(emoji)) },
+    { type: 'delete', key: tables.reacted.key(id, String(accountId), Number(seq), String(emoji)) },
   ];
 }

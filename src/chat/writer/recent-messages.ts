@@ -5,8 +5,8 @@ import type { LogOperation } from '../commits/messages/message-operations.js';
 import { nothingReferenced } from '../commits/messages/referenced-messages.js';
 import type { ReferencedMessages } from '../commits/messages/referenced-messages.js';
 import type { StoredMessage } from '../message-log/message-log.js';
-import type { AnnotationRecord } from '../records/change-records.js';
-import type { MessageRecord } from '../records/records.js';
+import type { AnnotationRecord } from '../tables/change-tables.js';
+import type { MessageRecord } from '../tables/tables.js';
 
 /** Number of recent messages that are cached, and the maximum length of their texts. */
 const remembered = 32;

@@ -1,14 +1,25 @@
 import { createHash } from 'node:crypto';
 import { rowsOf } from '../../chat/packs/pack-keys.js';
-import { packRecords } from '../../chat/packs/pack-records.js';
+import { packTables } from '../../chat/packs/pack-tables.js';
 import { isTeamReservation } from '../../chat/people/team-reservation.js';
-import { records } from '../../chat/records/records.js';
+import type { AnyTable } from '../../chat/tables/table.js';
+import { tables } from '../../chat/tables/tables.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Key } from '../../storage/kv/store.js';
 import type { BackupKind } from './backup-kind.js';
 import type { BackupCounts, BackupTrailer } from './backup-line.js';
 
 /** An entry of a backup. */
+/** The total in the last line that includes each table's rows. */
+const totals = new Map<AnyTable, keyof BackupCounts>([
+  [tables.account, 'accounts'],
+  [tables.head, 'conversations'],
+  [tables.groupHead, 'conversations'],
+  [tables.message, 'messages'],
+  [tables.file, 'files'],
+  [tables.session, 'sessions'],
+]);
+
 export type Tallied = { readonly key: Key; readonly value: Uint8Array; readonly kind: BackupKind };
 
 /** Computes the last line of a backup, which describes the lines before it. */
@@ -23,10 +34,10 @@ export class BackupTally {
   add(bytes: string | Uint8Array, entry?: Tallied): void {
     this.hash.update(bytes);
     this.lines += 1;
-    if (entry?.kind.record === packRecords.pack) this.addPack(entry);
-    const counted = entry?.kind.counted;
+    if (entry?.kind.table === packTables.pack) this.addPack(entry);
+    const counted = entry && totals.get(entry.kind.table);
     if (!counted) return;
-    if (counted === 'accounts' && isTeamReservation(records.account.decode(entry.value))) return;
+    if (counted === 'accounts' && isTeamReservation(tables.account.decode(entry.value))) return;
     // A message that has changed since it was packed is in both places.
     const rows = counted === 'messages' ? rowsOf(entry) : undefined;
     if (rows?.id === this.packed.id && rows.from <= this.packed.last) return;
@@ -35,7 +46,7 @@ export class BackupTally {
 
   private addPack({ key, value }: Tallied): void {
     const id = String(decodeKey(key)[1]);
-    const { last } = packRecords.pack.decode(value);
+    const { last } = packTables.pack.decode(value);
     this.counts.messages += last - (id === this.packed.id ? this.packed.last : 0);
     this.packed = { id, last };
   }

@@ -1,5 +1,5 @@
-import { packRecords, sizeOf } from '../../chat/packs/pack-records.js';
-import { records } from '../../chat/records/records.js';
+import { packTables, sizeOf } from '../../chat/packs/pack-tables.js';
+import { tables } from '../../chat/tables/tables.js';
 import { newestSchema } from '../../chat/store-access/schema.js';
 import type { Key } from '../../storage/kv/store.js';
 import { readLines, truncated } from '../store-io/line-reader.js';
@@ -34,7 +34,7 @@ export type BackupEntry = {
 export type CheckedBackup = { readonly header: BackupHeader; readonly trailer: BackupTrailer };
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-const order = backupParts.map(({ part }) => part);
+const order: readonly unknown[] = backupParts;
 
 /**
  * Yields the entries of a backup. Checks each one and its order, and returns the first and the last line. The
@@ -61,7 +61,7 @@ export async function* readBackup(
       tally.add(bytes);
       const block = readBlock(value, number);
       if (block) piece.blocks.push(block);
-      else if (piece.entry.kind.record === packRecords.pack)
+      else if (piece.entry.kind.table === packTables.pack)
         throw damaged(number, 'leaves out packed messages');
       else tally.addUnreadable();
       const { entry, blocks, size } = piece;
@@ -76,10 +76,10 @@ export async function* readBackup(
       if (last && !follows(entry, last)) throw damaged(number, 'is out of order');
       last = entry;
       tally.add(bytes, entry);
-      const hasContent = header.version === 2 && entry.kind.record === records.piece;
-      if (hasContent) piece = { entry, size: records.piece.decode(entry.value).size, blocks: [] };
-      else if (entry.kind.record === packRecords.pack)
-        piece = { entry, size: sizeOf(packRecords.pack.decode(entry.value)), blocks: [] };
+      const hasContent = header.version === 2 && entry.kind.table === tables.piece;
+      if (hasContent) piece = { entry, size: tables.piece.decode(entry.value).size, blocks: [] };
+      else if (entry.kind.table === packTables.pack)
+        piece = { entry, size: sizeOf(packTables.pack.decode(entry.value)), blocks: [] };
       else yield entry;
     } else {
       trailer = readTrailer(value, number, tally.trailer());
@@ -128,7 +128,7 @@ function readEntry(value: unknown, line: number): BackupEntry {
   const [key, stored] = parsed.data.map((text) => Buffer.from(text, 'base64'));
   try {
     const kind = key && kindOf(key);
-    if (!kind || kind.part === 'none' || !stored) throw damaged(line, 'has a key of an unknown kind');
+    if (!key || !kind?.part || !stored) throw damaged(line, 'has a key of an unknown kind');
     recordOf(kind, key, stored);
     return { key, value: stored, kind, line };
   } catch (cause) {

@@ -1,7 +1,7 @@
 import type { RandomBytes } from '../../chat/context/ids.js';
 import { putMessage } from '../../chat/message-log/message-log.js';
-import { packRecords } from '../../chat/packs/pack-records.js';
-import { records } from '../../chat/records/records.js';
+import { packTables } from '../../chat/packs/pack-tables.js';
+import { tables } from '../../chat/tables/tables.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
@@ -13,6 +13,8 @@ import { inOrder } from '../store-io/in-order.js';
 import { restorePack } from '../store-io/pack-content.js';
 import type { Wait } from '../store-io/retry.js';
 import { TransferError } from '../store-io/transfer-error.js';
+import { sessionsPart } from './backup-kind.js';
+import type { BackupPart } from './backup-kind.js';
 import { readBackup } from './read-backup.js';
 import type { BackupEntry, CheckedBackup } from './read-backup.js';
 
@@ -64,11 +66,11 @@ async function writeEntries(
 ): Promise<void> {
   const writer = new IdempotentWriter(store, wait);
   let commits = new Commits();
-  let part: string | undefined;
+  let part: BackupPart | undefined;
   const flush = async (line: number) => {
     signal?.throwIfAborted();
     if (commits.all.length === 0) return;
-    const leaveOut = withoutSessions && part === 'sessions';
+    const leaveOut = withoutSessions && part === sessionsPart;
     const outcomes = await Promise.allSettled(
       commits.all.map(({ entries }) => (leaveOut ? writer.remove(entries) : writer.create(entries))),
     );
@@ -91,7 +93,7 @@ async function writeEntries(
       return;
     }
     const entry = next.value;
-    if (withoutSessions && entry.kind.part === 'sessions') {
+    if (withoutSessions && entry.kind.part === sessionsPart) {
       // An earlier run can only have restored sessions if it has recorded a line.
       if (done === 0) continue;
     } else if (entry.line <= done) continue;
@@ -102,7 +104,7 @@ async function writeEntries(
     part = entry.kind.part;
     line = entry.line;
     const { key, value, kind, content } = entry;
-    if (kind.record === packRecords.pack) {
+    if (kind.table === packTables.pack) {
       commits.add({ key, value: await restorePack(contents, value, content ?? []) });
       continue;
     }
@@ -117,7 +119,7 @@ async function putContent(
   value: Uint8Array,
   blocks: readonly Uint8Array[],
 ): Promise<void> {
-  const piece = records.piece.decode(value);
+  const piece = tables.piece.decode(value);
   const stored = await contents.put(piece.name, inOrder(blocks));
   if (!Buffer.from(stored.hashes).equals(piece.hashes))
     throw new TransferError('DAMAGED', 'is damaged: the content of a file does not match its checksum');
@@ -128,10 +130,10 @@ async function putContent(
  * older than every commit here.
  */
 function asNew({ key, value, kind }: BackupEntry): Uint8Array {
-  if (kind.record === packRecords.index)
-    return packRecords.index.encode({ ...packRecords.index.decode(value), restored: true });
-  if (kind.record !== records.message) return value;
-  const record = records.message.decode(value);
+  if (kind.table === packTables.index)
+    return packTables.index.encode({ ...packTables.index.decode(value), restored: true });
+  if (kind.table !== tables.message) return value;
+  const record = tables.message.decode(value);
   if (record.appended === null) return value;
   const [, conversationId, , seq] = decodeKey(key);
   return putMessage(String(conversationId), Number(seq), { ...record, appended: 0 }).value;

@@ -1,9 +1,9 @@
 import type { Time } from '../../chat/context/types.js';
-import { packRecords } from '../../chat/packs/pack-records.js';
-import { records } from '../../chat/records/records.js';
+import { packTables } from '../../chat/packs/pack-tables.js';
+import { partitions } from '../../chat/tables/partitions.js';
+import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readSchema } from '../../chat/store-access/schema.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
@@ -65,7 +65,7 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
   const { revision } = await reader.read([]);
   const out = new Output(options.write);
   // Programs before files can read a backup without any.
-  const hasFiles = !options.withoutFiles && (await reader.page(keys.files(), 1)).entries.length > 0;
+  const hasFiles = !options.withoutFiles && (await reader.page(partitions.file.all(), 1)).entries.length > 0;
   const withContent = hasFiles ? contents : undefined;
   const header: BackupHeader = {
     format: backupFormat,
@@ -76,19 +76,19 @@ async function write(moment: Moment, options: BackupOptions): Promise<BackupTrai
     revision,
   };
   await out.add(JSON.stringify(header));
-  for (const { part, range } of backupParts) {
-    for await (const { entries } of reader.pages(range)) {
+  for (const part of backupParts) {
+    for await (const { entries } of reader.pages(part.range)) {
       signal?.throwIfAborted();
       for (const { key, value } of entries) {
         const kind = kindOf(key);
         if (!kind) throw corrupt('a stored key is of no kind that this program knows');
         if (kind.part !== part) continue;
         await out.add(JSON.stringify([base64(key), base64(value)]), { key, value, kind });
-        if (kind.record === packRecords.pack)
+        if (kind.table === packTables.pack)
           for (const block of await packBlocks(contents, value, wait))
             await out.add(JSON.stringify(base64(block)));
-        if (withContent && kind.record === records.piece)
-          await out.addContent(withContent, records.piece.decode(value), signal);
+        if (withContent && kind.table === tables.piece)
+          await out.addContent(withContent, tables.piece.decode(value), signal);
       }
       onEntries?.(entries.length);
     }

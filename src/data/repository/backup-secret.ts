@@ -1,7 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto';
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import type { Store } from '../../storage/kv/store.js';
 
 /** Equal for equal data. Whoever lacks the store's secret cannot compute it to confirm a guess. */
@@ -11,9 +10,9 @@ const secretBytes = 32;
 
 /** Creates the store's secret for fingerprints, unless it has one. The secret decrypts nothing. */
 export async function provideBackupSecret(store: Pick<Store, 'read' | 'commit'>): Promise<void> {
-  const key = keys.backupSecret();
-  if (await readRecord(store, key, records.backupSecret)) return;
-  const value = records.backupSecret.encode({ secret: randomBytes(secretBytes) });
+  const key = tables.backupSecret.key();
+  if (await readRecord(store, key, tables.backupSecret)) return;
+  const value = tables.backupSecret.encode({ secret: randomBytes(secretBytes) });
   await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });
 }
 
@@ -25,7 +24,7 @@ export async function readFingerprinter(
   store: Pick<Store, 'read'>,
   recipients: readonly string[],
 ): Promise<Fingerprinter> {
-  const stored = await readRecord(store, keys.backupSecret(), records.backupSecret);
+  const stored = await readRecord(store, tables.backupSecret.key(), tables.backupSecret);
   const key = createHmac('sha256', stored?.record.secret ?? randomBytes(secretBytes))
     .update([...new Set(recipients)].sort().join(' '))
     .digest();

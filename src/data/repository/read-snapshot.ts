@@ -26,7 +26,7 @@ const rootObject = z.object({
   /** Of the manifest's lines for all other objects. */
   sha256: z.string(),
 });
-const order = backupParts.map(({ part }) => part);
+const order: readonly unknown[] = backupParts;
 /** Limits of what is fetched ahead for each kind of object. */
 const aheadObjects = 8;
 const aheadBytes = 4 * 1_024 * 1_024;

@@ -4,10 +4,9 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { PackFiles } from '../../chat/packs/pack-files.js';
-import { packKeys } from '../../chat/packs/pack-keys.js';
-import { chunksOf, packRecords } from '../../chat/packs/pack-records.js';
+import { chunksOf, packTables } from '../../chat/packs/pack-tables.js';
 import { sideRowsOf } from '../../chat/packs/side-index.js';
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -85,24 +84,24 @@ export async function compareRestored(
       throw mismatch(`the row of line ${entry.line}`);
     if (entry.content && !(await isRestoredContent(entry, contents)))
       throw mismatch(`the file of line ${entry.line}`);
-    if (entry.kind.record === packRecords.index) await decodeSideRows(row, store, contents);
+    if (entry.kind.table === packTables.index) await decodeSideRows(row, store, contents);
   }
   if (!(await rows.next()).done) throw mismatch('its number of rows');
 }
 
 async function* rowsOf(store: Pick<Store, 'read'>): AsyncGenerator<Entry, undefined> {
   const reader = new MomentReader(store, setTimeout, 500);
-  for (const { part, range } of backupParts)
-    for await (const { entries } of reader.pages(range))
+  for (const part of backupParts)
+    for await (const { entries } of reader.pages(part.range))
       yield* entries.filter(({ key }) => kindOf(key)?.part === part);
 }
 
 /** A restore changes only what refers to revisions of the old store. */
 function isRestoredValue({ kind, value }: BackupEntry, stored: Uint8Array): boolean {
   if (Buffer.compare(value, stored) === 0) return true;
-  const { record } = kind;
-  if (record !== records.message && record !== packRecords.pack && record !== packRecords.index) return false;
-  const change = record === records.message ? { appended: 0 } : { restored: true };
+  const { table: record } = kind;
+  if (record !== tables.message && record !== packTables.pack && record !== packTables.index) return false;
+  const change = record === tables.message ? { appended: 0 } : { restored: true };
   return isDeepStrictEqual({ ...record.decode(value), ...change }, record.decode(Buffer.from(stored)));
 }
 
@@ -110,10 +109,10 @@ async function isRestoredContent(
   { kind, value, content = [] }: BackupEntry,
   contents: Pick<BlobStore, 'read'>,
 ): Promise<boolean> {
-  const pack = kind.record === packRecords.pack ? packRecords.pack.decode(value) : undefined;
+  const pack = kind.table === packTables.pack ? packTables.pack.decode(value) : undefined;
   const expected = Buffer.concat(content);
   let at = 0;
-  for (const chunk of pack ? chunksOf(pack) : [records.piece.decode(value)]) {
+  for (const chunk of pack ? chunksOf(pack) : [tables.piece.decode(value)]) {
     for await (const block of contents.read(chunk, 0, chunk.size)) {
       if (!expected.subarray(at, at + block.length).equals(block)) return false;
       at += block.length;
@@ -131,7 +130,7 @@ async function decodeSideRows(
   contents: Pick<BlobStore, 'read'>,
 ): Promise<void> {
   const [, id, , , number] = decodeKey(key);
-  const pack = await readRecord(store, packKeys.pack(String(id), Number(number)), packRecords.pack);
+  const pack = await readRecord(store, packTables.pack.key(String(id), Number(number)), packTables.pack);
   await sideRowsOf(new PackFiles(contents, true), String(id), value, pack?.record);
 }
 

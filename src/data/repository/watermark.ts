@@ -1,4 +1,4 @@
-import { keys } from '../../chat/store-keys/keys.js';
+import { partitions } from '../../chat/tables/partitions.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import type { Revision } from '../../storage/kv/store.js';
 import type { BackupKind } from '../backup/backup-kind.js';
@@ -8,11 +8,6 @@ export type Lane = 'settled' | 'active';
 /** `entries`: the size of the store at this revision. */
 export type WatermarkState = { readonly revision: Revision; readonly entries: number };
 
-/** Kinds of rows that are numerous and seldom change. The choice only affects how much is reused. */
-const lasting = new Set([
-  ...['cm', 'clp', 'clr', 'cd', 'cdm', 'utm', 'cf', 'cr', 'co', 'cx', 'ctr', 'ci', 'uh', 'sa', 'si'],
-  ...['fi', 'fp', 'fu', 'uf', 'ca', 'cb'],
-]);
 /** The watermark moves up when this share of rows is above it. */
 const maxRecent = 1 / 8;
 
@@ -34,14 +29,15 @@ export class Watermark {
     revision: Revision,
     before: WatermarkState | undefined,
   ): Promise<Watermark> {
-    const entries = (await moment.count(keys.conversations())) + (await moment.count(keys.files()));
+    const entries =
+      (await moment.count(partitions.conversation.all())) + (await moment.count(partitions.file.all()));
     const present = { revision, entries };
     const stays = before && before.revision <= revision && entries <= before.entries * (1 + maxRecent);
     return new Watermark(stays ? before : present, present);
   }
 
   assign(kind: BackupKind, revision: Revision): Lane {
-    if (!lasting.has(kind.name)) return 'active';
+    if (kind.table.options.backup !== 'lasting') return 'active';
     const isSettled = revision <= this.state.revision;
     if (isSettled) this.settled += 1;
     else this.recent += 1;

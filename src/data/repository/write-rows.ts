@@ -1,5 +1,5 @@
-import { packRecords, sizeOf } from '../../chat/packs/pack-records.js';
-import { records } from '../../chat/records/records.js';
+import { packTables, sizeOf } from '../../chat/packs/pack-tables.js';
+import { tables } from '../../chat/tables/tables.js';
 import { isBlock } from '../../storage/blobs/blob-store.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { Key } from '../../storage/kv/store.js';
@@ -47,9 +47,9 @@ async function* objectsOf(dependencies: RowDependencies, tally: BackupTally): As
     const load = async (): Promise<Buffer[]> => [await compressSegment(bytes)];
     return { kind, fingerprint: fingerprint(kind, bytes), size: bytes.length, load };
   };
-  for (const { part, range } of backupParts) {
+  for (const part of backupParts) {
     let last: Key | undefined;
-    for await (const { entries } of reader.pages(range)) {
+    for await (const { entries } of reader.pages(part.range)) {
       for (const { key, value, revision } of entries) {
         const kind = kindOf(key);
         if (!kind) throw corrupt('a stored key is of no kind that this program knows');
@@ -77,21 +77,21 @@ function contentOf(
   { contents, fingerprint, wait }: RowDependencies,
   tally: BackupTally,
 ): NewObject | undefined {
-  if (kind.record !== packRecords.pack && kind.record !== records.piece) return undefined;
+  if (kind.table !== packTables.pack && kind.table !== tables.piece) return undefined;
   const object = (hashes: Uint8Array, size: number, load: NewObject['load']): NewObject => ({
     kind: 'content',
     fingerprint: fingerprint('content', Buffer.concat([key, hashes])),
     size,
     load,
   });
-  if (kind.record === packRecords.pack) {
-    const pack = packRecords.pack.decode(value);
+  if (kind.table === packTables.pack) {
+    const pack = packTables.pack.decode(value);
     const whole = { name: pack.fileId, size: sizeOf(pack), hashes: pack.hashes };
     return object(whole.hashes, whole.size, async () =>
       verified(whole, await packBlocks(contents, value, wait)),
     );
   }
-  const chunk = records.piece.decode(value);
+  const chunk = tables.piece.decode(value);
   return object(chunk.hashes, chunk.size, async () => {
     const bytes = Buffer.alloc(chunk.size);
     let at = 0;

@@ -1,10 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
-import { records } from '../../chat/records/records.js';
+import { partitions } from '../../chat/tables/partitions.js';
+import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { readRewind } from '../../chat/store-access/rewind.js';
 import { readSchema } from '../../chat/store-access/schema.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../storage/blobs/no-blobs.js';
 import type { Moment } from '../../storage/kv/moment.js';
@@ -101,7 +101,7 @@ async function planRun(moment: Moment, { target, now, wait }: SnapshotOptions): 
       'an import or a restore into this data is unfinished: finish it first',
     );
   const { revision } = await reader.read([]);
-  const incarnation = await readRecord(reader, keys.incarnation(), records.incarnation);
+  const incarnation = await readRecord(reader, tables.incarnation.key(), tables.incarnation);
   const series = seriesOf(incarnation?.record.id ?? '');
   const markers = (await listMarkers(target)).filter((marker) => marker.series === series);
   const earlier = inSeries((await listSnapshots(target)).snapshots, series);
@@ -123,7 +123,7 @@ async function writeObjects(
     signal?.throwIfAborted();
   };
   const reader = new MomentReader(moment, wait, pageSize);
-  const hasFiles = (await reader.page(keys.files(), 1)).entries.length > 0;
+  const hasFiles = (await reader.page(partitions.file.all(), 1)).entries.length > 0;
   const header: BackupHeader = {
     format: backupFormat,
     version: hasFiles ? backupVersion : 1,

@@ -1,7 +1,8 @@
 import { newAccountId } from '../../chat/context/ids.js';
 import type { RandomBytes } from '../../chat/context/ids.js';
-import { keys } from '../../chat/store-keys/keys.js';
-import { serviceKeys } from '../../chat/store-keys/service-keys.js';
+import { partitions } from '../../chat/tables/partitions.js';
+import { tables } from '../../chat/tables/tables.js';
+import { serviceKeys } from '../../chat/tables/service-keys.js';
 import type { Store } from '../../storage/kv/store.js';
 import { IdempotentWriter } from './idempotent-writer.js';
 import { ImportMarker } from './import-marker.js';
@@ -89,12 +90,16 @@ export async function claimStore(
 
 /** Setting up a service leaves invitations, and audit entries with numbers that the backup uses too. */
 async function discardSetupEntries(store: Store, wait: Wait): Promise<void> {
-  const ranges = [serviceKeys.invitations(), serviceKeys.logPart('acts'), serviceKeys.logPart('sign-ins')];
+  const ranges = [
+    tables.serviceInvitation.range(),
+    serviceKeys.logPart('acts'),
+    serviceKeys.logPart('sign-ins'),
+  ];
   const reads = [
-    { key: keys.importMarker() },
-    { ...keys.accounts(), limit: 1 },
+    { key: tables.importMarker.key() },
+    { ...tables.account.range(), limit: 1 },
     ...ranges.map((range) => ({ ...range, limit: 100 })),
-    { key: serviceKeys.logHead() },
+    { key: tables.logHead.key() },
   ];
   for (;;) {
     const [marker = [], accounts = [], ...found] = (await withRetries(wait, () => store.read(reads))).results;
@@ -105,7 +110,13 @@ async function discardSetupEntries(store: Store, wait: Wait): Promise<void> {
 
 /** Throws NOT_EMPTY if the store contains chat data. */
 async function requireEmpty(store: Store, noun: Filling['noun'], wait: Wait): Promise<void> {
-  const ranges = [keys.accounts(), keys.users(), keys.conversations(), keys.handles(), keys.tasks()];
+  const ranges = [
+    tables.account.range(),
+    partitions.user.all(),
+    partitions.conversation.all(),
+    tables.handle.range(),
+    tables.task.range(),
+  ];
   const { results } = await withRetries(wait, () =>
     store.read(ranges.map((range) => ({ ...range, limit: 1 }))),
   );

@@ -1,8 +1,7 @@
-import { records } from '../../chat/records/records.js';
-import type { ImportRecord } from '../../chat/records/records.js';
+import type { ImportRecord } from '../../chat/tables/tables.js';
+import { tables } from '../../chat/tables/tables.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import type { Stored } from '../../chat/store-access/optimistic.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Store, Write } from '../../storage/kv/store.js';
 import { withRetries } from './retry.js';
@@ -10,7 +9,7 @@ import type { Wait } from './retry.js';
 import { TransferError } from './transfer-error.js';
 
 const attempts = 20;
-const key = keys.importMarker();
+const key = tables.importMarker.key();
 
 export class TakenOverError extends TransferError {
   constructor() {
@@ -30,7 +29,7 @@ export class ImportMarker {
   ) {}
 
   static async read(store: Store, wait: Wait): Promise<ImportMarker> {
-    const stored = await withRetries(wait, () => readRecord(store, key, records.importMarker));
+    const stored = await withRetries(wait, () => readRecord(store, key, tables.importMarker));
     return new ImportMarker(store, wait, stored);
   }
 
@@ -44,11 +43,11 @@ export class ImportMarker {
    */
   async put(record: ImportRecord | undefined): Promise<void> {
     const write: Write = record
-      ? { type: 'put', key, value: records.importMarker.encode(record) }
+      ? { type: 'put', key, value: tables.importMarker.encode(record) }
       : { type: 'delete', key };
     for (let i = 0; i < attempts; i += 1) {
       await this.tryPut(write);
-      const now = await withRetries(this.wait, () => readRecord(this.store, key, records.importMarker));
+      const now = await withRetries(this.wait, () => readRecord(this.store, key, tables.importMarker));
       if (same(now?.record, record)) {
         this.stored = now;
         return;

@@ -1,6 +1,6 @@
 import { UnreadablePack } from '../../chat/errors/unreadable-pack.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
-import { packRecords, chunksOf } from '../../chat/packs/pack-records.js';
+import { chunksOf, packTables } from '../../chat/packs/pack-tables.js';
 import { blockBytes, chunkBytes } from '../../storage/blobs/blob-store.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../storage/blobs/no-blobs.js';
@@ -18,7 +18,7 @@ export async function packBlocks(
   value: Uint8Array,
   wait: Wait,
 ): Promise<readonly Uint8Array[]> {
-  const pack = packRecords.pack.decode(value);
+  const pack = packTables.pack.decode(value);
   const bytes = await withRetries(wait, async () => new PackFiles(contents ?? noBlobs).bytes(pack));
   const count = Math.ceil(bytes.length / blockBytes);
   return Array.from({ length: count }, (_, i) => bytes.subarray(i * blockBytes, (i + 1) * blockBytes));
@@ -30,7 +30,7 @@ export async function restorePack(
   value: Uint8Array,
   blocks: readonly Uint8Array[],
 ): Promise<Uint8Array> {
-  const pack = packRecords.pack.decode(value);
+  const pack = packTables.pack.decode(value);
   const bytes = Buffer.concat(blocks);
   for (const [i, { name, hashes }] of chunksOf(pack).entries()) {
     const part = bytes.subarray(i * chunkBytes, (i + 1) * chunkBytes);
@@ -38,7 +38,7 @@ export async function restorePack(
     if (!Buffer.from(stored.hashes).equals(hashes))
       throw new TransferError('DAMAGED', 'is damaged: packed messages do not match their checksum');
   }
-  return packRecords.pack.encode({ ...pack, restored: true });
+  return packTables.pack.encode({ ...pack, restored: true });
 }
 
 /** Returns PACK_MISSING if packed messages could not be read. Otherwise returns the same error. */

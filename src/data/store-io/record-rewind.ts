@@ -1,6 +1,6 @@
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import { readRewind } from '../../chat/store-access/rewind.js';
-import { keys } from '../../chat/store-keys/keys.js';
+import { scheduledTables } from '../../features/scheduled-messages/tables.js';
 import type { Rewind } from '../../model/rewind.js';
 import type { Store } from '../../storage/kv/store.js';
 import { IdempotentWriter } from './idempotent-writer.js';
@@ -27,7 +27,7 @@ export async function recordRewind(
 ): Promise<void> {
   const generation = Math.ceil(Math.max(now, keptUntil + 1, (previous?.generation ?? 0) + 1));
   await new IdempotentWriter(store, wait).create([
-    { key: keys.reopening(), value: records.reopening.encode({}) },
+    { key: scheduledTables.reopening.key(), value: scheduledTables.reopening.encode({}) },
   ]);
   await copyRewind(store, { keptUntil, reopenedAt: Math.max(now, keptUntil), generation }, wait);
 }
@@ -36,6 +36,6 @@ export async function recordRewind(
 export async function copyRewind(store: Store, rewind: Rewind | undefined, wait: Wait): Promise<void> {
   if (!rewind || (await withRetries(wait, () => readRewind(store)))) return;
   await new IdempotentWriter(store, wait).create([
-    { key: keys.rewind(), value: records.rewind.encode(rewind) },
+    { key: tables.rewind.key(), value: tables.rewind.encode(rewind) },
   ]);
 }

@@ -1,6 +1,6 @@
 import type { Challenge, IssuedCertificate } from '../../adapters/acme/certificate-authority.js';
 import type { Time } from '../../chat/context/types.js';
-import { defineRecord, kinds } from '../../chat/records/record.js';
+import { defineRecord, kinds } from '../../chat/tables/record.js';
 import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange } from '../../storage/kv/store.js';
 

@@ -1,6 +1,6 @@
-import type { Chat } from '../../chat/chat.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Chat } from '../../features/create-chat.js';
 import { botScopes } from '../../model/bots.js';
 import type { BotScope } from '../../model/bots.js';
 import type { Rules } from '../rpc/policy.js';

@@ -1,6 +1,6 @@
 import type { Logger } from 'pino';
 import type { LdapSettings } from '../../adapters/ldap/ldap-settings.js';
-import type { Directory } from '../../chat/single-sign-on/identities/directory.js';
+import type { Directory } from '../../features/single-sign-on/identities/directory.js';
 import { StartError } from '../process/start-error.js';
 
 /** Loads the library for directories only if there is one. Throws StartError for a filter that it cannot read. */

@@ -1,7 +1,7 @@
 import type { MissingBlobs } from '../../chat/blob-replication/blob-reconciler.js';
 import type { LiveShare } from '../../chat/presence/live-signals.js';
-import type { IndexResponse, IndexQuery } from '../../chat/search/search-index.js';
-import type { Electorate } from '../../chat/single-sign-on/break-glass/outage-votes.js';
+import type { IndexResponse, IndexQuery } from '../../features/search/search-index.js';
+import type { Electorate } from '../../features/single-sign-on/break-glass/outage-votes.js';
 import type { ExecuteForwarded, RemoteWriter } from '../../chat/writer/forwarding/remote-writer.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';

@@ -1,7 +1,6 @@
 import type { Logger } from 'pino';
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import { newestSchema, requireKnownSchema } from '../../chat/store-access/schema.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import {
   Compare_CompareResult,
   Compare_CompareTarget,
@@ -100,11 +99,11 @@ export async function raiseClusterSchema(
     response.case === 'responseRange' ? response.value.kvs[0] : undefined,
   );
   const [stored, ...nodes] = found;
-  const current = stored ? records.schema.decode(stored.value).version : 1;
+  const current = stored ? tables.schema.decode(stored.value).version : 1;
   const known = nodes.map((entry) => (entry && decodeNodeRecord(entry.value))?.schema ?? 1);
   const schema = Math.min(newest, ...known);
   if (members.length === 0 || schema <= current) return undefined;
-  const value = records.schema.encode({ version: schema });
+  const value = tables.schema.encode({ version: schema });
   const put = { request: { case: 'requestPut' as const, value: { key: schemaKey, value } } };
   const compare = wanted.map((key, i) => unchanged(key, found[i]));
   const { succeeded } = await client.txn({ compare, success: [put] }, { deadline });
@@ -113,7 +112,10 @@ export async function raiseClusterSchema(
 
 /** Whether nobody has used the cluster yet, and its nodes have not agreed on a schema. Throws StoreError. */
 async function isNewCluster(store: Pick<Store, 'read'>): Promise<boolean> {
-  const { results } = await store.read([{ key: keys.schema() }, { ...keys.accounts(), limit: 1 }]);
+  const { results } = await store.read([
+    { key: tables.schema.key() },
+    { ...tables.account.range(), limit: 1 },
+  ]);
   return results.flat().length === 0;
 }
 

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import type { Logger } from 'pino';
 import { NodeHealth, NodeRole, SpaceLevel } from '../../api/holdfast/v1/cluster_pb.js';
 import { nothingMissing } from '../../chat/blob-replication/blob-reconciler.js';
+import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readIncarnation } from '../../chat/store-access/incarnation.js';
 import { newestSchema, raiseSchema, readSchema, requireKnownSchema } from '../../chat/store-access/schema.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../../storage/blobs/block-scheduler.js';
 import { DiskBlobs } from '../../storage/blobs/disk-blobs.js';
@@ -254,7 +254,7 @@ async function tryUpgrade(
 /** Raises the data to this program's schema. Makes a backup first, and throws StartError if that fails. */
 async function upgrade(store: Store, config: Config, logger: Pick<Logger, 'info'>): Promise<void> {
   // New data has no accounts yet, and nothing to go back to.
-  if ((await store.count(keys.accounts())) === 0) {
+  if ((await store.count(tables.account.range())) === 0) {
     await raiseSchema(store);
     return;
   }

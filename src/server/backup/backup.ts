@@ -1,4 +1,4 @@
-import { keys } from '../../chat/store-keys/keys.js';
+import { partitions } from '../../chat/tables/partitions.js';
 import type { BackupTrailer } from '../../data/backup/backup-line.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
 import { estimateLines } from '../../data/export/write/export-store.js';
@@ -23,7 +23,7 @@ export async function backUpData(
   const config = readLocalConfig(options);
   return withDataSource(config, options, async ({ moment, contents, now }) => {
     // The records of users are read twice.
-    const total = (await estimateLines(moment)) + (await moment.count(keys.users()));
+    const total = (await estimateLines(moment)) + (await moment.count(partitions.user.all()));
     let entries = 0;
     const onEntries = (more: number) => {
       entries += more;

@@ -7,11 +7,11 @@ import { createReadStream, existsSync } from 'node:fs';
 import { readFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from 'pino';
-import { records } from '../../chat/records/records.js';
+import { partitions } from '../../chat/tables/partitions.js';
+import { tables } from '../../chat/tables/tables.js';
 import { requireInvitations } from '../../chat/service/service-settings.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { readRewind } from '../../chat/store-access/rewind.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import { checkDataLayout } from '../../cluster/etcd-supervisor/data-layout.js';
 import { checkBackup } from '../../data/backup/read-backup.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
@@ -172,12 +172,12 @@ async function backUp(
 ): Promise<void> {
   const moment = await openMoment(config);
   try {
-    if ((await moment.count(keys.accounts())) === 0) return;
-    const rows = await moment.count(keys.conversations());
+    if ((await moment.count(tables.account.range())) === 0) return;
+    const rows = await moment.count(partitions.conversation.all());
     if (rows * etcdRowBytes > quota * usableQuota)
       throw new Error(`${rows} rows need more than "store_quota_bytes" allows (docs/admin/scale.md)`);
     const { s3 } = config.files;
-    const incarnation = s3 && (await readRecord(moment, keys.incarnation(), records.incarnation));
+    const incarnation = s3 && (await readRecord(moment, tables.incarnation.key(), tables.incarnation));
     if (incarnation)
       note(
         `The cluster gets a new folder in the bucket. Delete ${s3.prefix}${incarnation.record.id}/ there when you delete ${archiveName}.`,
@@ -205,7 +205,7 @@ async function hasAccounts(folder: string): Promise<boolean> {
   if (!existsSync(databaseIn(folder))) return false;
   const moment = await LmdbMoment.open(folder);
   try {
-    return (await moment.count(keys.accounts())) > 0;
+    return (await moment.count(tables.account.range())) > 0;
   } finally {
     await moment.close();
   }
@@ -227,9 +227,9 @@ async function copyOwnRecords(folder: string, store: Store): Promise<void> {
   const moment = await LmdbMoment.open(folder);
   try {
     const { results } = await moment.read([
-      { key: keys.linkSecret() },
-      keys.signingKeys(),
-      { key: keys.sealSecret() },
+      { key: tables.linkSecret.key() },
+      tables.signingKey.range(),
+      { key: tables.sealSecret.key() },
       acmeKeys.accounts(),
       acmeKeys.certificates(),
     ]);

@@ -1,7 +1,6 @@
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import { storedRecord } from '../../chat/store-access/optimistic.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import type { Rewind } from '../../model/rewind.js';
 import type { ReadOptions, Revision, Store } from '../../storage/kv/store.js';
 
@@ -18,7 +17,11 @@ export type DataStatus = {
 };
 
 export async function readDataState(store: Pick<Store, 'read'>, options?: ReadOptions): Promise<DataStatus> {
-  const requests = [{ key: keys.importMarker() }, { ...keys.accounts(), limit: 1 }, { key: keys.rewind() }];
+  const requests = [
+    { key: tables.importMarker.key() },
+    { ...tables.account.range(), limit: 1 },
+    { key: tables.rewind.key() },
+  ];
   const { results, revision } = await store.read(requests, options);
   const [marker, account, rewind] = results.map(([entry]) => entry);
   const settled = (marker ?? account) ? 'whole' : 'empty';
@@ -26,6 +29,6 @@ export async function readDataState(store: Pick<Store, 'read'>, options?: ReadOp
     state: saysUnfinished(marker) ? 'partial' : settled,
     revision,
     markerRevision: marker?.revision ?? 0,
-    rewind: storedRecord(rewind, records.rewind)?.record,
+    rewind: storedRecord(rewind, tables.rewind)?.record,
   };
 }

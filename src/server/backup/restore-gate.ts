@@ -1,6 +1,6 @@
 import { readImport } from '../../chat/packs/packable-import.js';
+import { tables } from '../../chat/tables/tables.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import type { Rewind } from '../../model/rewind.js';
 import { isWithin } from '../../storage/kv/key-codec.js';
 import { StoreError } from '../../storage/kv/store-error.js';
@@ -19,8 +19,8 @@ import type {
 import { readDataState } from './data-state.js';
 import type { DataState } from './data-state.js';
 
-const markerKey = Buffer.from(keys.importMarker());
-const accounts = keys.accounts();
+const markerKey = Buffer.from(tables.importMarker.key());
+const accounts = tables.account.range();
 
 /**
  * The store of a node that serves an empty cluster, into which a restore or an import can begin at any time. Reads of

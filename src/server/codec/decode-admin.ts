@@ -1,5 +1,5 @@
-import type { HoldSubject } from '../../chat/retention/legal-holds.js';
-import type { GroupSubject } from '../../chat/admin/group-administration.js';
+import type { HoldSubject } from '../../features/retention/legal-holds.js';
+import type { GroupSubject } from '../../features/admin/group-administration.js';
 
 type ApiSubject =
   | { readonly case: 'username' | 'conversationId' | 'handle'; readonly value: string }

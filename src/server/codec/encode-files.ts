@@ -4,7 +4,7 @@ import type { FileSchema } from '../../api/holdfast/v1/conversation_pb.js';
 import { FilePreview } from '../../api/holdfast/v1/file_pb.js';
 import type { FilePlace as ApiPlace, SentFilesSchema } from '../../api/holdfast/v1/file_pb.js';
 import type { FileInfo, SentFiles } from '../../chat/context/types.js';
-import type { FilePlace, PreviewPixels } from '../../chat/files/files.js';
+import type { FilePlace, PreviewPixels } from '../../features/files/files.js';
 import { legacyFileKind } from '../../model/content/legacy.js';
 import { encodeFileKind } from '../../wire/content.js';
 import { decodeSeq } from './decode.js';

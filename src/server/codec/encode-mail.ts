@@ -1,4 +1,4 @@
-import type { MailState } from '../../chat/notifications/email/mail.js';
+import type { MailState } from '../../features/notifications/email/mail.js';
 
 export function encodeMail({ available, address, withText, unconfirmed, refused }: MailState) {
   return { available, address, withText, unconfirmedAddress: unconfirmed, refused };

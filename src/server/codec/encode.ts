@@ -163,42 +163,12 @@ function encodeBody(body: EventBody) {
       };
     case 'left':
       return { case: 'conversationLeft', value: { conversationId: body.conversationId } };
-    case 'blocksChanged':
-      return { case: 'blocksChanged', value: {} };
     case 'draft':
       return { case: 'personal', value: { draft: encodeDraft(body.draft) } };
-    case 'draftsChanged':
-      return { case: 'personal', value: { drafts: true } };
-    case 'savedChanged':
-      return { case: 'personal', value: { saved: true } };
-    case 'foldersChanged':
-      return { case: 'personal', value: { folders: true } };
-    case 'preferencesChanged':
-      return { case: 'personal', value: { preferences: true } };
-    case 'stickersChanged':
-      return { case: 'personal', value: { stickers: true } };
-    case 'remindersChanged':
-      return { case: 'personal', value: { reminders: true } };
-    case 'noticesChanged':
-      return { case: 'personal', value: { notices: true } };
-    case 'ephemeralChanged':
-      return { case: 'personal', value: { ephemeral: true } };
-    case 'pressesChanged':
-      return { case: 'personal', value: { presses: true } };
-    case 'drillChanged':
-      return { case: 'personal', value: { drill: true } };
-    case 'emojiChanged':
-      return { case: 'personal', value: { emoji: true } };
-    case 'scheduledChanged':
-      return { case: 'personal', value: { scheduled: true } };
-    case 'devicesChanged':
-      return { case: 'personal', value: { devices: true } };
-    case 'keywordsChanged':
-      return { case: 'personal', value: { keywords: true } };
-    case 'quietChanged':
-      return { case: 'personal', value: { quietHours: true } };
-    case 'securityChanged':
-      return { case: 'personal', value: { security: true } };
+    case 'listChanged':
+      // Blocks had an event of their own before there were personal events.
+      if (body.list === 'blocks') return { case: 'blocksChanged', value: {} };
+      return { case: 'personal', value: { [body.list]: true } };
     case 'resync':
       return { case: 'resync', value: { conversationId: body.conversationId ?? '' } };
     case 'readerMoved': {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { CallOptions } from '../../chat/calls/calls.js';
+import type { CallOptions } from '../../features/calls/calls.js';
 import type { ConfigFile } from './config-file.js';
 import { bare, filled, section } from './config-values.js';
 import { findSecret } from './secret-file.js';

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import type { CallOptions } from '../../chat/calls/calls.js';
-import type { RetentionLimits } from '../../chat/retention/retention.js';
+import type { CallOptions } from '../../features/calls/calls.js';
+import type { RetentionLimits } from '../../features/retention/retention.js';
 import { pkiFiles } from '../../cluster/certs/pki-files.js';
 import type { PeerTls } from '../../cluster/etcd-supervisor/peer-client.js';
 import { isNodeId, nodeIdProblem } from '../../cluster/etcd-supervisor/peers.js';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { OAuth2Settings, SmtpSettings } from '../../adapters/smtp/smtp-settings.js';
-import { mailAddress } from '../../chat/notifications/email/mail-address.js';
+import { mailAddress } from '../../features/notifications/email/mail-address.js';
 import type { ConfigFile } from './config-file.js';
 import { bare, filled, section, webAddress } from './config-values.js';
 import { findSecret } from './secret-file.js';

@@ -1,6 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { EnrolRequest, EnrolledSchema } from '../../api/holdfast/internal/v1/join_pb.js';
-import type { JoinAudit } from '../../chat/admin/join-audit-log.js';
+import type { JoinAudit } from '../../features/admin/join-audit-log.js';
 import { isNodePublicKey, keyFingerprint, signNodeKey } from '../../cluster/certs/node-certificate.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import { formatAddress, isNodeId, nodeIdProblem, parseAddress } from '../../cluster/etcd-supervisor/peers.js';

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { JoinAudit } from '../../chat/admin/join-audit-log.js';
+import type { JoinAudit } from '../../features/admin/join-audit-log.js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
 import type { JoinContext } from './join-context.js';
 import { JoinError } from './join-error.js';

@@ -6,7 +6,7 @@ import { freeStartPort } from '../../../harness/free-port.js';
 import { MemoryEtcd } from '../../../test/testkit/cluster/memory-etcd.js';
 import { EnrolRequestSchema } from '../../api/holdfast/internal/v1/join_pb.js';
 import type { EnrolRequest } from '../../api/holdfast/internal/v1/join_pb.js';
-import type { JoinAudit } from '../../chat/admin/join-audit-log.js';
+import type { JoinAudit } from '../../features/admin/join-audit-log.js';
 import { keyFingerprint, makeClusterAuthority } from '../../cluster/certs/node-certificate.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
 import { AuthorityStore } from '../pki/authority-store.js';

@@ -4,7 +4,7 @@ import { create, toJson } from '@bufbuild/protobuf';
 import { codeToHttpStatus, errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
 import { FilePreview, FileService, UploadResponseSchema } from '../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { OpenedFile } from '../../chat/files/files.js';
+import type { OpenedFile } from '../../features/files/files.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import { authenticate } from '../auth/authenticate.js';
 import { decodePreview, encodeFile, placeOf } from '../codec/encode-files.js';

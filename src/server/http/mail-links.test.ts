@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Chat } from '../../chat/chat.js';
+import type { Chat } from '../../features/create-chat.js';
 import { handleMailLink } from './mail-links.js';
 
 it('stops mail on POST alone, because programs that check mail open all links', async () => {

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { MailLanguage } from '../../chat/records/mail-records.js';
+import type { MailLanguage } from '../../features/notifications/email/mail-tables.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { ServerContext } from '../rpc/request-context.js';
 import { sendPlainPage } from './plain-page.js';

@@ -1,6 +1,6 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
-import { PayloadError, payloadOf } from '../../chat/bots/incoming-webhooks/incoming-post.js';
-import { pagerDutyEvent } from '../../chat/bots/incoming-webhooks/pagerduty-event.js';
+import { PayloadError, payloadOf } from '../../features/bots/incoming-webhooks/incoming-post.js';
+import { pagerDutyEvent } from '../../features/bots/incoming-webhooks/pagerduty-event.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { StatusCode } from '../../chat/errors/chat-error.js';
 import { payloadIn } from './webhook-body.js';

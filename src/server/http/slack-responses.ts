@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { fieldsOf } from '../../chat/records/stored-content.js';
+import { fieldsOf } from '../../chat/tables/stored-content.js';
 import { parseJson } from '../slack/arguments.js';
 import { originOf } from '../slack/origin.js';
 import { responsePath } from '../slack/socket-mode/paths.js';

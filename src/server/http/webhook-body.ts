@@ -1,6 +1,6 @@
 import { printParseErrorCode, visit } from 'jsonc-parser';
 import type { ParseErrorCode } from 'jsonc-parser';
-import { PayloadError } from '../../chat/bots/incoming-webhooks/incoming-post.js';
+import { PayloadError } from '../../features/bots/incoming-webhooks/incoming-post.js';
 import { countJson, maxRequestValues } from '../../platform/text/count-json.js';
 import { EncodingError, decodeText } from '../../platform/text/decode-text.js';
 

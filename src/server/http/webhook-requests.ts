@@ -1,5 +1,5 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
-import { PayloadError } from '../../chat/bots/incoming-webhooks/incoming-post.js';
+import { PayloadError } from '../../features/bots/incoming-webhooks/incoming-post.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason, StatusCode } from '../../chat/errors/chat-error.js';
 import type { MemoryHold } from '../limits/request-memory.js';

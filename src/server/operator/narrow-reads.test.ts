@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { MemoryStore } from '../../../test/testkit/store/memory-store.js';
-import { keys } from '../../chat/store-keys/keys.js';
+import { partitions } from '../../chat/tables/partitions.js';
+import { tables } from '../../chat/tables/tables.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { withNarrowReads } from './narrow-reads.js';
@@ -13,7 +14,7 @@ it('returns the same pages from much smaller ranges', async () => {
       ['', 'g', 'gA'][i % 3]?.concat(createHash('sha256').update(String(i)).digest('base64url')) ?? '';
     const writes = Array.from({ length: 100 + i }, (_, seq) => ({
       type: 'put' as const,
-      key: keys.message(id, seq),
+      key: tables.message.key(id, seq),
       value: Uint8Array.of(seq),
     }));
     await store.commit({ checks: [], writes });
@@ -30,7 +31,7 @@ it('returns the same pages from much smaller ranges', async () => {
     });
     const pages = [];
     for await (const page of new MomentReader(moment, async () => Promise.resolve(), 7).pages(
-      keys.conversations(),
+      partitions.conversation.all(),
     ))
       pages.push(page);
     return { pages, counted };

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { MemoryEtcd } from '../../../test/testkit/cluster/memory-etcd.js';
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { NodeDirectory } from './node-directory.js';
 import { ProcessTokens, schemaKey } from './process-tokens.js';
@@ -15,7 +15,7 @@ function cluster() {
     return { directory, tokens: new ProcessTokens(etcd, directory) };
   };
   const setSchema = async (version: number) => {
-    const value = { key: schemaKey, value: records.schema.encode({ version }) };
+    const value = { key: schemaKey, value: tables.schema.encode({ version }) };
     await etcd.txn({ success: [{ request: { case: 'requestPut', value } }] });
   };
   return { etcd, start, setSchema };

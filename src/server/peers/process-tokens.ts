@@ -1,8 +1,7 @@
 // The nodes' secrets are in etcd's files, and with `peers` the clients' gRPC port serves nodes too. So a node also shows a
 // token that exists only in the memory of its process. It announces the token's hash in etcd, which a copy of a folder cannot.
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import { firstSchemaWith } from '../../chat/store-access/schema.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import type { EtcdClient } from '../../cluster/etcd-client/etcd-client.js';
 import { dataPrefix } from '../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../storage/etcd/keyspace.js';
@@ -11,7 +10,7 @@ import { hashOfToken, readNodeRecord } from './node-directory.js';
 import type { NodeDirectory, NodeRecord } from './node-directory.js';
 
 /** The store's schema record, as etcd names it. */
-export const schemaKey = new Keyspace(dataPrefix).toEtcd(keys.schema());
+export const schemaKey = new Keyspace(dataPrefix).toEtcd(tables.schema.key());
 const deadline = 3_000;
 
 /** What a request claims. */
@@ -64,7 +63,7 @@ export class ProcessTokens {
 
   private async readSchema(): Promise<number> {
     const { kvs } = await this.client.range({ key: schemaKey, serializable: true }, { deadline });
-    return kvs[0] ? records.schema.decode(kvs[0].value).version : 1;
+    return kvs[0] ? tables.schema.decode(kvs[0].value).version : 1;
   }
 
   /** The hash is no secret, so the comparison need not take constant time. */

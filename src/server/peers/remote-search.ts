@@ -4,7 +4,7 @@ import {
   SearchIndexRequestSchema,
   SearchIndexResponseSchema,
 } from '../../api/holdfast/internal/v1/node_pb.js';
-import type { IndexResponse, IndexQuery } from '../../chat/search/search-index.js';
+import type { IndexResponse, IndexQuery } from '../../features/search/search-index.js';
 import type { NodeAddress, NodeClient } from './node-client.js';
 
 /** Milliseconds for an answer. */

@@ -6,7 +6,7 @@
 // the coordinator's folder until then, and the nodes' secrets are replaced afterwards. An absent member is left out if the
 // cluster can spare it, and gets its certificate when it returns (enrolment/authority-catch-up.ts).
 import type { Logger } from 'pino';
-import { keys as storeKeys } from '../../chat/store-keys/keys.js';
+import { tables } from '../../chat/tables/tables.js';
 import type { Credentials } from '../../cluster/certs/certificate-maker.js';
 import { makeClusterAuthority, signNodeKey } from '../../cluster/certs/node-certificate.js';
 import type { PkiFolder } from '../../cluster/certs/pki-folder.js';
@@ -35,7 +35,7 @@ const revocations = [
   deletePrefix(joinPrefix),
   requestSecretRotation,
   // It signs links, and the removed node has known it. The next node that needs one creates it.
-  deleteKey(new Keyspace(dataPrefix).toEtcd(storeKeys.linkSecret())),
+  deleteKey(new Keyspace(dataPrefix).toEtcd(tables.linkSecret.key())),
 ];
 
 /** This node's etcd member, which reads the authorities only at its start. */

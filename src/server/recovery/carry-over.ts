@@ -1,9 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { records } from '../../chat/records/records.js';
-import { TokenCipher } from '../../chat/single-sign-on/oidc/token-cipher.js';
+import { tables } from '../../chat/tables/tables.js';
+import { TokenCipher } from '../../features/single-sign-on/oidc/token-cipher.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
-import { keys } from '../../chat/store-keys/keys.js';
-import { signInKeys } from '../../chat/store-keys/sign-in-keys.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import type { Key, Store } from '../../storage/kv/store.js';
@@ -18,18 +16,18 @@ export async function carryOver(old: Moment, store: Store, incarnation: string):
   const put = async (key: Key, value: Uint8Array): Promise<unknown> =>
     store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
   const reader = new MomentReader(old, wait, 100);
-  await put(keys.incarnation(), records.incarnation.encode({ id: incarnation }));
+  await put(tables.incarnation.key(), tables.incarnation.encode({ id: incarnation }));
   for await (const { key, value } of reader.entries(acmeKeys.certificates())) await put(key, value);
 
   // A login through a provider ends once its refresh token cannot be read.
-  const secret = await readRecord(old, keys.sealSecret(), records.sealSecret);
+  const secret = await readRecord(old, tables.sealSecret.key(), tables.sealSecret);
   if (!secret) return;
   const context = { store, random: randomBytes };
   const [oldCipher, cipher] = [new TokenCipher(context, secret.record.secret), new TokenCipher(context)];
-  for await (const { key, value } of reader.entries(signInKeys.sessions())) {
-    const session = records.outsideSession.decode(value);
+  for await (const { key, value } of reader.entries(tables.outsideSession.range())) {
+    const session = tables.outsideSession.decode(value);
     const token = session.refreshToken.length > 0 ? await oldCipher.open(session.refreshToken) : undefined;
     if (token !== undefined)
-      await put(key, records.outsideSession.encode({ ...session, refreshToken: await cipher.close(token) }));
+      await put(key, tables.outsideSession.encode({ ...session, refreshToken: await cipher.close(token) }));
   }
 }

@@ -1,10 +1,10 @@
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
-import { firstIn, messageSeries, packKeys } from '../../chat/packs/pack-keys.js';
-import { chunksOf, packRecords, sizeOf } from '../../chat/packs/pack-records.js';
-import type { PackRecord } from '../../chat/packs/pack-records.js';
-import { records } from '../../chat/records/records.js';
+import { firstIn, messageSeries } from '../../chat/packs/pack-keys.js';
+import { chunksOf, packTables, sizeOf } from '../../chat/packs/pack-tables.js';
+import type { PackRecord } from '../../chat/packs/pack-tables.js';
+import { partitions } from '../../chat/tables/partitions.js';
+import { tables } from '../../chat/tables/tables.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import { kindOf } from '../../data/backup/backup-kind.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { putCopy } from '../../storage/blobs/blob-store.js';
@@ -76,8 +76,8 @@ export async function copyBlobs({ moment, blobs }: Data, target: BlobStore): Pro
 async function* packsOf(moment: Moment): AsyncGenerator<LostPack & { readonly pack: PackRecord }> {
   const reader = new MomentReader(moment, wait, pageSize);
   for await (const conversationId of conversationIds(reader))
-    for await (const { key, value } of reader.entries(packKeys.packs(conversationId))) {
-      const pack = packRecords.pack.decode(value);
+    for await (const { key, value } of reader.entries(packTables.pack.range(conversationId))) {
+      const pack = packTables.pack.decode(value);
       yield {
         conversationId,
         first: firstIn(messageSeries, Number(decodeKey(key)[3])),
@@ -90,12 +90,12 @@ async function* packsOf(moment: Moment): AsyncGenerator<LostPack & { readonly pa
 /** Returns the files for which `visit` has thrown MISSING. */
 async function visitUploads(moment: Moment, visit: (chunk: Chunk) => Promise<void>): Promise<MissingFile[]> {
   const ids = new Set<string>();
-  for await (const { entries } of new MomentReader(moment, wait, pageSize).pages(keys.files())) {
-    const chunks = entries.filter(({ key }) => kindOf(key)?.record === records.piece);
+  for await (const { entries } of new MomentReader(moment, wait, pageSize).pages(partitions.file.all())) {
+    const chunks = entries.filter(({ key }) => kindOf(key)?.table === tables.piece);
     while (chunks.length > 0) {
       const some = chunks.splice(0, concurrency);
       const outcomes = await Promise.allSettled(
-        some.map(async ({ value }) => visit(records.piece.decode(value))),
+        some.map(async ({ value }) => visit(tables.piece.decode(value))),
       );
       for (const [i, { key }] of some.entries()) {
         const outcome = outcomes[i];
@@ -107,17 +107,17 @@ async function visitUploads(moment: Moment, visit: (chunk: Chunk) => Promise<voi
   }
   const files: MissingFile[] = [];
   for (const id of ids) {
-    const file = (await readRecord(moment, keys.file(id), records.file))?.record;
+    const file = (await readRecord(moment, tables.file.key(id), tables.file))?.record;
     if (!file) continue;
-    const owner = await readRecord(moment, keys.profile(file.ownerId), records.profile);
+    const owner = await readRecord(moment, tables.profile.key(file.ownerId), tables.profile);
     files.push({ id, name: file.name, owner: owner?.record.username ?? '', size: file.size });
   }
   return files;
 }
 
 export async function conversationName(moment: Moment, id: string): Promise<string> {
-  const group = (await readRecord(moment, keys.group(id), records.group))?.record;
+  const group = (await readRecord(moment, tables.group.key(id), tables.group))?.record;
   if (group) return group.handle === '' ? group.title : `#${group.handle}`;
-  const names = (await readRecord(moment, keys.info(id), records.info))?.record.memberNames;
+  const names = (await readRecord(moment, tables.info.key(id), tables.info))?.record.memberNames;
   return names?.map((name) => name || 'a deleted account').join(' and ') ?? id;
 }

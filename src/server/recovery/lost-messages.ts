@@ -7,12 +7,11 @@ import { decodeLogEnd, logEndRequests } from '../../chat/message-log/log-ends.js
 import { readMessages } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
-import type { AttachedFile } from '../../chat/records/attached-file.js';
-import type { PersonRecord } from '../../chat/records/group-records.js';
-import { records } from '../../chat/records/records.js';
+import type { AttachedFile } from '../../chat/tables/attached-file.js';
+import type { PersonRecord } from '../../chat/tables/group-tables.js';
+import { tables } from '../../chat/tables/tables.js';
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { wait } from '../backup/export-import.js';
 import { conversationName } from './inventory.js';
@@ -134,10 +133,10 @@ class Log {
   private async readPerson(number: number): Promise<PersonRecord> {
     const { reader, id } = this;
     if (isGroupId(id)) {
-      const stored = await readRecord(reader, keys.person(id, number), records.person);
+      const stored = await readRecord(reader, tables.person.key(id, number), tables.person);
       return stored?.record ?? { accountId: '', username: '' };
     }
-    const info = (await readRecord(reader, keys.info(id), records.info))?.record;
+    const info = (await readRecord(reader, tables.info.key(id), tables.info))?.record;
     return { accountId: info?.memberIds[number] ?? '', username: info?.memberNames[number] ?? '' };
   }
 }

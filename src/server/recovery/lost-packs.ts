@@ -7,24 +7,16 @@ import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { encodeBlock } from '../../chat/packs/pack-block.js';
 import type { PackedRow } from '../../chat/packs/pack-block.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
-import {
-  blockOf,
-  endOf,
-  firstIn,
-  messageSeries,
-  packKeys,
-  packOf,
-  senderSeries,
-} from '../../chat/packs/pack-keys.js';
-import { packFileOf, packRecords } from '../../chat/packs/pack-records.js';
+import { blockOf, endOf, firstIn, messageSeries, packOf, senderSeries } from '../../chat/packs/pack-keys.js';
+import { packFileOf, packTables } from '../../chat/packs/pack-tables.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';
 import { withoutFile } from '../../chat/packs/side-index.js';
 import { latin1 } from '../../chat/packs/side-keys.js';
-import { records } from '../../chat/records/records.js';
-import type { MessageRecord } from '../../chat/records/records.js';
-import { noSenders, senderBlock, withAside, withSender } from '../../chat/records/sender-blocks.js';
-import { keys, messageRange } from '../../chat/store-keys/keys.js';
-import { threadKeys } from '../../chat/store-keys/thread-keys.js';
+import type { MessageRecord } from '../../chat/tables/tables.js';
+import { tables } from '../../chat/tables/tables.js';
+import { noSenders, senderBlock, withAside, withSender } from '../../chat/tables/sender-blocks.js';
+import { messageRange } from '../../chat/tables/key-ranges.js';
+import { threadKeys } from '../../chat/tables/thread-keys.js';
 import { inOrder } from '../../data/store-io/in-order.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { hashOf, inBlocks } from '../../storage/blobs/blob-store.js';
@@ -69,7 +61,7 @@ export async function replaceLostPacks(data: Data, lost: readonly LostPack[]): P
     },
   };
   for (const { conversationId, first } of lost) {
-    const key = packKeys.index(conversationId, 'seq', packOf(messageSeries, first));
+    const key = packTables.index.key(conversationId, 'seq', packOf(messageSeries, first));
     const [[index] = []] = (await data.moment.read([{ key }])).results;
     if (index) rows.set(latin1(key), withoutFile(index.value));
   }
@@ -81,8 +73,8 @@ export async function replaceLostPacks(data: Data, lost: readonly LostPack[]): P
     const fileId = randomBytes(16).toString('base64url');
     files.set(fileId, bytes);
     rows.set(
-      latin1(packKeys.pack(conversationId, packOf(messageSeries, first))),
-      packRecords.pack.encode({ ...content, last, fileId, restored: true }),
+      latin1(packTables.pack.key(conversationId, packOf(messageSeries, first))),
+      packTables.pack.encode({ ...content, last, fileId, restored: true }),
     );
   }
   return view;
@@ -140,13 +132,13 @@ function directSender(
 async function readTraces({ moment, blobs }: Data, id: string): Promise<Traces> {
   const store = new MomentReader(moment, wait, 1_000, new PackFiles(blobs));
   const traces = new Map<number, Partial<MessageRecord>>();
-  for await (const { key } of store.entries(keys.allKept(id)))
+  for await (const { key } of store.entries(tables.kept.range(id)))
     traces.set(Number(decodeKey(key)[3]), { text: null, appended: 0 });
   for await (const { key, value } of store.entries(threadKeys.threads(id, 0, Number.MAX_SAFE_INTEGER)))
-    if (records.thread.decode(value).titled) traces.set(Number(decodeKey(key)[3]), { title: lostTitle });
+    if (tables.thread.decode(value).titled) traces.set(Number(decodeKey(key)[3]), { title: lostTitle });
   for await (const { key, value } of store.entries(rangeOf(['c', id, 'tr']))) {
     const [thread = 0, seq = 0] = decodeKey(key).slice(3).map(Number);
-    traces.set(seq, { thread, sender: records.answer.decode(value).sender });
+    traces.set(seq, { thread, sender: tables.answer.decode(value).sender });
   }
   return traces;
 }
@@ -165,7 +157,7 @@ async function encodePack(
     let senders = noSenders;
     for (const { thread } of messages.slice(at, at + senderBlock))
       senders = withAside(withSender(senders, 0), thread > 0);
-    senderRows.push({ number, revision: 0, value: records.senders.encode({ senders }) });
+    senderRows.push({ number, revision: 0, value: tables.senders.encode({ senders }) });
   }
   const blocks = [senderRows];
   for (const [i, record] of messages.entries()) {

@@ -5,11 +5,12 @@ import { decodeMessage, putMessage } from '../../chat/message-log/message-log.js
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { PackFiles } from '../../chat/packs/pack-files.js';
 import { PackedStore } from '../../chat/packs/packed-store.js';
-import { fileWrites } from '../../chat/records/attached-file.js';
-import { records } from '../../chat/records/records.js';
+import { fileWrites } from '../../chat/tables/attached-file.js';
+import { partitions } from '../../chat/tables/partitions.js';
+import { tables } from '../../chat/tables/tables.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { readRange } from '../../chat/store-access/read-all.js';
-import { annotationRange, keys, messageRange, reactedRange } from '../../chat/store-keys/keys.js';
+import { annotationRange, messageRange, reactedRange } from '../../chat/tables/key-ranges.js';
 import { kindOf } from '../../data/backup/backup-kind.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -66,12 +67,18 @@ async function changeWrites(
 ): Promise<Write[]> {
   const { conversationId: id, first, last } = pack;
   const annotations = await readGrouped(store, annotationRange(id, first, last + 1));
-  const reactions = await readGrouped(store, spanOf(pack, keys.reactions));
-  const texts = await readGrouped(store, spanOf(pack, keys.versions));
-  const pins = (await readRecord(store, keys.pins(id), records.pins))?.record.seqs ?? [];
+  const reactions = await readGrouped(
+    store,
+    spanOf(pack, (id, seq) => tables.reaction.range(id, seq)),
+  );
+  const texts = await readGrouped(
+    store,
+    spanOf(pack, (id, seq) => tables.version.range(id, seq)),
+  );
+  const pins = (await readRecord(store, tables.pins.key(id), tables.pins))?.record.seqs ?? [];
   return messages.flatMap(({ seq, record }) => {
     const stored = annotations.get(seq) ?? [];
-    const before = stored[0] ? records.annotation.decode(stored[0].value) : firstAnnotation(record);
+    const before = stored[0] ? tables.annotation.decode(stored[0].value) : firstAnnotation(record);
     const given = (reactions.get(seq) ?? []).map(({ key }) => String(decodeKey(key)[4]));
     const numbers = (texts.get(seq) ?? []).map(({ key }) => Number(decodeKey(key)[4]));
     const versions = stored[0] ? before.versions : Math.max(...numbers, Number(record.editTime > 0));
@@ -82,11 +89,11 @@ async function changeWrites(
     if (stored.length + given.length + versions === 0 && !pinned && !hasExtras && !record.content) return [];
     const emojis = [...new Set([...before.emojis, ...given])].filter((emoji) => given.includes(emoji));
     const counts = emojis.map((emoji) => given.filter((one) => one === emoji).length);
-    const annotation = records.annotation.encode({ ...before, versions, edits, pinned, emojis, counts });
-    const writes = replacing(stored, [put(keys.annotation(id, seq), annotation)]);
-    const placeholder = records.version.encode({ text: lostVersion, time: record.createTime });
+    const annotation = tables.annotation.encode({ ...before, versions, edits, pinned, emojis, counts });
+    const writes = replacing(stored, [put(tables.annotation.key(id, seq), annotation)]);
+    const placeholder = tables.version.encode({ text: lostVersion, time: record.createTime });
     for (let number = 1; number <= versions; number += 1)
-      if (!numbers.includes(number)) writes.push(put(keys.version(id, seq, number), placeholder));
+      if (!numbers.includes(number)) writes.push(put(tables.version.key(id, seq, number), placeholder));
     if (versions > 0 && record.editTime === 0)
       writes.push(putMessage(id, seq, { ...record, editTime: record.createTime, appended: 0 }));
     return fileIds.length > 0 ? [...writes, ...fileWrites(id, seq, fileIds)] : writes;
@@ -96,19 +103,24 @@ async function changeWrites(
 /** Makes the index of reactions by account agree with the reactions. A deleted account has no index in a group. */
 async function reactedWrites(store: Store, pack: LostPack): Promise<Write[]> {
   const { conversationId: id, first, last } = pack;
-  const pair = (await readRecord(store, keys.info(id), records.info))?.record.memberIds;
-  const members = (await readRange(store, keys.members(id))).map(
-    ({ value }) => records.member.decode(value).accountId,
+  const pair = (await readRecord(store, tables.info.key(id), tables.info))?.record.memberIds;
+  const members = (await readRange(store, tables.member.range(id))).map(
+    ({ value }) => tables.member.decode(value).accountId,
   );
-  const reactions = (await readRange(store, spanOf(pack, keys.reactions))).map(({ key }) => decodeKey(key));
+  const reactions = (
+    await readRange(
+      store,
+      spanOf(pack, (id, seq) => tables.reaction.range(id, seq)),
+    )
+  ).map(({ key }) => decodeKey(key));
   const writes: Write[] = [];
   for (const accountId of pair ?? members) {
     const wanted = reactions
       .filter((parts) => parts[6] === accountId)
       .map(([, , , seq, emoji, order]) =>
         put(
-          keys.reacted(id, accountId, Number(seq), String(emoji)),
-          records.reacted.encode({ order: Number(order) }),
+          tables.reacted.key(id, accountId, Number(seq), String(emoji)),
+          tables.reacted.encode({ order: Number(order) }),
         ),
       );
     writes.push(...replacing(await readRange(store, reactedRange(id, accountId, first, last + 1)), wanted));
@@ -121,12 +133,12 @@ async function reactedWrites(store: Store, pack: LostPack): Promise<Write[]> {
  * `lostSeqs`: the number of one lost message, by conversation.
  */
 async function* uploadWrites(store: Store, lostSeqs: ReadonlyMap<string, number>): AsyncGenerator<Write> {
-  for await (const { key } of new MomentReader(store, wait, 500).entries(keys.files())) {
+  for await (const { key } of new MomentReader(store, wait, 500).entries(partitions.file.all())) {
     const [, fileId = '', , id = ''] = decodeKey(key).map(String);
     const seq = lostSeqs.get(id);
-    if (seq === undefined || kindOf(key)?.record !== records.fileUse) continue;
-    const { results } = await store.read([{ ...keys.messagesOfFile(id, fileId), limit: 1 }]);
+    if (seq === undefined || kindOf(key)?.table !== tables.fileUse) continue;
+    const { results } = await store.read([{ ...tables.messageOfFile.range(id, fileId), limit: 1 }]);
     if (results.flat().length === 0)
-      yield put(keys.messageOfFile(id, fileId, seq), records.messageOfFile.encode({ seq }));
+      yield put(tables.messageOfFile.key(id, fileId, seq), tables.messageOfFile.encode({ seq }));
   }
 }

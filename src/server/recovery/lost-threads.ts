@@ -1,12 +1,12 @@
 // Rows of threads are lost with a pack if it had more of them than its index holds.
 import { readMessage } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
-import { records } from '../../chat/records/records.js';
-import { noReplies, replyOf, tailLength } from '../../chat/records/thread-records.js';
-import type { ThreadRecord } from '../../chat/records/thread-records.js';
+import { tables } from '../../chat/tables/tables.js';
+import { noReplies, replyOf, tailLength } from '../../chat/tables/thread-tables.js';
+import type { ThreadRecord } from '../../chat/tables/thread-tables.js';
 import { readAll, readRange } from '../../chat/store-access/read-all.js';
-import { latestFirst } from '../../chat/store-keys/keys.js';
-import { threadKeys } from '../../chat/store-keys/thread-keys.js';
+import { latestFirst } from '../../chat/tables/key-ranges.js';
+import { threadKeys } from '../../chat/tables/thread-keys.js';
 import { decodeKey, rangeOf } from '../../storage/kv/key-codec.js';
 import type { Entry, Store, Write } from '../../storage/kv/store.js';
 import { put, readGrouped, replacing } from './row-repair.js';
@@ -20,7 +20,7 @@ export async function replyWrites(
   const rows = messages
     .filter(({ record }) => record.thread > 0)
     .map(({ seq, record }) =>
-      put(threadKeys.answer(id, record.thread, seq), records.answer.encode(replyOf(record))),
+      put(tables.answer.key(id, record.thread, seq), tables.answer.encode(replyOf(record))),
     );
   const found = await readAll(
     store,
@@ -34,12 +34,12 @@ export async function threadWrites(store: Store, id: string): Promise<Write[]> {
   const threads = await readGrouped(store, threadKeys.threads(id, 0, Number.MAX_SAFE_INTEGER));
   const replies = await readGrouped(store, rangeOf(['c', id, 'tr']));
   const follows = await readGrouped(store, rangeOf(['c', id, 'tf']), 4);
-  const followers = await readGrouped(store, threadKeys.allFollowers(id));
+  const followers = await readGrouped(store, tables.follower.range(id));
   // Activities are in no file, so none is lost.
   const activities = [...(await readRange(store, threadKeys.activities(id, 0)))].reverse();
   const turns = new Map(
     activities.map(({ key, value }) => [
-      records.activity.decode(value).root,
+      tables.activity.decode(value).root,
       latestFirst(Number(decodeKey(key)[3])),
     ]),
   );
@@ -49,7 +49,7 @@ export async function threadWrites(store: Store, id: string): Promise<Write[]> {
   for (const root of new Set([...turns.keys(), ...threads.keys(), ...follows.keys(), ...followers.keys()])) {
     const stored = threads.get(root) ?? [];
     const before = stored[0]
-      ? records.thread.decode(stored[0].value)
+      ? tables.thread.decode(stored[0].value)
       : {
           ...noReplies,
           seeded: true,
@@ -63,10 +63,10 @@ export async function threadWrites(store: Store, id: string): Promise<Write[]> {
       thread.turn = 0;
     }
     const wanted = (follows.get(root) ?? []).map(({ key, value }) =>
-      put(threadKeys.follower(id, root, Number(decodeKey(key)[3])), value),
+      put(tables.follower.key(id, root, Number(decodeKey(key)[3])), value),
     );
     writes.push(
-      ...replacing(stored, [put(threadKeys.thread(id, root), records.thread.encode(thread))]),
+      ...replacing(stored, [put(tables.thread.key(id, root), tables.thread.encode(thread))]),
       ...replacing(followers.get(root) ?? [], wanted),
     );
   }
@@ -77,7 +77,7 @@ function withReplies(thread: ThreadRecord, rows: readonly Entry[]): ThreadRecord
   if (rows.length === thread.answers) return thread;
   const replies = rows.map(({ key, value }) => ({
     seq: Number(decodeKey(key)[4]),
-    ...records.answer.decode(value),
+    ...tables.answer.decode(value),
   }));
   const tail = replies.slice(-tailLength);
   return {

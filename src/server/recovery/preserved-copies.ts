@@ -2,9 +2,7 @@ import { existsSync } from 'node:fs';
 import { rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { conflictsFolder } from '../../cluster/repair/repair-record.js';
-import { contentOf } from '../../chat/files/stored-file.js';
-import { records } from '../../chat/records/records.js';
-import { keys } from '../../chat/store-keys/keys.js';
+import { tables } from '../../chat/tables/tables.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
 import { orHistoryLost } from '../../data/store-io/history-lost.js';
 import { orPackMissing } from '../../data/store-io/pack-content.js';
@@ -12,6 +10,7 @@ import { cleanFileName } from '../../model/file-name.js';
 import { isForeign } from '../../platform/folder/folder-error.js';
 import { listFolder } from '../../platform/folder/system-entries.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
+import { contentOf } from '../../storage/blobs/read-content.js';
 import { readInTurn } from '../../storage/blobs/s3/places.js';
 import { wait } from '../backup/export-import.js';
 import type { Config } from '../config/config.js';
@@ -110,7 +109,7 @@ export class PreservedCopies {
 
 async function* readFile({ moment, blobs }: Data, id: string, size: number): AsyncGenerator<Uint8Array> {
   const chunks: Chunk[] = [];
-  for await (const { value } of new MomentReader(moment, wait, pageSize).entries(keys.pieces(id)))
-    chunks.push(records.piece.decode(value));
+  for await (const { value } of new MomentReader(moment, wait, pageSize).entries(tables.piece.range(id)))
+    chunks.push(tables.piece.decode(value));
   yield* contentOf(blobs, chunks)(0, size);
 }

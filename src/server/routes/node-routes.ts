@@ -2,7 +2,7 @@ import { NodeService } from '../../api/holdfast/internal/v1/node_pb.js';
 import type { Piece as ApiPiece } from '../../api/holdfast/internal/v1/node_pb.js';
 import { NodeHealth } from '../../api/holdfast/v1/cluster_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { asRefusal } from '../../chat/files/blob-errors.js';
+import { asRefusal } from '../../features/files/blob-errors.js';
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { Chunk } from '../../storage/blobs/blob-store.js';
 import { clusterNode, policy, runningNode } from '../auth/policies.js';

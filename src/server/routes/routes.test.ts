@@ -8,7 +8,7 @@ import {
   hearing,
   methodsOfScopes,
 } from '../../../test/testkit/server/expected-access.js';
-import type { Chat } from '../../chat/chat.js';
+import type { Chat } from '../../features/create-chat.js';
 import { botScopes } from '../../model/bots.js';
 import { allowsScope, noteReads, requireScope } from '../auth/bot-scopes.js';
 import type { Rules } from '../rpc/policy.js';

@@ -1,4 +1,4 @@
-import type { JoinAudit } from '../../chat/admin/join-audit-log.js';
+import type { JoinAudit } from '../../features/admin/join-audit-log.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';

@@ -1,6 +1,6 @@
-import type { Chat } from '../../chat/chat.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Chat } from '../../features/create-chat.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { ScopeRunner } from '../../storage/kv/read-barrier.js';
 import { encodeRewind } from '../../wire/generation.js';

@@ -3,9 +3,8 @@ import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { MemoryStore } from '../../../test/testkit/store/memory-store.js';
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import { raiseSchema } from '../../chat/store-access/schema.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import { BackupJob } from './backup-job.js';
 import { emptyRecord, scheduleKey, scheduleRecord } from './schedule-record.js';
 
@@ -16,7 +15,7 @@ async function setUp({ ready = true } = {}) {
   const store = new MemoryStore();
   const put = async (key: Uint8Array, value: Uint8Array) =>
     store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
-  const addAccount = async () => put(keys.account('ann'), Buffer.from('x'));
+  const addAccount = async () => put(tables.account.key('ann'), Buffer.from('x'));
   if (ready) await Promise.all([addAccount(), raiseSchema(store)]);
   const world = { time: Date.parse('2030-01-01T12:00Z'), elapsed: 0, attempts: [] as string[] };
   const nodes: { job: BackupJob; polls: number; busy: boolean; target: 'works' | 'fails' | 'hangs' }[] = [];
@@ -117,8 +116,8 @@ it('writes nothing for an empty service, beside older nodes, or during a restore
   await pass(10_000);
   expect(job.schedule?.lastFailure?.error).toContain('upgrade');
   await put(
-    keys.importMarker(),
-    records.importMarker.encode({ state: 'unfinished', file: '', run: '', line: 0 }),
+    tables.importMarker.key(),
+    tables.importMarker.encode({ state: 'unfinished', file: '', run: '', line: 0 }),
   );
   await raiseSchema(store);
   expect((await job.takeNow()).error).toContain('restore');

@@ -3,9 +3,9 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Logger } from 'pino';
+import { tables } from '../../chat/tables/tables.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import { Job } from '../../platform/jobs/job.js';
 import type { JobObserver, JobResult } from '../../platform/jobs/job.js';
@@ -194,7 +194,10 @@ export class BackupJob {
     const store: Pick<Store, 'read'> = {
       read: async (requests) => this.options.store.read(requests, { signal }),
     };
-    const { results } = await store.read([{ key: keys.importMarker() }, { ...keys.accounts(), limit: 1 }]);
+    const { results } = await store.read([
+      { key: tables.importMarker.key() },
+      { ...tables.account.range(), limit: 1 },
+    ]);
     const [marker, account] = results.map(([entry]) => entry);
     if (saysUnfinished(marker)) return 'a restore or an import is not finished';
     if (!account) return 'the service has no accounts yet';

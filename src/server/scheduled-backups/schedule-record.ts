@@ -1,4 +1,4 @@
-import { defineRecord, kinds } from '../../chat/records/record.js';
+import { defineRecord, kinds } from '../../chat/tables/record.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import { encodeKey } from '../../storage/kv/key-codec.js';
 import type { Key } from '../../storage/kv/store.js';

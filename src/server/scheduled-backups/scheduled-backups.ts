@@ -1,7 +1,7 @@
 import type { Logger } from 'pino';
-import { serviceRecords } from '../../chat/records/service-records.js';
+import { tables } from '../../chat/tables/tables.js';
+import { serviceTables } from '../../chat/tables/service-tables.js';
 import { storedRecord } from '../../chat/store-access/optimistic.js';
-import { serviceKeys } from '../../chat/store-keys/service-keys.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -58,8 +58,8 @@ export class ScheduledBackups implements BackupScheduler {
     if (this.job || !this.store) return this.schedule?.lastSuccess?.time;
     try {
       const local = { atLeast: 0, signal: AbortSignal.timeout(readTimeout) };
-      const { results } = await this.store.read([{ key: serviceKeys.backup() }], local);
-      this.manualTime = storedRecord(results[0]?.[0], serviceRecords.backup)?.record.time;
+      const { results } = await this.store.read([{ key: tables.backup.key() }], local);
+      this.manualTime = storedRecord(results[0]?.[0], serviceTables.backup)?.record.time;
     } catch (err) {
       this.options.logger.debug({ err }, 'the time of the last backup cannot be read now');
     }

@@ -1,4 +1,4 @@
-import { keys } from '../../chat/store-keys/keys.js';
+import { tables } from '../../chat/tables/tables.js';
 import { keyFingerprint } from '../../cluster/certs/node-certificate.js';
 import { PkiFolder } from '../../cluster/certs/pki-folder.js';
 import { NodeFolder } from '../../cluster/etcd-supervisor/node-folder.js';
@@ -114,7 +114,7 @@ async function hasAccounts(config: Config): Promise<boolean> {
   const { openMoment } = await import('../operator/open-store.js');
   const moment = await openMoment({ ...config, cluster: undefined });
   try {
-    return (await moment.count(keys.accounts())) > 0;
+    return (await moment.count(tables.account.range())) > 0;
   } finally {
     await moment.close();
   }

@@ -1,8 +1,8 @@
 // chat.postMessage and chat.update are also how monitoring tools report. A token that only posts, or whose alerts page, gets
 // what its webhook would do.
 
-import { PayloadError } from '../../chat/bots/incoming-webhooks/incoming-post.js';
-import type { WebhookRequest } from '../../chat/bots/incoming-webhooks/webhooks.js';
+import { PayloadError } from '../../features/bots/incoming-webhooks/incoming-post.js';
+import type { WebhookRequest } from '../../features/bots/incoming-webhooks/webhooks.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { maxPageSize } from '../../chat/paging/paging.js';

@@ -1,4 +1,4 @@
-import { slackText } from '../../chat/bots/incoming-webhooks/slack-post.js';
+import { slackText } from '../../features/bots/incoming-webhooks/slack-post.js';
 import { areValidButtons } from '../../chat/message-log/buttons.js';
 import { maxPageSize } from '../../chat/paging/paging.js';
 import type { Button } from '../../model/content/content.js';

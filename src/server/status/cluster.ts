@@ -1,7 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 
 import type { NodeSchema } from '../../api/holdfast/v1/cluster_pb.js';
-import type { PackTotals } from '../../chat/packs/pack-records.js';
+import type { PackTotals } from '../../chat/packs/pack-tables.js';
 import type { ReplicatedBlobs } from '../blobs/replicated-blobs.js';
 import type { ServiceClock } from '../clock/service-clock.js';
 import type { ForwardingTarget } from '../forwarding/forwarding-target.js';

@@ -1,10 +1,9 @@
 import { access, constants, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { records } from '../../chat/records/records.js';
+import { tables } from '../../chat/tables/tables.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { SchemaError, requireKnownSchema } from '../../chat/store-access/schema.js';
-import { keys } from '../../chat/store-keys/keys.js';
 import { pkiFiles } from '../../cluster/certs/pki-files.js';
 import { prefixRange } from '../../cluster/etcd-client/prefix-range.js';
 import type { ClusterMember } from '../../cluster/etcd-supervisor/membership.js';
@@ -140,7 +139,7 @@ export class Survivor {
 }
 
 export async function incarnationOf({ moment }: { readonly moment: Moment }): Promise<string | undefined> {
-  return (await readRecord(moment, keys.incarnation(), records.incarnation))?.record.id;
+  return (await readRecord(moment, tables.incarnation.key(), tables.incarnation))?.record.id;
 }
 
 /** For a lost database, in etcd's form. The record doesn't tell learners from voters. */
@@ -185,7 +184,7 @@ async function openBlobs(
   moment: Moment,
 ): Promise<Pick<BlobStore, 'read'>> {
   const disk = DiskBlobs.forReading(join(folder, filesFolder));
-  const stored = s3 && (await readRecord(moment, keys.incarnation(), records.incarnation));
+  const stored = s3 && (await readRecord(moment, tables.incarnation.key(), tables.incarnation));
   if (!stored) return disk;
   const { besideBucket } = await import('../blobs/open-bucket.js');
   return besideBucket(s3, stored.record.id, disk);

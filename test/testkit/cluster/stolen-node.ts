@@ -5,10 +5,9 @@ import { assert } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
 import { NodeService, SearchIndexRequestSchema } from '../../../src/api/holdfast/internal/v1/node_pb.js';
 import { newSessionToken } from '../../../src/chat/auth/sessions/session-token.js';
-import { records } from '../../../src/chat/records/records.js';
+import { tables } from '../../../src/chat/tables/tables.js';
 import { readRecord } from '../../../src/chat/store-access/optimistic.js';
 import { readRange } from '../../../src/chat/store-access/read-all.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
 import { prefixRange } from '../../../src/cluster/etcd-client/prefix-range.js';
 import { ChunkClient } from '../../../src/server/blobs/chunk-client.js';
 import { ForwardingClient } from '../../../src/server/forwarding/forwarding-client.js';
@@ -44,9 +43,9 @@ export class StolenNode {
   /** The copy must have this file, and a session of ben. */
   static async read(copy: MemberCopy, node: TestNode, fileId: string): Promise<StolenNode> {
     const cluster = storedCluster(copy, (prefix) => copy.table.range(prefixRange(prefix)), {});
-    const accountId = (await readRecord(copy, keys.account('ben'), records.account))?.record.id ?? '';
-    const [session] = await readRange(copy, keys.sessions(accountId));
-    const [piece] = await readRange(copy, keys.pieces(fileId));
+    const accountId = (await readRecord(copy, tables.account.key('ben'), tables.account))?.record.id ?? '';
+    const [session] = await readRange(copy, tables.session.range(accountId));
+    const [piece] = await readRange(copy, tables.piece.range(fileId));
     const tokenHash = cluster.records.get(node.id)?.tokenHash;
     assert(cluster.secrets && session && piece && tokenHash);
     const { secret, commitSecret: pskSecret } = cluster.secrets.current;
@@ -54,7 +53,7 @@ export class StolenNode {
       ...{ clusterId: cluster.clusterId, nodeId: node.id, sender: node.id },
       ...{ address: node.address, raftHost: '127.0.0.1', secret, pskSecret },
     };
-    const chunk = records.piece.decode(piece.value);
+    const chunk = tables.piece.decode(piece.value);
     return new StolenNode(node, { target, chunk, accountId, session: session.value }, tokenHash);
   }
 
@@ -103,7 +102,7 @@ export class StolenNode {
     const { token, sessionId } = newSessionToken(accountId, randomBytes);
     try {
       await line.commit(
-        { checks: [], writes: [{ type: 'put', key: keys.session(accountId, sessionId), value }] },
+        { checks: [], writes: [{ type: 'put', key: tables.session.key(accountId, sessionId), value }] },
         { expires: performance.now() + timeout, signal: new AbortController().signal },
       );
     } finally {

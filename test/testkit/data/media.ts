@@ -1,5 +1,6 @@
+import type { ReadContent } from '../../../src/storage/blobs/read-content.js';
+
 import sharp from 'sharp';
-import type { ReadContent } from '../../../src/chat/files/pictures.js';
 
 /** Stands in every place where a file can have private details. */
 export const secret = 'SECRET PLACE';

@@ -1,7 +1,7 @@
 // One history with any mix of edits, threads, reactions, files and pins, written as Slack's or Mattermost's export.
 import { expect } from 'vitest';
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Message } from '../../../src/chat/context/types.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { claim, epoch, mattermostExport, said, seenBy, ts } from './imports.js';
 import type { Files } from './imports.js';
 

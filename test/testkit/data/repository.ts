@@ -1,9 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { pack } from 'msgpackr';
-import { records } from '../../../src/chat/records/records.js';
+import { tables } from '../../../src/chat/tables/tables.js';
 import { readIncarnation } from '../../../src/chat/store-access/incarnation.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
 import { provideBackupSecret } from '../../../src/data/repository/backup-secret.js';
 import { concat } from '../../../src/data/repository/bytes.js';
 import { readManifest } from '../../../src/data/repository/manifest.js';
@@ -114,15 +113,15 @@ export async function newSource({ generation = 0, keptUntil = 0, messages = 3 } 
     addMessages: (conversation: string, first: number, count: number) =>
       put(
         Array.from({ length: count }, (_, i) => ({
-          key: keys.message(conversation, first + i),
+          key: tables.message.key(conversation, first + i),
           value: pack([1, 0, first + i, clock.time, 'id', `secret ${randomBytes(40).toString('hex')}`, null]),
         })),
       ),
     addFile: async (size = 100) => {
       const [id, bytes] = [randomBytes(11).toString('hex'), randomBytes(size)];
       const chunk = await contents.put(`${id}-00000000000`, inOrder([bytes]));
-      const key = keys.piece(id, 0);
-      await put([{ key, value: records.piece.encode({ ...chunk, time: 0 }) }]);
+      const key = tables.piece.key(id, 0);
+      await put([{ key, value: tables.piece.encode({ ...chunk, time: 0 }) }]);
       return {
         id,
         bytes,

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { unpack } from 'msgpackr';
 import { onTestFinished } from 'vitest';
-import type { Chat } from '../../../src/chat/chat.js';
 import { isGroupId } from '../../../src/chat/context/ids.js';
 import type { Caller, Conversation } from '../../../src/chat/context/types.js';
+import { partitions } from '../../../src/chat/tables/partitions.js';
+import { tables } from '../../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
 import type { ExportLine } from '../../../src/data/export/format/export-line.js';
 import { Tally } from '../../../src/data/export/format/tally.js';
 import { importStore } from '../../../src/data/export/read/import-store.js';
@@ -14,6 +14,7 @@ import { checkExport } from '../../../src/data/export/read/read-export.js';
 import { exportStore } from '../../../src/data/export/write/export-store.js';
 import type { ExportOptions } from '../../../src/data/export/write/export-store.js';
 import { writeExport } from '../../../src/data/export/write/write-export.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { decodeKey } from '../../../src/storage/kv/key-codec.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { LmdbStore } from '../../../src/storage/lmdb/lmdb-store.js';
@@ -47,7 +48,12 @@ export async function exportText(
 
 /** Keys outside of groups whose records have a newer form than the first one: programs without groups can't read them. */
 export async function newForms(store: Store): Promise<string[]> {
-  const parts = [keys.accounts(), keys.users(), keys.conversations(), keys.tasks()];
+  const parts = [
+    tables.account.range(),
+    partitions.user.all(),
+    partitions.conversation.all(),
+    tables.task.range(),
+  ];
   const { results } = await store.read(parts);
   return results.flat().flatMap(({ key, value }) => {
     const [version] = unpack(value) as number[];

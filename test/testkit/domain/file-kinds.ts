@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import type { Caller } from '../../../src/chat/context/types.js';
-import { noPictures } from '../../../src/chat/files/pictures.js';
-import type { Pictures } from '../../../src/chat/files/pictures.js';
-import type { StoredKind } from '../../../src/chat/records/stored-kind.js';
+import { noPictures } from '../../../src/features/files/pictures.js';
+import type { Pictures } from '../../../src/features/files/pictures.js';
+import type { StoredKind } from '../../../src/chat/tables/stored-kind.js';
 import { bytesOf, filesOnDisk, inChunks } from './files.js';
 import { startChat } from './test-chat.js';
 

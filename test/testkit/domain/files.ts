@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller, FileInfo } from '../../../src/chat/context/types.js';
-import { noPictures } from '../../../src/chat/files/pictures.js';
+import type { Chat } from '../../../src/features/create-chat.js';
+import { noPictures } from '../../../src/features/files/pictures.js';
 import { DiskBlobs } from '../../../src/storage/blobs/disk-blobs.js';
 import { temporaryFolder } from '../temporary-folder.js';
 

@@ -1,6 +1,6 @@
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller, Message } from '../../../src/chat/context/types.js';
 import type { CreateGroupRequest } from '../../../src/chat/groups/groups.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { allPages } from './test-chat.js';
 
 /** A request for a group; what is not given has its default. */

@@ -1,13 +1,13 @@
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller, Message } from '../../../src/chat/context/types.js';
-import { noPictures } from '../../../src/chat/files/pictures.js';
+import { noPictures } from '../../../src/features/files/pictures.js';
 import { readAllPacks, readPacks } from '../../../src/chat/packs/conversation-packs.js';
 import { decodeBlock } from '../../../src/chat/packs/pack-block.js';
 import { seriesBlocks } from '../../../src/chat/packs/pack-keys.js';
-import { packFileOf } from '../../../src/chat/packs/pack-records.js';
+import { packFileOf } from '../../../src/chat/packs/pack-tables.js';
 import type { PacksOptions } from '../../../src/chat/packs/packs.js';
 import { decodeSideBlock } from '../../../src/chat/packs/side-block.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
+import { tables } from '../../../src/chat/tables/tables.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { BlobError, hashOf, inBlocks } from '../../../src/storage/blobs/blob-store.js';
 import type { BlobStore, FoundChunk, Chunk } from '../../../src/storage/blobs/blob-store.js';
 import type { Store } from '../../../src/storage/kv/store.js';
@@ -129,7 +129,7 @@ export async function historyOf(chat: Chat, caller: Caller, conversationId: stri
 
 /** Number of a conversation's messages that are in the store itself. */
 export async function inStore(store: Store, id: string): Promise<number> {
-  return store.count(keys.messages(id));
+  return store.count(tables.message.range(id));
 }
 
 /** Everything that the current packs of a conversation contain, decompressed. */

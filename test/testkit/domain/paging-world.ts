@@ -1,6 +1,6 @@
 import { expect, onTestFinished } from 'vitest';
 import type { Caller } from '../../../src/chat/context/types.js';
-import type { ChatOptions } from '../../../src/chat/create-chat.js';
+import type { ChatOptions } from '../../../src/features/create-chat.js';
 import { newestSchema } from '../../../src/chat/store-access/schema.js';
 import type { UrgentTarget } from '../../../src/model/content/urgent.js';
 import type { PushPayload } from '../../../src/model/push-payload.js';

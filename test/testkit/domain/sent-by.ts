@@ -1,4 +1,4 @@
-import type { Chat } from '../../../src/chat/chat.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { operator } from './admin.js';
 import { allPages } from './test-chat.js';
 

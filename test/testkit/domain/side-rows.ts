@@ -7,8 +7,8 @@ import { PackWriter } from '../../../src/chat/packs/pack-writer.js';
 import { PackedStore } from '../../../src/chat/packs/packed-store.js';
 import { sideKinds } from '../../../src/chat/packs/side-keys.js';
 import type { SideUpdate } from '../../../src/chat/packs/side-update.js';
+import { tables } from '../../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
 import { rangeOf } from '../../../src/storage/kv/key-codec.js';
 import type { Key, Store, Write } from '../../../src/storage/kv/store.js';
 import { MemoryStore } from '../store/memory-store.js';
@@ -41,8 +41,8 @@ export async function bareGroup(messages: number) {
   const [store, contents] = [new MemoryStore(), new MemoryContents()];
   await raiseSchema(store);
   await writeAll(store, [
-    put(keys.group(groupId)),
-    ...times(messages, (seq) => put(keys.message(groupId, seq))),
+    put(tables.group.key(groupId)),
+    ...times(messages, (seq) => put(tables.message.key(groupId, seq))),
   ]);
   const visit = async (wanted = messages, own: Store = store): Promise<boolean> => {
     const shared = { store: own, files: new PackFiles(contents), rest: async () => Promise.resolve() };

@@ -1,10 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { onTestFinished } from 'vitest';
-import type { Chat } from '../../../src/chat/chat.js';
 import type { ChatContext } from '../../../src/chat/context/chat-context.js';
 import type { Caller, Event, Kinds, Page } from '../../../src/chat/context/types.js';
-import { createChat } from '../../../src/chat/create-chat.js';
-import type { ChatOptions } from '../../../src/chat/create-chat.js';
+import { createChat } from '../../../src/features/create-chat.js';
+import type { Chat, ChatOptions } from '../../../src/features/create-chat.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { LmdbStore } from '../../../src/storage/lmdb/lmdb-store.js';

@@ -1,7 +1,7 @@
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller, Message } from '../../../src/chat/context/types.js';
 import type { SendRequest } from '../../../src/chat/messages/messages.js';
 import type { ListThreadsRequest } from '../../../src/chat/threads/threads.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { allPages } from './test-chat.js';
 
 let sent = 0;

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller, Conversation, Message } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { groupOf, membersOf } from '../domain/group-requests.js';
 import { allPages, login, password, say } from '../domain/test-chat.js';
 import type { GroupStep } from './group-actions.js';

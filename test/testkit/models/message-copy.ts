@@ -1,7 +1,7 @@
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller, Event, Message } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
 import { asDeleted, withMarks } from '../../../src/client/rules/message-changes.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { allPages } from '../domain/test-chat.js';
 
 const kinds = ['direct', 'group'] as const;

@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import { Random } from '../../../robustness/random.js';
-import type { Chat } from '../../../src/chat/chat.js';
-import type { ChatOptions } from '../../../src/chat/create-chat.js';
+import type { Chat, ChatOptions } from '../../../src/features/create-chat.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
 import { decodeKey } from '../../../src/storage/kv/key-codec.js';
 import type { Moment } from '../../../src/storage/kv/moment.js';

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Page, PageRequest } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { operator } from '../domain/admin.js';
 import { bytesOf } from '../domain/files.js';
 import { allPages } from '../domain/test-chat.js';

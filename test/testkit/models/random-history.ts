@@ -1,7 +1,7 @@
 import type { Random } from '../../../robustness/random.js';
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller } from '../../../src/chat/context/types.js';
 import type { SendRequest } from '../../../src/chat/messages/messages.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { operator } from '../domain/admin.js';
 import { inChunks } from '../domain/files.js';
 import { groupOf } from '../domain/group-requests.js';

@@ -1,5 +1,5 @@
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller, Message } from '../../../src/chat/context/types.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { foldName } from '../../../src/model/name-match.js';
 import { allPages } from '../domain/test-chat.js';
 

@@ -1,6 +1,6 @@
-import type { Chat } from '../../../src/chat/chat.js';
 import type { Caller, Event, Kinds } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 
 /** What somebody has of a stream of events who takes it up again wherever it was cut off. */
 export class StreamLog {

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import { eventually } from '../../../harness/deadline.js';
-import type { Chat } from '../../../src/chat/chat.js';
 import type { WriterOptions } from '../../../src/chat/writer/forwarding/remote-writer.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { ForwardingWriter } from '../../../src/server/forwarding/forwarding-writer.js';
 import { CommitWire } from './commit-wire.js';
 

@@ -13,17 +13,17 @@ function allows(folder: string, module: string) {
 }
 
 it.each([
-  ['a feature', 'the core', true, 'src/chat/search', 'src/chat/messages/x.js'],
-  ['the core', 'a feature', false, 'src/chat/messages', 'src/chat/search/x.js'],
+  ['a feature', 'the core', true, 'src/features/search', 'src/chat/messages/x.js'],
+  ['the core', 'a feature', false, 'src/chat/messages', 'src/features/search/x.js'],
   [
     'a subfolder of the core',
     "a feature's subfolder",
     false,
     'src/chat/auth/sessions',
-    'src/chat/bots/accounts/x.js',
+    'src/features/bots/accounts/x.js',
   ],
-  ['a feature', 'its neighbour', false, 'src/chat/search', 'src/chat/drafts/x.js'],
-  ['a feature', 'the wiring', false, 'src/chat/search', 'src/chat/create-chat.js'],
+  ['a feature', 'its neighbour', false, 'src/features/search', 'src/features/drafts/x.js'],
+  ['a feature', 'the wiring', false, 'src/features/search', 'src/chat/create-chat.js'],
   ['a port', 'its adapter', false, 'src/storage/blobs', 'src/storage/blobs/s3/x.js'],
   ['the chat', 'the store port', true, 'src/chat/messages', 'src/storage/kv/x.js'],
   ['the chat', 'an adapter of the store', false, 'src/chat/messages', 'src/storage/etcd/x.js'],

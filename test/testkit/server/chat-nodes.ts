@@ -1,6 +1,6 @@
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
-import type { Chat } from '../../../src/chat/chat.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { machineClock } from '../../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../../src/server/clock/service-clock.js';
 import { defaultLimits } from '../../../src/server/config/limits-config.js';

@@ -1,6 +1,6 @@
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
-import type { Chat } from '../../../src/chat/chat.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { defaultLimits } from '../../../src/server/config/limits-config.js';
 import { GrpcServer } from '../../../src/server/grpc/grpc-server.js';
 import type { WebFiles } from '../../../src/server/http/web-files.js';

@@ -1,6 +1,6 @@
+import { partitions } from '../../../src/chat/tables/partitions.js';
+import { tables } from '../../../src/chat/tables/tables.js';
 import { auditUrgent } from './urgent-audit.js';
-import { records } from '../../../src/chat/records/records.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { allRows } from './group-audit.js';
 
@@ -9,7 +9,7 @@ type Row = Awaited<ReturnType<typeof allRows>>[number];
 /** What is wrong with the rows that tell what has become of messages, in a store at rest; nothing when all is well. */
 export async function auditChanges(store: Store): Promise<string[]> {
   const byId = new Map<string, Row[]>();
-  for (const row of await allRows(store, keys.conversations())) {
+  for (const row of await allRows(store, partitions.conversation.all())) {
     const id = String(row.parts[1]);
     byId.set(id, [...(byId.get(id) ?? []), row]);
   }
@@ -21,21 +21,21 @@ function auditConversation(rows: readonly Row[]): string[] {
   const wrong: string[] = [];
   const of = (kind: string) => rows.filter(({ parts }) => parts[2] === kind);
   const messages = new Map(
-    of('m').map(({ parts, value }) => [Number(parts[3]), records.message.decode(value)]),
+    of('m').map(({ parts, value }) => [Number(parts[3]), tables.message.decode(value)]),
   );
-  const log = new Map(of('d').map(({ parts, value }) => [Number(parts[3]), records.deletion.decode(value)]));
+  const log = new Map(of('d').map(({ parts, value }) => [Number(parts[3]), tables.deletion.decode(value)]));
   const count = (kind: string, seq: number, emoji?: string) =>
     of(kind).filter(({ parts }) => {
       const [at, what] = kind === 'o' ? [parts[4], parts[5]] : [parts[3], parts[4]];
       return at === seq && (emoji === undefined || what === emoji);
     }).length;
-  const [pins] = of('k').map(({ value }) => records.pins.decode(value).seqs);
+  const [pins] = of('k').map(({ value }) => tables.pins.decode(value).seqs);
   const pinned: number[] = [];
   const seen = new Set<number>();
   for (const { parts, value } of of('e')) {
     const seq = Number(parts[3]);
     seen.add(seq);
-    const { entry, versions, edits, emojis, counts, ...annotation } = records.annotation.decode(value);
+    const { entry, versions, edits, emojis, counts, ...annotation } = tables.annotation.decode(value);
     const message = messages.get(seq);
     if (!message || message.text === null) wrong.push(`${seq} is deleted, and not all of it`);
     if (entry > 0 && !log.get(entry)?.seqs.includes(seq)) wrong.push(`${seq} is not in the log as ${entry}`);

@@ -1,7 +1,7 @@
 import { isGroupId } from '../../../src/chat/context/ids.js';
 import { foldUsername } from '../../../src/chat/people/username.js';
-import { records } from '../../../src/chat/records/records.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
+import { partitions } from '../../../src/chat/tables/partitions.js';
+import { tables } from '../../../src/chat/tables/tables.js';
 import { decodeKey } from '../../../src/storage/kv/key-codec.js';
 import type { KeyPart } from '../../../src/storage/kv/key-codec.js';
 import type { KeyRange, Store } from '../../../src/storage/kv/store.js';
@@ -33,12 +33,12 @@ class StoreCheck {
       const [entries = []] = (await store.read([range])).results;
       return entries.map(({ key, value }) => ({ parts: decodeKey(key), value }));
     };
-    this.require((await all(keys.tasks())).length === 0, 'a task is left');
-    for (const item of await all(keys.accounts())) this.account(item);
-    for (const [id, items] of byPartition(await all(keys.conversations()))) {
+    this.require((await all(tables.task.range())).length === 0, 'a task is left');
+    for (const item of await all(tables.account.range())) this.account(item);
+    for (const [id, items] of byPartition(await all(partitions.conversation.all()))) {
       if (!isGroupId(id)) this.conversation(id, items);
     }
-    const users = byPartition(await all(keys.users()));
+    const users = byPartition(await all(partitions.user.all()));
     for (const id of users.keys()) this.require(this.accounts.has(id), `${id} is left without an account`);
     for (const [id, username] of this.accounts) this.user(id, username, users.get(id) ?? []);
   }
@@ -48,7 +48,7 @@ class StoreCheck {
   }
 
   private account({ parts, value }: Item): void {
-    const { id, username, state } = records.account.decode(value);
+    const { id, username, state } = tables.account.decode(value);
     this.accounts.set(id, username);
     this.require(parts[1] === foldUsername(username), `${username} is folded otherwise`);
     this.require(state === 'active', `${username} is not active`);
@@ -110,7 +110,7 @@ class StoreCheck {
     value: Uint8Array,
     marks: readonly Item[],
   ): void {
-    const { readSeq, readOthers, hiddenUnread } = records.entry.decode(value);
+    const { readSeq, readOthers, hiddenUnread } = tables.entry.decode(value);
     const messages = log?.messages ?? [];
     const isOwn = (sender: number) => log?.info.memberIds[sender] === id;
     const read = messages.filter(({ seq, record }) => seq <= readSeq && !isOwn(record.sender));
@@ -122,7 +122,7 @@ class StoreCheck {
       const record = messages[seq - 1]?.record;
       const own = record !== undefined && isOwn(record.sender);
       this.require(record !== undefined, `${where} hides what is not there`);
-      this.require(records.hidden.decode(mark).own === own, `${where} hides a message of another sender`);
+      this.require(tables.hidden.decode(mark).own === own, `${where} hides a message of another sender`);
       if (!own && seq > readSeq) hidden += 1;
     }
     this.require(hiddenUnread === hidden, `${where} has a wrong count of what is hidden`);
@@ -145,12 +145,12 @@ function logOf(items: readonly Item[]) {
   const [head] = kind('h');
   if (!info || !head) return undefined;
   return {
-    info: records.info.decode(info.value),
-    head: records.head.decode(head.value),
+    info: tables.info.decode(info.value),
+    head: tables.head.decode(head.value),
     messages: kind('m').map(({ parts, value }) => ({
       seq: Number(parts[3]),
-      record: records.message.decode(value),
+      record: tables.message.decode(value),
     })),
-    deletions: kind('d').map(({ value }) => records.deletion.decode(value)),
+    deletions: kind('d').map(({ value }) => tables.deletion.decode(value)),
   };
 }

@@ -1,9 +1,9 @@
 import { readMessages } from '../../../src/chat/message-log/message-log.js';
 import type { StoredMessage } from '../../../src/chat/message-log/message-log.js';
-import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../../../src/chat/records/group-records.js';
-import { records } from '../../../src/chat/records/records.js';
-import { blockOf, firstOf, senderAt, senderBlock } from '../../../src/chat/records/sender-blocks.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
+import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../../../src/chat/tables/group-tables.js';
+import { partitions } from '../../../src/chat/tables/partitions.js';
+import { tables } from '../../../src/chat/tables/tables.js';
+import { blockOf, firstOf, senderAt, senderBlock } from '../../../src/chat/tables/sender-blocks.js';
 import { decodeKey, keyAfter } from '../../../src/storage/kv/key-codec.js';
 import type { KeyPart } from '../../../src/storage/kv/key-codec.js';
 import type { KeyRange, Store } from '../../../src/storage/kv/store.js';
@@ -35,7 +35,7 @@ export async function allRows(store: Store, { start: first, end }: KeyRange): Pr
 /** Every group of a store at rest, those that were deleted too. */
 export async function storedGroups(store: Store): Promise<StoredGroup[]> {
   const byId = new Map<string, Row[]>();
-  for (const row of await allRows(store, keys.conversations())) {
+  for (const row of await allRows(store, partitions.conversation.all())) {
     const id = String(row.parts[1]);
     if (id.startsWith('g') && id.length === 23) byId.set(id, [...(byId.get(id) ?? []), row]);
   }
@@ -44,7 +44,7 @@ export async function storedGroups(store: Store): Promise<StoredGroup[]> {
       const of = (kind: string) => rows.filter(({ parts }) => parts[2] === kind).map(({ value }) => value);
       const [head, group] = [of('hg')[0], of('g')[0]];
       if (!head) throw new Error(`the group ${id} has no head`);
-      const { seq } = records.groupHead.decode(head);
+      const { seq } = tables.groupHead.decode(head);
       const messages: StoredMessage[] = [];
       for (let from = 1; from <= seq; from += 1_000) {
         const page = await readMessages(store, [{ id, from, to: Math.min(from + 1_000, seq + 1) }]);
@@ -52,9 +52,9 @@ export async function storedGroups(store: Store): Promise<StoredGroup[]> {
       }
       return {
         id,
-        head: records.groupHead.decode(head),
-        group: group && records.group.decode(group),
-        members: of('p').map((value) => records.member.decode(value)),
+        head: tables.groupHead.decode(head),
+        group: group && tables.group.decode(group),
+        members: of('p').map((value) => tables.member.decode(value)),
         messages,
         rows,
       };
@@ -80,15 +80,15 @@ export async function auditGroups(store: Store): Promise<string[]> {
   const wrong: string[] = [];
   const profiles = new Map<string, string>();
   const entries = new Map<string, boolean>();
-  for (const { parts, value } of await allRows(store, keys.users())) {
+  for (const { parts, value } of await allRows(store, partitions.user.all())) {
     const [, accountId, kind, groupId] = parts.map(String);
-    if (kind === 'p') profiles.set(String(accountId), records.profile.decode(value).username);
-    if (kind === 'g') entries.set(`${accountId} ${groupId}`, records.groupEntry.decode(value).joined);
+    if (kind === 'p') profiles.set(String(accountId), tables.profile.decode(value).username);
+    if (kind === 'g') entries.set(`${accountId} ${groupId}`, tables.groupEntry.decode(value).joined);
   }
-  if ((await store.count(keys.tasks())) > 0) wrong.push('a task is unfinished');
+  if ((await store.count(tables.task.range())) > 0) wrong.push('a task is unfinished');
   const handles = new Map<string, string>();
-  for (const { parts, value } of await allRows(store, keys.handles())) {
-    handles.set(String(parts[1]), records.handle.decode(value).groupId);
+  for (const { parts, value } of await allRows(store, tables.handle.range())) {
+    handles.set(String(parts[1]), tables.handle.decode(value).groupId);
   }
   for (const stored of await storedGroups(store)) {
     const complain = (what: string) => wrong.push(`${stored.id}: ${what}`);
@@ -129,7 +129,7 @@ function auditMembers({ head, group, members, rows }: StoredGroup, complain: (wh
   const people = new Map<number, string>();
   for (const { parts, value } of rows) {
     if (parts[2] !== 'n') continue;
-    const { accountId, username } = records.person.decode(value);
+    const { accountId, username } = tables.person.decode(value);
     if (username !== '') people.set(Number(parts[3]), accountId);
     if (Number(parts[3]) > head.lastNumber) complain('a number was given that does not count');
   }
@@ -159,7 +159,7 @@ function auditLog(stored: StoredGroup, complain: (what: string) => void): void {
   const blocks = new Map(
     rows
       .filter(({ parts }) => parts[2] === 's')
-      .map(({ parts, value }) => [Number(parts[3]), records.senders.decode(value).senders]),
+      .map(({ parts, value }) => [Number(parts[3]), tables.senders.decode(value).senders]),
   );
   blocks.set(Math.floor(head.seq / senderBlock), head.senders);
   for (const { seq, record } of messages) {

@@ -1,4 +1,4 @@
-import type { Chat } from '../../../src/chat/chat.js';
+import type { Chat } from '../../../src/features/create-chat.js';
 import { withReadBarrier } from '../../../src/storage/kv/read-barrier.js';
 import { StoreError } from '../../../src/storage/kv/store-error.js';
 import type {

@@ -1,9 +1,9 @@
 import { PackFiles } from '../../../src/chat/packs/pack-files.js';
 import { PackedReader } from '../../../src/chat/packs/packed-reader.js';
 import { sideKindOf, sideKinds } from '../../../src/chat/packs/side-keys.js';
+import { partitions } from '../../../src/chat/tables/partitions.js';
 import { conversationIds } from '../../../src/chat/store-access/conversation-ids.js';
 import { readRange } from '../../../src/chat/store-access/read-all.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
 import type { BlobStore } from '../../../src/storage/blobs/blob-store.js';
 import { decodeKey, rangeOf } from '../../../src/storage/kv/key-codec.js';
 import type { Entry, Store } from '../../../src/storage/kv/store.js';
@@ -16,7 +16,7 @@ const sideNames = sideKinds.map(({ name }) => name);
 
 /** Number of side rows and tombstones that are in the store itself. */
 export async function countSideRows(store: Pick<Store, 'read'>): Promise<number> {
-  return (await readRange(store, keys.conversations())).filter(({ key }) => sideKindOf(key)).length;
+  return (await readRange(store, partitions.conversation.all())).filter(({ key }) => sideKindOf(key)).length;
 }
 
 /** All side rows, packed or not. */

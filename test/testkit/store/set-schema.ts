@@ -1,8 +1,7 @@
-import { records } from '../../../src/chat/records/records.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
+import { tables } from '../../../src/chat/tables/tables.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 
 export async function setSchema(store: Store, version: number): Promise<void> {
-  const value = records.schema.encode({ version });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: keys.schema(), value }] });
+  const value = tables.schema.encode({ version });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
 }

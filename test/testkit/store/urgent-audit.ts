@@ -1,6 +1,6 @@
 import { urgentIn } from '../../../src/chat/message-log/message-content.js';
-import { records } from '../../../src/chat/records/records.js';
-import { keys } from '../../../src/chat/store-keys/keys.js';
+import { partitions } from '../../../src/chat/tables/partitions.js';
+import { tables } from '../../../src/chat/tables/tables.js';
 import { readPointers } from '../../../src/chat/urgent/escalation-pointers.js';
 import type { Store } from '../../../src/storage/kv/store.js';
 import { allRows } from './group-audit.js';
@@ -8,16 +8,16 @@ import { allRows } from './group-audit.js';
 /** What is wrong with the rows of urgent messages that are not packed, in a store at rest. */
 export async function auditUrgent(store: Store): Promise<string[]> {
   const pointers = await readPointers(store);
-  const rows = await allRows(store, keys.conversations());
+  const rows = await allRows(store, partitions.conversation.all());
   const beside = rows.filter(({ parts }) => ['ua', 'ue', 'ur', 'ut'].includes(String(parts[2])));
   const wrong: string[] = [];
   for (const { parts, value } of rows.filter((row) => row.parts[2] === 'm')) {
     const [, id, , seq] = parts;
     const own = beside.filter((row) => row.parts[1] === id && row.parts[3] === seq);
     const count = (kind: string) => own.filter((row) => row.parts[2] === kind).length;
-    const urgent = urgentIn(records.message.decode(value));
+    const urgent = urgentIn(tables.message.decode(value));
     const name = `${String(id)}: ${String(seq)}`;
-    const kept = { key: keys.kept(String(id), Number(seq)) };
+    const kept = { key: tables.kept.key(String(id), Number(seq)) };
     const isHeld = own.length > 0 && (await store.read([kept])).results.flat().length > 0;
     const isOpen = urgent?.state === 'open';
     if (!urgent && !isHeld && own.length > 0) wrong.push(`${name} is not urgent, but has such rows`);

@@ -6,9 +6,8 @@ import { Semaphore } from '../../concurrency/semaphore.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { findProfile, profileCheck } from '../../people/account-lookup.js';
-import { records } from '../../records/records.js';
+import { tables } from '../../tables/tables.js';
 import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 import {
   afterFailure,
   afterSuccess,
@@ -130,16 +129,16 @@ export class LoginGuard {
   }
 
   private async stored(accountId: string): Promise<{ logins: Logins; revision: number | null }> {
-    const stored = await readRecord(this.context.store, keys.logins(accountId), records.logins);
+    const stored = await readRecord(this.context.store, tables.logins.key(accountId), tables.logins);
     if (!stored) return { logins: noLogins, revision: null };
     return { logins: decodeLogins(stored.record), revision: stored.revision };
   }
 }
 
 function change(accountId: string, revision: number | null, logins: Logins) {
-  const key = keys.logins(accountId);
+  const key = tables.logins.key(accountId);
   const checks: Check[] = [{ key, revision }];
-  const writes: Write[] = [{ type: 'put', key, value: records.logins.encode(encodeLogins(logins)) }];
+  const writes: Write[] = [{ type: 'put', key, value: tables.logins.encode(encodeLogins(logins)) }];
   return { checks, writes };
 }
 

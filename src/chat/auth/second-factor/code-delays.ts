@@ -1,6 +1,6 @@
 import { backOffDelay } from '../../../platform/retry/back-off.js';
 import type { Time } from '../../context/types.js';
-import type { WrongCodes } from '../../records/factor-records.js';
+import type { WrongCodes } from '../../tables/factor-tables.js';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;

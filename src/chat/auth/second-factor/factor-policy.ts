@@ -1,8 +1,8 @@
 import type { Entry } from '../../../storage/kv/store.js';
 import type { ServiceSettings, Time } from '../../context/types.js';
+import { tables } from '../../tables/tables.js';
 import { decodeSettings } from '../../service/service-settings.js';
 import { Staff } from '../../service/staff.js';
-import { serviceKeys } from '../../store-keys/service-keys.js';
 
 /** Milliseconds that people have for setting up a second factor once it is required. */
 export const grace = 7 * 24 * 3_600_000;
@@ -11,7 +11,7 @@ export const grace = 7 * 24 * 3_600_000;
 export type Requirement = { readonly isRequired: boolean; readonly until: Time };
 
 /** What `requirementFor` needs to read. */
-export const policyReads = () => [{ key: serviceKeys.settings() }, { key: serviceKeys.staff() }];
+export const policyReads = () => [{ key: tables.settings.key() }, { key: tables.staff.key() }];
 
 /** Whether the service requires a second factor of an account. New accounts have the same days of grace. */
 export function requirementFor(

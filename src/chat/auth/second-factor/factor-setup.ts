@@ -1,7 +1,7 @@
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import type { FactorsRecord } from '../../records/factor-records.js';
+import type { FactorsRecord } from '../../tables/factor-tables.js';
 import type { SharedSecret } from '../secrets/shared-secret.js';
 import { hashOfCode, newRecoveryCodes } from './recovery-codes.js';
 import { base32, findStep, secretBytes, totpLink } from './totp.js';

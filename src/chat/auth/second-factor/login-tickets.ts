@@ -5,12 +5,11 @@ import { confirmedTime } from '../../context/confirmed-time.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { findProfile, profileCheck } from '../../people/account-lookup.js';
-import type { TicketRecord } from '../../records/factor-records.js';
-import { records } from '../../records/records.js';
-import type { AccountRecord } from '../../records/records.js';
+import type { TicketRecord } from '../../tables/factor-tables.js';
+import type { AccountRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import { applied, optimistically } from '../../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
-import { keys } from '../../store-keys/keys.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { idOfCode } from '../secrets/secret-code.js';
 import type { SharedSecret } from '../secrets/shared-secret.js';
@@ -57,11 +56,11 @@ export class LoginTickets {
     ]);
     if (!(await hasSchema(store, firstSchemaWith.storedTickets))) return ticket;
     const isKnown = (await this.guard.knownPlace(owner)) !== undefined;
-    const value = records.loginTicket.encode({ expireTime, origin: idOfCode(accountId + origin), isKnown });
+    const value = tables.loginTicket.encode({ expireTime, origin: idOfCode(accountId + origin), isKnown });
     await optimistically(async () => {
       const [profile, { results }] = await Promise.all([
         findProfile(store, accountId),
-        store.read([keys.loginTickets(accountId)]),
+        store.read([tables.loginTicket.range(accountId)]),
       ]);
       if (!profile) throw new ChatError('CREDENTIALS_WRONG');
       const { live, expired } = this.decode(results[0] ?? []);
@@ -93,7 +92,7 @@ export class LoginTickets {
   ): Promise<{ readonly checks: readonly Check[]; readonly writes: readonly Write[] }> {
     const { store } = this.context;
     if (!(await hasSchema(store, firstSchemaWith.storedTickets))) return { checks: [], writes: [] };
-    const [rows = []] = (await store.read([keys.loginTickets(accountId)])).results;
+    const [rows = []] = (await store.read([tables.loginTicket.range(accountId)])).results;
     if (ticket === undefined) return { checks: [], writes: deletions(this.decode(rows).expired) };
     const key = keyOf(accountId, ticket);
     const own = rows.find((row) => Buffer.compare(row.key, key) === 0);
@@ -104,7 +103,7 @@ export class LoginTickets {
 
   private decode(rows: readonly Entry[]): Record<'live' | 'expired', readonly StoredTicket[]> {
     const now = confirmedTime(this.context);
-    const all = rows.map(({ key, value }) => ({ key, ...records.loginTicket.decode(value) }));
+    const all = rows.map(({ key, value }) => ({ key, ...tables.loginTicket.decode(value) }));
     return {
       live: all.filter(({ expireTime }) => expireTime > now),
       expired: all.filter(({ expireTime }) => expireTime <= now),
@@ -131,7 +130,7 @@ function deletions(rows: readonly { readonly key: Key }[]): Write[] {
 }
 
 function keyOf(accountId: string, ticket: string): Key {
-  return keys.loginTicket(accountId, createHash('sha256').update(ticket).digest('base64url'));
+  return tables.loginTicket.key(accountId, createHash('sha256').update(ticket).digest('base64url'));
 }
 
 function stampOf({ passwordHash }: AccountRecord): string {

@@ -2,7 +2,7 @@ import type { AuthenticationResponseJSON, RegistrationResponseJSON } from '@simp
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import type { PasskeyRecord } from '../../records/factor-records.js';
+import type { PasskeyRecord } from '../../tables/factor-tables.js';
 import type { SharedSecret } from '../secrets/shared-secret.js';
 import { fitsHost } from './passkey-domain.js';
 

@@ -2,12 +2,11 @@ import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { callerAccount, callerProfile, profileCheck } from '../../people/account-lookup.js';
-import { hasApp, hasFactor, noFactors } from '../../records/factor-records.js';
-import type { FactorsRecord } from '../../records/factor-records.js';
-import { records } from '../../records/records.js';
+import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
+import type { FactorsRecord } from '../../tables/factor-tables.js';
+import { tables } from '../../tables/tables.js';
 import { optimistically, storedRecord } from '../../store-access/optimistic.js';
 import { hasSchema, requireSchema } from '../../store-access/schema.js';
-import { keys } from '../../store-keys/keys.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import type { FactorResponse, FactorChecks, Verdict } from './factor-checks.js';
 import { fitsHost } from './passkey-domain.js';
@@ -72,11 +71,14 @@ export class Reauthentication {
   /** Throws PROOF_NEEDED. */
   async require({ accountId, sessionId }: Caller): Promise<void> {
     const { store, now } = this.context;
-    const requests = [{ key: keys.session(accountId, sessionId) }, { key: keys.factors(accountId) }];
+    const requests = [
+      { key: tables.session.key(accountId, sessionId) },
+      { key: tables.factors.key(accountId) },
+    ];
     const { results } = await store.read(requests);
-    const session = storedRecord(results[0]?.[0], records.session);
+    const session = storedRecord(results[0]?.[0], tables.session);
     if (!session) throw new ChatError('SESSION_ENDED');
-    const { proofs } = storedRecord(results[1]?.[0], records.factors)?.record ?? noFactors;
+    const { proofs } = storedRecord(results[1]?.[0], tables.factors)?.record ?? noFactors;
     const proof = proofs.find((one) => one.sessionId === sessionId);
     const last = Math.max(session.record.createTime, proof?.time ?? 0);
     if (now() - last < lasting) return;
@@ -100,8 +102,8 @@ export class Reauthentication {
   }
 
   private async read(accountId: string) {
-    const { results } = await this.context.store.read([{ key: keys.factors(accountId) }]);
-    const stored = storedRecord(results[0]?.[0], records.factors);
+    const { results } = await this.context.store.read([{ key: tables.factors.key(accountId) }]);
+    const stored = storedRecord(results[0]?.[0], tables.factors);
     return { record: stored?.record ?? noFactors, revision: stored?.revision ?? null };
   }
 }

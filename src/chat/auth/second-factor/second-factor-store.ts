@@ -3,13 +3,11 @@ import type { Caller } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { callerAccount, callerProfile, profileCheck } from '../../people/account-lookup.js';
 import { cleanLabel } from '../../people/profile-text.js';
-import { hasApp, hasFactor, noFactors } from '../../records/factor-records.js';
-import type { FactorsRecord } from '../../records/factor-records.js';
-import { records } from '../../records/records.js';
+import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
+import type { FactorsRecord } from '../../tables/factor-tables.js';
+import { tables } from '../../tables/tables.js';
 import { applied, optimistically, readRecord, storedRecord } from '../../store-access/optimistic.js';
 import { requireSchema } from '../../store-access/schema.js';
-import { keys } from '../../store-keys/keys.js';
-import { signInKeys } from '../../store-keys/sign-in-keys.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SharedSecret } from '../secrets/shared-secret.js';
 import { FactorChecks } from './factor-checks.js';
@@ -52,8 +50,8 @@ export class SecondFactorStore implements SecondFactors {
   async state({ accountId }: Caller): Promise<SecondFactorState> {
     const { store } = this.context;
     const { record: profile } = await callerProfile(store, accountId);
-    const { results } = await store.read([{ key: keys.factors(accountId) }, ...policyReads()]);
-    const record = storedRecord(results[0]?.[0], records.factors)?.record ?? noFactors;
+    const { results } = await store.read([{ key: tables.factors.key(accountId) }, ...policyReads()]);
+    const record = storedRecord(results[0]?.[0], tables.factors)?.record ?? noFactors;
     const { isRequired, until } = requirementFor({ ...profile, id: accountId }, results.slice(1));
     return {
       codesTime: hasApp(record) ? record.secretTime : 0,
@@ -134,7 +132,7 @@ export class SecondFactorStore implements SecondFactors {
   async removePasskey(caller: Caller, id: string): Promise<void> {
     const { store } = this.context;
     const { account } = await callerAccount(store, caller.accountId);
-    const [links = []] = (await store.read([signInKeys.linksOf(caller.accountId)])).results;
+    const [links = []] = (await store.read([tables.link.range(caller.accountId)])).results;
     const hasOtherWay = account.record.passwordHash !== '' || links.length > 0;
     await this.remove(caller, (record) => {
       const passkeys = record.passkeys.filter((one) => one.id !== id);
@@ -181,7 +179,7 @@ export class SecondFactorStore implements SecondFactors {
   }
 
   private async read(accountId: string): Promise<FactorsRecord> {
-    const stored = await readRecord(this.context.store, keys.factors(accountId), records.factors);
+    const stored = await readRecord(this.context.store, tables.factors.key(accountId), tables.factors);
     return stored?.record ?? noFactors;
   }
 
@@ -199,7 +197,7 @@ export class SecondFactorStore implements SecondFactors {
     if (isSensitive) await this.requireProof(caller);
     return optimistically(async () => {
       const profile = await callerProfile(store, accountId);
-      const stored = await readRecord(store, keys.factors(accountId), records.factors);
+      const stored = await readRecord(store, tables.factors.key(accountId), tables.factors);
       const { record, recoveryCodes = [] } = apply(stored?.record ?? noFactors);
       const { checks, writes } = change(accountId, stored?.revision ?? null, record);
       // A lost factor must be replaceable on a full store. Each account has one record of bounded size.

@@ -4,12 +4,11 @@ import type { ChatContext } from '../../context/chat-context.js';
 import type { RandomBytes } from '../../context/ids.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
-import { hasApp, hasFactor, noFactors } from '../../records/factor-records.js';
-import type { FactorsRecord } from '../../records/factor-records.js';
-import type { AccountRecord } from '../../records/records.js';
-import { records } from '../../records/records.js';
+import { hasApp, hasFactor, noFactors } from '../../tables/factor-tables.js';
+import type { FactorsRecord } from '../../tables/factor-tables.js';
+import type { AccountRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import { storedRecord } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import type { SharedSecret } from '../secrets/shared-secret.js';
 import { strangers } from './code-delays.js';
@@ -112,12 +111,12 @@ export class SecondStep {
     const { accountId, second = {} } = owner;
     if (owner.isWhole) return { checks: [], writes: [], device: '', recoveryCodes: [] };
     const { store, now, random } = this.context;
-    const { results } = await store.read([{ key: keys.factors(accountId) }, ...policyReads()]);
-    const stored = storedRecord(results[0]?.[0], records.factors);
+    const { results } = await store.read([{ key: tables.factors.key(accountId) }, ...policyReads()]);
+    const stored = storedRecord(results[0]?.[0], tables.factors);
     const record = stored?.record ?? noFactors;
     const revision = stored?.revision ?? null;
     // Checked in every case, so that no login slips past a factor that is being added.
-    const checks = [{ key: keys.factors(accountId), revision }];
+    const checks = [{ key: tables.factors.key(accountId), revision }];
     const nothing: PassedStep = { checks, writes: [], device: '', recoveryCodes: [] };
     if (!hasFactor(record)) {
       const { isRequired, until } = requirementFor(account, results.slice(1));
@@ -175,10 +174,10 @@ export class SecondStep {
 
 /** What replaces the record of an account's factors, if it is unchanged. */
 export function change(accountId: string, revision: number | null, record: FactorsRecord) {
-  const key = keys.factors(accountId);
+  const key = tables.factors.key(accountId);
   return {
     checks: [{ key, revision }],
-    writes: [{ type: 'put' as const, key, value: records.factors.encode(record), erase: true }],
+    writes: [{ type: 'put' as const, key, value: tables.factors.encode(record), erase: true }],
   };
 }
 

@@ -1,9 +1,8 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { ChatContext } from '../../context/chat-context.js';
 import { makeToken, readToken } from '../../paging/checked-token.js';
-import { records } from '../../records/records.js';
+import { tables } from '../../tables/tables.js';
 import { optimistically, readRecord } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 
 const signatureBytes = 32;
 
@@ -36,16 +35,16 @@ export class SharedSecret {
   }
 
   private async read(): Promise<Uint8Array | undefined> {
-    return (await readRecord(this.context.store, keys.linkSecret(), records.linkSecret))?.record.secret;
+    return (await readRecord(this.context.store, tables.linkSecret.key(), tables.linkSecret))?.record.secret;
   }
 
   /** The first server that needs the secret creates it. */
   private async create(): Promise<Uint8Array> {
     const { store, random } = this.context;
-    const key = keys.linkSecret();
+    const key = tables.linkSecret.key();
     return optimistically(async () => {
       const secret = random(signatureBytes);
-      const write = { type: 'put' as const, key, value: records.linkSecret.encode({ secret }) };
+      const write = { type: 'put' as const, key, value: tables.linkSecret.encode({ secret }) };
       // Logins and downloads need the secret on a full store, too.
       const result = await store.commit({
         reserve: true,

@@ -4,10 +4,9 @@ import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
-import { records } from '../../records/records.js';
+import { tables } from '../../tables/tables.js';
 import { readRecord } from '../../store-access/optimistic.js';
 import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
-import { keys } from '../../store-keys/keys.js';
 import { SharedSecret } from './shared-secret.js';
 
 const day = 86_400_000;
@@ -78,18 +77,18 @@ export class SignedTokens {
       type: 'pkcs8',
     });
     const publicKey = createPublicKey(privateKey).export({ format: 'der', type: 'spki' });
-    const value = records.signingKey.encode({ publicKey, expireTime: now() + retention });
+    const value = tables.signingKey.encode({ publicKey, expireTime: now() + retention });
     // An expired key never becomes valid again, so this node's replica is recent enough.
-    const [stored = []] = (await store.read([keys.signingKeys()], { atLeast: 0 })).results;
+    const [stored = []] = (await store.read([tables.signingKey.range()], { atLeast: 0 })).results;
     const confirmed = confirmedTime(this.context);
-    const expired = stored.filter((row) => records.signingKey.decode(row.value).expireTime <= confirmed);
+    const expired = stored.filter((row) => tables.signingKey.decode(row.value).expireTime <= confirmed);
     // Downloads and urgent messages need a key on a full store, too.
     await store.commit({
       reserve: true,
       checks: [],
       writes: [
         ...expired.slice(0, 500).map(({ key }) => ({ type: 'delete' as const, key })),
-        { type: 'put', key: keys.signingKey(id), value },
+        { type: 'put', key: tables.signingKey.key(id), value },
       ],
     });
     return { id, privateKey };
@@ -98,7 +97,7 @@ export class SignedTokens {
   private async publicKey(id: string): Promise<KeyObject | undefined> {
     const cached = this.publicKeys.get(id);
     if (cached) return cached;
-    const stored = await readRecord(this.context.store, keys.signingKey(id), records.signingKey);
+    const stored = await readRecord(this.context.store, tables.signingKey.key(id), tables.signingKey);
     if (!stored) return undefined;
     const key = createPublicKey({ key: Buffer.from(stored.record.publicKey), format: 'der', type: 'spki' });
     this.publicKeys.set(id, key);

@@ -1,9 +1,8 @@
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { findProfile, profileCheck } from '../../people/account-lookup.js';
-import { records } from '../../records/records.js';
+import { tables } from '../../tables/tables.js';
 import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
-import { botKeys } from '../../store-keys/bot-keys.js';
 
 /** Milliseconds between a node's writes for one bot. */
 const interval = 3_600_000;
@@ -28,7 +27,7 @@ export class BotUse {
     if (!profile) return;
     await store.commit({
       checks: [profileCheck(botId, profile)],
-      writes: [{ type: 'put', key: botKeys.use(botId), value: records.botUse.encode({ time: now() }) }],
+      writes: [{ type: 'put', key: tables.botUse.key(botId), value: tables.botUse.encode({ time: now() }) }],
     });
   }
 }

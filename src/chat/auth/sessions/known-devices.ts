@@ -3,10 +3,9 @@ import type { Check, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { confirmedTime } from '../../context/confirmed-time.js';
 import type { ClientKind } from '../../context/types.js';
-import { records } from '../../records/records.js';
-import type { DevicesRecord } from '../../records/records.js';
+import type { DevicesRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 
 const day = 24 * 60 * 60 * 1_000;
 /** Milliseconds after its last login for which a device is known. */
@@ -52,8 +51,8 @@ export class KnownDevices {
     isFirst: boolean,
   ): Promise<Arrival> {
     const now = this.context.now();
-    const key = keys.devices(accountId);
-    const stored = await readRecord(this.context.store, key, records.devices);
+    const key = tables.devices.key(accountId);
+    const stored = await readRecord(this.context.store, key, tables.devices);
     const { devices, times, programTime } = stored?.record ?? none;
     const name = nameOf(accountId, deviceName, device);
     const last = times[devices.indexOf(name)] ?? 0;
@@ -65,7 +64,7 @@ export class KnownDevices {
       .map((one, i) => ({ one, time: times[i] ?? 0 }))
       .filter(({ one, time }) => one !== name && time >= confirmedTime(this.context) - memory)
       .slice(1 - maxDevices);
-    const value = records.devices.encode({
+    const value = tables.devices.encode({
       devices: [...kept.map(({ one }) => one), name],
       times: [...kept.map(({ time }) => time), now],
       programTime: isNew && isProgram ? now : programTime,
@@ -80,13 +79,13 @@ export class KnownDevices {
    */
   async change(accountId: string, strange: readonly string[]): Promise<void> {
     const { store } = this.context;
-    const key = keys.devices(accountId);
+    const key = tables.devices.key(accountId);
     await optimistically(async () => {
-      const stored = await readRecord(store, key, records.devices);
+      const stored = await readRecord(store, key, tables.devices);
       if (!stored) return true;
       const { devices, times } = stored.record;
       const kept = devices.flatMap((one, i) => (strange.includes(one) ? [] : [i]));
-      const value = records.devices.encode({
+      const value = tables.devices.encode({
         ...stored.record,
         devices: kept.map((i) => devices[i] ?? ''),
         times: kept.map((i) => times[i] ?? 0),

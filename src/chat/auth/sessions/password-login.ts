@@ -1,11 +1,10 @@
 import type { ChatContext } from '../../context/chat-context.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { foldUsername, validateUsername } from '../../people/username.js';
-import { records } from '../../records/records.js';
+import { tables } from '../../tables/tables.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
 import { requireWhole } from '../../store-access/import-state.js';
 import { readRecord } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { validatePassword } from '../passwords/password-validation.js';
 import type { DirectoryPerson, DirectoryAuthenticator, LocalLoginRule } from './login-sources.js';
@@ -32,7 +31,7 @@ export class PasswordLogin {
     const { store, hasher } = this.context;
     const typed = request.username.trim().normalize();
     const folded = foldUsername(typed);
-    const stored = await readRecord(store, keys.account(folded), records.account);
+    const stored = await readRecord(store, tables.account.key(folded), tables.account);
     const isDisabled = stored?.record.state === 'disabled';
     const found = isDisabled || stored?.record.state === 'active' ? stored : undefined;
     // Check the import marker after reading the account: if the account comes from a running import, this

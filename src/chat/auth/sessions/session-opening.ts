@@ -6,12 +6,11 @@ import { confirmedTime } from '../../context/confirmed-time.js';
 import type { Account, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { accountView, profileCheck } from '../../people/account-lookup.js';
-import { records } from '../../records/records.js';
-import type { AccountRecord, SessionRecord } from '../../records/records.js';
+import type { AccountRecord, SessionRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
 import { optimistically, storedRecord } from '../../store-access/optimistic.js';
 import { hasSchema } from '../../store-access/schema.js';
-import { keys } from '../../store-keys/keys.js';
 import type { SecondStep, StepOwner } from '../second-factor/second-step.js';
 import type { DeviceInUse, KnownDevices } from './known-devices.js';
 import { encodeSession, lifetime, noDevice } from './session-renewal.js';
@@ -105,7 +104,7 @@ export class SessionOpening {
           ...surplus.map((key) => ({ type: 'delete' as const, key })),
           {
             type: 'put',
-            key: keys.session(accountId, session.sessionId),
+            key: tables.session.key(accountId, session.sessionId),
             value: encodeSession({
               deviceName,
               createTime,
@@ -142,11 +141,11 @@ export class SessionOpening {
 
   /** Both records of an account, read at the same moment. */
   private async bothRecords(accountId: string, folded: string) {
-    const requests = [{ key: keys.profile(accountId) }, { key: keys.account(folded) }];
+    const requests = [{ key: tables.profile.key(accountId) }, { key: tables.account.key(folded) }];
     const [profiles, accounts] = (await this.context.store.read(requests)).results;
     return {
-      profile: storedRecord(profiles?.[0], records.profile),
-      current: storedRecord(accounts?.[0], records.account),
+      profile: storedRecord(profiles?.[0], tables.profile),
+      current: storedRecord(accounts?.[0], tables.account),
     };
   }
 
@@ -165,11 +164,11 @@ type StoredSession = SessionRecord & { readonly id: string; readonly key: Key };
 
 /** All sessions of an account, also expired ones. */
 export async function allSessions(store: Pick<Store, 'read'>, accountId: string): Promise<StoredSession[]> {
-  const [entries] = (await store.read([keys.sessions(accountId)])).results;
+  const [entries] = (await store.read([tables.session.range(accountId)])).results;
   return (entries ?? []).map((entry) => ({
     id: sessionIdOf(entry.key),
     key: entry.key,
-    ...records.session.decode(entry.value),
+    ...tables.session.decode(entry.value),
   }));
 }
 

@@ -1,12 +1,11 @@
 import { limits } from '../../../storage/kv/limits.js';
 import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import type { Key, Revision, Store } from '../../../storage/kv/store.js';
-import { records } from '../../records/records.js';
-import type { SessionRecord } from '../../records/records.js';
+import type { SessionRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import { requireFinished, saysUnfinished } from '../../store-access/import-state.js';
 import { storedRecord } from '../../store-access/optimistic.js';
 import type { Stored } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 
 /**
  * Milliseconds to wait before reading a session that no call waits for, so that several reads can be
@@ -43,9 +42,9 @@ export class SessionReads {
 
   /** Returns the session as of the last finished read or later, without a quorum. Undefined during an import. */
   async local(key: Key): Promise<Stored<SessionRecord> | undefined> {
-    const requests = [{ key }, { key: keys.importMarker() }];
+    const requests = [{ key }, { key: tables.importMarker.key() }];
     const [sessions, markers] = (await this.store.read(requests, { atLeast: this.revision })).results;
-    return saysUnfinished(markers?.[0]) ? undefined : storedRecord(sessions?.[0], records.session);
+    return saysUnfinished(markers?.[0]) ? undefined : storedRecord(sessions?.[0], tables.session);
   }
 
   /** Reads the collected sessions. */
@@ -64,14 +63,14 @@ export class SessionReads {
 
   private async read(reads: readonly PendingRead[]): Promise<void> {
     try {
-      const requests = [...reads.map(({ key }) => ({ key })), { key: keys.importMarker() }];
+      const requests = [...reads.map(({ key }) => ({ key })), { key: tables.importMarker.key() }];
       const { results, revision } = await this.store.read(requests);
       this.revision = Math.max(this.revision, revision);
       requireFinished(results.at(-1)?.[0]);
       reads.forEach(({ resolve, reject }, i) => {
         try {
           const entry = results[i]?.[0];
-          resolve(storedRecord(entry, records.session));
+          resolve(storedRecord(entry, tables.session));
         } catch (error) {
           reject(error);
         }

@@ -1,11 +1,10 @@
 import { lruCache } from '../../concurrency/lru-cache.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Time } from '../../context/types.js';
-import { records } from '../../records/records.js';
-import type { SessionRecord } from '../../records/records.js';
+import type { SessionRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import type { Stored } from '../../store-access/optimistic.js';
 import { hasSchema } from '../../store-access/schema.js';
-import { keys } from '../../store-keys/keys.js';
 
 /** Of a session of which nothing is known but its name. */
 export const noDevice = {
@@ -20,20 +19,20 @@ export const noDevice = {
 /** Uses the version that older programs can read, unless a newer field is in use. */
 export function encodeSession(record: SessionRecord): Uint8Array {
   if (record.urgent)
-    return records.session.encode(
+    return tables.session.encode(
       { ...record, breakGlass: false, urgentAlerts: true, reach: record.reach ?? 'home' },
       8,
     );
   if (record.reach === 'all')
-    return records.session.encode(
+    return tables.session.encode(
       { ...record, breakGlass: false, urgentAlerts: record.urgentAlerts ?? false },
       7,
     );
-  if (record.urgentAlerts) return records.session.encode({ ...record, breakGlass: false }, 6);
-  if (record.breakGlass) return records.session.encode({ ...record, scope: '' }, 5);
-  if (record.scope) return records.session.encode(record, 4);
+  if (record.urgentAlerts) return tables.session.encode({ ...record, breakGlass: false }, 6);
+  if (record.breakGlass) return tables.session.encode({ ...record, scope: '' }, 5);
+  if (record.scope) return tables.session.encode(record, 4);
   const isKnown = record.client !== '' || record.address !== '';
-  return records.session.encode(record, isKnown ? 3 : record.silenced || record.guest ? 2 : 1);
+  return tables.session.encode(record, isKnown ? 3 : record.silenced || record.guest ? 2 : 1);
 }
 
 const day = 24 * 60 * 60 * 1_000;
@@ -80,7 +79,7 @@ export class SessionRenewal {
     { record, revision }: Stored<SessionRecord>,
     change: { readonly expireTime: Time; readonly address?: string },
   ): Promise<void> {
-    const key = keys.session(accountId, sessionId);
+    const key = tables.session.key(accountId, sessionId);
     this.running += 1;
     try {
       const known = { ...record, expireTime: change.expireTime };

@@ -4,13 +4,12 @@ import type { ChatContext } from '../../context/chat-context.js';
 import type { Caller, Session, Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { callerProfile } from '../../people/account-lookup.js';
-import { records } from '../../records/records.js';
-import type { SessionRecord } from '../../records/records.js';
+import type { SessionRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import type { SignInLog } from '../../service/sign-in-log.js';
 import { requireFinished, unknownToken } from '../../store-access/import-state.js';
 import { applied, optimistically, readRecord } from '../../store-access/optimistic.js';
 import type { Stored } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SecondFactorStore } from '../second-factor/second-factor-store.js';
 import { BotUse } from './bot-use.js';
@@ -125,7 +124,7 @@ export class SessionStore implements Sessions {
    */
   private async fromReplica(token: string, ids: Caller, address: () => string): Promise<Caller | undefined> {
     const { endings, replicaTrustedUntil: until } = this;
-    const session = await this.reads.local(keys.session(ids.accountId, ids.sessionId));
+    const session = await this.reads.local(tables.session.key(ids.accountId, ids.sessionId));
     if (!session || session.record.silenced || this.context.now() >= session.record.expireTime)
       return undefined;
     const plain = callerOf(ids, session.record);
@@ -160,7 +159,7 @@ export class SessionStore implements Sessions {
   ): Promise<Caller> {
     const { endings } = this;
     try {
-      const session = await this.reads.later(keys.session(accountId, sessionId));
+      const session = await this.reads.later(tables.session.key(accountId, sessionId));
       const expireTime = this.requireLive({ accountId, sessionId }, session, address());
       const plain = callerOf({ accountId, sessionId }, session?.record ?? {});
       const caller = plain.scope ? await this.withHome(plain) : plain;
@@ -185,11 +184,11 @@ export class SessionStore implements Sessions {
   /** Reads the caller's session and returns when it expires. Throws SESSION_ENDED, SESSION_EXPIRED or IMPORT_UNFINISHED. */
   async check(caller: Caller): Promise<Time> {
     const { accountId, sessionId } = caller;
-    const requests = [{ key: keys.session(accountId, sessionId) }, { key: keys.importMarker() }];
+    const requests = [{ key: tables.session.key(accountId, sessionId) }, { key: tables.importMarker.key() }];
     const [sessions, markers] = (await this.context.store.read(requests)).results;
     requireFinished(markers?.[0]);
     const entry = sessions?.[0];
-    const record = entry && records.session.decode(entry.value);
+    const record = entry && tables.session.decode(entry.value);
     return this.requireLive(caller, record && { record, revision: entry.revision }, '');
   }
 
@@ -202,7 +201,7 @@ export class SessionStore implements Sessions {
   }
 
   async expiryOf({ accountId, sessionId }: Caller): Promise<Time> {
-    const session = await this.reads.later(keys.session(accountId, sessionId));
+    const session = await this.reads.later(tables.session.key(accountId, sessionId));
     this.assertLive(session);
     return session.record.expireTime;
   }
@@ -251,7 +250,7 @@ export class SessionStore implements Sessions {
     if (deviceName !== undefined) requireDeviceName(deviceName);
     const { accountId } = caller;
     const { store } = this.context;
-    const key = keys.session(accountId, sessionId);
+    const key = tables.session.key(accountId, sessionId);
     const done = await optimistically(async () => {
       const session = await this.read(accountId, sessionId);
       if (!session || this.context.now() >= session.record.expireTime)
@@ -306,7 +305,7 @@ export class SessionStore implements Sessions {
     const { store } = this.context;
     for (const { key } of await this.all(accountId)) {
       await optimistically(async () => {
-        const session = await readRecord(store, key, records.session);
+        const session = await readRecord(store, key, tables.session);
         const { silenced, guest } = session?.record ?? standing;
         if (!session || (silenced === standing.silenced && guest === standing.guest)) return true;
         const value = encodeSession({ ...session.record, ...standing });
@@ -326,7 +325,7 @@ export class SessionStore implements Sessions {
 
   private async end(accountId: string, sessionId: string): Promise<void> {
     await optimistically(async () => {
-      const key = keys.session(accountId, sessionId);
+      const key = tables.session.key(accountId, sessionId);
       return applied(
         await this.context.store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] }),
       );
@@ -335,7 +334,7 @@ export class SessionStore implements Sessions {
   }
 
   private async read(accountId: string, sessionId: string) {
-    return readRecord(this.context.store, keys.session(accountId, sessionId), records.session);
+    return readRecord(this.context.store, tables.session.key(accountId, sessionId), tables.session);
   }
 
   private async all(accountId: string) {

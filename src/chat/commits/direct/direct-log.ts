@@ -14,10 +14,9 @@ import { plainMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { toMessage } from '../../message-log/to-message.js';
 import type { Writer } from '../../people/usernames.js';
-import { closedAt, isReadable, openedAt } from '../../records/readable-ranges.js';
-import { records } from '../../records/records.js';
-import type { HeadRecord, InfoRecord, MessageRecord } from '../../records/records.js';
-import { keys } from '../../store-keys/keys.js';
+import { closedAt, isReadable, openedAt } from '../../tables/readable-ranges.js';
+import type { HeadRecord, InfoRecord, MessageRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import { LogCommitBuilder } from '../messages/log-commit-builder.js';
 import type { CommitBase, LogState } from '../messages/log-commit-builder.js';
 import type { LogKind } from '../messages/log-kind.js';
@@ -49,20 +48,20 @@ export class DirectLog implements LogKind<DirectState, DirectOperation> {
   readonly headKey: Key;
 
   constructor(private readonly conversationId: string) {
-    this.headKey = keys.head(conversationId);
+    this.headKey = tables.head.key(conversationId);
   }
 
   async read(store: Pick<Store, 'read'>): Promise<DirectState | undefined> {
     const { results } = await store.read([
-      { key: keys.info(this.conversationId) },
-      { key: keys.head(this.conversationId) },
+      { key: tables.info.key(this.conversationId) },
+      { key: tables.head.key(this.conversationId) },
     ]);
     const [info, head] = [results[0]?.[0], results[1]?.[0]];
     if (!head) return undefined;
     return {
       // An account that is deleted before its first message leaves a closed head without an info record.
-      info: info ? records.info.decode(info.value) : nobody,
-      head: records.head.decode(head.value),
+      info: info ? tables.info.decode(info.value) : nobody,
+      head: tables.head.decode(head.value),
       revision: head.revision,
     };
   }
@@ -160,7 +159,11 @@ class DirectDraft extends LogCommitBuilder<DirectOperation, DirectState> {
     this.quoted(operation);
     if (replyTo > 0 && !isReadable(readable, replyTo)) throw new ChatError('REPLY_NOT_FOUND');
     if (!this.info) {
-      this.writes.push({ type: 'put', key: keys.info(conversationId), value: records.info.encode(info) });
+      this.writes.push({
+        type: 'put',
+        key: tables.info.key(conversationId),
+        value: tables.info.encode(info),
+      });
     }
     this.info = info;
     const seq = head.seq + 1;
@@ -252,6 +255,6 @@ class DirectDraft extends LogCommitBuilder<DirectOperation, DirectState> {
   protected headWrite(): readonly Write[] {
     if (!this.head) return [];
     const value = encodeHead(this.head);
-    return [{ type: 'put', key: keys.head(this.base.conversationId), value }];
+    return [{ type: 'put', key: tables.head.key(this.base.conversationId), value }];
   }
 }

@@ -17,11 +17,11 @@ import type {
   InvitationRecord,
   MemberRecord,
   MentionRecord,
-} from '../../records/group-records.js';
-import { isImported } from '../../records/imported-id.js';
-import { isReadable } from '../../records/readable-ranges.js';
-import { records } from '../../records/records.js';
-import type { MessageRecord } from '../../records/records.js';
+} from '../../tables/group-tables.js';
+import { isImported } from '../../tables/imported-id.js';
+import { isReadable } from '../../tables/readable-ranges.js';
+import type { MessageRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import {
   blockOf,
   firstOf,
@@ -31,10 +31,9 @@ import {
   withAside,
   withSender,
   withoutSenders,
-} from '../../records/sender-blocks.js';
-import type { Senders } from '../../records/sender-blocks.js';
-import { keys } from '../../store-keys/keys.js';
-import { threadKeys } from '../../store-keys/thread-keys.js';
+} from '../../tables/sender-blocks.js';
+import type { Senders } from '../../tables/sender-blocks.js';
+import { threadKeys } from '../../tables/thread-keys.js';
 import { LogCommitBuilder } from '../messages/log-commit-builder.js';
 import type { CommitBase } from '../messages/log-commit-builder.js';
 import type { Append, Delete, LogOperation, Edit, MessageOperation } from '../messages/message-operations.js';
@@ -155,14 +154,14 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
 
   setGroup(record: GroupRecord): void {
     this.record = record;
-    this.putRow(keys.group(this.groupId), encodeGroup(record));
+    this.putRow(tables.group.key(this.groupId), encodeGroup(record));
     this.changeHead({});
   }
 
   setMember(record: MemberRecord): void {
     const folded = foldUsername(record.username);
     this.members.set(folded, record);
-    this.putRow(keys.member(this.groupId, folded), encodeMember(record));
+    this.putRow(tables.member.key(this.groupId, folded), encodeMember(record));
     this.changeHead({});
   }
 
@@ -170,10 +169,14 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
   eraseMember({ username, accountId, number }: MemberRecord): void {
     const folded = foldUsername(username);
     this.members.set(folded, undefined);
-    this.deleteRow(keys.member(this.groupId, folded));
-    this.putRow(keys.person(this.groupId, number), records.person.encode({ accountId, username: '' }), true);
+    this.deleteRow(tables.member.key(this.groupId, folded));
+    this.putRow(
+      tables.person.key(this.groupId, number),
+      tables.person.encode({ accountId, username: '' }),
+      true,
+    );
     // The reactions stay on the messages. Only the index by account is deleted.
-    const reactions = keys.reactedBy(this.groupId, accountId);
+    const reactions = tables.reacted.range(this.groupId, accountId);
     this.rows.set(nameOf(reactions.start), { type: 'deleteRange', ...reactions });
     const follows = threadKeys.follows(this.groupId, number);
     if (this.head?.threadTurn) this.rows.set(nameOf(follows.start), { type: 'deleteRange', ...follows });
@@ -183,7 +186,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
   /** Assigns a number to a person who was never a member. */
   newNumber(accountId: string, username: string): number {
     const number = (this.head?.lastNumber ?? 0) + 1;
-    this.putRow(keys.person(this.groupId, number), records.person.encode({ accountId, username }));
+    this.putRow(tables.person.key(this.groupId, number), tables.person.encode({ accountId, username }));
     this.changeHead({ lastNumber: number });
     return number;
   }
@@ -403,8 +406,8 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
 
   private writeMentions(seq: number, rows: ReadonlyMap<number, MentionRecord | undefined>): void {
     for (const [number, row] of rows) {
-      const key = keys.mention(this.groupId, number, seq);
-      if (row) this.putRow(key, records.mention.encode(row));
+      const key = tables.mention.key(this.groupId, number, seq);
+      if (row) this.putRow(key, tables.mention.encode(row));
       else this.deleteRow(key);
     }
   }
@@ -458,7 +461,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
     const rows = [...this.rows.values()];
     if (!this.head) return rows;
     const value = encodeGroupHead(this.head);
-    return [...rows, { type: 'put', key: keys.groupHead(this.groupId), value }];
+    return [...rows, { type: 'put', key: tables.groupHead.key(this.groupId), value }];
   }
 
   private addMessage(
@@ -488,7 +491,7 @@ export class GroupCommitBuilder extends LogCommitBuilder<GroupOperation, GroupSt
 
   private putSenders(block: number, senders: Senders): void {
     this.blocks.set(block, senders);
-    this.putRow(keys.senders(this.groupId, block), records.senders.encode({ senders }));
+    this.putRow(tables.senders.key(this.groupId, block), tables.senders.encode({ senders }));
   }
 }
 

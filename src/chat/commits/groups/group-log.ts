@@ -6,10 +6,9 @@ import type { GroupPeople } from '../../membership/group-people.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { toMessage } from '../../message-log/to-message.js';
 import type { Writer } from '../../people/usernames.js';
-import { records } from '../../records/records.js';
-import { blockOf, senderBlock } from '../../records/sender-blocks.js';
+import { tables } from '../../tables/tables.js';
+import { blockOf, senderBlock } from '../../tables/sender-blocks.js';
 import { readRecord } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 import type { CommitBase } from '../messages/log-commit-builder.js';
 import type { LogKind } from '../messages/log-kind.js';
 import { appendWeight, changeWeight, changesUrgent, editBytes } from '../messages/message-operations.js';
@@ -36,7 +35,7 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
     private readonly groupId: string,
     private readonly people: GroupPeople,
   ) {
-    this.headKey = keys.groupHead(groupId);
+    this.headKey = tables.groupHead.key(groupId);
   }
 
   /** Members come and go, so a refusal can be outdated. */
@@ -97,7 +96,7 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
 
   async senderOf(_: GroupState, { accountId, folded }: Writer): Promise<number> {
     // Don't cache this member in the state: a commit may change it during the read.
-    const found = await readRecord(this.store, keys.member(this.groupId, folded), records.member);
+    const found = await readRecord(this.store, tables.member.key(this.groupId, folded), tables.member);
     return found?.record.accountId === accountId ? found.record.number : -1;
   }
 
@@ -154,11 +153,11 @@ export class GroupLog implements LogKind<GroupState, GroupOperation> {
     const wanted = [...new Set(seqs.map(blockOf))].filter((block) => block < whole);
     if (wanted.length === 0) return;
     const { results } = await this.replica.read(
-      wanted.map((block) => ({ key: keys.senders(this.groupId, block) })),
+      wanted.map((block) => ({ key: tables.senders.key(this.groupId, block) })),
     );
     wanted.forEach((block, i) => {
       const entry = results[i]?.[0];
-      if (entry) blocks.set(block, records.senders.decode(entry.value).senders);
+      if (entry) blocks.set(block, tables.senders.decode(entry.value).senders);
     });
   }
 }

@@ -1,9 +1,8 @@
 import type { Key } from '../../../storage/kv/store.js';
 import { ChatError } from '../../errors/chat-error.js';
-import type { ReportRecord, ReportedRecord } from '../../records/block-records.js';
-import type { GroupHeadRecord } from '../../records/group-records.js';
-import { records } from '../../records/records.js';
-import { keys } from '../../store-keys/keys.js';
+import type { ReportRecord, ReportedRecord } from '../../tables/block-tables.js';
+import type { GroupHeadRecord } from '../../tables/group-tables.js';
+import { tables } from '../../tables/tables.js';
 
 /** Maximum number of messages with open reports in a group. */
 const mostMessages = 500;
@@ -62,7 +61,7 @@ export class GroupReports {
       times: [...before.times, time],
     };
     this.written.set(seq, record);
-    this.draft.putRow(keys.report(this.draft.groupId, seq), records.report.encode(record));
+    this.draft.putRow(tables.report.key(this.draft.groupId, seq), tables.report.encode(record));
   }
 
   endDeleted(seqs: readonly number[]): void {
@@ -77,7 +76,7 @@ export class GroupReports {
     if (ended.size === 0) return;
     for (const seq of ended) {
       this.written.set(seq, undefined);
-      draft.deleteRow(keys.report(draft.groupId, seq));
+      draft.deleteRow(tables.report.key(draft.groupId, seq));
     }
     const kept = index.seqs.flatMap((seq, i) => (ended.has(seq) ? [] : [i]));
     this.setIndex({
@@ -90,6 +89,6 @@ export class GroupReports {
     const { draft } = this;
     this.index = index;
     if (draft.head) draft.head = { ...draft.head, reports: index.seqs.length };
-    draft.putRow(keys.reported(draft.groupId), records.reported.encode(index));
+    draft.putRow(tables.reported.key(draft.groupId), tables.reported.encode(index));
   }
 }

@@ -1,5 +1,5 @@
 import type { Writer } from '../../people/usernames.js';
-import type { MemberRecord } from '../../records/group-records.js';
+import type { MemberRecord } from '../../tables/group-tables.js';
 import type { Change } from './group-change.js';
 import { adding, joining, leaving, removing, settingRole } from './member-changes.js';
 import type { Add, Departure, GroupSource, Join, Remove, SetRole } from './member-changes.js';

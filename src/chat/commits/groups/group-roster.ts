@@ -6,12 +6,11 @@ import { ChatError } from '../../errors/chat-error.js';
 import { requireWritable } from '../../membership/group-permissions.js';
 import type { Newcomer } from '../../membership/group-entries.js';
 import { foldUsername } from '../../people/username.js';
-import type { GroupRecord, MemberRecord } from '../../records/group-records.js';
-import { closedAt, openedAt, union } from '../../records/readable-ranges.js';
-import type { Readable } from '../../records/readable-ranges.js';
-import { records } from '../../records/records.js';
+import type { GroupRecord, MemberRecord } from '../../tables/group-tables.js';
+import { closedAt, openedAt, union } from '../../tables/readable-ranges.js';
+import type { Readable } from '../../tables/readable-ranges.js';
+import { tables } from '../../tables/tables.js';
 import { readAll } from '../../store-access/read-all.js';
-import { keys } from '../../store-keys/keys.js';
 import { Overtaken } from './group-change.js';
 import type { GroupCommitBuilder } from './group-commit-builder.js';
 import { readMembers } from './group-state.js';
@@ -179,7 +178,7 @@ export async function findHeir(
   /** The first of these people who can run the group. */
   const findAble = async (requests: readonly ReadRequest[]) => {
     const people = (await readAll(store, requests)).flat();
-    const names = people.map(({ value }) => foldUsername(records.person.decode(value).username));
+    const names = people.map(({ value }) => foldUsername(tables.person.decode(value).username));
     const others = names.filter((name) => name !== '' && name !== folded);
     await readMembers(store, groupId, state.members, others);
     const present = others.filter((name) => state.members.get(name)?.state === 'in');
@@ -188,18 +187,20 @@ export async function findHeir(
     anybody ??= members[0];
     const accounts = await readAll(
       store,
-      members.map((name) => ({ key: keys.account(name) })),
+      members.map((name) => ({ key: tables.account.key(name) })),
     );
     return members.find((_, i) => canRun(accounts[i]?.[0]));
   };
   const byNumber = (numbers: readonly number[]) =>
-    numbers.map((number) => ({ key: keys.person(groupId, number) }));
+    numbers.map((number) => ({ key: tables.person.key(groupId, number) }));
   const others = owners.filter((number) => number !== leaving.number);
   if ((await findAble(byNumber(others))) !== undefined) return { name: undefined, owners };
   let name = await findAble(byNumber(moderators));
   // Numbers are assigned in the order in which people first joined.
   for (let from = 1; name === undefined && from <= state.head.lastNumber; from += page) {
-    name = await findAble([{ start: keys.person(groupId, from), end: keys.person(groupId, from + page) }]);
+    name = await findAble([
+      { start: tables.person.key(groupId, from), end: tables.person.key(groupId, from + page) },
+    ]);
   }
   if (name !== undefined || !orAnybody || others.length > 0) return { name, owners };
   // Without an owner, the group could never be run again. If all others have just left, `heirOf` notices.
@@ -214,7 +215,7 @@ export function isLastPerson(draft: GroupCommitBuilder, found: Heir | undefined)
 
 /** Whether the account in this row can run a group. */
 export function canRun(entry: Entry | undefined): boolean {
-  const account = entry && records.account.decode(entry.value);
+  const account = entry && tables.account.decode(entry.value);
   return account?.state === 'active' && account.role !== 'guest';
 }
 

@@ -1,12 +1,11 @@
 import type { Store } from '../../../storage/kv/store.js';
 import type { Member } from '../../context/types.js';
-import type { ReportedRecord } from '../../records/block-records.js';
-import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../../records/group-records.js';
-import { records } from '../../records/records.js';
-import type { Senders } from '../../records/sender-blocks.js';
+import type { ReportedRecord } from '../../tables/block-tables.js';
+import type { GroupHeadRecord, GroupRecord, MemberRecord } from '../../tables/group-tables.js';
+import { tables } from '../../tables/tables.js';
+import type { Senders } from '../../tables/sender-blocks.js';
 import { readRecord } from '../../store-access/optimistic.js';
 import { readAll } from '../../store-access/read-all.js';
-import { keys } from '../../store-keys/keys.js';
 import type { LogState } from '../messages/log-commit-builder.js';
 import type { ThreadBase } from '../threads/thread-base.js';
 
@@ -33,15 +32,15 @@ const nothingReported: ReportedRecord = { seqs: [], first: [] };
 
 /** Uses the oldest version that can hold the head, because older programs may read it. */
 export function encodeGroupHead(head: GroupHeadRecord): Uint8Array {
-  if (head.hasTeams) return records.groupHead.encode(head, 5);
-  if (head.epoch > 0) return records.groupHead.encode(head, 4);
-  return records.groupHead.encode(head, head.threadTurn > 0 ? 3 : head.reports === 0 ? 1 : 2);
+  if (head.hasTeams) return tables.groupHead.encode(head, 5);
+  if (head.epoch > 0) return tables.groupHead.encode(head, 4);
+  return tables.groupHead.encode(head, head.threadTurn > 0 ? 3 : head.reports === 0 ? 1 : 2);
 }
 
 /** Uses the version that programs before schema 3 can read, unless a newer setting is in use. */
 export function encodeGroup(group: GroupRecord): Uint8Array {
-  if (group.preview || group.readOnly) return records.group.encode(group, 5);
-  return records.group.encode(
+  if (group.preview || group.readOnly) return tables.group.encode(group, 5);
+  return tables.group.encode(
     group,
     group.topics ? 4 : group.retentionDays > 0 || group.picture !== '' ? 3 : group.readersFrom > 0 ? 2 : 1,
   );
@@ -49,7 +48,7 @@ export function encodeGroup(group: GroupRecord): Uint8Array {
 
 /** Uses the version that programs before schema 3 can read, unless the group has had read receipts. */
 export function encodeMember(member: MemberRecord): Uint8Array {
-  return records.member.encode(member, member.readBefore.length === 0 ? 1 : 2);
+  return tables.member.encode(member, member.readBefore.length === 0 ? 1 : 2);
 }
 
 export async function readGroup(
@@ -57,16 +56,19 @@ export async function readGroup(
   groupId: string,
   before?: GroupState,
 ): Promise<GroupState | undefined> {
-  const { results } = await store.read([{ key: keys.group(groupId) }, { key: keys.groupHead(groupId) }]);
+  const { results } = await store.read([
+    { key: tables.group.key(groupId) },
+    { key: tables.groupHead.key(groupId) },
+  ]);
   const [group, stored] = [results[0]?.[0], results[1]?.[0]];
   if (!stored) return undefined;
-  const head = records.groupHead.decode(stored.value);
+  const head = tables.groupHead.decode(stored.value);
   const reported =
-    head.reports > 0 ? await readRecord(store, keys.reported(groupId), records.reported) : undefined;
+    head.reports > 0 ? await readRecord(store, tables.reported.key(groupId), tables.reported) : undefined;
   return {
     head,
     revision: stored.revision,
-    group: group && !head.closed ? records.group.decode(group.value) : undefined,
+    group: group && !head.closed ? tables.group.decode(group.value) : undefined,
     members: before?.head.changes === head.changes ? before.members : new Map<string, MemberRecord>(),
     blocks: new Map(),
     authors: new Map(),
@@ -84,10 +86,10 @@ export async function readMembers(
   const missing = [...new Set(names)].filter((name) => !members.has(name));
   const rows = await readAll(
     store,
-    missing.map((name) => ({ key: keys.member(groupId, name) })),
+    missing.map((name) => ({ key: tables.member.key(groupId, name) })),
   );
   missing.forEach((name, i) => {
     const entry = rows[i]?.[0];
-    members.set(name, entry && records.member.decode(entry.value));
+    members.set(name, entry && tables.member.decode(entry.value));
   });
 }

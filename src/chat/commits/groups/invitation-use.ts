@@ -5,13 +5,12 @@ import type { GroupPeople } from '../../membership/group-people.js';
 import { refusal } from '../../membership/group-permissions.js';
 import { findProfile } from '../../people/account-lookup.js';
 import { foldUsername } from '../../people/username.js';
-import type { GroupRecord, InvitationRecord, MemberRecord } from '../../records/group-records.js';
-import { intersection } from '../../records/readable-ranges.js';
-import type { Readable } from '../../records/readable-ranges.js';
-import { records } from '../../records/records.js';
+import type { GroupRecord, InvitationRecord, MemberRecord } from '../../tables/group-tables.js';
+import { intersection } from '../../tables/readable-ranges.js';
+import type { Readable } from '../../tables/readable-ranges.js';
+import { tables } from '../../tables/tables.js';
 import { isSuspended } from '../../service/suspension.js';
 import { readRecord } from '../../store-access/optimistic.js';
-import { keys } from '../../store-keys/keys.js';
 import type { GroupCommitBuilder } from './group-commit-builder.js';
 import { readMembers } from './group-state.js';
 import type { GroupState } from './group-state.js';
@@ -32,7 +31,7 @@ export async function readInvitation(
   id: string,
   state: GroupState | undefined,
 ): Promise<UsedInvitation> {
-  const found = await readRecord(store, keys.invitation(groupId, id), records.invitation);
+  const found = await readRecord(store, tables.invitation.key(groupId, id), tables.invitation);
   if (!found || !state) throw new ChatError('INVITATION_ENDED');
   const { record } = found;
   const people = await groupPeople.of(groupId, [], [record.creator]);
@@ -58,7 +57,7 @@ export function countUse(draft: GroupCommitBuilder, { id, record }: UsedInvitati
   const invitation = draft.invitations.get(id) ?? record;
   const used = { ...invitation, uses: invitation.uses + 1 };
   draft.invitations.set(id, used);
-  draft.putRow(keys.invitation(draft.groupId, id), records.invitation.encode(used));
+  draft.putRow(tables.invitation.key(draft.groupId, id), tables.invitation.encode(used));
 }
 
 /** A disabled or suspended account stays a member, but must not come back under another name with its own invitation. */

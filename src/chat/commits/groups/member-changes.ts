@@ -7,7 +7,7 @@ import type { Newcomer } from '../../membership/group-entries.js';
 import type { GroupPeople } from '../../membership/group-people.js';
 import { outranks, requireWritable } from '../../membership/group-permissions.js';
 import type { Writer } from '../../people/usernames.js';
-import type { MemberRecord } from '../../records/group-records.js';
+import type { MemberRecord } from '../../tables/group-tables.js';
 import type { Change } from './group-change.js';
 import {
   admit,

@@ -1,6 +1,6 @@
 import { ChatError } from '../../errors/chat-error.js';
 import type { Writer } from '../../people/usernames.js';
-import { isReadable } from '../../records/readable-ranges.js';
+import { isReadable } from '../../tables/readable-ranges.js';
 import { titleFrom } from '../threads/thread-title.js';
 import type { Change } from './group-change.js';
 import type { GroupCommitBuilder } from './group-commit-builder.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { EditBase } from '../../../model/edit-base.js';
-import type { MessageRecord } from '../../records/records.js';
+import type { MessageRecord } from '../../tables/tables.js';
 
 /** A mark begins with this many characters of the edit id's hash; the rest comes from the text's hash. */
 const idLength = 12;

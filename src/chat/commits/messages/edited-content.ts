@@ -3,9 +3,9 @@ import { editDistance } from '../../../platform/text/edit-distance.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { contentIn, newContent, newPoll, pollIn } from '../../message-log/message-content.js';
 import { isVoteKey, optionIdsOf, voteKey } from '../../message-log/votes.js';
-import type { AnnotationRecord } from '../../records/change-records.js';
-import type { MessageRecord } from '../../records/records.js';
-import type { StoredContent, StoredPoll } from '../../records/stored-content.js';
+import type { AnnotationRecord } from '../../tables/change-tables.js';
+import type { MessageRecord } from '../../tables/tables.js';
+import type { StoredContent, StoredPoll } from '../../tables/stored-content.js';
 import type { Edit } from './message-operations.js';
 
 /** The content to store with an edit; undefined: only the text. Throws ChatError if votes would change their meaning. */

@@ -3,12 +3,12 @@ import type { Store } from '../../../storage/kv/store.js';
 import { yieldToEventLoop } from '../../concurrency/yield-to-event-loop.js';
 import type { Time } from '../../context/types.js';
 import { decodeMessage } from '../../message-log/message-log.js';
-import { heldFileErasures } from '../../records/attached-file.js';
-import { records } from '../../records/records.js';
+import { heldFileErasures } from '../../tables/attached-file.js';
+import { tables } from '../../tables/tables.js';
 import { LegalHoldList } from '../../service/legal-hold-list.js';
 import { readAll } from '../../store-access/read-all.js';
-import { keys, latestFirst } from '../../store-keys/keys.js';
-import { urgentErasures } from '../../store-keys/urgent-keys.js';
+import { latestFirst } from '../../tables/key-ranges.js';
+import { urgentErasures } from '../../tables/urgent-keys.js';
 
 // Messages under a legal hold are deleted like any others, but their texts are kept until the hold ends. The
 // last text is copied to a row of its own before the deletion. Earlier texts and acknowledgements stay where they are.
@@ -35,7 +35,7 @@ export async function copyHeld(
   if (!isHeld) return nothingKept;
   const rows = await readAll(
     store,
-    seqs.map((seq) => ({ key: keys.message(id, seq) })),
+    seqs.map((seq) => ({ key: tables.message.key(id, seq) })),
   );
   const held = rows
     .flat()
@@ -44,8 +44,8 @@ export async function copyHeld(
   for (let at = 0; at < held.length; at += together) {
     const writes = held.slice(at, at + together).map(({ seq, record }) => {
       const time = record.editTime || record.createTime;
-      const value = records.version.encode({ text: record.text ?? '', time });
-      return { type: 'put' as const, key: keys.kept(id, seq), value };
+      const value = tables.version.encode({ text: record.text ?? '', time });
+      return { type: 'put' as const, key: tables.kept.key(id, seq), value };
     });
     await store.commit({ reserve: true, checks: [], writes });
   }
@@ -54,7 +54,7 @@ export async function copyHeld(
 
 /** Erases the kept texts of a conversation that is no longer under a legal hold. Idempotent. */
 export async function eraseHeldCopies(store: Store, id: string): Promise<void> {
-  const { start: first, end } = keys.allKept(id);
+  const { start: first, end } = tables.kept.range(id);
   for (let start = first; ;) {
     const [rows = []] = (await store.read([{ start, end, limit: together }])).results;
     const last = rows.at(-1);
@@ -63,8 +63,8 @@ export async function eraseHeldCopies(store: Store, id: string): Promise<void> {
     const found = await readAll(
       store,
       seqs.flatMap((seq) => [
-        { key: keys.message(id, seq) },
-        { key: keys.filesOfMessage(id, latestFirst(seq)) },
+        { key: tables.message.key(id, seq) },
+        { key: tables.filesOfMessage.key(id, latestFirst(seq)) },
       ]),
     );
     // Read the holds last, so that they include every hold under which one of these texts was kept.
@@ -74,8 +74,8 @@ export async function eraseHeldCopies(store: Store, id: string): Promise<void> {
       const files = found[2 * i + 1]?.[0];
       const message = entry && decodeMessage(entry).record;
       if (message && isHeld?.(message.sender)) return [];
-      const earlier = { type: 'deleteRange' as const, ...keys.versions(id, seq) };
-      const kept = { type: 'delete' as const, key: keys.kept(id, seq) };
+      const earlier = { type: 'deleteRange' as const, ...tables.version.range(id, seq) };
+      const kept = { type: 'delete' as const, key: tables.kept.key(id, seq) };
       // If the deletion itself failed, the message still needs its earlier texts.
       return message?.text === null
         ? [kept, earlier, ...heldFileErasures(id, seq, files), ...urgentErasures(id, seq)]

@@ -12,11 +12,10 @@ import { putMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { optionIdsOf } from '../../message-log/votes.js';
 import type { Writer } from '../../people/usernames.js';
-import { fileWrites } from '../../records/attached-file.js';
-import { isImported } from '../../records/imported-id.js';
-import { records } from '../../records/records.js';
-import type { MessageRecord } from '../../records/records.js';
-import { keys } from '../../store-keys/keys.js';
+import { fileWrites } from '../../tables/attached-file.js';
+import { isImported } from '../../tables/imported-id.js';
+import type { MessageRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import { isCurrentVersion, isSameEdit } from './edit-marks.js';
 import { editedContent } from './edited-content.js';
 import { MessageCommitBuilder, firstAnnotation } from './message-commit-builder.js';
@@ -183,8 +182,8 @@ export abstract class LogCommitBuilder<
     if (record.replyTo > 0 || record.forwardedFrom !== null || record.files.length > 0 || record.content) {
       // Marks messages that older programs can't read, so that they can be found without reading all
       // messages.
-      const value = records.annotation.encode(firstAnnotation(record));
-      this.writes.push({ type: 'put', key: keys.annotation(conversationId, seq), value });
+      const value = tables.annotation.encode(firstAnnotation(record));
+      this.writes.push({ type: 'put', key: tables.annotation.key(conversationId, seq), value });
     }
     this.appended.push({ seq, record });
   }

@@ -4,12 +4,11 @@ import { logWrites } from '../../message-log/change-log.js';
 import { plainMessage, putMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { optionIdsOf } from '../../message-log/votes.js';
-import { fileErasures } from '../../records/attached-file.js';
-import type { PinsRecord, AnnotationRecord, VersionRecord } from '../../records/change-records.js';
-import { records } from '../../records/records.js';
-import type { MessageRecord } from '../../records/records.js';
-import { keys } from '../../store-keys/keys.js';
-import { urgentErasures, urgentKeys } from '../../store-keys/urgent-keys.js';
+import { fileErasures } from '../../tables/attached-file.js';
+import type { PinsRecord, AnnotationRecord, VersionRecord } from '../../tables/change-tables.js';
+import type { MessageRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
+import { urgentErasures } from '../../tables/urgent-keys.js';
 import { reactionName } from './referenced-messages.js';
 import type { ReferencedMessages } from './referenced-messages.js';
 
@@ -57,7 +56,11 @@ export class MessageCommitBuilder {
       // Of one that was erased.
       if (annotation === nothingDone) return [];
       return [
-        { type: 'put', key: keys.annotation(this.id, seq), value: records.annotation.encode(annotation) },
+        {
+          type: 'put',
+          key: tables.annotation.key(this.id, seq),
+          value: tables.annotation.encode(annotation),
+        },
       ];
     });
     return [...this.rows.values(), ...annotations];
@@ -112,21 +115,21 @@ export class MessageCommitBuilder {
     const { order, number } = at;
     this.reacted.set(reactionName(accountId, seq, emoji), number === undefined ? undefined : order);
     const [row, own] = [
-      keys.reaction(this.id, seq, emoji, order, accountId),
-      keys.reacted(this.id, accountId, seq, emoji),
+      tables.reaction.key(this.id, seq, emoji, order, accountId),
+      tables.reacted.key(this.id, accountId, seq, emoji),
     ];
     if (number === undefined) {
       this.remove(row);
       this.remove(own);
       return;
     }
-    this.put(row, records.reaction.encode({ number }));
-    this.put(own, records.reacted.encode({ order }));
+    this.put(row, tables.reaction.encode({ number }));
+    this.put(own, tables.reacted.encode({ order }));
   }
 
   setPins(pins: PinsRecord): void {
     this.pins = pins;
-    this.put(keys.pins(this.id), records.pins.encode(pins));
+    this.put(tables.pins.key(this.id), tables.pins.encode(pins));
   }
 
   /** Replaces the text of a message and keeps the old one as an earlier version. */
@@ -134,7 +137,7 @@ export class MessageCommitBuilder {
     const { seq, record } = message;
     const { versions } = this.annotation(seq);
     const former: VersionRecord = { text: record.text ?? '', time: record.editTime || record.createTime };
-    this.put(keys.version(this.id, seq, versions + 1), records.version.encode(former));
+    this.put(tables.version.key(this.id, seq, versions + 1), tables.version.encode(former));
     this.setAnnotation(seq, { versions: versions + 1 });
     return this.rewrite(message, change);
   }
@@ -162,15 +165,15 @@ export class MessageCommitBuilder {
     this.messages.set(seq, { seq, record: erased, revision, appended });
     this.set({ ...putMessage(this.id, seq, erased), erase: true });
     if (record.content?.type === 'urgent') {
-      this.remove(urgentKeys.escalation(this.id, seq));
+      this.remove(tables.escalation.key(this.id, seq));
       if (!isHeld) for (const write of urgentErasures(this.id, seq)) this.set(write);
     }
     // A legal hold also keeps the files.
     if (!isHeld) for (const write of fileErasures(this.id, seq, record.files)) this.set(write);
     const annotation = this.annotation(seq);
-    if (annotation.versions > 0 && !isHeld) this.removeAll(keys.versions(this.id, seq));
+    if (annotation.versions > 0 && !isHeld) this.removeAll(tables.version.range(this.id, seq));
     if (annotation.pinned) this.unpin(seq);
-    if (annotation !== nothingDone) this.remove(keys.annotation(this.id, seq));
+    if (annotation !== nothingDone) this.remove(tables.annotation.key(this.id, seq));
     this.annotations.set(seq, nothingDone);
   }
 
@@ -188,7 +191,7 @@ export class MessageCommitBuilder {
     const { entry } = this.annotation(seq);
     if (this.logged.has(seq)) return entry;
     this.logged.add(seq);
-    if (entry > 0) this.remove(keys.deletion(this.id, entry));
+    if (entry > 0) this.remove(tables.deletion.key(this.id, entry));
     for (const write of logWrites(this.id, number, { seqs: [seq], changed: true })) this.set(write);
     this.setAnnotation(seq, { entry: number });
     return number;

@@ -1,16 +1,16 @@
-import type { Reach } from '../../records/urgent-records.js';
-import type { PolicyRecord } from '../../records/policy-records.js';
+import type { Reach } from '../../tables/urgent-tables.js';
+import type { PolicyRecord } from '../../tables/policy-tables.js';
 import type { ContentInput } from '../../../model/content/content.js';
 import type { EditBase } from '../../../model/edit-base.js';
 import type { Message, Time } from '../../context/types.js';
 import type { ChatError } from '../../errors/chat-error.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import type { Writer } from '../../people/usernames.js';
-import type { AttachedFile } from '../../records/attached-file.js';
-import type { AnnotationRecord } from '../../records/change-records.js';
-import type { InfoRecord } from '../../records/records.js';
+import type { AttachedFile } from '../../tables/attached-file.js';
+import type { AnnotationRecord } from '../../tables/change-tables.js';
+import type { InfoRecord } from '../../tables/tables.js';
 import { buttonBytes, buttonsIn } from '../../message-log/buttons.js';
-import type { StoredContent } from '../../records/stored-content.js';
+import type { StoredContent } from '../../tables/stored-content.js';
 import type { HeldCopies } from './held-messages.js';
 
 /**

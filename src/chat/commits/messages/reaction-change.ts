@@ -2,7 +2,7 @@ import { voteEmoji } from '../../../model/content/fallback.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { pollIn } from '../../message-log/message-content.js';
 import { isVoteKey, optionIdsOf, voteKey } from '../../message-log/votes.js';
-import type { StoredPoll } from '../../records/stored-content.js';
+import type { StoredPoll } from '../../tables/stored-content.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
 import type { React, Vote } from './message-operations.js';
 

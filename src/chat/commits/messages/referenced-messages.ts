@@ -1,14 +1,13 @@
-import type { EscalationRecord } from '../../records/urgent-records.js';
-import { urgentKeys } from '../../store-keys/urgent-keys.js';
+import type { EscalationRecord } from '../../tables/urgent-tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ReadRequest, Revision, Store } from '../../../storage/kv/store.js';
 import { decodeMessage } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { isVoteKey } from '../../message-log/votes.js';
-import type { PinsRecord, AnnotationRecord } from '../../records/change-records.js';
-import { records } from '../../records/records.js';
+import type { PinsRecord, AnnotationRecord } from '../../tables/change-tables.js';
+import { tables } from '../../tables/tables.js';
 import { readAll } from '../../store-access/read-all.js';
-import { keys, reactedRange } from '../../store-keys/keys.js';
+import { reactedRange } from '../../tables/key-ranges.js';
 import type { LogOperation } from './message-operations.js';
 
 /** The stored messages that the operations of a commit refer to, and their changes. */
@@ -75,7 +74,9 @@ export async function readReferenced(
       changed.add(seq);
       if (operation.type === 'react' && !isVoteKey(operation.emoji)) {
         const { emoji } = operation;
-        reactions.set(reactionName(accountId, seq, emoji), { key: keys.reacted(id, accountId, seq, emoji) });
+        reactions.set(reactionName(accountId, seq, emoji), {
+          key: tables.reacted.key(id, accountId, seq, emoji),
+        });
       } else if (operation.type !== 'pin') changers.set(`${accountId} ${seq}`, [accountId, seq]);
     }
     if (operation.type === 'delete' || operation.type === 'pin') pins = true;
@@ -84,10 +85,10 @@ export async function readReferenced(
   if (changed.size + quoted.size + urgent.length === 0) return nothingReferenced;
   const seqs = [...new Set([...changed, ...quoted])];
   const requests: ReadRequest[] = [
-    ...seqs.map((seq) => ({ key: keys.message(id, seq) })),
-    ...[...changed].map((seq) => ({ key: keys.annotation(id, seq) })),
+    ...seqs.map((seq) => ({ key: tables.message.key(id, seq) })),
+    ...[...changed].map((seq) => ({ key: tables.annotation.key(id, seq) })),
     ...reactions.values(),
-    ...(pins ? [{ key: keys.pins(id) }] : []),
+    ...(pins ? [{ key: tables.pins.key(id) }] : []),
   ];
   const options = atLeast === undefined ? {} : { atLeast };
   const results = await readAll(store, requests, options);
@@ -98,7 +99,7 @@ export async function readReferenced(
     results
       .slice(seqs.length, seqs.length + changed.size)
       .flat()
-      .map(({ key, value }) => [decodeKey(key)[3] as number, records.annotation.decode(value)]),
+      .map(({ key, value }) => [decodeKey(key)[3] as number, tables.annotation.decode(value)]),
   );
   // Reading a range is the most expensive part, and most edited messages have no reactions.
   const own = [...changers.values()]
@@ -108,7 +109,7 @@ export async function readReferenced(
   const answers = operations.flatMap((one) =>
     one.type === 'answerUrgent' && one.reader ? [{ seq: one.seq, number: one.reader.number }] : [],
   );
-  const earlier = answers.map(({ seq, number }) => ({ key: urgentKeys.acknowledgement(id, seq, number) }));
+  const earlier = answers.map(({ seq, number }) => ({ key: tables.acknowledgement.key(id, seq, number) }));
   const found = await readAll(store, [...earlier, ...urgent], options);
   const escalations = found.slice(earlier.length).flat();
   return {
@@ -124,24 +125,24 @@ export async function readReferenced(
           number,
           string,
         ];
-        return [reactionName(accountId, seq, emoji), records.reacted.decode(value).order];
+        return [reactionName(accountId, seq, emoji), tables.reacted.decode(value).order];
       }),
     ),
     escalations: new Map(
-      escalations.map(({ key, value }) => [Number(decodeKey(key)[3]), records.escalation.decode(value)]),
+      escalations.map(({ key, value }) => [Number(decodeKey(key)[3]), tables.escalation.decode(value)]),
     ),
     acknowledged: new Set(
       answers.filter((_, i) => found[i]?.[0]).map(({ seq, number }) => acknowledgementName(seq, number)),
     ),
-    pins: stored ? records.pins.decode(stored.value) : noPins,
+    pins: stored ? tables.pins.decode(stored.value) : noPins,
   };
 }
 
 function escalationRequests(id: string, operations: readonly LogOperation[]): readonly ReadRequest[] {
-  if (operations.some((one) => one.type === 'append' && one.escalation)) return [urgentKeys.escalations(id)];
+  if (operations.some((one) => one.type === 'append' && one.escalation)) return [tables.escalation.range(id)];
   return operations.flatMap((one) =>
     one.type === 'answerUrgent' || one.type === 'escalate'
-      ? [{ key: urgentKeys.escalation(id, one.seq) }]
+      ? [{ key: tables.escalation.key(id, one.seq) }]
       : [],
   );
 }

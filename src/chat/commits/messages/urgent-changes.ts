@@ -5,9 +5,9 @@ import type { UrgentState } from '../../../model/content/urgent.js';
 import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import { urgentIn } from '../../message-log/message-content.js';
-import { records } from '../../records/records.js';
-import type { StoredUrgent } from '../../records/stored-content.js';
-import { eventRecord, timelinePosition } from '../../records/timeline-records.js';
+import { tables } from '../../tables/tables.js';
+import type { StoredUrgent } from '../../tables/stored-content.js';
+import { eventRecord, timelinePosition } from '../../tables/timeline-records.js';
 import {
   dueTimeOf,
   isExhausted,
@@ -16,9 +16,9 @@ import {
   noticeStep,
   ownersStep,
   waitingIn,
-} from '../../records/urgent-records.js';
-import type { EscalationRecord, StoredAttempt } from '../../records/urgent-records.js';
-import { urgentKeys } from '../../store-keys/urgent-keys.js';
+} from '../../tables/urgent-tables.js';
+import type { EscalationRecord, StoredAttempt } from '../../tables/urgent-tables.js';
+import { urgentKeys } from '../../tables/urgent-keys.js';
 import { dependsOn, fallThrough, isRepeat, reachAfter } from './fall-through.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
 import type { Advance, AnswerUrgent, Escalate, NewEscalation, Verdict } from './message-operations.js';
@@ -254,15 +254,15 @@ export class UrgentChanges {
   }
 
   private set(seq: number, row: EscalationRecord | undefined): void {
-    const key = urgentKeys.escalation(this.base.conversationId, seq);
+    const key = tables.escalation.key(this.base.conversationId, seq);
     this.escalations.set(seq, row);
-    if (row) this.messages.put(key, records.escalation.encode(row));
+    if (row) this.messages.put(key, tables.escalation.encode(row));
     else this.messages.remove(key);
   }
 
   private putRecipients(seq: number, step: number, numbers: readonly number[]): void {
-    const key = urgentKeys.recipients(this.base.conversationId, seq, step);
-    this.messages.put(key, records.urgentRecipients.encode({ numbers }));
+    const key = tables.urgentRecipients.key(this.base.conversationId, seq, step);
+    this.messages.put(key, tables.urgentRecipients.encode({ numbers }));
   }
 
   private putEvent(
@@ -272,14 +272,14 @@ export class UrgentChanges {
   ): void {
     const record = eventRecord(labelOf(attempt), event, this.base.now);
     const key = urgentKeys.timelineEntry(this.base.conversationId, seq, timelinePosition(record));
-    this.messages.put(key, records.timelineEntry.encode(record));
+    this.messages.put(key, tables.timelineEntry.encode(record));
   }
 
   private putAcknowledgement(seq: number, person: number): void {
-    const key = urgentKeys.acknowledgement(this.base.conversationId, seq, person);
+    const key = tables.acknowledgement.key(this.base.conversationId, seq, person);
     this.acknowledged.add(acknowledgementName(seq, person));
     this.setReachedNobody(seq, false);
-    this.messages.put(key, records.acknowledgement.encode({ time: this.base.now }));
+    this.messages.put(key, tables.acknowledgement.encode({ time: this.base.now }));
   }
 }
 

@@ -1,8 +1,8 @@
 import type { Store } from '../../../storage/kv/store.js';
 import type { MemberLookup } from '../../message-log/member-lookup.js';
-import type { MessageRecord } from '../../records/records.js';
+import type { MessageRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
 import { readAll } from '../../store-access/read-all.js';
-import { keys } from '../../store-keys/keys.js';
 
 /** A member mentions others, which may make them follow a thread. */
 export type MemberMention = Pick<MessageRecord, 'sender' | 'mentions'>;
@@ -28,7 +28,7 @@ export async function readBlockedMentions(
   const rows = await readAll(
     store,
     [...pairs.values()].map(([blocker, blocked]) => ({
-      key: keys.block(people(blocker).accountId, people(blocked).accountId),
+      key: tables.block.key(people(blocker).accountId, people(blocked).accountId),
     })),
   );
   return new Set([...pairs.keys()].filter((_, i) => rows[i]?.[0]));

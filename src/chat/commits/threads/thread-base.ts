@@ -3,16 +3,15 @@ import { readMessages } from '../../message-log/message-log.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import { lastReplies, readableReply } from '../../message-log/reply-rows.js';
 import type { Reply } from '../../message-log/reply-rows.js';
-import { changeRecords } from '../../records/change-records.js';
-import type { AnnotationRecord } from '../../records/change-records.js';
-import type { MemberRecord } from '../../records/group-records.js';
-import { isReadable } from '../../records/readable-ranges.js';
-import { tailLength, threadRecords } from '../../records/thread-records.js';
-import type { ThreadRecord } from '../../records/thread-records.js';
+import type { AnnotationRecord } from '../../tables/change-tables.js';
+import { changeTables } from '../../tables/change-tables.js';
+import type { MemberRecord } from '../../tables/group-tables.js';
+import { isReadable } from '../../tables/readable-ranges.js';
+import { tables } from '../../tables/tables.js';
+import { tailLength, threadTables } from '../../tables/thread-tables.js';
+import type { ThreadRecord } from '../../tables/thread-tables.js';
 import { readRecord } from '../../store-access/optimistic.js';
 import { readAll } from '../../store-access/read-all.js';
-import { keys } from '../../store-keys/keys.js';
-import { threadKeys } from '../../store-keys/thread-keys.js';
 
 /** The members of a group that have been read, by folded username, and the revision of its head. */
 type KnownMembers = {
@@ -94,20 +93,20 @@ export async function readThreadBase(
   });
   const [results] = await Promise.all([
     readAll(store, [
-      ...roots.map((root) => ({ key: threadKeys.thread(id, root) })),
-      ...pairs.map(({ root, number }) => ({ key: threadKeys.follow(id, number, root) })),
+      ...roots.map((root) => ({ key: tables.thread.key(id, root) })),
+      ...pairs.map(({ root, number }) => ({ key: tables.follow.key(id, number, root) })),
     ]),
     load(needs.filter(({ leaves }) => !leaves).map(({ seq }) => rootOf(seq))),
   ]);
   const rows = new Map<number, ThreadRecord>();
   roots.forEach((root, i) => {
     const entry = results[i]?.[0];
-    if (entry) rows.set(root, threadRecords.thread.decode(entry.value));
+    if (entry) rows.set(root, threadTables.thread.decode(entry.value));
   });
   const followed = pairs.filter((_, i) => results[roots.length + i]?.[0]);
   const annotations = new Map<number, AnnotationRecord>();
   for (const { seq } of needs.filter(({ rewrites }) => rewrites)) {
-    const stored = await readRecord(store, keys.annotation(id, seq), changeRecords.annotation);
+    const stored = await readRecord(store, tables.annotation.key(id, seq), changeTables.annotation);
     if (stored) annotations.set(seq, stored.record);
   }
   const tails = new Map<number, readonly Reply[]>();

@@ -4,12 +4,13 @@ import type { Time } from '../../context/types.js';
 import { ChatError } from '../../errors/chat-error.js';
 import type { StoredMessage } from '../../message-log/message-log.js';
 import type { Reply } from '../../message-log/reply-rows.js';
-import type { MemberRecord } from '../../records/group-records.js';
-import { isReadable } from '../../records/readable-ranges.js';
-import type { MessageRecord } from '../../records/records.js';
-import { replyOf, noReplies, tailLength, threadRecords } from '../../records/thread-records.js';
-import type { ThreadRecord } from '../../records/thread-records.js';
-import { threadKeys } from '../../store-keys/thread-keys.js';
+import type { MemberRecord } from '../../tables/group-tables.js';
+import { isReadable } from '../../tables/readable-ranges.js';
+import type { MessageRecord } from '../../tables/tables.js';
+import { tables } from '../../tables/tables.js';
+import { noReplies, replyOf, tailLength, threadTables } from '../../tables/thread-tables.js';
+import type { ThreadRecord } from '../../tables/thread-tables.js';
+import { threadKeys } from '../../tables/thread-keys.js';
 import type { Append } from '../messages/message-operations.js';
 import { blockName } from './blocked-mentions.js';
 import type { MemberMention } from './blocked-mentions.js';
@@ -123,7 +124,7 @@ export class ThreadCommitBuilder {
   remove(seq: number, { thread: root, title }: MessageRecord): void {
     if (title !== '') this.setTitled(seq, false);
     if (root === 0) return;
-    this.writes.deleteRow(threadKeys.answer(this.writes.groupId, root, seq));
+    this.writes.deleteRow(tables.answer.key(this.writes.groupId, root, seq));
     const tail = this.tail(root).filter((one) => one.seq !== seq);
     this.setTail(root, tail, -1);
     this.unlistIfEmpty(root);
@@ -161,18 +162,18 @@ export class ThreadCommitBuilder {
     // 0 stands for everybody.
     if (number === 0 || this.isFollowing(root, number)) return;
     const { writes } = this;
-    const value = threadRecords.follow.encode({ since });
+    const value = threadTables.follow.encode({ since });
     this.follows.set(followName(root, number), true);
-    writes.putRow(threadKeys.follow(writes.groupId, number, root), value);
-    writes.putRow(threadKeys.follower(writes.groupId, root, number), value);
+    writes.putRow(tables.follow.key(writes.groupId, number, root), value);
+    writes.putRow(tables.follower.key(writes.groupId, root, number), value);
   }
 
   leave(root: number, number: number): void {
     if (!this.isFollowing(root, number)) return;
     const { writes } = this;
     this.follows.set(followName(root, number), false);
-    writes.deleteRow(threadKeys.follow(writes.groupId, number, root));
-    writes.deleteRow(threadKeys.follower(writes.groupId, root, number));
+    writes.deleteRow(tables.follow.key(writes.groupId, number, root));
+    writes.deleteRow(tables.follower.key(writes.groupId, root, number));
   }
 
   /** Makes the mentioned people follow, except for those who block the sender. */
@@ -196,8 +197,8 @@ export class ThreadCommitBuilder {
 
   private putAnswer(seq: number, record: MessageRecord): void {
     const { thread: root, mentions } = record;
-    const value = threadRecords.answer.encode(replyOf(record));
-    this.writes.putRow(threadKeys.answer(this.writes.groupId, root, seq), value);
+    const value = threadTables.answer.encode(replyOf(record));
+    this.writes.putRow(tables.answer.key(this.writes.groupId, root, seq), value);
     const { lastMention } = this.row(root);
     this.set(root, { lastMention: mentions.length > 0 ? Math.max(lastMention, seq) : lastMention });
   }
@@ -225,7 +226,7 @@ export class ThreadCommitBuilder {
     const { writes } = this;
     this.unlist(root);
     const { turn, seq, time } = writes.nextTurn();
-    writes.putRow(threadKeys.activity(writes.groupId, turn), threadRecords.activity.encode({ root, seq }));
+    writes.putRow(threadKeys.activity(writes.groupId, turn), threadTables.activity.encode({ root, seq }));
     this.set(root, { turn, time });
   }
 
@@ -244,6 +245,6 @@ export class ThreadCommitBuilder {
   private set(root: number, change: Partial<ThreadRecord>): void {
     const row = { ...this.row(root), ...change };
     this.rows.set(root, row);
-    this.writes.putRow(threadKeys.thread(this.writes.groupId, root), threadRecords.thread.encode(row));
+    this.writes.putRow(tables.thread.key(this.writes.groupId, root), threadTables.thread.encode(row));
   }
 }

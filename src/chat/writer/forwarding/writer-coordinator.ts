@@ -2,9 +2,8 @@ import { outsideRequest } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch, Key, Revision } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../context/chat-context.js';
 import { isGroupId } from '../../context/ids.js';
-import { defineRecord, kinds } from '../../records/record.js';
+import { tables } from '../../tables/tables.js';
 import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
-import { keys } from '../../store-keys/keys.js';
 import type { RemoteWriter, WriterOptions } from './remote-writer.js';
 
 /** Milliseconds between reads of a schema that does not allow forwarding yet. */
@@ -16,12 +15,6 @@ const commitsPerPause = 12;
 
 /** A node that keeps losing the check of a conversation's head asks the others to let it commit. */
 type YieldRequest = { readonly conversationId: string; readonly node: string; readonly milliseconds: number };
-
-const yieldRecord = defineRecord<YieldRequest>('request to yield', 1, {
-  conversationId: kinds.text,
-  node: kinds.text,
-  milliseconds: kinds.number,
-});
 
 type Pause = {
   readonly headKey: Key;
@@ -43,7 +36,7 @@ export class WriterCoordinator {
   private schemaAllows = false;
   private nextSchemaRead = 0;
   private node = '';
-  private readonly yieldKey = keys.yieldRequest();
+  private readonly yieldKey = tables.yieldRequest.key();
   private readonly pauses = new Map<string, Pause>();
 
   constructor(
@@ -74,7 +67,7 @@ export class WriterCoordinator {
       Math.max(Math.ceil(commitsPerPause * commitTime), shortestPause),
       longestPause,
     );
-    const value = yieldRecord.encode({ conversationId, node: this.node, milliseconds });
+    const value = tables.yieldRequest.encode({ conversationId, node: this.node, milliseconds });
     const writes = [{ type: 'put' as const, key: this.yieldKey, value }];
     // The next attempt meets the same trouble and reports it.
     await store.commit({ reserve: true, checks: [], writes }).catch(() => undefined);
@@ -98,7 +91,7 @@ export class WriterCoordinator {
     if (!this.options.remote) return;
     for (const change of changes) {
       if (change.type !== 'put') continue;
-      if (isSameKey(change.key, this.yieldKey)) this.begin(yieldRecord.decode(change.value));
+      if (isSameKey(change.key, this.yieldKey)) this.begin(tables.yieldRequest.decode(change.value));
       for (const pause of this.pauses.values()) {
         if (!isSameKey(change.key, pause.headKey)) continue;
         pause.revisions.push(revision);
@@ -120,7 +113,7 @@ export class WriterCoordinator {
     }
     this.resume(id);
     const timer = setTimeout(() => this.resume(id), milliseconds).unref();
-    const headKey = isGroupId(id) ? keys.groupHead(id) : keys.head(id);
+    const headKey = isGroupId(id) ? tables.groupHead.key(id) : tables.head.key(id);
     this.pauses.set(id, { headKey, timer, nodes: new Set([node]), revisions: [], own: new Set() });
   }
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { HeadRecord } from '../../../chat/records/records.js';
+import type { HeadRecord } from '../../../chat/tables/tables.js';
 import { ascends, groupId, id, seq, seqs, time } from './line-fields.js';
 
-/** Message numbers as in src/chat/records/readable-ranges.ts. */
+/** Message numbers as in src/chat/tables/readable-ranges.ts. */
 const readable = seqs.refine(ascends);
 
 /** Which messages each member can read. Only for members who block the other one, or once did. */

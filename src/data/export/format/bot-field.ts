@@ -1,15 +1,13 @@
 import { z } from 'zod';
-import { encodeToken, tokensIn } from '../../../chat/bots/accounts/bot-tokens.js';
-import { storedHook } from '../../../chat/bots/accounts/group-bots.js';
-import { areValidCommands } from '../../../chat/bots/interactions/slash-commands.js';
+import { encodeToken, tokensIn } from '../../../features/bots/accounts/bot-tokens.js';
+import { storedHook } from '../../../features/bots/accounts/group-bots.js';
+import { areValidCommands } from '../../../features/bots/interactions/slash-commands.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { encodeBotRecord } from '../../../chat/records/bot-records.js';
-import type { BotMakerRecord } from '../../../chat/records/bot-records.js';
-import { records } from '../../../chat/records/records.js';
-import { botKeys } from '../../../chat/store-keys/bot-keys.js';
-import { interactionKeys } from '../../../chat/store-keys/interaction-keys.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { encodeBotRecord } from '../../../chat/tables/bot-tables.js';
+import type { BotMakerRecord } from '../../../chat/tables/bot-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { botKeys } from '../../../features/bots/bot-keys.js';
 import { botReaches, botScopes, commandPattern, hookEvents } from '../../../model/bots.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
@@ -96,8 +94,8 @@ export function botNeedsVersion6(bot: BotField | undefined): boolean {
 export async function readBots(reader: MomentReader, withUse = false) {
   const bots = new Map<string, Pick<BotField, 'group_id' | 'resolves' | 'available'>>();
   const otherGroups = new Map<string, string[]>();
-  for await (const { key, value } of reader.entries(botKeys.bots())) {
-    const { accountId, resolves, available, external } = records.bot.decode(value);
+  for await (const { key, value } of reader.entries(tables.bot.range())) {
+    const { accountId, resolves, available, external } = tables.bot.decode(value);
     const groupId = String(decodeKey(key)[3]);
     if (external) otherGroups.set(accountId, [...(otherGroups.get(accountId) ?? []), groupId]);
     else bots.set(accountId, { group_id: groupId, resolves, ...(available && { available }) });
@@ -106,13 +104,13 @@ export async function readBots(reader: MomentReader, withUse = false) {
     const bot = bots.get(accountId);
     if (!bot) return undefined;
     const [sessions, rows = []] = (
-      await reader.read([keys.sessions(accountId), botKeys.hooksOf(bot.group_id)])
+      await reader.read([tables.session.range(accountId), tables.hook.range(bot.group_id)])
     ).results;
-    const [[stored] = []] = (await reader.read([{ key: interactionKeys.commands(accountId) }])).results;
-    const lists = stored && records.botCommands.decode(stored.value);
+    const [[stored] = []] = (await reader.read([{ key: tables.botCommands.key(accountId) }])).results;
+    const lists = stored && tables.botCommands.decode(stored.value);
     const commands = lists && { commands: [...lists.commands], shared_commands: [...lists.sharedCommands] };
     const makerOf = await readMakers(reader, accountId);
-    const [use] = withUse ? (await reader.read([{ key: botKeys.use(accountId) }])).results.flat() : [];
+    const [use] = withUse ? (await reader.read([{ key: tables.botUse.key(accountId) }])).results.flat() : [];
     const tokens = tokensIn(sessions).map(({ createTime, urgentAlerts, ...token }) => ({
       ...token,
       ...makerOf(token.id, createTime),
@@ -140,7 +138,7 @@ export async function readBots(reader: MomentReader, withUse = false) {
     return {
       ...bot,
       ...makerOf(accountId),
-      ...(use && { use_time: isoTime(records.botUse.decode(use.value).time) }),
+      ...(use && { use_time: isoTime(tables.botUse.decode(use.value).time) }),
       ...(others && { other_group_ids: others }),
       ...commands,
       tokens,
@@ -152,8 +150,8 @@ export async function readBots(reader: MomentReader, withUse = false) {
 /** Returns a function that finds a maker. The time tells a command's hook from earlier ones with its id. */
 async function readMakers(reader: MomentReader, botId: string) {
   const rows: BotMakerRecord[] = [];
-  for await (const { value } of reader.entries(botKeys.makers(botId)))
-    rows.push(records.botMaker.decode(value));
+  for await (const { value } of reader.entries(tables.botMaker.range(botId)))
+    rows.push(tables.botMaker.decode(value));
   return (id: string, createTime?: number): { maker_id?: string } => {
     const row = rows.find(
       (one) => one.id === id && (createTime === undefined || one.createTime === createTime),
@@ -167,7 +165,7 @@ function makerRows(botId: string, id: string, createTime: number, makerId: strin
   return [
     {
       key: botKeys.maker(botId, id, createTime),
-      value: records.botMaker.encode({ id, createTime, makerId }),
+      value: tables.botMaker.encode({ id, createTime, makerId }),
     },
   ];
 }
@@ -200,35 +198,35 @@ export function botRows(
     ),
     ...(useTime === undefined
       ? []
-      : [{ key: botKeys.use(accountId), value: records.botUse.encode({ time: Date.parse(useTime) }) }]),
+      : [{ key: tables.botUse.key(accountId), value: tables.botUse.encode({ time: Date.parse(useTime) }) }]),
     ...tokens.map(({ id, scope, reach, label, create_time, urgent_alerts: urgentAlerts, urgent }) => ({
-      key: keys.session(accountId, id),
+      key: tables.session.key(accountId, id),
       value: encodeToken(
         { scope, reach, label, urgentAlerts, urgent, createTime: Date.parse(create_time) },
         silenced,
       ),
     })),
     {
-      key: botKeys.bot(groupId, foldUsername(username)),
+      key: tables.bot.key(groupId, foldUsername(username)),
       value: encodeBotRecord({ accountId, username, createTime, resolves, available }),
     },
     ...others
       .filter((id) => id !== groupId)
       .map((id) => ({
-        key: botKeys.bot(id, foldUsername(username)),
+        key: tables.bot.key(id, foldUsername(username)),
         value: encodeBotRecord({ accountId, username, createTime, resolves: false, external: true }),
       })),
     ...(commands || sharedCommands.length > 0
       ? [
           {
-            key: interactionKeys.commands(accountId),
-            value: records.botCommands.encode({ commands: commands ?? [], sharedCommands }),
+            key: tables.botCommands.key(accountId),
+            value: tables.botCommands.encode({ commands: commands ?? [], sharedCommands }),
           },
         ]
       : []),
     ...hooks.map(({ id, with_bots: withBots, secret, create_time, last_number: lastNumber, ...hook }) => ({
-      key: botKeys.hook(groupId, id),
-      value: records.hook.encode({
+      key: tables.hook.key(groupId, id),
+      value: tables.hook.encode({
         ...{ ...hook, accountId, withBots, lastNumber, failTime: 0, retryTime: 0, botRun: 0, botTime: 0 },
         ...{ secret: Buffer.from(secret, 'base64url'), createTime: Date.parse(create_time) },
       }),

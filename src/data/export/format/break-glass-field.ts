@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import { records } from '../../../chat/records/records.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { readGrants } from '../../../chat/service/break-glass-grants.js';
-import { breakGlassKeys } from '../../../chat/store-keys/break-glass-keys.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -20,10 +19,10 @@ export async function exportBreakGlass(reader: MomentReader): Promise<ReadonlyMa
   const fields = new Map<string, BreakGlassField>();
   for (const [id, { withdrawn, testedPasskey }] of await readGrants(reader))
     if (!withdrawn) fields.set(id, { named: true, tested_passkey: testedPasskey, refused_by: [] });
-  for await (const { key, value } of reader.entries(breakGlassKeys.refusals())) {
+  for await (const { key, value } of reader.entries(tables.providerRefusal.range())) {
     const id = String(decodeKey(key).at(-2));
     const field: BreakGlassField = fields.get(id) ?? { named: false, tested_passkey: '', refused_by: [] };
-    field.refused_by.push(records.providerRefusal.decode(value).source);
+    field.refused_by.push(tables.providerRefusal.decode(value).source);
     fields.set(id, field);
   }
   return fields;
@@ -31,13 +30,13 @@ export async function exportBreakGlass(reader: MomentReader): Promise<ReadonlyMa
 
 export function breakGlassRows(accountId: string, field: BreakGlassField): NewEntry[] {
   const refusals = [...new Set(field.refused_by)].map((source) => ({
-    key: breakGlassKeys.refusal(accountId, source),
-    value: records.providerRefusal.encode({ source }),
+    key: tables.providerRefusal.key(accountId, source),
+    value: tables.providerRefusal.encode({ source }),
   }));
-  const value = records.breakGlassGrant.encode({
+  const value = tables.breakGlassGrant.encode({
     withdrawn: false,
     testedPasskey: field.tested_passkey,
     sessionIds: [],
   });
-  return field.named ? [...refusals, { key: breakGlassKeys.grant(accountId), value }] : refusals;
+  return field.named ? [...refusals, { key: tables.breakGlassGrant.key(accountId), value }] : refusals;
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { areValidButtons } from '../../../chat/message-log/buttons.js';
-import type { StoredContent } from '../../../chat/records/stored-content.js';
+import type { StoredContent } from '../../../chat/tables/stored-content.js';
 import { pollLimits } from '../../../model/content/content.js';
 import type { Button } from '../../../model/content/content.js';
 import { count, text, time } from './line-fields.js';

@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { isTeamName } from '../../../chat/people/team-lookup.js';
-import type { DrillAudience } from '../../../chat/records/drill-records.js';
-import { records } from '../../../chat/records/records.js';
+import type { DrillAudience } from '../../../features/drills/tables.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { drillKeys } from '../../../chat/store-keys/drill-keys.js';
+import { drillTables } from '../../../features/drills/tables.js';
 import { drillLimits, drillReaches } from '../../../model/drill.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -45,9 +44,12 @@ export function isDrillLine(line: { readonly type: string }): line is DrillLine 
 }
 
 export async function hasEmailDrill(reader: MomentReader): Promise<boolean> {
-  for await (const { value } of reader.entries(drillKeys.drills()))
-    if (records.drill.decode(value).email) return true;
-  return (await readRecord(reader, drillKeys.schedule(), records.drillSchedule))?.record.email === true;
+  for await (const { value } of reader.entries(drillTables.drill.range()))
+    if (drillTables.drill.decode(value).email) return true;
+  return (
+    (await readRecord(reader, drillTables.drillSchedule.key(), drillTables.drillSchedule))?.record.email ===
+    true
+  );
 }
 
 /** The schedule comes first, then each drill by id, followed by its results by account. */
@@ -61,7 +63,8 @@ export function followsDrillLine(line: DrillLine, before: DrillLine | undefined)
 }
 
 export async function* exportDrills(reader: MomentReader): AsyncGenerator<DrillLine> {
-  const schedule = (await readRecord(reader, drillKeys.schedule(), records.drillSchedule))?.record;
+  const schedule = (await readRecord(reader, drillTables.drillSchedule.key(), drillTables.drillSchedule))
+    ?.record;
   if (schedule)
     yield {
       type: 'drill_schedule',
@@ -69,16 +72,16 @@ export async function* exportDrills(reader: MomentReader): AsyncGenerator<DrillL
       interval_days: schedule.intervalDays,
       ...describeAudience(schedule),
     };
-  for await (const entry of reader.entries(drillKeys.drills())) {
-    const drill = records.drill.decode(entry.value);
+  for await (const entry of reader.entries(drillTables.drill.range())) {
+    const drill = drillTables.drill.decode(entry.value);
     yield {
       type: 'drill',
       drill_id: drill.id,
       create_time: isoTime(drill.createTime),
       ...describeAudience(drill),
     };
-    for await (const { value } of reader.entries(drillKeys.results(drill.id))) {
-      const result = records.drillResult.decode(value);
+    for await (const { value } of reader.entries(drillTables.drillResult.range(drill.id))) {
+      const result = drillTables.drillResult.decode(value);
       yield {
         type: 'drill_result',
         drill_id: drill.id,
@@ -93,13 +96,13 @@ export async function* exportDrills(reader: MomentReader): AsyncGenerator<DrillL
 
 export function drillRow(line: DrillLine): NewEntry {
   if (line.type === 'drill_result') {
-    const value = records.drillResult.encode({
+    const value = drillTables.drillResult.encode({
       accountId: line.account_id,
       username: line.username,
       reach: line.reach,
       answerTime: line.answer_time === null ? null : Date.parse(line.answer_time),
     });
-    return { key: drillKeys.result(line.drill_id, line.account_id), value };
+    return { key: drillTables.drillResult.key(line.drill_id, line.account_id), value };
   }
   const to = {
     everybody: line.everybody,
@@ -109,11 +112,14 @@ export function drillRow(line: DrillLine): NewEntry {
   };
   if (line.type === 'drill_schedule') {
     const schedule = { ...to, nextTime: Date.parse(line.next_time), intervalDays: line.interval_days };
-    return { key: drillKeys.schedule(), value: records.drillSchedule.encode(schedule) };
+    return { key: drillTables.drillSchedule.key(), value: drillTables.drillSchedule.encode(schedule) };
   }
   const drill = { ...to, id: line.drill_id, createTime: Date.parse(line.create_time) };
   // An import notifies nobody.
-  return { key: drillKeys.drill(drill.id), value: records.drill.encode({ ...drill, state: 'sent' }) };
+  return {
+    key: drillTables.drill.key(drill.id),
+    value: drillTables.drill.encode({ ...drill, state: 'sent' }),
+  };
 }
 
 function describeAudience({ everybody, accountIds, teams, email }: DrillAudience): z.infer<typeof audience> {

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { records } from '../../../chat/records/records.js';
-import { emojiKeys } from '../../../chat/store-keys/emoji-keys.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { isEmojiName } from '../../../model/custom-emoji.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -17,8 +16,8 @@ export const emojiLine = z.strictObject({
 type EmojiLine = z.infer<typeof emojiLine>;
 
 export async function* exportEmoji(reader: MomentReader): AsyncGenerator<EmojiLine> {
-  for await (const { value } of reader.entries(emojiKeys.all())) {
-    const { name, fileId, creatorId } = records.emoji.decode(value);
+  for await (const { value } of reader.entries(tables.emoji.range())) {
+    const { name, fileId, creatorId } = tables.emoji.decode(value);
     yield { type: 'emoji', name, file_id: fileId, ...(creatorId !== '' && { creator_id: creatorId }) };
   }
 }
@@ -29,7 +28,7 @@ export function emojiRows({
   creator_id: creatorId = '',
 }: EmojiLine): readonly NewEntry[] {
   return [
-    { key: emojiKeys.emoji(name), value: records.emoji.encode({ name, fileId, creatorId }) },
-    { key: emojiKeys.file(fileId, name), value: records.emojiFile.encode({}) },
+    { key: tables.emoji.key(name), value: tables.emoji.encode({ name, fileId, creatorId }) },
+    { key: tables.emojiFile.key(fileId, name), value: tables.emojiFile.encode({}) },
   ];
 }

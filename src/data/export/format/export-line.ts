@@ -1,9 +1,9 @@
-import { mailAddress } from '../../../chat/notifications/email/mail-address.js';
+import { mailAddress } from '../../../features/notifications/email/mail-address.js';
 import { z } from 'zod';
 import { cleanDisplayName, cleanStatus } from '../../../chat/people/profile-text.js';
 import { isTeamReservation } from '../../../chat/people/team-reservation.js';
-import { isImported } from '../../../chat/records/imported-id.js';
-import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
+import { isImported } from '../../../chat/tables/imported-id.js';
+import { isExtendedId } from '../../../features/scheduled-messages/scheduled-id.js';
 import { isBot } from '../../../model/bots.js';
 import { blockLines, blocks } from './block-line.js';
 import { botField, botNeedsVersion6, botNeedsVersion7 } from './bot-field.js';

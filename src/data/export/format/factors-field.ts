@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { cleanLabel } from '../../../chat/people/profile-text.js';
-import { hasFactor, noFactors } from '../../../chat/records/factor-records.js';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { hasFactor, noFactors } from '../../../chat/tables/factor-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -38,7 +37,7 @@ export type FactorsField = z.infer<typeof factorsField>;
 
 /** Undefined if the account has no second factor. */
 export function factorsOf(entry: Entry | undefined): FactorsField | undefined {
-  const record = entry && records.factors.decode(entry.value);
+  const record = entry && tables.factors.decode(entry.value);
   if (!record || !hasFactor(record)) return undefined;
   const { secret, secretTime, lastStep, recoveryCodes, recoveryTime, passkeys } = record;
   const codes = { secret: Buffer.from(secret).toString('base64url'), since: isoTime(secretTime) };
@@ -58,7 +57,7 @@ export function factorsOf(entry: Entry | undefined): FactorsField | undefined {
 
 export function factorsRow(accountId: string, field: FactorsField): NewEntry {
   const { codes, recovery_codes: recoveryCodes, recovery_time: recoveryTime, passkeys } = field;
-  const value = records.factors.encode({
+  const value = tables.factors.encode({
     ...noFactors,
     ...(codes && {
       secret: new Uint8Array(Buffer.from(codes.secret, 'base64url')),
@@ -74,5 +73,5 @@ export function factorsRow(accountId: string, field: FactorsField): NewEntry {
       useTime: Date.parse(use_time),
     })),
   });
-  return { key: keys.factors(accountId), value };
+  return { key: tables.factors.key(accountId), value };
 }

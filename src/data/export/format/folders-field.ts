@@ -5,7 +5,7 @@ import {
   folderRow,
   isFolderName,
   readFolders,
-} from '../../../chat/folders/stored-folders.js';
+} from '../../../features/folders/stored-folders.js';
 import { folderNamed, maxFolderEntries, maxFolders } from '../../../model/folder.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';

@@ -20,10 +20,10 @@ import { policyField } from './policy-field.js';
 import { teamMentionsField } from './team-field.js';
 import { threadFields } from './thread-line.js';
 
-/** A member's permanent number in the group. 23 bits, as in src/chat/records/sender-blocks.ts. */
+/** A member's permanent number in the group. 23 bits, as in src/chat/tables/sender-blocks.ts. */
 const number = z.int().min(1).max(0x7fffff);
 const numbers = z.array(number).max(1_000);
-/** Message numbers as in src/chat/records/readable-ranges.ts. */
+/** Message numbers as in src/chat/tables/readable-ranges.ts. */
 const readable = seqs.refine(ascends);
 const permission = z.enum(['all', 'moderators']);
 const role = z.enum(['owner', 'moderator', 'member']);

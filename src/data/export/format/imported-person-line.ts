@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { importKeys, importRecords } from '../../../chat/records/import-records.js';
+import { importTables } from '../../../features/imports/tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -18,15 +18,15 @@ export const importedPersonLine = z.strictObject({
 type Line = z.infer<typeof importedPersonLine>;
 
 export async function* importedPersonLines(reader: MomentReader): AsyncGenerator<Line> {
-  for await (const { key, value } of reader.entries(importKeys.people())) {
-    const { accountId, mark, complete } = importRecords.importedPerson.decode(value);
+  for await (const { key, value } of reader.entries(importTables.importedPerson.range())) {
+    const { accountId, mark, complete } = importTables.importedPerson.decode(value);
     yield { type: 'imported_person', hash: String(decodeKey(key)[3]), account_id: accountId, mark, complete };
   }
 }
 
 export function importedPersonRow({ hash, account_id: accountId, mark, complete }: Line): NewEntry {
   return {
-    key: importKeys.person(hash),
-    value: importRecords.importedPerson.encode({ accountId, mark, complete }),
+    key: importTables.importedPerson.key(hash),
+    value: importTables.importedPerson.encode({ accountId, mark, complete }),
   };
 }

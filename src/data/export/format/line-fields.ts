@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isGroupId, isId } from '../../../chat/context/ids.js';
-import { importedIdPattern } from '../../../chat/records/imported-id.js';
+import { importedIdPattern } from '../../../chat/tables/imported-id.js';
 import { clientIdPattern } from '../../../model/limits.js';
 
 // Fields that several kinds of lines have.

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -33,24 +32,27 @@ export type PersonalLine = z.infer<(typeof personalLines)[number]>;
 
 /** Exports an account's drafts and saved messages, if it has or had any. */
 export async function* exportPersonal(reader: MomentReader, accountId: string): AsyncGenerator<PersonalLine> {
-  const { results } = await reader.read([{ key: keys.drafting(accountId) }, { key: keys.saving(accountId) }]);
+  const { results } = await reader.read([
+    { key: tables.drafting.key(accountId) },
+    { key: tables.saving.key(accountId) },
+  ]);
   const [drafting, saving] = [results[0]?.[0], results[1]?.[0]];
   if (!drafting && !saving) return;
   const all: (z.infer<typeof saved> & { readonly order: number })[] = [];
-  for await (const { key, value } of reader.entries(keys.allSaved(accountId))) {
+  for await (const { key, value } of reader.entries(tables.saved.range(accountId))) {
     const [, , , id, number] = decodeKey(key);
-    const { order, saveTime } = records.saved.decode(value);
+    const { order, saveTime } = tables.saved.decode(value);
     all.push({ conversation_id: String(id), seq: Number(number), time: isoTime(saveTime), order });
   }
   all.sort((a, b) => a.order - b.order);
   yield {
     type: 'personal',
     account_id: accountId,
-    last_draft: drafting ? records.drafting.decode(drafting.value).lastVersion : 0,
+    last_draft: drafting ? tables.drafting.decode(drafting.value).lastVersion : 0,
     saved: all.map(({ conversation_id, seq, time }) => ({ conversation_id, seq, time })),
   };
-  for await (const { key, value } of reader.entries(keys.drafts(accountId))) {
-    const draft = records.draft.decode(value);
+  for await (const { key, value } of reader.entries(tables.draft.range(accountId))) {
+    const draft = tables.draft.decode(value);
     yield {
       type: 'draft',
       account_id: accountId,
@@ -66,21 +68,21 @@ export function personalRows(line: PersonalLine): readonly NewEntry[] {
   const { account_id: accountId } = line;
   if (line.type === 'draft') {
     const { text, version, save_time } = line;
-    const value = records.draft.encode({ text, version, saveTime: Date.parse(save_time) });
-    return [{ key: keys.draft(accountId, line.conversation_id), value }];
+    const value = tables.draft.encode({ text, version, saveTime: Date.parse(save_time) });
+    return [{ key: tables.draft.key(accountId, line.conversation_id), value }];
   }
   const { last_draft: lastVersion, saved } = line;
   const { length: count } = saved;
   return [
     ...(lastVersion > 0
-      ? [{ key: keys.drafting(accountId), value: records.drafting.encode({ lastVersion, removed: '' }) }]
+      ? [{ key: tables.drafting.key(accountId), value: tables.drafting.encode({ lastVersion, removed: '' }) }]
       : []),
     ...(count > 0
-      ? [{ key: keys.saving(accountId), value: records.saving.encode({ count, lastOrder: count }) }]
+      ? [{ key: tables.saving.key(accountId), value: tables.saving.encode({ count, lastOrder: count }) }]
       : []),
     ...saved.map(({ conversation_id, seq, time }, i) => ({
-      key: keys.saved(accountId, conversation_id, seq),
-      value: records.saved.encode({ order: i + 1, saveTime: Date.parse(time) }),
+      key: tables.saved.key(accountId, conversation_id, seq),
+      value: tables.saved.encode({ order: i + 1, saveTime: Date.parse(time) }),
     })),
   ];
 }

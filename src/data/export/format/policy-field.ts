@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isTeamName } from '../../../chat/people/team-lookup.js';
-import type { PolicyRecord } from '../../../chat/records/policy-records.js';
+import type { PolicyRecord } from '../../../chat/tables/policy-tables.js';
 import { urgentLimits } from '../../../model/content/urgent.js';
 import { ascends, count } from './line-fields.js';
 

@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import { isTimeZone } from '../../../chat/notifications/quiet-hours/local-time.js';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { isTimeZone } from '../../../features/notifications/quiet-hours/local-time.js';
+import { quietTables } from '../../../features/notifications/quiet-hours/quiet-tables.js';
 import {
   maxHeardWord,
   maxHeardPeople,
@@ -43,7 +42,7 @@ export const quietField = z.strictObject({
 export type QuietField = z.infer<typeof quietField>;
 
 export function exportQuiet({ value }: Entry): QuietField {
-  const record = records.quiet.decode(value);
+  const record = quietTables.quiet.decode(value);
   const { timeZone, askedFrom, askedUntil, endedFrom, endedUntil, people, words, mentions } = record;
   const periodOf = (from: number, until: number) => ({ from: isoTime(from), until: isoTime(until) });
   return {
@@ -60,14 +59,14 @@ export function exportQuiet({ value }: Entry): QuietField {
 
 export function quietRow(accountId: string, field: QuietField): NewEntry {
   const { time_zone: timeZone, asked, ended, people, words, mentions, conversations } = field;
-  const value = records.quiet.encode({
+  const value = quietTables.quiet.encode({
     ...{ timeZone, hours: field.hours, people, words, mentions, urgent: field.urgent },
     ...{ askedFrom: timeOf(asked?.from), askedUntil: timeOf(asked?.until) },
     ...{ endedFrom: timeOf(ended?.from), endedUntil: timeOf(ended?.until) },
     conversationIds: conversations.map((one) => one.id),
     conversationHours: conversations.map((one) => one.hours),
   });
-  return { key: keys.quiet(accountId), value };
+  return { key: quietTables.quiet.key(accountId), value };
 }
 
 function hoursOf(stored: readonly (readonly number[])[]): QuietField['hours'] {

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { records } from '../../../chat/records/records.js';
-import { reminderKeys } from '../../../chat/store-keys/reminder-keys.js';
+import { reminderTables } from '../../../features/reminders/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -22,8 +21,8 @@ export async function* exportReminders(
   reader: MomentReader,
   accountId: string,
 ): AsyncGenerator<ReminderLine> {
-  for await (const { value } of reader.entries(reminderKeys.all(accountId))) {
-    const record = records.messageReminder.decode(value);
+  for await (const { value } of reader.entries(reminderTables.reminder.range(accountId))) {
+    const record = reminderTables.reminder.decode(value);
     yield {
       type: 'reminder',
       account_id: accountId,
@@ -44,12 +43,18 @@ export function reminderRows(line: ReminderLine): readonly NewEntry[] {
     due,
   };
   const row = {
-    key: reminderKeys.reminder(accountId, record),
-    value: records.messageReminder.encode(record),
+    key: reminderTables.reminder.key(accountId, record.conversationId, record.seq),
+    value: reminderTables.reminder.encode(record),
   };
   return due
     ? [row]
-    : [row, { key: reminderKeys.timer(accountId, record), value: records.reminderTimer.encode({}) }];
+    : [
+        row,
+        {
+          key: reminderTables.timer.key(record.remindTime, accountId, record.conversationId, record.seq),
+          value: reminderTables.timer.encode({}),
+        },
+      ];
 }
 
 /** Whether `line` may follow `before`, the account's last line of this type. */

@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import { records } from '../../../chat/records/records.js';
-import { scheduledKeys } from '../../../chat/records/scheduled-records.js';
-import { isScheduledId } from '../../../chat/scheduled-messages/scheduled-id.js';
+import { scheduledKeys, scheduledTables } from '../../../features/scheduled-messages/tables.js';
+import { isScheduledId } from '../../../features/scheduled-messages/scheduled-id.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -35,9 +34,9 @@ export async function* exportScheduled(
   reader: MomentReader,
   accountId: string,
 ): AsyncGenerator<ScheduledLine> {
-  const [entries = []] = (await reader.read([scheduledKeys.messages(accountId)])).results;
+  const [entries = []] = (await reader.read([scheduledTables.scheduled.range(accountId)])).results;
   for (const [i, { key, value }] of entries.entries()) {
-    const record = records.scheduled.decode(value);
+    const record = scheduledTables.scheduled.decode(value);
     const { peerId, text, title, state, refusal } = record;
     yield {
       ...{ type: 'scheduled', account_id: accountId, id: String(decodeKey(key)[3]) },
@@ -57,13 +56,13 @@ export function scheduledRows(line: ScheduledLine): readonly NewEntry[] {
     ...{ alsoToGroup: line.also_to_group, knownSeq: line.known_seq, ticket: '' },
   };
   const counted = {
-    key: scheduledKeys.count(accountId),
-    value: records.scheduling.encode({ count: line.number }),
+    key: scheduledTables.scheduling.key(accountId),
+    value: scheduledTables.scheduling.encode({ count: line.number }),
   };
   return [
-    { key: scheduledKeys.message(accountId, id), value: records.scheduled.encode(record) },
+    { key: scheduledTables.scheduled.key(accountId, id), value: scheduledTables.scheduled.encode(record) },
     ...(line.last ? [counted] : []),
-    { key: scheduledKeys.reminder(accountId, id, record), value: records.reminder.encode({}) },
+    { key: scheduledKeys.reminder(accountId, id, record), value: scheduledTables.reminder.encode({}) },
   ];
 }
 

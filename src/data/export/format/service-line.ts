@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import type { ServiceSettings } from '../../../chat/context/types.js';
 import { cleanLabel } from '../../../chat/people/profile-text.js';
-import { records } from '../../../chat/records/records.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { decodeSettings } from '../../../chat/service/service-settings.js';
 import { Staff } from '../../../chat/service/staff.js';
-import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
 import { maxSelectedGroups, maxServiceName } from '../../../model/limits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -54,9 +53,9 @@ export type ServiceLine = z.infer<typeof serviceLine>;
 /** Undefined if there are no roles, settings, reports or holds. */
 export async function readServiceLine(reader: MomentReader): Promise<ServiceLine | undefined> {
   const { results } = await reader.read([
-    { key: serviceKeys.staff() },
-    { key: serviceKeys.settings() },
-    { key: serviceKeys.setup() },
+    { key: tables.staff.key() },
+    { key: tables.settings.key() },
+    { key: tables.setup.key() },
   ]);
   const [staff, settings, setup] = results.map(([entry]) => entry);
   const reports = await readServiceReports(reader);
@@ -109,8 +108,8 @@ export function serviceRows(line: ServiceLine): readonly NewEntry[] {
     roles: line.staff.map(({ role }) => role),
   };
   return [
-    { key: serviceKeys.staff(), value: records.staff.encode(staff) },
-    { key: serviceKeys.settings(), value: records.settings.encode(settings) },
+    { key: tables.staff.key(), value: tables.staff.encode(staff) },
+    { key: tables.settings.key(), value: tables.settings.encode(settings) },
     ...serviceReportRows(line.reports),
     ...setupRows(line.setup),
     ...holdRows(line.holds),
@@ -125,11 +124,11 @@ function holdRows(holds: ServiceLine['holds'] = []): readonly NewEntry[] {
     times: holds.map((one) => Date.parse(one.time)),
     ending: holds.map(() => false),
   };
-  return [{ key: serviceKeys.holds(), value: records.holds.encode(record) }];
+  return [{ key: tables.holds.key(), value: tables.holds.encode(record) }];
 }
 
 function setupField(value: Uint8Array): NonNullable<ServiceLine['setup']> {
-  const { name, defaultLayout, defaultGroups } = records.setup.decode(value);
+  const { name, defaultLayout, defaultGroups } = tables.setup.decode(value);
   const groups = defaultGroups.map((one) => ({
     id: one.groupId,
     ...(one.sponsorId !== '' && { sponsor_id: one.sponsorId }),
@@ -143,10 +142,10 @@ function setupRows(setup: ServiceLine['setup']): readonly NewEntry[] {
     groupId: one.id,
     sponsorId: one.sponsor_id ?? '',
   }));
-  const value = records.setup.encode({
+  const value = tables.setup.encode({
     name: setup.name,
     defaultLayout: setup.default_layout,
     defaultGroups,
   });
-  return [{ key: serviceKeys.setup(), value }];
+  return [{ key: tables.setup.key(), value }];
 }

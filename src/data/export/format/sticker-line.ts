@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import { toFile } from '../../../chat/records/attached-file.js';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { toFile } from '../../../chat/tables/attached-file.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { attachedFile, describeFile, describedFile } from './file-line.js';
@@ -16,15 +15,15 @@ export const stickerLines = [
 export type StickerLine = z.infer<(typeof stickerLines)[number]>;
 
 export async function* exportStickers(reader: MomentReader, accountId: string): AsyncGenerator<StickerLine> {
-  const [[head] = []] = (await reader.read([{ key: keys.stickerHead(accountId) }])).results;
+  const [[head] = []] = (await reader.read([{ key: tables.stickerHead.key(accountId) }])).results;
   if (!head) return;
   yield {
     type: 'stickers',
     account_id: accountId,
-    notes_seq: records.stickerHead.decode(head.value).notesSeq,
+    notes_seq: tables.stickerHead.decode(head.value).notesSeq,
   };
-  for await (const { value } of reader.entries(keys.stickers(accountId))) {
-    const { file, order } = records.sticker.decode(value);
+  for await (const { value } of reader.entries(tables.sticker.range(accountId))) {
+    const { file, order } = tables.sticker.decode(value);
     yield { type: 'sticker', account_id: accountId, order, file: describeFile(file) };
   }
 }
@@ -32,11 +31,11 @@ export async function* exportStickers(reader: MomentReader, accountId: string): 
 export function stickerRow(line: StickerLine): NewEntry {
   if (line.type === 'stickers')
     return {
-      key: keys.stickerHead(line.account_id),
-      value: records.stickerHead.encode({ notesSeq: line.notes_seq }),
+      key: tables.stickerHead.key(line.account_id),
+      value: tables.stickerHead.encode({ notesSeq: line.notes_seq }),
     };
-  const value = records.sticker.encode({ file: attachedFile(line.file), order: line.order });
-  return { key: keys.sticker(line.account_id, line.file.id), value };
+  const value = tables.sticker.encode({ file: attachedFile(line.file), order: line.order });
+  return { key: tables.sticker.key(line.account_id, line.file.id), value };
 }
 
 /** Undefined if `line` may follow `before`, the account's last line of these types. */

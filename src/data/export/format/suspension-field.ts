@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import type { Suspension } from '../../../chat/context/types.js';
-import { records } from '../../../chat/records/records.js';
-import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import { text, time } from './line-fields.js';
@@ -19,6 +18,6 @@ export function exportSuspension({ provider, cause, createTime }: Suspension): S
 }
 
 export function suspensionRow(accountId: string, field: SuspensionField): NewEntry {
-  const value = records.suspension.encode({ ...field, createTime: Date.parse(field.create_time) });
-  return { key: serviceKeys.suspension(accountId), value };
+  const value = tables.suspension.encode({ ...field, createTime: Date.parse(field.create_time) });
+  return { key: tables.suspension.key(accountId), value };
 }

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { foldUsername } from '../../../chat/people/username.js';
-import { records } from '../../../chat/records/records.js';
-import type { StoredTeamMention, TeamRecord } from '../../../chat/records/team-records.js';
-import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
+import { tables } from '../../../chat/tables/tables.js';
+import type { StoredTeamMention, TeamRecord } from '../../../chat/tables/team-tables.js';
 import { maxMentions } from '../../../model/markup/mentions.js';
 import { maxTeamMembers, maxTeamMentions } from '../../../model/teams.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
@@ -30,7 +29,7 @@ export function exportTeam({ members }: TeamRecord): z.infer<typeof teamField> {
 export function teamRow(reserved: string, field: z.infer<typeof teamField>): NewEntry {
   const name = foldUsername(reserved);
   const members = field.members.map((one) => [one.account_id, one.username, one.source] as const);
-  return { key: serviceKeys.team(name), value: records.team.encode({ name, members }) };
+  return { key: tables.team.key(name), value: tables.team.encode({ name, members }) };
 }
 
 export function exportTeamMentions(teams: readonly StoredTeamMention[]): z.infer<typeof teamMentionsField> {

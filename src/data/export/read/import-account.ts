@@ -1,11 +1,9 @@
 import { encodeEntry, encodeGroupEntry } from '../../../chat/membership/conversation-entries.js';
 import { encodeAccount } from '../../../chat/people/account-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { records } from '../../../chat/records/records.js';
-import { externalIdHash } from '../../../chat/single-sign-on/identities/external-id-hash.js';
-import { keys } from '../../../chat/store-keys/keys.js';
-import { mailKeys } from '../../../chat/store-keys/mail-keys.js';
-import { signInKeys } from '../../../chat/store-keys/sign-in-keys.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { externalIdHash } from '../../../features/single-sign-on/identities/external-id-hash.js';
+import { mailTables } from '../../../features/notifications/email/mail-tables.js';
 import { encodeTask } from '../../../chat/tasks/unfinished-tasks.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { botRows } from '../format/bot-field.js';
@@ -38,14 +36,14 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
     hidesTyping: hides.includes('typing'),
     hidesReading: hides.includes('reading'),
   });
-  const row = { key: keys.account(foldUsername(username)), value: account };
+  const row = { key: tables.account.key(foldUsername(username)), value: account };
   if (state === 'reserved') return line.team ? [row, teamRow(username, line.team)] : [row];
   const rows = [
     row,
-    { key: keys.profile(id), value: records.profile.encode({ username, createTime, state }) },
+    { key: tables.profile.key(id), value: tables.profile.encode({ username, createTime, state }) },
     ...(line.mail ? [mailRow(id, line.mail)] : []),
     ...(line.layout
-      ? [{ key: keys.preferences(id), value: records.preferences.encode({ layout: line.layout }) }]
+      ? [{ key: tables.preferences.key(id), value: tables.preferences.encode({ layout: line.layout }) }]
       : []),
     ...(line.quiet ? [quietRow(id, line.quiet)] : []),
     ...(line.keywords ? [keywordsRow(id, line.keywords)] : []),
@@ -62,11 +60,11 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
 /** The person counts as there, so that nothing is told of the time before the import. */
 function mailRow(accountId: string, mail: NonNullable<LineOf<'account'>['mail']>): NewEntry {
   const { address, with_text: withText, language, secret } = mail;
-  const value = records.mailBox.encode({
+  const value = mailTables.mailBox.encode({
     ...{ address, withText, language, secret },
     ...{ isThere: true, awayTime: 0, toldTime: 0, failures: 0, retryTime: 0 },
   });
-  return { key: mailKeys.box(accountId), value };
+  return { key: mailTables.mailBox.key(accountId), value };
 }
 
 function linkRows(
@@ -75,10 +73,10 @@ function linkRows(
 ): readonly NewEntry[] {
   const hash = externalIdHash('person', issuer, subject);
   const about = { provider, issuer, subject, label, createTime: Date.parse(time) };
-  const value = records.link.encode({ ...about, username: '', admitted: true });
+  const value = tables.link.encode({ ...about, username: '', admitted: true });
   return [
-    { key: signInKeys.person(hash), value: records.outsidePerson.encode({ accountId }) },
-    { key: signInKeys.link(accountId, hash), value },
+    { key: tables.outsidePerson.key(hash), value: tables.outsidePerson.encode({ accountId }) },
+    { key: tables.link.key(accountId, hash), value },
   ];
 }
 
@@ -95,8 +93,8 @@ export function accountPartRows(line: AccountPart): readonly NewEntry[] {
   if (line.type === 'hidden') {
     const own = new Set(line.own);
     return line.seqs.map((seq) => ({
-      key: keys.hidden(id, conversationId, seq),
-      value: records.hidden.encode({ own: own.has(seq) }),
+      key: tables.hidden.key(id, conversationId, seq),
+      value: tables.hidden.encode({ own: own.has(seq) }),
     }));
   }
   const { read_seq: readSeq, notifications } = line;
@@ -114,20 +112,20 @@ export function accountPartRows(line: AccountPart): readonly NewEntry[] {
   };
   if (line.type === 'entry') {
     const value = encodeEntry({ ...common, readOthers: line.read_others, hiddenUnread: line.hidden_unread });
-    return [{ key: keys.entry(id, conversationId), value }];
+    return [{ key: tables.entry.key(id, conversationId), value }];
   }
   const { last_hidden: lastHidden, joined, answers_read: answersRead = 0 } = line;
   const value = encodeGroupEntry({ ...common, lastHidden, joined, answersRead, turn: importedTurn });
-  return [{ key: keys.groupEntry(id, conversationId), value }];
+  return [{ key: tables.groupEntry.key(id, conversationId), value }];
 }
 
 function blockedRows({ account_id: accountId, people }: LineOf<'blocked'>): readonly NewEntry[] {
   const rows = people.map(({ id, time }) => ({
-    key: keys.block(accountId, id),
-    value: records.block.encode({ createTime: Date.parse(time) }),
+    key: tables.block.key(accountId, id),
+    value: tables.block.encode({ createTime: Date.parse(time) }),
   }));
   return [
-    { key: keys.blocking(accountId), value: records.blocking.encode({ count: people.length }) },
+    { key: tables.blocking.key(accountId), value: tables.blocking.encode({ count: people.length }) },
     ...rows,
   ];
 }
@@ -139,5 +137,5 @@ export const importedTurn = 1;
 export function deletionTask(accountId: string, username: string): NewEntry {
   const folded = foldUsername(username);
   const task = { kind: 'delete' as const, folded, keepSession: '', passwordHash: '' };
-  return { key: keys.task(accountId), value: encodeTask(task) };
+  return { key: tables.task.key(accountId), value: encodeTask(task) };
 }

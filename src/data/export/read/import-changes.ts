@@ -1,9 +1,7 @@
 import { plainMessage } from '../../../chat/message-log/message-log.js';
-import { fileWrites } from '../../../chat/records/attached-file.js';
-import type { PinsRecord } from '../../../chat/records/change-records.js';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
-import { urgentKeys } from '../../../chat/store-keys/urgent-keys.js';
+import { fileWrites } from '../../../chat/tables/attached-file.js';
+import type { PinsRecord } from '../../../chat/tables/change-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { storedContent } from '../format/content-field.js';
 import type { ContentField } from '../format/content-field.js';
@@ -22,28 +20,31 @@ export class ImportedChanges {
     const { seq } = line;
     if (line.type === 'version') {
       this.version += 1;
-      const value = records.version.encode({ text: line.text, time: Date.parse(line.time) });
-      return [{ key: keys.version(id, seq, this.version), value }];
+      const value = tables.version.encode({ text: line.text, time: Date.parse(line.time) });
+      return [{ key: tables.version.key(id, seq, this.version), value }];
     }
     if (line.type === 'reaction') {
       const { emoji, order, account_id: accountId, number } = line;
       return [
-        { key: keys.reaction(id, seq, emoji, order, accountId), value: records.reaction.encode({ number }) },
-        { key: keys.reacted(id, accountId, seq, emoji), value: records.reacted.encode({ order }) },
+        {
+          key: tables.reaction.key(id, seq, emoji, order, accountId),
+          value: tables.reaction.encode({ number }),
+        },
+        { key: tables.reacted.key(id, accountId, seq, emoji), value: tables.reacted.encode({ order }) },
       ];
     }
     if (line.type === 'recipients') {
-      const value = records.urgentRecipients.encode({ numbers: line.numbers });
-      return [{ key: urgentKeys.recipients(id, seq, line.step), value }];
+      const value = tables.urgentRecipients.encode({ numbers: line.numbers });
+      return [{ key: tables.urgentRecipients.key(id, seq, line.step), value }];
     }
     if (line.type === 'acknowledgement') {
-      const value = records.acknowledgement.encode({ time: Date.parse(line.time) });
-      return [{ key: urgentKeys.acknowledgement(id, seq, line.number), value }];
+      const value = tables.acknowledgement.encode({ time: Date.parse(line.time) });
+      return [{ key: tables.acknowledgement.key(id, seq, line.number), value }];
     }
     this.version = 0;
     if (line.type === 'held_message') {
-      const value = records.version.encode({ text: line.text, time: Date.parse(line.time) });
-      return [{ key: keys.kept(id, seq), value }, ...fileRows(id, seq, line.file_ids)];
+      const value = tables.version.encode({ text: line.text, time: Date.parse(line.time) });
+      return [{ key: tables.kept.key(id, seq), value }, ...fileRows(id, seq, line.file_ids)];
     }
     const { edits, versions, reactions, pinned } = line;
     if (pinned) {
@@ -54,7 +55,7 @@ export class ImportedChanges {
         times: [...times, Date.parse(pinned.time)],
       };
     }
-    const value = records.annotation.encode({
+    const value = tables.annotation.encode({
       // The new store has a new change log, so nobody can continue from entries in the old one.
       entry: 0,
       versions,
@@ -64,13 +65,13 @@ export class ImportedChanges {
       counts: reactions.map(({ count }) => count),
       optionIds: line.option_ids,
     });
-    return [{ key: keys.annotation(id, seq), value }];
+    return [{ key: tables.annotation.key(id, seq), value }];
   }
 
   /** The rows for all lines. Call this at the end. */
   end(): readonly NewEntry[] {
     if (this.pins.seqs.length === 0) return [];
-    return [{ key: keys.pins(this.id), value: records.pins.encode(this.pins) }];
+    return [{ key: tables.pins.key(this.id), value: tables.pins.encode(this.pins) }];
   }
 }
 

@@ -1,7 +1,6 @@
 import { emptyHead, encodeHead } from '../../../chat/membership/direct-heads.js';
 import { putMessage } from '../../../chat/message-log/message-log.js';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { blocksOf } from '../format/block-line.js';
 import type { ConversationPart, LineOf } from '../format/export-line.js';
@@ -74,16 +73,16 @@ export class ImportedConversation {
     };
     return [
       ...this.changes.end(),
-      { key: keys.info(this.id), value: records.info.encode(info) },
-      { key: keys.head(this.id), value: encodeHead(head) },
+      { key: tables.info.key(this.id), value: tables.info.encode(info) },
+      { key: tables.head.key(this.id), value: encodeHead(head) },
     ];
   }
 }
 
 export function unopenedRow({ id, blocks }: LineOf<'unopened'>): NewEntry {
-  return { key: keys.head(id), value: encodeHead({ ...emptyHead(2), ...blocksOf(blocks) }) };
+  return { key: tables.head.key(id), value: encodeHead({ ...emptyHead(2), ...blocksOf(blocks) }) };
 }
 
 export function deletionRow({ conversation_id: id, number, seqs }: LineOf<'deletion'>): NewEntry {
-  return { key: keys.deletion(id, number), value: records.deletion.encode({ seqs, changed: false }, 1) };
+  return { key: tables.deletion.key(id, number), value: tables.deletion.encode({ seqs, changed: false }, 1) };
 }

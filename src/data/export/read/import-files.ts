@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { blockBytes, hashOf, chunkBytes } from '../../../storage/blobs/blob-store.js';
 import type { Chunk } from '../../../storage/blobs/blob-store.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
@@ -27,7 +26,7 @@ export class ImportedFiles {
     const createTime = Date.parse(line.create_time);
     const before = this.space.get(ownerId) ?? { files: 0, bytes: 0 };
     this.space.set(ownerId, { files: before.files + 1, bytes: before.bytes + size });
-    const file = records.file.encode({
+    const file = tables.file.encode({
       ...{ ownerId, name, type, size, width, height },
       preview: line.preview ?? false,
       state: 'complete',
@@ -37,10 +36,10 @@ export class ImportedFiles {
       useTime: createTime,
       kind: line.kind ?? null,
     });
-    const use = records.fileUse.encode({ time: createTime });
+    const use = tables.fileUse.encode({ time: createTime });
     return [
-      { key: keys.file(id), value: file },
-      ...line.conversation_ids.map((one) => ({ key: keys.fileUse(id, one), value: use })),
+      { key: tables.file.key(id), value: file },
+      ...line.conversation_ids.map((one) => ({ key: tables.fileUse.key(id, one), value: use })),
     ];
   }
 
@@ -55,8 +54,8 @@ export class ImportedFiles {
     if (this.size < chunkBytes && this.done < file.size) return undefined;
     const piece = { name: nameOf(file.id, this.pieces), bytes: this.waiting };
     const row = {
-      key: keys.piece(file.id, this.pieces),
-      value: records.piece.encode({ ...described(piece), time: 0 }),
+      key: tables.piece.key(file.id, this.pieces),
+      value: tables.piece.encode({ ...described(piece), time: 0 }),
     };
     this.pieces += 1;
     [this.size, this.waiting] = [0, []];
@@ -66,7 +65,9 @@ export class ImportedFiles {
   /** What the files of each owner take. Call this at the end. `hasAccount`: whether the export has the account. */
   end(hasAccount: (accountId: string) => boolean): readonly NewEntry[] {
     return [...this.space].flatMap(([ownerId, sum]) =>
-      hasAccount(ownerId) ? [{ key: keys.fileSpace(ownerId), value: records.fileSpace.encode(sum) }] : [],
+      hasAccount(ownerId)
+        ? [{ key: tables.fileSpace.key(ownerId), value: tables.fileSpace.encode(sum) }]
+        : [],
     );
   }
 }

@@ -3,10 +3,10 @@ import { encodeGroup, encodeGroupHead, encodeMember } from '../../../chat/commit
 import { mentionRows } from '../../../chat/message-log/mention-rows.js';
 import { plainMessage, putMessage } from '../../../chat/message-log/message-log.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { GroupHeadRecord } from '../../../chat/records/group-records.js';
-import { isImported } from '../../../chat/records/imported-id.js';
-import { records } from '../../../chat/records/records.js';
-import type { MessageRecord } from '../../../chat/records/records.js';
+import type { GroupHeadRecord } from '../../../chat/tables/group-tables.js';
+import { isImported } from '../../../chat/tables/imported-id.js';
+import type { MessageRecord } from '../../../chat/tables/tables.js';
+import { tables } from '../../../chat/tables/tables.js';
 import {
   blockOf,
   isAside,
@@ -14,8 +14,7 @@ import {
   senderBlock,
   withAside,
   withSender,
-} from '../../../chat/records/sender-blocks.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+} from '../../../chat/tables/sender-blocks.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { ConversationPart, LineOf } from '../format/export-line.js';
 import { isChangeLine } from '../format/export-line.js';
@@ -60,15 +59,15 @@ export class ImportedGroup {
       preview: line.preview ?? false,
       readOnly: line.read_only ?? false,
     });
-    const rows = [{ key: keys.group(id), value }];
+    const rows = [{ key: tables.group.key(id), value }];
     if (line.escalation) {
-      const policy = records.escalationPolicy.encode(storedPolicy(line.escalation));
-      rows.push({ key: keys.escalationPolicy(id), value: policy });
+      const policy = tables.escalationPolicy.encode(storedPolicy(line.escalation));
+      rows.push({ key: tables.escalationPolicy.key(id), value: policy });
     }
     if (handle === '' || line.deleted) return rows;
     // A time that is long past, so that the reservation counts as complete.
-    const reserved = records.handle.encode({ groupId: id, time: 0 });
-    return [...rows, { key: keys.handle(handle.toLowerCase()), value: reserved }];
+    const reserved = tables.handle.encode({ groupId: id, time: 0 });
+    return [...rows, { key: tables.handle.key(handle.toLowerCase()), value: reserved }];
   }
 
   /** Rows for a line after the first one. */
@@ -93,20 +92,23 @@ export class ImportedGroup {
     const { read_before: readBefore = [] } = line;
     const about = { accountId, username, number, role, state };
     const record = { ...about, turn: importedTurn, since, readable, readBefore };
-    const key = keys.member(this.group.id, foldUsername(username));
+    const key = tables.member.key(this.group.id, foldUsername(username));
     return [{ key, value: encodeMember(record) }, this.person(number, accountId, username)];
   }
 
   private person(number: number, accountId: string, username: string): NewEntry {
-    return { key: keys.person(this.group.id, number), value: records.person.encode({ accountId, username }) };
+    return {
+      key: tables.person.key(this.group.id, number),
+      value: tables.person.encode({ accountId, username }),
+    };
   }
 
   private invitation(line: LineOf<'invitation'>): NewEntry {
     const { creator, create_time, expire_time, max_uses: maxUses, uses, readable } = line;
     const createTime = Date.parse(create_time);
     const expireTime = Date.parse(expire_time);
-    const value = records.invitation.encode({ creator, createTime, expireTime, maxUses, uses, readable });
-    return { key: keys.invitation(this.group.id, line.id), value };
+    const value = tables.invitation.encode({ creator, createTime, expireTime, maxUses, uses, readable });
+    return { key: tables.invitation.key(this.group.id, line.id), value };
   }
 
   private message(line: LineOf<'group_message'>): readonly NewEntry[] {
@@ -120,8 +122,8 @@ export class ImportedGroup {
     return [
       ...rows,
       ...Array.from(mentionRows({ sender, mentions, teams }), ([number, row]) => ({
-        key: keys.mention(id, number, line.seq),
-        value: records.mention.encode(row),
+        key: tables.mention.key(id, number, line.seq),
+        value: tables.mention.encode(row),
       })),
       ...fileRows(
         id,
@@ -151,7 +153,7 @@ export class ImportedGroup {
     let senders = withSender(this.head.senders, counts ? sender : 0);
     senders = withAside(senders, isAside(record));
     if (seq % senderBlock === 0) {
-      rows.push({ key: keys.senders(id, blockOf(seq)), value: records.senders.encode({ senders }) });
+      rows.push({ key: tables.senders.key(id, blockOf(seq)), value: tables.senders.encode({ senders }) });
       senders = noSenders;
     }
     const lastMention = about.mentions.length > 0 ? seq : this.head.lastMention;
@@ -162,12 +164,12 @@ export class ImportedGroup {
   private report({ seq, reports }: LineOf<'report'>): NewEntry {
     this.reported.seqs.push(seq);
     this.reported.first.push(reports[0]?.reporter ?? 0);
-    const value = records.report.encode({
+    const value = tables.report.encode({
       reporters: reports.map(({ reporter }) => reporter),
       reasons: reports.map(({ reason }) => reason),
       times: reports.map(({ time }) => Date.parse(time)),
     });
-    return { key: keys.report(this.group.id, seq), value };
+    return { key: tables.report.key(this.group.id, seq), value };
   }
 
   private end({ deletions }: LineOf<'group_head'>): readonly NewEntry[] {
@@ -176,15 +178,15 @@ export class ImportedGroup {
     const reports = reported.seqs.length;
     const closed = this.group.deleted ?? false;
     const head = {
-      key: keys.groupHead(id),
+      key: tables.groupHead.key(id),
       value: encodeGroupHead({ ...this.head, deletions, reports, closed, threadTurn: this.threads.turn }),
     };
     if (reports === 0) return [head];
-    return [{ key: keys.reported(id), value: records.reported.encode(reported) }, head];
+    return [{ key: tables.reported.key(id), value: tables.reported.encode(reported) }, head];
   }
 }
 
 /** The permanent row that keeps a deleted group's id from being used again. */
 export function deletedGroupRow({ id }: LineOf<'deleted_group'>): NewEntry {
-  return { key: keys.groupHead(id), value: encodeGroupHead({ ...emptyGroupHead, closed: true }) };
+  return { key: tables.groupHead.key(id), value: encodeGroupHead({ ...emptyGroupHead, closed: true }) };
 }

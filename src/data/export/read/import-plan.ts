@@ -1,5 +1,4 @@
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { Commits } from '../../store-io/commits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { drillRow } from '../format/drill-line.js';
@@ -75,7 +74,7 @@ export class ImportPlan {
 
   private ownFile({ id, owner_id: ownerId, size }: LineOf<'file'>): readonly NewEntry[] {
     if (!this.accounts.has(ownerId)) return [];
-    return [{ key: keys.ownFile(ownerId, id), value: records.ownFile.encode({ size }) }];
+    return [{ key: tables.ownFile.key(ownerId, id), value: tables.ownFile.encode({ size }) }];
   }
 
   private rowsOf(line: ExportLine): readonly NewEntry[] {

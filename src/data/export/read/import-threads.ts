@@ -1,7 +1,8 @@
-import type { MessageRecord } from '../../../chat/records/records.js';
-import { replyOf, noReplies, tailLength, threadRecords } from '../../../chat/records/thread-records.js';
-import type { ThreadRecord } from '../../../chat/records/thread-records.js';
-import { threadKeys } from '../../../chat/store-keys/thread-keys.js';
+import type { MessageRecord } from '../../../chat/tables/tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { noReplies, replyOf, tailLength, threadTables } from '../../../chat/tables/thread-tables.js';
+import type { ThreadRecord } from '../../../chat/tables/thread-tables.js';
+import { threadKeys } from '../../../chat/tables/thread-keys.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { LineOf } from '../format/export-line.js';
 
@@ -29,7 +30,7 @@ export class ImportedThreads {
       lastMention: mentions.length > 0 ? seq : row.lastMention,
     });
     return [
-      { key: threadKeys.answer(this.id, root, seq), value: threadRecords.answer.encode(replyOf(record)) },
+      { key: tables.answer.key(this.id, root, seq), value: threadTables.answer.encode(replyOf(record)) },
     ];
   }
 
@@ -38,10 +39,10 @@ export class ImportedThreads {
     const { seq: root } = line;
     if (line.type === 'followers') {
       return line.followers.flatMap(([number, since]) => {
-        const value = threadRecords.follow.encode({ since });
+        const value = threadTables.follow.encode({ since });
         return [
-          { key: threadKeys.follow(id, number, root), value },
-          { key: threadKeys.follower(id, root, number), value },
+          { key: tables.follow.key(id, number, root), value },
+          { key: tables.follower.key(id, root, number), value },
         ];
       });
     }
@@ -50,7 +51,7 @@ export class ImportedThreads {
     this.known.delete(root);
     this.turn = Math.max(this.turn, turn, 1);
     if (turn > 0) this.listed.push({ root, turn, last: row.tail.at(-1) ?? root });
-    return [{ key: threadKeys.thread(id, root), value: threadRecords.thread.encode(row) }];
+    return [{ key: tables.thread.key(id, root), value: threadTables.thread.encode(row) }];
   }
 
   /** The rows for all lines. Call this at the end. */
@@ -63,7 +64,7 @@ export class ImportedThreads {
         seq = Math.max(seq, last);
         return {
           key: threadKeys.activity(this.id, turn),
-          value: threadRecords.activity.encode({ root, seq }),
+          value: threadTables.activity.encode({ root, seq }),
         };
       });
   }
@@ -71,7 +72,7 @@ export class ImportedThreads {
 
 export function positionRows(line: LineOf<'thread_positions'>): readonly NewEntry[] {
   return line.positions.map(([root, readSeq]) => ({
-    key: threadKeys.position(line.account_id, line.conversation_id, root),
-    value: threadRecords.position.encode({ readSeq }),
+    key: tables.position.key(line.account_id, line.conversation_id, root),
+    value: threadTables.position.encode({ readSeq }),
   }));
 }

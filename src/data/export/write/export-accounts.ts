@@ -1,13 +1,12 @@
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Sectioned } from '../../../chat/membership/sections.js';
 import { readTeams } from '../../../chat/people/team-lookup.js';
-import { preferencesOf } from '../../../chat/records/preference-records.js';
-import { records } from '../../../chat/records/records.js';
-import type { AccountRecord, EntryRecord } from '../../../chat/records/records.js';
+import { preferencesOf } from '../../../chat/tables/preference-tables.js';
+import type { AccountRecord, EntryRecord } from '../../../chat/tables/tables.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
-import { keys } from '../../../chat/store-keys/keys.js';
-import { mailKeys } from '../../../chat/store-keys/mail-keys.js';
-import { signInKeys } from '../../../chat/store-keys/sign-in-keys.js';
+import { mailTables } from '../../../features/notifications/email/mail-tables.js';
+import { quietTables } from '../../../features/notifications/quiet-hours/quiet-tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { corrupt, isoTime } from '../../store-io/moment-reader.js';
@@ -40,26 +39,26 @@ export async function* exportAccounts(
   const limit = reader.pageSize;
   const breakGlass = version >= 6 ? await exportBreakGlass(reader) : undefined;
   const botOf = await readBots(reader, version >= 6);
-  for await (const { entries } of reader.pages(keys.accounts(), Math.min(together, limit))) {
-    const accounts = entries.map(({ value }) => records.account.decode(value));
+  for await (const { entries } of reader.pages(tables.account.range(), Math.min(together, limit))) {
+    const accounts = entries.map(({ value }) => tables.account.decode(value));
     const { results } = await reader.read(
       accounts.flatMap(({ id }) => {
-        const own = [keys.entries(id), keys.hiddenAll(id), keys.groupEntries(id)];
+        const own = [tables.entry.range(id), tables.hidden.range(id), tables.groupEntry.range(id)];
         return [
-          { key: keys.task(id) },
-          { key: keys.profile(id) },
-          { key: keys.blocking(id) },
-          { key: mailKeys.box(id) },
-          { key: keys.quiet(id) },
-          { key: keys.factors(id) },
-          signInKeys.linksOf(id),
+          { key: tables.task.key(id) },
+          { key: tables.profile.key(id) },
+          { key: tables.blocking.key(id) },
+          { key: mailTables.mailBox.key(id) },
+          { key: quietTables.quiet.key(id) },
+          { key: tables.factors.key(id) },
+          tables.link.range(id),
           ...own.map((range) => ({ ...range, limit })),
         ];
       }),
     );
     const preferences =
       version >= 6 && accounts.length > 0
-        ? (await reader.read(accounts.map(({ id }) => ({ key: keys.preferences(id) })))).results
+        ? (await reader.read(accounts.map(({ id }) => ({ key: tables.preferences.key(id) })))).results
         : [];
     const suspensions = await readSuspensions(reader, version >= 6 ? accounts.map(({ id }) => id) : []);
     const keywords = version >= 6 ? await exportKeywords(reader, accounts) : [];
@@ -86,11 +85,11 @@ export async function* exportAccounts(
         ...(suspension && { suspension: exportSuspension(suspension) }),
         ...(version >= 6 && !line.deleting && (await exportFolders(reader, id))),
       };
-      for await (const entry of reader.entries(keys.entries(id), own)) yield entryLine(id, entry);
-      yield* hiddenLines(id, reader.entries(keys.hiddenAll(id), hidden));
+      for await (const entry of reader.entries(tables.entry.range(id), own)) yield entryLine(id, entry);
+      yield* hiddenLines(id, reader.entries(tables.hidden.range(id), hidden));
       // Version 1 has no groups. If there are none, these are entries of deleted groups.
       if (version === 1) continue;
-      for await (const entry of reader.entries(keys.groupEntries(id), groups)) {
+      for await (const entry of reader.entries(tables.groupEntry.range(id), groups)) {
         const line = groupEntryLine(id, entry);
         yield line;
         if (line.last_hidden > 0) yield* exportHiddenIn(reader, id, line.conversation_id);
@@ -112,7 +111,7 @@ function accountLine(
   [mail, quiet]: readonly (Entry | undefined)[],
   links: readonly Entry[] = [],
 ): LineOf<'account'> {
-  const planned = task !== undefined && records.task.decode(task.value).kind === 'delete';
+  const planned = task !== undefined && tables.task.decode(task.value).kind === 'delete';
   const deleting = planned || state === 'deleting';
   if (!profile && !deleting && state !== 'reserved') throw corrupt(`the account ${username} has no profile`);
   const { silenced, role, picture } = rest;
@@ -142,25 +141,25 @@ function accountLine(
 }
 
 function linkOf({ value }: Entry): NonNullable<LineOf<'account'>['sign_ins']>[number] {
-  const { provider, issuer, subject, label, createTime } = records.link.decode(value);
+  const { provider, issuer, subject, label, createTime } = tables.link.decode(value);
   return { provider, issuer, subject, label, create_time: isoTime(createTime) };
 }
 
 function mailOf({ value }: Entry): Pick<LineOf<'account'>, 'mail'> {
-  const { address, withText, language, secret } = records.mailBox.decode(value);
+  const { address, withText, language, secret } = mailTables.mailBox.decode(value);
   return address === '' ? {} : { mail: { address, with_text: withText, language, secret } };
 }
 
 async function blockedLine(reader: MomentReader, accountId: string): Promise<LineOf<'blocked'>> {
   const people: LineOf<'blocked'>['people'] = [];
-  for await (const { key, value } of reader.entries(keys.blocks(accountId))) {
-    people.push({ id: String(decodeKey(key)[3]), time: isoTime(records.block.decode(value).createTime) });
+  for await (const { key, value } of reader.entries(tables.block.range(accountId))) {
+    people.push({ id: String(decodeKey(key)[3]), time: isoTime(tables.block.decode(value).createTime) });
   }
   return { type: 'blocked', account_id: accountId, people };
 }
 
 function entryLine(accountId: string, { key, value }: Entry): LineOf<'entry'> {
-  const record = records.entry.decode(value);
+  const record = tables.entry.decode(value);
   return {
     type: 'entry',
     account_id: accountId,
@@ -175,7 +174,7 @@ function entryLine(accountId: string, { key, value }: Entry): LineOf<'entry'> {
 }
 
 function groupEntryLine(accountId: string, { key, value }: Entry): LineOf<'group_entry'> {
-  const record = records.groupEntry.decode(value);
+  const record = tables.groupEntry.decode(value);
   return {
     type: 'group_entry',
     account_id: accountId,
@@ -213,8 +212,8 @@ async function* exportHiddenIn(
   accountId: string,
   id: string,
 ): AsyncGenerator<ExportLine> {
-  const start = keys.hidden(accountId, id, 0);
-  const marks = reader.entries({ start, end: keys.hidden(accountId, id, Number.MAX_SAFE_INTEGER) });
+  const start = tables.hidden.key(accountId, id, 0);
+  const marks = reader.entries({ start, end: tables.hidden.key(accountId, id, Number.MAX_SAFE_INTEGER) });
   yield* hiddenLines(accountId, marks, true);
 }
 
@@ -233,7 +232,7 @@ async function* hiddenLines(
       line = { type: 'hidden', account_id: accountId, conversation_id: conversationId, seqs: [], own: [] };
     }
     line.seqs.push(seq);
-    if (records.hidden.decode(value).own) line.own.push(seq);
+    if (tables.hidden.decode(value).own) line.own.push(seq);
   }
   if (line) yield line;
 }

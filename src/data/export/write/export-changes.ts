@@ -1,10 +1,9 @@
 import { decodeMessage } from '../../../chat/message-log/message-log.js';
-import { records } from '../../../chat/records/records.js';
-import type { MessageRecord } from '../../../chat/records/records.js';
+import type { MessageRecord } from '../../../chat/tables/tables.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList, IsHeld } from '../../../chat/service/legal-hold-list.js';
-import { keys, latestFirst } from '../../../chat/store-keys/keys.js';
-import { ownersStep } from '../../../chat/records/urgent-records.js';
-import { urgentKeys } from '../../../chat/store-keys/urgent-keys.js';
+import { latestFirst } from '../../../chat/tables/key-ranges.js';
+import { ownersStep } from '../../../chat/tables/urgent-tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -15,14 +14,14 @@ import { describeFile } from '../format/file-line.js';
 
 /** Exports the changes to a conversation's messages, message by message. */
 export async function* exportChanges(reader: MomentReader, id: string): AsyncGenerator<ChangeLine> {
-  const [[stored] = []] = (await reader.read([{ key: keys.pins(id) }])).results;
-  const pins = stored && records.pins.decode(stored.value);
-  const versions = new BySeq(reader.entries(keys.allVersions(id)));
-  const reactions = new BySeq(reader.entries(keys.allReactions(id)));
+  const [[stored] = []] = (await reader.read([{ key: tables.pins.key(id) }])).results;
+  const pins = stored && tables.pins.decode(stored.value);
+  const versions = new BySeq(reader.entries(tables.version.range(id)));
+  const reactions = new BySeq(reader.entries(tables.reaction.range(id)));
   const common = { conversation_id: id };
-  for await (const { key, value } of reader.entries(keys.annotations(id))) {
+  for await (const { key, value } of reader.entries(tables.annotation.range(id))) {
     const seq = Number(decodeKey(key)[3]);
-    const annotation = records.annotation.decode(value);
+    const annotation = tables.annotation.decode(value);
     const at = pins?.seqs.indexOf(seq) ?? -1;
     yield {
       type: 'changed_message',
@@ -37,12 +36,12 @@ export async function* exportChanges(reader: MomentReader, id: string): AsyncGen
       }),
     };
     for await (const entry of versions.of(seq)) {
-      const { text, time } = records.version.decode(entry.value);
+      const { text, time } = tables.version.decode(entry.value);
       yield { type: 'version', ...common, seq, text, time: isoTime(time) };
     }
     for await (const entry of reactions.of(seq)) {
       const [, , , , emoji, order, accountId] = decodeKey(entry.key);
-      const { number } = records.reaction.decode(entry.value);
+      const { number } = tables.reaction.decode(entry.value);
       const reaction = { emoji: String(emoji), order: Number(order), account_id: String(accountId), number };
       yield { type: 'reaction', ...common, seq, ...reaction };
     }
@@ -52,14 +51,14 @@ export async function* exportChanges(reader: MomentReader, id: string): AsyncGen
 
 async function* urgentLines(reader: MomentReader, id: string, seq: number): AsyncGenerator<ChangeLine> {
   const common = { conversation_id: id, seq };
-  for await (const { key, value } of reader.entries(urgentKeys.recipientsOf(id, seq))) {
-    const { numbers } = records.urgentRecipients.decode(value);
+  for await (const { key, value } of reader.entries(tables.urgentRecipients.range(id, seq))) {
+    const { numbers } = tables.urgentRecipients.decode(value);
     const step = Number(decodeKey(key)[4]);
     // The fallback to the owners belongs to the timeline, which exports leave out.
     if (step !== ownersStep) yield { type: 'recipients', ...common, step, numbers: [...numbers] };
   }
-  for await (const { key, value } of reader.entries(urgentKeys.acknowledgementsOf(id, seq))) {
-    const { time } = records.acknowledgement.decode(value);
+  for await (const { key, value } of reader.entries(tables.acknowledgement.range(id, seq))) {
+    const { time } = tables.acknowledgement.decode(value);
     yield { type: 'acknowledgement', ...common, number: Number(decodeKey(key)[4]), time: isoTime(time) };
   }
 }
@@ -72,15 +71,15 @@ export async function* exportHeld(
 ): AsyncGenerator<ChangeLine> {
   let isHeld: IsHeld | undefined;
   let isFirst = true;
-  for await (const { key, value } of reader.entries(keys.allKept(id))) {
+  for await (const { key, value } of reader.entries(tables.kept.range(id))) {
     if (isFirst) isHeld = await holds.inConversation(reader, id);
     isFirst = false;
     if (!isHeld) return;
     const seq = Number(decodeKey(key)[3]);
     const { results } = await reader.read([
-      { key: keys.message(id, seq) },
-      keys.versions(id, seq),
-      { key: keys.filesOfMessage(id, latestFirst(seq)) },
+      { key: tables.message.key(id, seq) },
+      tables.version.range(id, seq),
+      { key: tables.filesOfMessage.key(id, latestFirst(seq)) },
     ]);
     const [[message] = [], earlier = [], [files] = []] = results;
     const record = message && decodeMessage(message).record;
@@ -88,12 +87,12 @@ export async function* exportHeld(
     // but which are not erased yet.
     if (record?.text !== null || !isHeld(record.sender)) continue;
     const common = { conversation_id: id, seq };
-    const { text, time } = records.version.decode(value);
-    const fileIds = files && { file_ids: [...records.filesOfMessage.decode(files.value).fileIds] };
+    const { text, time } = tables.version.decode(value);
+    const fileIds = files && { file_ids: [...tables.filesOfMessage.decode(files.value).fileIds] };
     const held = { text, time: isoTime(time), versions: earlier.length, ...fileIds };
     yield { type: 'held_message', ...common, ...held };
     for (const version of earlier) {
-      const former = records.version.decode(version.value);
+      const former = tables.version.decode(version.value);
       yield { type: 'version', ...common, text: former.text, time: isoTime(former.time) };
     }
     yield* urgentLines(reader, id, seq);

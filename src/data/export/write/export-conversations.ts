@@ -1,8 +1,8 @@
 import { isGroupId } from '../../../chat/context/ids.js';
 import { decodeDirect } from '../../../chat/membership/direct-records.js';
-import { records } from '../../../chat/records/records.js';
+import { partitions } from '../../../chat/tables/partitions.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
-import { keys } from '../../../chat/store-keys/keys.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { corrupt, isoTime } from '../../store-io/moment-reader.js';
@@ -23,7 +23,7 @@ export async function* exportConversations(
   ending: ReadonlySet<string>,
   holds: LegalHoldList,
 ): AsyncGenerator<ExportLine> {
-  const { end, start: first } = keys.conversations();
+  const { end, start: first } = partitions.conversation.all();
   for (let start = first; ;) {
     const { entries, revision } = await reader.page({ start, end });
     const found = byConversation(entries);
@@ -37,7 +37,7 @@ export async function* exportConversations(
       // In version 1, all groups are deleted ones, and their accounts are gone as well.
       else if (version > 1) yield* exportGroup(source, id, ending.has(id), holds);
     }
-    start = keys.conversation(last).end;
+    start = partitions.conversation.of(last).end;
   }
 }
 
@@ -58,9 +58,9 @@ async function* exportConversation(
   id: string,
   holds: LegalHoldList,
 ): AsyncGenerator<ExportLine> {
-  const { results } = await reader.read([{ key: keys.info(id) }, { key: keys.head(id) }]);
+  const { results } = await reader.read([{ key: tables.info.key(id) }, { key: tables.head.key(id) }]);
   const [info, stored] = [results[0]?.[0], results[1]?.[0]];
-  const only = !info && stored && records.head.decode(stored.value);
+  const only = !info && stored && tables.head.decode(stored.value);
   if (only && !only.closed && only.blockers.length > 0)
     yield { type: 'unopened', id, blocks: blocksIn(only) };
   const state = decodeDirect(info, stored);

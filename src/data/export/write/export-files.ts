@@ -1,8 +1,8 @@
-import { contentOf } from '../../../chat/files/stored-file.js';
-import { toAttached } from '../../../chat/records/attached-file.js';
-import { records } from '../../../chat/records/records.js';
-import { keys } from '../../../chat/store-keys/keys.js';
+import { toAttached } from '../../../chat/tables/attached-file.js';
+import { partitions } from '../../../chat/tables/partitions.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
+import { contentOf } from '../../../storage/blobs/read-content.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -19,7 +19,7 @@ export async function* exportFiles(
   for await (const { id, rows } of files(reader)) {
     const of = (kind: string) => rows.filter(({ key }) => decodeKey(key)[2] === kind);
     const [row] = of('i');
-    const record = row && records.file.decode(row.value);
+    const record = row && tables.file.decode(row.value);
     const uses = of('u').map(({ key }) => String(decodeKey(key)[3]));
     // It is being uploaded, or was never sent.
     if (record?.state !== 'complete' || uses.length === 0) continue;
@@ -33,7 +33,7 @@ export async function* exportFiles(
       ...(reach && { reach }),
       conversation_ids: uses,
     };
-    const pieces = of('p').map(({ value }) => records.piece.decode(value));
+    const pieces = of('p').map(({ value }) => tables.piece.decode(value));
     if (size > 0) yield* contentLines(id, contents && contentOf(contents, pieces)(0, size));
   }
 }
@@ -68,7 +68,7 @@ async function* files(
 ): AsyncGenerator<{ readonly id: string; readonly rows: readonly Entry[] }> {
   let id: string | undefined;
   let rows: Entry[] = [];
-  for await (const entry of reader.entries(keys.files())) {
+  for await (const entry of reader.entries(partitions.file.all())) {
     const next = String(decodeKey(entry.key)[1]);
     if (id !== undefined && next !== id) {
       yield { id, rows };

@@ -1,8 +1,7 @@
 import type { StoredMessage } from '../../../chat/message-log/message-log.js';
-import type { MemberRecord } from '../../../chat/records/group-records.js';
-import { records } from '../../../chat/records/records.js';
+import type { MemberRecord } from '../../../chat/tables/group-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
-import { keys } from '../../../chat/store-keys/keys.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { isoTime } from '../../store-io/moment-reader.js';
@@ -22,36 +21,36 @@ export async function* exportGroup(
   holds: LegalHoldList,
 ): AsyncGenerator<ExportLine> {
   const { results } = await reader.read([
-    { key: keys.group(id) },
-    { key: keys.groupHead(id) },
-    { key: keys.escalationPolicy(id) },
+    { key: tables.group.key(id) },
+    { key: tables.groupHead.key(id) },
+    { key: tables.escalationPolicy.key(id) },
   ]);
   const [stored, storedHead, policy] = results.map(([entry]) => entry);
-  const head = storedHead && records.groupHead.decode(storedHead.value);
+  const head = storedHead && tables.groupHead.decode(storedHead.value);
   const deleted = ending || head?.closed === true;
   if (!stored || !head || (deleted && !(await holds.inConversation(reader, id)))) {
     yield { type: 'deleted_group', id };
     return;
   }
-  const line = groupLine(id, records.group.decode(stored.value), head.lastNumber);
-  if (policy) line.escalation = describePolicy(records.escalationPolicy.decode(policy.value));
+  const line = groupLine(id, tables.group.decode(stored.value), head.lastNumber);
+  if (policy) line.escalation = describePolicy(tables.escalationPolicy.decode(policy.value));
   yield deleted ? { ...line, deleted } : line;
   let memberCount = 0;
   const numbers = new Uint8Array(head.lastNumber + 1);
-  for await (const { value } of reader.entries(keys.members(id))) {
-    const member = records.member.decode(value);
+  for await (const { value } of reader.entries(tables.member.range(id))) {
+    const member = tables.member.decode(value);
     numbers[member.number] = 1;
     if (member.state === 'in') memberCount += 1;
     yield memberLine(id, member);
   }
-  for await (const { key, value } of reader.entries(keys.people(id))) {
+  for await (const { key, value } of reader.entries(tables.person.range(id))) {
     const number = Number(decodeKey(key)[3]);
-    const { accountId } = records.person.decode(value);
+    const { accountId } = tables.person.decode(value);
     if (!numbers[number])
       yield { type: 'deleted_member', conversation_id: id, number, account_id: accountId };
   }
   let invitations = 0;
-  for await (const { key, value } of reader.entries(keys.invitations(id))) {
+  for await (const { key, value } of reader.entries(tables.invitation.range(id))) {
     invitations += 1;
     yield invitationLine(id, String(decodeKey(key)[3]), value);
   }
@@ -62,7 +61,7 @@ export async function* exportGroup(
   yield* exportHeld(reader, id, holds);
   if (head.threadTurn > 0) yield* exportThreads(reader, id, (number) => numbers[number] === 1);
   if (head.reports > 0) {
-    for await (const entry of reader.entries(keys.reports(id))) yield reportLine(id, entry);
+    for await (const entry of reader.entries(tables.report.range(id))) yield reportLine(id, entry);
   }
   const deletions = yield* deletionLines(reader, id, head.deletions);
   yield {
@@ -78,7 +77,7 @@ export async function* exportGroup(
 
 function groupLine(
   id: string,
-  group: ReturnType<typeof records.group.decode>,
+  group: ReturnType<typeof tables.group.decode>,
   lastNumber: number,
 ): LineOf<'group'> {
   const { title, topic, handle, join, posting, adding, owners, moderators, newcomers } = group;
@@ -125,7 +124,7 @@ function memberLine(id: string, member: MemberRecord): LineOf<'member'> {
 }
 
 function invitationLine(id: string, invitationId: string, value: Uint8Array): LineOf<'invitation'> {
-  const { creator, createTime, expireTime, maxUses, uses, readable } = records.invitation.decode(value);
+  const { creator, createTime, expireTime, maxUses, uses, readable } = tables.invitation.decode(value);
   return {
     type: 'invitation',
     conversation_id: id,
@@ -140,7 +139,7 @@ function invitationLine(id: string, invitationId: string, value: Uint8Array): Li
 }
 
 function reportLine(id: string, { key, value }: Entry): LineOf<'report'> {
-  const { reporters, reasons, times } = records.report.decode(value);
+  const { reporters, reasons, times } = tables.report.decode(value);
   const reports = reporters.map((reporter, i) => ({
     reporter,
     reason: reasons[i] ?? '',

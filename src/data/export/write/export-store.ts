@@ -1,12 +1,11 @@
 import type { Time } from '../../../chat/context/types.js';
 import { PackFiles } from '../../../chat/packs/pack-files.js';
-import { packKeys } from '../../../chat/packs/pack-keys.js';
-import { packRecords } from '../../../chat/packs/pack-records.js';
-import { records } from '../../../chat/records/records.js';
+import { packTables } from '../../../chat/packs/pack-tables.js';
+import { partitions } from '../../../chat/tables/partitions.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { keys } from '../../../chat/store-keys/keys.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../../storage/blobs/no-blobs.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
@@ -78,12 +77,12 @@ export async function* exportStore(
  */
 async function endingGroups(reader: MomentReader): Promise<ReadonlySet<string>> {
   const ending = new Set<string>();
-  for await (const { key, value } of reader.entries(keys.tasks())) {
-    const { kind, accountId, folded } = records.task.decode(value);
+  for await (const { key, value } of reader.entries(tables.task.range())) {
+    const { kind, accountId, folded } = tables.task.decode(value);
     if (kind !== 'deleteGroup') continue;
     const id = String(decodeKey(key)[1]);
-    const [row] = (await reader.read([{ key: keys.member(id, folded) }])).results;
-    const member = row?.[0] && records.member.decode(row[0].value);
+    const [row] = (await reader.read([{ key: tables.member.key(id, folded) }])).results;
+    const member = row?.[0] && tables.member.decode(row[0].value);
     const owns = member?.accountId === accountId && member.state === 'in' && member.role === 'owner';
     if (owns) ending.add(id);
   }
@@ -92,12 +91,12 @@ async function endingGroups(reader: MomentReader): Promise<ReadonlySet<string>> 
 
 /** Approximate number of packed messages, which `estimateLines` does not count. */
 export async function estimatePacked(moment: Pick<Moment, 'read'>): Promise<number> {
-  return (await readRecord(moment, packKeys.totals(), packRecords.totals))?.record.messages ?? 0;
+  return (await readRecord(moment, packTables.totals.key(), packTables.totals))?.record.messages ?? 0;
 }
 
 /** Approximate number of lines of an export, for showing progress. */
 export async function estimateLines(moment: Pick<Moment, 'count'>): Promise<number> {
-  const ranges = [keys.accounts(), keys.users(), keys.conversations()];
+  const ranges = [tables.account.range(), partitions.user.all(), partitions.conversation.all()];
   const counts = await Promise.all(ranges.map((range) => moment.count(range)));
   return counts.reduce((sum, count) => sum + count, 0);
 }

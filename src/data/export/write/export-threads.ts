@@ -1,7 +1,8 @@
 import { readAllPositions } from '../../../chat/message-log/thread-positions.js';
-import type { MessageRecord } from '../../../chat/records/records.js';
-import { threadRecords } from '../../../chat/records/thread-records.js';
-import { threadKeys } from '../../../chat/store-keys/thread-keys.js';
+import type { MessageRecord } from '../../../chat/tables/tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { threadTables } from '../../../chat/tables/thread-tables.js';
+import { threadKeys } from '../../../chat/tables/thread-keys.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -24,19 +25,19 @@ export async function* exportThreads(
   isKnown: (number: number) => boolean,
 ): AsyncGenerator<LineOf<'thread' | 'followers'>> {
   for await (const { key, value } of reader.entries(threadKeys.threads(id, 0, Number.MAX_SAFE_INTEGER))) {
-    const { turn, time, seeded } = threadRecords.thread.decode(value);
+    const { turn, time, seeded } = threadTables.thread.decode(value);
     const seq = Number(decodeKey(key)[3]);
     yield { type: 'thread', conversation_id: id, seq, turn, time: isoTime(time), seeded };
   }
   let line: LineOf<'followers'> | undefined;
-  for await (const { key, value } of reader.entries(threadKeys.allFollowers(id))) {
+  for await (const { key, value } of reader.entries(tables.follower.range(id))) {
     const [seq = 0, number = 0] = decodeKey(key).slice(3).map(Number);
     if (!isKnown(number)) continue;
     if (line?.seq !== seq || line.followers.length === threadsTogether) {
       if (line) yield line;
       line = { type: 'followers', conversation_id: id, seq, followers: [] };
     }
-    line.followers.push([number, threadRecords.follow.decode(value).since]);
+    line.followers.push([number, threadTables.follow.decode(value).since]);
   }
   if (line) yield line;
 }

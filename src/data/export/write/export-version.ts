@@ -1,16 +1,12 @@
 import { isTeamReservation } from '../../../chat/people/team-reservation.js';
-import { importKeys } from '../../../chat/records/import-records.js';
-import { preferencesOf } from '../../../chat/records/preference-records.js';
-import { records } from '../../../chat/records/records.js';
-import { isExtendedId } from '../../../chat/scheduled-messages/scheduled-id.js';
-import { botKeys } from '../../../chat/store-keys/bot-keys.js';
-import { breakGlassKeys } from '../../../chat/store-keys/break-glass-keys.js';
-import { emojiUse } from '../../../chat/store-keys/emoji-keys.js';
-import { keys } from '../../../chat/store-keys/keys.js';
-import { mailKeys } from '../../../chat/store-keys/mail-keys.js';
-import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
-import { signInKeys } from '../../../chat/store-keys/sign-in-keys.js';
-import { urgentKeys } from '../../../chat/store-keys/urgent-keys.js';
+import { emojiUse } from '../../../chat/tables/emoji-tables.js';
+import { partitions } from '../../../chat/tables/partitions.js';
+import { preferencesOf } from '../../../chat/tables/preference-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { isExtendedId } from '../../../features/scheduled-messages/scheduled-id.js';
+import { importTables } from '../../../features/imports/tables.js';
+import { mailTables } from '../../../features/notifications/email/mail-tables.js';
+import { quietTables } from '../../../features/notifications/quiet-hours/quiet-tables.js';
 import { isBot } from '../../../model/bots.js';
 import { nameInShortcode } from '../../../model/custom-emoji.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
@@ -30,19 +26,19 @@ import { readServiceLine } from '../format/service-line.js';
 export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if (await hasVersion7Bot(reader)) return 7;
   if (await hasEmailDrill(reader)) return 7;
-  if ((await reader.page(breakGlassKeys.grants(), 1)).entries.length > 0) return 6;
-  if ((await reader.page(breakGlassKeys.refusals(), 1)).entries.length > 0) return 6;
-  if ((await reader.page(serviceKeys.suspensions(), 1)).entries.length > 0) return 6;
-  if ((await reader.page(serviceKeys.teams(), 1)).entries.length > 0) return 6;
+  if ((await reader.page(tables.breakGlassGrant.range(), 1)).entries.length > 0) return 6;
+  if ((await reader.page(tables.providerRefusal.range(), 1)).entries.length > 0) return 6;
+  if ((await reader.page(tables.suspension.range(), 1)).entries.length > 0) return 6;
+  if ((await reader.page(tables.team.range(), 1)).entries.length > 0) return 6;
   if (!(await exportDrills(reader).next()).done || (await hasVersion6Bot(reader))) return 6;
   if (await hasVersion6File(reader)) return 6;
-  if ((await reader.read([{ key: serviceKeys.setup() }])).results[0]?.[0]) return 6;
-  const hasMail = (await reader.page(mailKeys.boxes(), 1)).entries.length > 0;
-  const hasLinks = (await reader.page(signInKeys.links(), 1)).entries.length > 0;
+  if ((await reader.read([{ key: tables.setup.key() }])).results[0]?.[0]) return 6;
+  const hasMail = (await reader.page(mailTables.mailBox.range(), 1)).entries.length > 0;
+  const hasLinks = (await reader.page(tables.link.range(), 1)).entries.length > 0;
   let version: FormatVersion = hasMail || hasLinks || (await readServiceLine(reader)) ? 3 : 1;
-  if ((await reader.page(importKeys.people(), 1)).entries.length > 0) version = 4;
+  if ((await reader.page(importTables.importedPerson.range(), 1)).entries.length > 0) version = 4;
   const seen = new Set<string>();
-  for (const range of [keys.accounts(), keys.users()]) {
+  for (const range of [tables.account.range(), partitions.user.all()]) {
     for await (const { entries } of reader.pages(range)) {
       for (const entry of entries) version = later(version, versionOfEntry(entry));
       if (version < 6) version = later(version, await versionOfChanges(reader, entries, seen));
@@ -58,7 +54,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   const [partition, , kind, id] = decodeKey(key);
   if (partition === 'a') {
     const { displayName, status, state, silenced, role, passwordHash, ...rest } =
-      records.account.decode(value);
+      tables.account.decode(value);
     if (isTeamReservation({ ...rest, state })) return 6;
     if (isBot(rest.username)) return 4;
     const isPlain = state === 'deleting' || (state === 'active' && passwordHash !== '');
@@ -68,7 +64,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   }
   // These rows remain after the last block has ended, because hidden messages stay hidden.
   if (kind === 'bn' || kind === 'dn' || kind === 'kn') return 3;
-  if (kind === 'q') return records.quiet.decode(value).urgent ? 6 : 3;
+  if (kind === 'q') return quietTables.quiet.decode(value).urgent ? 6 : 3;
   if (kind === 'pf') return preferencesOf({ value }).layout ? 6 : 1;
   if (kind === 'y') return factorsOf({ key, value, revision: 0 }) ? 3 : 1;
   if (kind === 'tp' || kind === 'tm') return 4;
@@ -76,13 +72,13 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   if (kind === 'lf') return 6;
   if (kind === 'o') return isExtendedId(String(id)) ? 6 : 5;
   if (kind === 'g') {
-    const { marked, answersRead, section, unreadFrom } = records.groupEntry.decode(value);
+    const { marked, answersRead, section, unreadFrom } = tables.groupEntry.decode(value);
     if (unreadFrom) return 6;
     if (section !== 'main') return 5;
     return answersRead > 0 ? 4 : marked === 'unread' ? 3 : 1;
   }
   if (kind !== 'c') return 1;
-  const { marked, notifications, section, unreadFrom } = records.entry.decode(value);
+  const { marked, notifications, section, unreadFrom } = tables.entry.decode(value);
   if (unreadFrom) return 6;
   if (section !== 'main') return 5;
   return marked === 'unread' ? 3 : notifications !== '' ? 2 : 1;
@@ -106,13 +102,13 @@ async function versionOfChanges(
   }
   if (ids.length === 0) return 1;
   // A deleted message under a legal hold has recipients, but no annotation.
-  const urgent = await reader.read(ids.map((id) => ({ ...urgentKeys.allRecipients(id), limit: 1 })));
+  const urgent = await reader.read(ids.map((id) => ({ ...tables.urgentRecipients.range(id), limit: 1 })));
   if (urgent.results.flat().length > 0) return 6;
-  const { results } = await reader.read(ids.map((id) => ({ ...keys.annotations(id), limit: 1 })));
+  const { results } = await reader.read(ids.map((id) => ({ ...tables.annotation.range(id), limit: 1 })));
   const changed = ids.filter((_, i) => results[i]?.[0]);
   for (const id of changed)
-    for await (const { value } of reader.entries(keys.annotations(id))) {
-      const { optionIds, emojis } = records.annotation.decode(value);
+    for await (const { value } of reader.entries(tables.annotation.range(id))) {
+      const { optionIds, emojis } = tables.annotation.decode(value);
       if (optionIds || emojis.some((emoji) => nameInShortcode(emoji) !== undefined)) return 6;
     }
   return changed.length > 0 ? 3 : 1;
@@ -120,26 +116,26 @@ async function versionOfChanges(
 
 async function hasVersion7Bot(reader: MomentReader): Promise<boolean> {
   const botOf = await readBots(reader);
-  for await (const { value } of reader.entries(botKeys.bots()))
-    if (botNeedsVersion7(await botOf(records.bot.decode(value).accountId))) return true;
+  for await (const { value } of reader.entries(tables.bot.range()))
+    if (botNeedsVersion7(await botOf(tables.bot.decode(value).accountId))) return true;
   return false;
 }
 
 async function hasVersion6Bot(reader: MomentReader): Promise<boolean> {
   const botOf = await readBots(reader);
-  for await (const { value } of reader.entries(botKeys.bots())) {
-    const { accountId } = records.bot.decode(value);
+  for await (const { value } of reader.entries(tables.bot.range())) {
+    const { accountId } = tables.bot.decode(value);
     if (botNeedsVersion6(await botOf(accountId))) return true;
     // Older programs would show its direct conversations to all its tokens.
-    if ((await reader.page(keys.entries(accountId), 1)).entries.length > 0) return true;
+    if ((await reader.page(tables.entry.range(accountId), 1)).entries.length > 0) return true;
   }
   return false;
 }
 
 async function hasVersion6File(reader: MomentReader): Promise<boolean> {
-  for await (const { key, value } of reader.entries(keys.files())) {
+  for await (const { key, value } of reader.entries(partitions.file.all())) {
     const [, , kind, use] = decodeKey(key);
-    const file = kind === 'i' ? records.file.decode(value) : undefined;
+    const file = kind === 'i' ? tables.file.decode(value) : undefined;
     if (use === emojiUse || (file?.kind ?? file?.reach) !== undefined) return true;
   }
   return false;
@@ -149,19 +145,19 @@ async function hasVersion6File(reader: MomentReader): Promise<boolean> {
 async function versionOfGroups(reader: MomentReader, entries: readonly Entry[]): Promise<FormatVersion> {
   const groups = new Set(entries.flatMap(groupOf));
   if (groups.size === 0) return 1;
-  const { results } = await reader.read([...groups].map((id) => ({ key: keys.groupHead(id) })));
-  const heads = results.flatMap(([head]) => (head ? [records.groupHead.decode(head.value)] : []));
-  const settings = await reader.read([...groups].map((id) => ({ key: keys.group(id) })));
-  const found = settings.results.flat().map(({ value }) => records.group.decode(value));
+  const { results } = await reader.read([...groups].map((id) => ({ key: tables.groupHead.key(id) })));
+  const heads = results.flatMap(([head]) => (head ? [tables.groupHead.decode(head.value)] : []));
+  const settings = await reader.read([...groups].map((id) => ({ key: tables.group.key(id) })));
+  const found = settings.results.flat().map(({ value }) => tables.group.decode(value));
   if (found.some(({ preview, readOnly }) => preview || readOnly)) return 6;
   if (heads.some(({ hasTeams }) => hasTeams)) return 6;
-  const policies = await reader.read([...groups].map((id) => ({ key: keys.escalationPolicy(id) })));
+  const policies = await reader.read([...groups].map((id) => ({ key: tables.escalationPolicy.key(id) })));
   if (policies.results.flat().length > 0) return 6;
   if (heads.some(({ threadTurn }) => threadTurn > 0)) return 4;
   if (found.some(({ topics }) => topics)) return 4;
   if (heads.some(({ reports }) => reports > 0)) return 3;
   const isNew = settings.results.some(([entry]) => {
-    const group = entry && records.group.decode(entry.value);
+    const group = entry && tables.group.decode(entry.value);
     return group && (group.readersFrom > 0 || group.retentionDays > 0 || group.picture !== '');
   });
   if (isNew) return 3;

@@ -1,7 +1,6 @@
-import { records } from '../../../chat/records/records.js';
-import { serviceRecords } from '../../../chat/records/service-records.js';
-import { pushKeys } from '../../../chat/store-keys/push-keys.js';
-import { serviceKeys } from '../../../chat/store-keys/service-keys.js';
+import { pushTables } from '../../../features/notifications/push/push-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { serviceTables } from '../../../chat/tables/service-tables.js';
 import { dataPrefix } from '../../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../../storage/etcd/keyspace.js';
 import { limits } from '../../../storage/kv/limits.js';
@@ -39,8 +38,8 @@ async function readSingle(folder: string): Promise<StoredFacts> {
   const moment = await LmdbMoment.open(folder);
   try {
     const { results } = await moment.read([
-      { key: serviceKeys.backup() },
-      pushKeys.subscriptions(),
+      { key: tables.backup.key() },
+      pushTables.pushSubscription.range(),
       { key: scheduleKey },
     ]);
     const facts = decode(results[0] ?? [], results[1] ?? [], results[2] ?? []);
@@ -61,8 +60,8 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
     const directory = new NodeDirectory(client);
     const local = { serializable: true, limit: BigInt(limits.readEntries) };
     const [backup, subscriptions, schedule] = await Promise.all([
-      client.range({ key: keyspace.toEtcd(serviceKeys.backup()), ...local }, { deadline }),
-      client.range({ ...keyspace.rangeToEtcd(pushKeys.subscriptions()), ...local }, { deadline }),
+      client.range({ key: keyspace.toEtcd(tables.backup.key()), ...local }, { deadline }),
+      client.range({ ...keyspace.rangeToEtcd(pushTables.pushSubscription.range()), ...local }, { deadline }),
       client.range({ key: keyspace.toEtcd(scheduleKey), ...local }, { deadline }),
       directory.refresh(),
     ]);
@@ -75,11 +74,11 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
 function decode([backup]: Values, subscriptions: Values, [schedule]: Values): Omit<StoredFacts, 'nodes'> {
   const counts = new Map<string, number>();
   for (const { value } of subscriptions) {
-    const { origin } = new URL(records.pushSubscription.decode(value).endpoint);
+    const { origin } = new URL(pushTables.pushSubscription.decode(value).endpoint);
     counts.set(origin, (counts.get(origin) ?? 0) + 1);
   }
   return {
-    lastBackup: backup && serviceRecords.backup.decode(backup.value).time,
+    lastBackup: backup && serviceTables.backup.decode(backup.value).time,
     backupSchedule: schedule && scheduleRecord.decode(schedule.value),
     pushOrigins: [...counts].sort(([, a], [, b]) => b - a).map(([origin]) => origin),
   };

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import type { WebSocket } from 'ws';
-import type { EventQueue } from '../../../chat/bots/event-queue/event-queue.js';
+import type { EventQueue } from '../../../features/bots/event-queue/event-queue.js';
 import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import type { QueuedEventRecord } from '../../../chat/records/bot-event-records.js';
-import { fieldsOf } from '../../../chat/records/stored-content.js';
+import type { QueuedEventRecord } from '../../../features/bots/event-queue/bot-event-tables.js';
+import { fieldsOf } from '../../../chat/tables/stored-content.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import { congestedBytes, silenceTimeout } from '../../exchange/exchange-limits.js';
 import { MeteredWebSocket, normalClosure } from '../../exchange/metered-websocket.js';

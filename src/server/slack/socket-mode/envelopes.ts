@@ -1,7 +1,7 @@
-import type { BotEvent } from '../../../chat/bots/event-queue/event-queue.js';
-import { commandIn } from '../../../chat/bots/outgoing-hooks/hook-events.js';
-import type { Chat } from '../../../chat/chat.js';
+import type { BotEvent } from '../../../features/bots/event-queue/event-queue.js';
+import { commandIn } from '../../../features/bots/outgoing-hooks/hook-events.js';
 import type { Caller, Conversation, Message } from '../../../chat/context/types.js';
+import type { Chat } from '../../../features/create-chat.js';
 import type { ButtonPress } from '../../../model/content/interactions.js';
 import { loadNameOfEmoji } from '../../../model/slack/emoji-names.js';
 import type { NameOfEmoji } from '../../../model/slack/emoji-names.js';

@@ -1,8 +1,8 @@
-import type { BotEvent } from '../../../chat/bots/event-queue/event-queue.js';
-import { replyId } from '../../../chat/bots/interactions/ephemeral-replies.js';
-import type { Chat } from '../../../chat/chat.js';
+import type { BotEvent } from '../../../features/bots/event-queue/event-queue.js';
+import { replyId } from '../../../features/bots/interactions/ephemeral-replies.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { Chat } from '../../../features/create-chat.js';
 import { requireScope } from '../../auth/bot-scopes.js';
 import { argumentsOf, isSet } from '../arguments.js';
 import { countPost, deleteMessage, postEphemeral, postMessage, updateMessage } from '../chat-methods.js';

@@ -752,7 +752,7 @@ export const RemovePiecesResponseSchema: GenMessage<RemovePiecesResponse> = /*@_
  */
 export type SearchIndexRequest = Message<"holdfast.internal.v1.SearchIndexRequest"> & {
   /**
-   * The query as JSON (src/chat/search/search-index.ts).
+   * The query as JSON (src/features/search/search-index.ts).
    *
    * @generated from field: string query = 1;
    */

@@ -1,6 +1,6 @@
 import { BotService } from '../../../../api/holdfast/v1/bot_pb.js';
-import type { BotOwner } from '../../../../chat/bots/accounts/bots.js';
 import type { Caller } from '../../../../chat/context/types.js';
+import type { BotOwner } from '../../../../features/bots/accounts/bots.js';
 import { eventNames, reachNames, scopeNames } from '../../../../wire/bot-names.js';
 import { session } from '../../../auth/policies.js';
 import { encodeBot, encodeHook, encodeToken } from '../../../codec/encode-bots.js';

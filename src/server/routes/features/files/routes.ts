@@ -8,7 +8,7 @@ import {
 } from '../../../../api/holdfast/v1/file_pb.js';
 import type { UploadRequest } from '../../../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
-import type { OpenedFile } from '../../../../chat/files/files.js';
+import type { OpenedFile } from '../../../../features/files/files.js';
 import { decodeFileKind } from '../../../../wire/content.js';
 import { cachedSession, session } from '../../../auth/policies.js';
 import { decodeSeq } from '../../../codec/decode.js';

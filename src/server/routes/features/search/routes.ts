@@ -1,7 +1,7 @@
 import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
 import { NodeService } from '../../../../api/holdfast/internal/v1/node_pb.js';
 import { MessageService } from '../../../../api/holdfast/v1/message_pb.js';
-import type { IndexQuery } from '../../../../chat/search/search-index.js';
+import type { IndexQuery } from '../../../../features/search/search-index.js';
 import { runningNode, session } from '../../../auth/policies.js';
 import { encodeMessage } from '../../../codec/encode.js';
 import { unary } from '../../../rpc/route.js';

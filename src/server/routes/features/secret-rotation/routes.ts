@@ -1,13 +1,13 @@
 import { SecretService } from '../../../../api/holdfast/internal/v1/secret_pb.js';
 import { NodeHealth } from '../../../../api/holdfast/v1/cluster_pb.js';
 import { ChatError } from '../../../../chat/errors/chat-error.js';
-import { named } from '../../../../chat/secret-rotation/secret-items.js';
+import { named } from '../../../../features/secret-rotation/secret-items.js';
 import type {
   RemainingId,
   RotationReport,
   SecretItem,
-} from '../../../../chat/secret-rotation/secret-items.js';
-import type { RotationChoices } from '../../../../chat/secret-rotation/secret-rotation.js';
+} from '../../../../features/secret-rotation/secret-items.js';
+import type { RotationChoices } from '../../../../features/secret-rotation/secret-rotation.js';
 import { operatorOnly } from '../../../auth/policies.js';
 import type { RequestContext } from '../../../rpc/request-context.js';
 import { unary } from '../../../rpc/route.js';

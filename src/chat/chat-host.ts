@@ -1,0 +1,141 @@
+import type { BlobStore } from '../storage/blobs/blob-store.js';
+import { noBlobs } from '../storage/blobs/no-blobs.js';
+import type { AuthHooks } from './auth/create-auth.js';
+import { BlobReconciler } from './blob-replication/blob-reconciler.js';
+import type { BlobReconcilerOptions } from './blob-replication/blob-reconciler.js';
+import { ChunkFetcher } from './blob-replication/chunk-fetcher.js';
+import type { CoreChat } from './chat.js';
+import type { ChatContext } from './context/chat-context.js';
+import { Hooks } from './context/hooks.js';
+import { createCore } from './create-core.js';
+import type { CoreOptions } from './create-core.js';
+import type { DeliveryHooks } from './delivery/create-delivery.js';
+import { KeywordStore } from './keywords/keyword-store.js';
+import { Packs } from './packs/packs.js';
+import type { PacksOptions } from './packs/packs.js';
+import { PreferenceStore } from './people/preference-store.js';
+import { RowMerger } from './row-merging/row-merger.js';
+import { readIncarnation } from './store-access/incarnation.js';
+import { RewindWatcher } from './store-access/rewind-watcher.js';
+import type { Background } from './tasks/background.js';
+import type { TaskRunner } from './tasks/unfinished-tasks.js';
+
+export type HostOptions = CoreOptions & {
+  /** Called when a conversation has changed, through this node or another one. Must not throw. Default: does nothing. */
+  readonly onWritten?: () => void;
+  /** Where files and packs are stored. Default: nowhere. */
+  readonly files?: { readonly contents: BlobStore; readonly reconciler?: BlobReconcilerOptions };
+  /** When old messages are packed. Needs `files`. */
+  readonly packs?: PacksOptions;
+};
+
+/** What a feature can do for the core. */
+export type FeatureHooks = Pick<AuthHooks, 'onNewDevice'> &
+  Pick<DeliveryHooks, 'onConversation'> & {
+    readonly loginRule: Required<AuthHooks['loginRule']>;
+    readonly directoryLogin: ReturnType<AuthHooks['directoryLogin']>;
+    readonly taskRunner: TaskRunner;
+  };
+
+/** What features are built on. */
+export type Core = ReturnType<typeof createCore> & {
+  readonly hooks: Hooks<FeatureHooks>;
+  /** Identifies the store. Known once the chat has started. */
+  readonly incarnation: () => string;
+};
+
+/** Runs the core, and the hooks and jobs that features attach to it. */
+export class ChatHost {
+  readonly core: Core;
+  readonly chat: CoreChat;
+  private readonly hooks = new Hooks<FeatureHooks>();
+  /** In the order in which they start and hear of commits. */
+  private readonly jobs: Background[];
+  private readonly rewindWatcher: RewindWatcher;
+  private incarnation = '';
+
+  constructor(given: ChatContext, options: HostOptions) {
+    const contents = options.files?.contents ?? noBlobs;
+    // The reconciler and the packer use the plain store. All others read packed messages through `packs.store`.
+    const reconciler = new BlobReconciler(given, contents, options.files?.reconciler);
+    const packs = new Packs(given, contents, options.packs ?? {});
+    const rowMerger = new RowMerger(given, options.packs);
+    const chunkFetcher = new ChunkFetcher(contents, () => reconciler.hurry(), given.jobObserver);
+    const context = { ...given, store: packs.store, prioritize: packs.prioritize };
+    const core = this.createCore(context, options);
+    const { coordinator, listOrders, live, sessions, signInLog, tasks } = core;
+    this.core = core;
+    this.rewindWatcher = new RewindWatcher(given.store);
+    this.jobs = [
+      this.rewindWatcher,
+      listOrders,
+      coordinator,
+      live,
+      tasks,
+      signInLog,
+      { close: () => core.owners.stop() },
+      chunkFetcher,
+      ...(options.files ? [reconciler, packs, rowMerger] : []),
+    ];
+    this.chat = {
+      ...core,
+      secondFactors: sessions.secondFactor,
+      preferences: new PreferenceStore(context.store),
+      keywords: new KeywordStore(context.store),
+      packer: packs.packer,
+      rowMerger,
+      executeForwarded: async (forwarded, isExpired) =>
+        core.writers.get(forwarded.conversationId).executor.executeForwarded(forwarded, isExpired),
+      repairCopies: () => reconciler.retry(),
+      rewind: () => given.knownRewind?.() ?? this.rewindWatcher.current(),
+      start: async () => this.start(),
+      close: async () => this.close(),
+    };
+  }
+
+  attach(jobs: readonly (Background | undefined)[] = [], hooks: Partial<FeatureHooks> = {}): void {
+    this.jobs.push(...jobs.filter((job) => job !== undefined));
+    this.hooks.add(hooks);
+  }
+
+  private createCore(context: ChatContext, options: HostOptions): Core {
+    const { hooks } = this;
+    const incarnation = (): string => this.incarnation;
+    const core = createCore(context, options, {
+      loginRule: {
+        require: async (accountId) => hooks.one('loginRule').require(accountId),
+        breakGlass: async (attempt) => hooks.one('loginRule').breakGlass(attempt),
+      },
+      directoryLogin: () => hooks.all('directoryLogin')[0],
+      onNewDevice(opened) {
+        for (const hook of hooks.all('onNewDevice')) hook(opened);
+      },
+      taskRunner: {
+        run: async (id, task) => hooks.one('taskRunner').run(id, task),
+        stop: () => hooks.one('taskRunner').stop(),
+      },
+      incarnation,
+      onConversation(id) {
+        for (const hook of hooks.all('onConversation')) hook(id);
+        options.onWritten?.();
+      },
+      onBatch: (batch) => {
+        for (const job of this.jobs) job.take?.(batch);
+      },
+    });
+    return { ...core, hooks, incarnation };
+  }
+
+  private async start(): Promise<void> {
+    this.incarnation = await readIncarnation(this.core.context);
+    await this.core.feed.start();
+    for (const job of this.jobs) await job.start?.();
+  }
+
+  private async close(): Promise<void> {
+    // End streams first, so that clients move to another server at once.
+    this.core.delivery.close();
+    await Promise.all(this.jobs.map(async (job) => job.close?.()));
+    await this.core.feed.close();
+  }
+}

@@ -1,0 +1,109 @@
+import type { KeyPart } from '../../storage/kv/key-codec.js';
+import type {
+  Check,
+  Commit,
+  CommitResult,
+  Key,
+  KeyRange,
+  Revision,
+  Store,
+  Write,
+} from '../../storage/kv/store.js';
+import { RowRef } from '../tables/table.js';
+import type { Row } from '../tables/table.js';
+import { optimistically } from './optimistic.js';
+import { read } from './read-rows.js';
+import type { Query, Results } from './read-rows.js';
+import { requireSchema } from './schema.js';
+
+type PutOptions = {
+  /** Also erases the old record from the disk, as deletions do. */
+  readonly erase?: boolean;
+  /** An older version of the record, for programs that don't know the newest. */
+  readonly version?: number;
+};
+
+/** Collects the checks and writes of one commit, which must stay within one partition. Reads do not see its writes. */
+export class Transaction {
+  private readonly checks: Check[] = [];
+  private readonly writes: Write[] = [];
+  private reserve = false;
+  private schema = 1;
+
+  constructor(private readonly store: Store) {}
+
+  /**
+   * The commit fails if one of the single rows changes, appears or disappears. Ranges are not checked: guard a list with
+   * a head row that each of its changes rewrites.
+   */
+  async read<const Queries extends readonly Query[]>(queries: Queries): Promise<Results<Queries>> {
+    const results = await read(this.store, queries);
+    for (const [i, query] of queries.entries())
+      if (query instanceof RowRef) this.check(query, results[i] as Row<KeyPart[], unknown> | undefined);
+    return results;
+  }
+
+  /** Like `read`, for one row. */
+  async readRow<K extends KeyPart[], T>(place: RowRef<K, T>): Promise<Row<K, T> | undefined> {
+    const [row] = await this.read([place]);
+    return row;
+  }
+
+  /** Checks a row that was read elsewhere. `found` undefined: the row must not exist. */
+  check({ key }: { readonly key: Key }, found: { readonly revision: Revision } | undefined): void {
+    this.checks.push({ key, revision: found?.revision ?? null });
+  }
+
+  put<K extends KeyPart[], T>(place: RowRef<K, T>, record: NoInfer<T>, options: PutOptions = {}): void {
+    const { erase, version } = options;
+    this.schema = Math.max(this.schema, place.table.sinceSchema);
+    this.writes.push({ type: 'put', ...place.with(record, version), ...(erase && { erase }) });
+  }
+
+  delete(rows: { readonly key: Key } | KeyRange): void {
+    if ('key' in rows) this.writes.push({ type: 'delete', key: rows.key });
+    else this.writes.push({ type: 'deleteRange', start: rows.start, end: rows.end });
+  }
+
+  /** Adds checks and writes that the core has prepared. */
+  include({ checks = [], writes = [] }: Partial<Pick<Commit, 'checks' | 'writes'>>): void {
+    this.checks.push(...checks);
+    this.writes.push(...writes);
+  }
+
+  /** Lets the commit use the space that is reserved for deletions, so that it works in a full store. */
+  useReserve(): void {
+    this.reserve = true;
+  }
+
+  /** Undefined without writes: nothing is committed or checked then. Throws UPGRADE_UNFINISHED. */
+  async commit(): Promise<CommitResult | undefined> {
+    const { store, checks, writes, reserve, schema } = this;
+    if (writes.length === 0) return undefined;
+    if (schema > 1) await requireSchema(store, schema);
+    return store.commit({ checks, writes, ...(reserve && { reserve }) });
+  }
+}
+
+/**
+ * Runs `work` and commits what it wrote. If a check fails, `work` runs again, so its other effects must be safe to
+ * repeat. A commit of unknown outcome is never repeated. Throws UNKNOWN_OUTCOME, CONTENDED or UPGRADE_UNFINISHED.
+ */
+export async function transact<T>(store: Store, work: (tx: Transaction) => T | Promise<T>): Promise<T> {
+  const { value } = await optimistically(async () => {
+    const tx = new Transaction(store);
+    const outcome = { value: await work(tx) };
+    return (await tx.commit())?.ok === false ? undefined : outcome;
+  });
+  return value;
+}
+
+/** One attempt of `transact`, for work that is no longer wanted if a check fails. Returns whether none did. */
+export async function tryTransact(
+  store: Store,
+  work: (tx: Transaction) => void | Promise<void>,
+): Promise<boolean> {
+  const tx = new Transaction(store);
+  await work(tx);
+  return (await tx.commit())?.ok !== false;
+}

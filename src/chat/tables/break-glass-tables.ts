@@ -1,0 +1,39 @@
+import type { Time } from '../context/types.js';
+import { keyIn } from './partitions.js';
+import { defineRecord, kinds } from './record.js';
+import { defineTable } from './table.js';
+
+const { text, number, flag, listOf } = kinds;
+
+/** An owner has named the account for break-glass access. */
+export type BreakGlassGrant = {
+  /** A withdrawn grant stays until its sessions have ended. */
+  readonly withdrawn: boolean;
+  /** The passkey that has last passed the person's test; '': none. */
+  readonly testedPasskey: string;
+  /** The sessions whose login is in the audit log, and whose end is not yet. */
+  readonly sessionIds: readonly string[];
+};
+
+/** The providers that one node has found down. */
+type OutageVote = { readonly sources: readonly string[]; readonly time: Time };
+
+export const breakGlassTables = {
+  breakGlassGrant: defineTable({
+    key: keyIn.service<[accountId: string]>('bg'),
+    record: defineRecord<BreakGlassGrant>('break-glass grant', 1, {
+      withdrawn: flag,
+      testedPasskey: text,
+      sessionIds: listOf(text),
+    }),
+  }),
+  providerRefusal: defineTable({
+    key: keyIn.service<[accountId: string, source: string]>('bgr'),
+    record: defineRecord<{ readonly source: string }>('refusal by a provider', 1, { source: text }),
+  }),
+  outageVote: defineTable({
+    key: keyIn.service<[nodeId: string]>('bgv'),
+    record: defineRecord<OutageVote>('outage vote', 1, { sources: listOf(text), time: number }),
+    backup: false,
+  }),
+};

@@ -1,0 +1,14 @@
+import { keyIn } from './partitions.js';
+import { defineRecord, kinds } from './record.js';
+import { defineTable } from './table.js';
+
+/** Partition user: the person's keywords as typed. It stays when the last one is removed, so that streams can catch up. */
+export type KeywordsRecord = { readonly words: readonly string[] };
+
+export const keywordTables = {
+  keywords: defineTable({
+    key: keyIn.user('kw'),
+    record: defineRecord<KeywordsRecord>('list of keywords', 1, { words: kinds.listOf(kinds.text) }),
+    changeEvent: 'keywords',
+  }),
+};

@@ -1,0 +1,26 @@
+import type { Layout, Preferences } from '../../model/layout.js';
+import type { Entry } from '../../storage/kv/store.js';
+import { keyIn } from './partitions.js';
+import { defineRecord, kinds } from './record.js';
+import { defineTable } from './table.js';
+
+/** Partition user. The row stays when the choice is withdrawn, so that other devices learn of that. */
+export type PreferencesRecord = {
+  /** '': the service's default. */
+  readonly layout: Layout | '';
+};
+
+export const preferenceTables = {
+  preferences: defineTable({
+    key: keyIn.user('pf'),
+    record: defineRecord<PreferencesRecord>('preferences', 1, {
+      layout: kinds.oneOf('', 'bubbles', 'team'),
+    }),
+    changeEvent: 'preferences',
+  }),
+};
+
+export function preferencesOf(entry: Pick<Entry, 'value'> | undefined): Preferences {
+  const layout = entry && preferenceTables.preferences.decode(entry.value).layout;
+  return layout ? { layout } : {};
+}

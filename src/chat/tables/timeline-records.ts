@@ -1,0 +1,62 @@
+import {
+  attemptStages,
+  deliveryMethods,
+  deliveryResults,
+  urgentEvents,
+} from '../../model/content/urgent-timeline.js';
+import type {
+  AttemptLabel,
+  DeliveryMethod,
+  DeliveryResult,
+  UrgentEventKind,
+} from '../../model/content/urgent-timeline.js';
+import type { KeyPart } from '../../storage/kv/key-codec.js';
+import type { Time } from '../context/types.js';
+import { defineRecord, kinds } from './record.js';
+
+const { text, number, maybe, oneOf } = kinds;
+
+/** An event, or else a delivery with its equal repeats. Since schema 7. */
+export type TimelineRecord = AttemptLabel & {
+  readonly time: Time;
+  readonly event: UrgentEventKind | null;
+  readonly method: DeliveryMethod | null;
+  readonly result: DeliveryResult | null;
+  /** A person's number in the conversation, or the id of a hook or an account. 0 for an event. */
+  readonly recipient: number | string;
+  readonly count: number;
+  readonly lastAttempt: number;
+  readonly lastTime: Time;
+};
+
+export function eventRecord(label: AttemptLabel, event: UrgentEventKind, time: Time): TimelineRecord {
+  const once = { count: 1, lastAttempt: label.attempt, lastTime: time };
+  return { ...label, time, event, method: null, result: null, recipient: 0, ...once };
+}
+
+export type TimelinePosition = [time: number, attempt: number, rank: number, recipient: KeyPart];
+
+/** The end of the row's key. Within one millisecond, an attempt's deliveries stand between its start and its outcome. */
+export function timelinePosition(record: TimelineRecord): TimelinePosition {
+  const { time, attempt, event, method, result, recipient } = record;
+  if (method && result) {
+    const rank = 100 * (1 + deliveryMethods.indexOf(method)) + deliveryResults.indexOf(result);
+    return [time, attempt, rank, method === 'hook' ? 0 : recipient];
+  }
+  const isStart = event === 'stepBegun' || event === 'ownersPaged';
+  return [time, attempt, (isStart ? 0 : 10_000) + urgentEvents.findIndex((one) => one === event), 0];
+}
+
+export const timelineEntry = defineRecord<TimelineRecord>('timeline entry', 1, {
+  attempt: number,
+  stage: oneOf(...attemptStages),
+  step: number,
+  time: number,
+  event: maybe(oneOf(...urgentEvents)),
+  method: maybe(oneOf(...deliveryMethods)),
+  result: maybe(oneOf(...deliveryResults)),
+  recipient: (value): value is number | string => number(value) || text(value),
+  count: number,
+  lastAttempt: number,
+  lastTime: number,
+});

@@ -1,0 +1,111 @@
+import { Job } from '../../platform/jobs/job.js';
+import type { JobResult } from '../../platform/jobs/job.js';
+import type { KeyPart } from '../../storage/kv/key-codec.js';
+import { StoreError } from '../../storage/kv/store-error.js';
+import type { ChatContext } from '../context/chat-context.js';
+import { confirmedTime } from '../context/confirmed-time.js';
+import type { Time } from '../context/types.js';
+import { importUnfinished } from '../store-access/import-state.js';
+import { readRowPages } from '../store-access/read-rows.js';
+import { transact, tryTransact } from '../store-access/transaction.js';
+import type { Row, Table } from '../tables/table.js';
+import type { Background } from './background.js';
+
+/** Milliseconds between two looks for new timers. */
+const interval = 5_000;
+/** Milliseconds for which a due timer waits for its subject, which is written after it. */
+const missingTimeout = 60_000;
+const pageSize = 50;
+
+type TimerKey = [time: Time, ...KeyPart[]];
+
+/** 'missing': the timer's subject does not exist, or not yet. 'later': the next round fires the timer again. */
+export type TimerOutcome = 'done' | 'missing' | 'later';
+
+export type DurableTimersOptions<K extends TimerKey> = {
+  readonly context: ChatContext;
+  /** Of the job, for the metrics. */
+  readonly name: string;
+  /** In the service's partition. */
+  readonly table: Table<K, object>;
+  /** Two nodes can both think so for a moment. */
+  readonly isMyTurn: () => boolean;
+  /** Must be idempotent: any node can fire a timer again, also beside another node. */
+  readonly fire: (...timer: K) => Promise<TimerOutcome>;
+  /** Fires one timer after the other. Default: a page of them at once. */
+  readonly inOrder?: boolean;
+};
+
+/**
+ * Timers that survive restarts and failovers. A timer and its subject are in different partitions, so the timer is set
+ * first. Only a round deletes timers: a request that did could delete the timer of a concurrent request.
+ */
+export class DurableTimers<K extends TimerKey> implements Background {
+  private readonly job: Job;
+  private next: Time = Infinity;
+
+  constructor(private readonly options: DurableTimersOptions<K>) {
+    const { context, name, isMyTurn } = options;
+    this.job = new Job({
+      name,
+      observer: context.jobObserver,
+      interval: () => Math.max(1, Math.min(interval, this.next - context.now())),
+      run: async (): Promise<JobResult> => {
+        this.next = Infinity;
+        if (!isMyTurn()) return 'skipped';
+        this.next = await this.round();
+      },
+      // While the store does not answer, the requests of clients report it.
+      onError: () => undefined,
+    });
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  async close(): Promise<void> {
+    await this.job.close();
+  }
+
+  async set(...timer: K): Promise<void> {
+    const { context, table } = this.options;
+    await transact(context.store, (tx) => tx.put(table.at(...timer), {}));
+  }
+
+  /** Fires the timers that are due, the earliest first. Returns the time of the next one. */
+  async round(): Promise<Time> {
+    const { context, table, inOrder } = this.options;
+    for await (const page of readRowPages(context.store, table.startingWith(), pageSize)) {
+      const now = context.now();
+      const due = page.filter(({ parts: [time] }) => time <= now);
+      for (const timers of inOrder || due.length === 0 ? due.map((timer) => [timer]) : [due]) {
+        // During an import, a timer's subject may still be missing.
+        if (this.job.closed || (await importUnfinished(context.store))) return Infinity;
+        await Promise.all(timers.map(async (timer) => this.fire(timer)));
+      }
+      const waiting = page[due.length];
+      if (waiting) return waiting.parts[0];
+    }
+    return Infinity;
+  }
+
+  private async fire(timer: Row<K, object>): Promise<void> {
+    const { context, name, fire } = this.options;
+    try {
+      const outcome = await fire(...timer.parts);
+      if (outcome === 'later') return;
+      if (outcome === 'missing' && confirmedTime(context) < timer.parts[0] + missingTimeout) return;
+      await tryTransact(context.store, (tx) => {
+        // If the timer was set again meanwhile, its subject may exist now.
+        tx.check(timer, timer);
+        tx.delete(timer);
+        tx.useReserve();
+      });
+    } catch (error) {
+      if (error instanceof StoreError && error.retryable) throw error;
+      // A problem with one timer must not hold up the others.
+      context.logger.warn({ err: error, job: name }, 'a timer has failed and will fire again');
+    }
+  }
+}

@@ -1,0 +1,161 @@
+import type { EphemeralReply } from '../../model/content/interactions.js';
+import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
+import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { isGroupId } from '../../chat/context/ids.js';
+import type { Caller } from '../../chat/context/types.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Accesses } from '../../chat/membership/access.js';
+import { Paging } from '../../chat/paging/paging.js';
+import { callerProfile } from '../../chat/people/account-lookup.js';
+import { foldUsername, validateUsername } from '../../chat/people/username.js';
+import { tables } from '../../chat/tables/tables.js';
+import { serviceTables } from '../../chat/tables/service-tables.js';
+import type { ServiceStore } from '../../chat/service/service-store.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { serviceKeys } from '../../chat/tables/service-keys.js';
+import { FileLines } from './account-file-lines.js';
+import type { FileSubject } from './account-file-lines.js';
+
+/** Characters after which a part ends. It can exceed this by one message with all its earlier texts. */
+const enough = 256_000;
+/** Maximum number of reads for one part: a person may have written little in a long conversation. */
+const most = 50;
+
+/**
+ * Contents of a page token: conversation id, next message, number of lines so far, and the audit log entry
+ * that records this export.
+ */
+const shape = ['text', 'number', 'number', 'number'] as const;
+
+/** Some lines of the file (docs/api/account-file.md). The last part has an empty token. */
+export type FilePart = { readonly text: string; readonly nextPageToken: string };
+
+/** Exports everything that the service stores about one account. `pageToken`: empty for the first part. */
+export interface AccountFiles {
+  /** The caller's own data, with the conversations that it can read. */
+  own(caller: Caller, pageToken: string): Promise<FilePart>;
+  /**
+   * Another person's data, with the messages that it has sent. Throws ADMINISTRATORS_ONLY,
+   * SERVICE_OWNERS_ONLY or ACCOUNT_NOT_FOUND.
+   */
+  ofOther(
+    actor: Actor,
+    request: { readonly username: string; readonly pageToken: string },
+  ): Promise<FilePart>;
+}
+
+/**
+ * Produces the file with everything that the service stores about one account (docs/api/account-file.md), part by
+ * part. The server keeps no state between two parts, so another node can produce the next one.
+ */
+export class AccountFileStore implements AccountFiles {
+  private readonly lines: FileLines;
+
+  constructor(
+    private readonly context: Pick<ChatContext, 'store' | 'now'>,
+    private readonly service: ServiceStore,
+    accesses: Accesses,
+    private readonly ephemeral: { list(caller: Caller): Promise<readonly EphemeralReply[]> },
+  ) {
+    this.lines = new FileLines(context, accesses);
+  }
+
+  async own(caller: Caller, pageToken: string): Promise<FilePart> {
+    const { accountId } = caller;
+    const { username } = (await callerProfile(this.context.store, accountId)).record;
+    const replies = pageToken === '' ? await this.ephemeral.list(caller) : [];
+    return this.part({ accountId, username, isOwn: true, replies }, pageToken, 0);
+  }
+
+  async ofOther(
+    actor: Actor,
+    { username, pageToken }: Parameters<AccountFiles['ofOther']>[1],
+  ): Promise<FilePart> {
+    validateUsername(username);
+    const key = tables.account.key(foldUsername(username));
+    const { subject, entry } = await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        const account = draft.read(key, tables.account);
+        if (account?.state !== 'active' && account?.state !== 'disabled')
+          throw new ChatError('ACCOUNT_NOT_FOUND');
+        const { id, username: name } = account;
+        draft.staff.requirePower(actor, id);
+        return {
+          subject: { accountId: id, username: name, isOwn: false },
+          // Log each export once. The page token of the next part carries the number of this log entry.
+          entry:
+            pageToken === ''
+              ? draft.log(actor, { action: 'account.export', subjectId: id, subject: name })
+              : 0,
+        };
+      },
+    });
+    return this.part(subject, pageToken, entry, actor);
+  }
+
+  private async part(
+    subject: FileSubject,
+    pageToken: string,
+    logged: number,
+    actor?: Actor,
+  ): Promise<FilePart> {
+    const { accountId, isOwn } = subject;
+    const query = ['account file', accountId, isOwn ? 1 : 0];
+    const paging = new Paging(query, { pageSize: 0, pageToken }, shape);
+    const [id, from, before, entry] = paging.position ?? ['', 0, 0, logged];
+    if (actor && paging.position) await this.requireLogged(actor, accountId, entry);
+    const lines: string[] = paging.position ? [] : await this.lines.about(subject);
+    let size = lines.reduce((sum, line) => sum + line.length, 0);
+    let position: { readonly id: string; readonly from: number } | undefined = { id, from };
+    for (let looks = 0; position && looks < most && size < enough; looks += 1) {
+      let found: readonly string[];
+      if (position.from === 0) {
+        const next = await this.conversationAfter(accountId, position.id);
+        found = next === undefined ? [] : await this.lines.conversation(subject, next);
+        position = next === undefined ? undefined : { id: next, from: 1 };
+      } else {
+        const stretch = await this.lines.messages(subject, position.id, position.from, enough - size);
+        found = stretch.lines;
+        position = { id: position.id, from: stretch.next };
+      }
+      for (const line of found) size += line.length;
+      lines.push(...found);
+      await yieldToEventLoop();
+    }
+    const count = before + lines.length;
+    // This line marks the file as complete.
+    if (!position) lines.push(JSON.stringify({ type: 'end', lines: count }));
+    return {
+      text: lines.map((line) => `${line}\n`).join(''),
+      nextPageToken: position ? paging.tokenAt([position.id, position.from, count, entry]) : '',
+    };
+  }
+
+  /** Direct conversations come first, then groups, both ordered by id. */
+  private async conversationAfter(accountId: string, id: string): Promise<string | undefined> {
+    const [direct, groups] = [tables.entry.range(accountId), tables.groupEntry.range(accountId)];
+    const isGroup = isGroupId(id);
+    const ranges = [
+      ...(isGroup
+        ? []
+        : [id === '' ? direct : { ...direct, start: keyAfter(tables.entry.key(accountId, id)) }]),
+      isGroup ? { ...groups, start: keyAfter(tables.groupEntry.key(accountId, id)) } : groups,
+    ];
+    const { results } = await this.context.store.read(ranges.map((range) => ({ ...range, limit: 1 })));
+    const [next] = results.flat();
+    return next && String(decodeKey(next.key)[3]);
+  }
+
+  /** Page tokens can be forged, so the token must refer to a log entry about this export by this actor. */
+  private async requireLogged(actor: Actor, accountId: string, entry: number): Promise<void> {
+    const found = await readRecord(this.context.store, serviceKeys.log('acts', entry), serviceTables.log);
+    const { action, subjectId, actorId, by } = found?.record ?? {};
+    const isActor = actor.kind === 'operator' ? by === 'operator' : actorId === actor.accountId;
+    if (action !== 'account.export' || subjectId !== accountId || !isActor)
+      throw new ChatError('PAGE_TOKEN_INVALID');
+  }
+}

@@ -1,0 +1,24 @@
+import { botsFeature } from '../bots/feature.js';
+import { defineFeature } from '../define-feature.js';
+import { drillsFeature } from '../drills/feature.js';
+import { foldersFeature } from '../folders/feature.js';
+import { notificationsFeature } from '../notifications/feature.js';
+import { remindersFeature } from '../reminders/feature.js';
+import { scheduledMessagesFeature } from '../scheduled-messages/feature.js';
+import { AccountFileStore } from './account-file.js';
+
+export const accountExportFeature = defineFeature({
+  needs: [
+    botsFeature,
+    drillsFeature,
+    foldersFeature,
+    notificationsFeature,
+    remindersFeature,
+    scheduledMessagesFeature,
+  ],
+  create: (parts) => ({
+    services: {
+      accountFiles: new AccountFileStore(parts.context, parts.service, parts.accesses, parts.ephemeral),
+    },
+  }),
+});

@@ -1,0 +1,199 @@
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Entry, KeyRange, ReadRequest } from '../../storage/kv/store.js';
+import type { Time } from '../../chat/context/types.js';
+import type { OwnGroup } from '../../chat/membership/own-groups.js';
+import { threadTables } from '../../chat/tables/thread-tables.js';
+import { readAll } from '../../chat/store-access/read-all.js';
+import { mentionRange } from '../../chat/tables/key-ranges.js';
+import { threadKeys } from '../../chat/tables/thread-keys.js';
+import { urgentKeys } from '../../chat/tables/urgent-keys.js';
+import { followedThreads } from '../../chat/threads/thread-scans.js';
+import { isAmongRecipients } from './activity-reader.js';
+import type { ActivityReader, Examined } from './activity-reader.js';
+
+/** Number of cursors that advance together, and of the rows that each reads at first and at most. */
+const together = 32;
+const firstRows = 2;
+const maxRows = 64;
+/** Rows of recipients are sorted out without their messages, and most can be for other people. */
+const maxAlertRows = 256;
+
+/** Number of sources whose time is looked up together. */
+const datedTogether = 128;
+
+/** `bound`: nothing that the cursor has yet to read is later. */
+type Bounded = { readonly id: string; readonly bound: Time };
+/** `of`: the mentioned or alerted number, or the thread's root. Has yet to read from <= seq < to. */
+type MessageCursor = Bounded & {
+  readonly type: 'mentions' | 'alerts' | 'replies';
+  readonly of: number;
+  readonly from: number;
+  readonly to: number;
+  readonly limit: number;
+};
+/** Has yet to read the followed threads with after < turn <= upTo. */
+type ThreadCursor = Bounded & { readonly type: 'threads'; readonly after: number; readonly upTo: number };
+
+type Cursor = MessageCursor | ThreadCursor;
+/**
+ * A group's mentions, alerts or threads, bounded only by its last message. Their own latest time takes far fewer reads than
+ * their cursors do, and shows that most of them are too old for the page. `seq`: the last mention. `newest`: reads the row
+ * that names the last message.
+ */
+type Source = Bounded & { readonly cursors: readonly Cursor[] } & (
+    | { readonly seq: number }
+    | { readonly newest: ReadRequest; readonly seqIn: (row: Entry) => number }
+  );
+
+/** Walks back in time through a person's mentions, alerts and followed threads in all groups, only as far as needed. */
+export class RowCursors {
+  private sources: Source[] = [];
+  private cursors: Cursor[] = [];
+  /** The threads that have had a cursor. */
+  private readonly opened = new Set<string>();
+
+  get size(): number {
+    return 3 * this.sources.length + this.cursors.length + this.opened.size;
+  }
+
+  addMentions({ id, access: { head, self, readable } }: OwnGroup): void {
+    const [from, to] = [readable[0] ?? Infinity, head.lastMention + 1];
+    if (from >= to) return;
+    const bound = head.lastTime;
+    const cursors = [self, 0].map((of): Cursor => ({
+      type: 'mentions',
+      id,
+      of,
+      from,
+      to,
+      bound,
+      limit: firstRows,
+    }));
+    this.sources.push({ id, bound, cursors, seq: head.lastMention });
+  }
+
+  /** Adds the urgent messages. */
+  addAlerts({ id, access: { head, self, readable } }: OwnGroup): void {
+    const [from, to] = [readable[0] ?? Infinity, head.seq + 1];
+    if (from >= to) return;
+    const bound = head.lastTime;
+    const cursor: Cursor = { type: 'alerts', id, of: self, from, to, bound, limit: firstRows };
+    const newest = { ...rangeOf(cursor), limit: 1, reverse: true };
+    this.sources.push({ id, bound, newest, seqIn: (row) => seqOf(cursor, row), cursors: [cursor] });
+  }
+
+  /** Adds the threads with activity since a turn. */
+  addThreads({ id, access: { head } }: OwnGroup, after: number): void {
+    const { threadTurn: upTo, lastTime: bound } = head;
+    if (upTo <= after) return;
+    this.sources.push({
+      id,
+      bound,
+      newest: { ...threadKeys.activities(id, after, upTo), limit: 1 },
+      seqIn: ({ value }) => threadTables.activity.decode(value).seq,
+      cursors: [{ type: 'threads', id, after, upTo, bound }],
+    });
+  }
+
+  /** Reads further messages. Undefined if all from `time` on have been read. */
+  async advance(reader: ActivityReader, time: Time): Promise<readonly Examined[] | undefined> {
+    const due = latest(this.cursors, time, together);
+    const sources = latest(this.sources, due[together - 1]?.bound ?? time, datedTogether);
+    if (sources.length > 0) {
+      await this.openSources(reader, sources);
+      return [];
+    }
+    if (due.length === 0) return undefined;
+    this.cursors = this.cursors.filter((cursor) => !due.includes(cursor));
+    const threads = due.filter((cursor) => cursor.type === 'threads');
+    await Promise.all(threads.map(async (cursor) => this.openThreads(reader, cursor)));
+    return this.readMessages(
+      reader,
+      due.filter((cursor) => cursor.type !== 'threads'),
+    );
+  }
+
+  private async openSources(reader: ActivityReader, due: readonly Source[]): Promise<void> {
+    this.sources = this.sources.filter((source) => !due.includes(source));
+    const unknown = due.filter((source) => 'newest' in source);
+    const rows = await readAll(
+      reader.parts.store,
+      unknown.map(({ newest }) => newest),
+    );
+    const sources = [
+      ...due.filter((source) => 'seq' in source),
+      ...unknown.flatMap(({ id, bound, cursors, seqIn }, i) =>
+        (rows[i] ?? []).map((row) => ({ id, bound, cursors, seq: seqIn(row) })),
+      ),
+    ];
+    const messages = await reader.read(sources);
+    sources.forEach((source, i) => {
+      const bound = messages[i]?.record.createTime ?? source.bound;
+      for (const cursor of source.cursors) this.cursors.push({ ...cursor, bound });
+    });
+  }
+
+  private async readMessages(
+    reader: ActivityReader,
+    due: readonly MessageCursor[],
+  ): Promise<readonly Examined[]> {
+    const rows = await readAll(
+      reader.parts.store,
+      due.map((cursor) => ({ ...rangeOf(cursor), limit: cursor.limit, reverse: true })),
+    );
+    const candidates = due.flatMap((cursor, i) => {
+      const { id, type, limit } = cursor;
+      const own = reader.groups.get(id);
+      // The last row's message gives the new bound, and its other rows may be beyond the limit.
+      const wanted = (rows[i] ?? []).filter(
+        (row, at) => type !== 'alerts' || at === limit - 1 || (own && isAmongRecipients(own, row)),
+      );
+      return wanted.map((row) => ({ id, seq: seqOf(cursor, row) }));
+    });
+    const examined = await reader.examine(candidates);
+    due.forEach((cursor, i) => {
+      const last = rows[i]?.[cursor.limit - 1];
+      const to = last ? seqOf(cursor, last) : 0;
+      if (to <= cursor.from) return;
+      const bound = examined.find(({ id, seq }) => seq === to && id === cursor.id)?.time ?? cursor.bound;
+      const limit = Math.min(2 * cursor.limit, cursor.type === 'alerts' ? maxAlertRows : maxRows);
+      this.cursors.push({ ...cursor, bound, to, limit });
+    });
+    return examined;
+  }
+
+  private async openThreads(reader: ActivityReader, cursor: ThreadCursor): Promise<void> {
+    const { id } = cursor;
+    const own = reader.groups.get(id);
+    if (!own) return;
+    for await (const threads of followedThreads(reader.threadsIn(own), cursor)) {
+      for (const { root, row } of threads) {
+        const [name, from, to] = [`${id} ${root}`, root + 1, (row.tail.at(-1) ?? 0) + 1];
+        if (from >= to || this.opened.has(name)) continue;
+        this.opened.add(name);
+        this.cursors.push({ type: 'replies', id, of: root, from, to, bound: row.lastTime, limit: firstRows });
+      }
+      const last = threads.at(-1)?.row;
+      if (!last) continue;
+      if (last.turn - 1 > cursor.after)
+        this.cursors.push({ ...cursor, upTo: last.turn - 1, bound: last.time });
+      return;
+    }
+  }
+}
+
+function latest<T extends Bounded>(all: readonly T[], since: Time, count: number): readonly T[] {
+  return all
+    .filter(({ bound }) => bound >= since)
+    .sort((a, b) => b.bound - a.bound)
+    .slice(0, count);
+}
+
+function rangeOf({ type, id, of, from, to }: MessageCursor): KeyRange {
+  if (type === 'alerts') return urgentKeys.recipientsBetween(id, from, to);
+  return type === 'mentions' ? mentionRange(id, of, from, to) : threadKeys.answers(id, of, from, to);
+}
+
+function seqOf({ type }: MessageCursor, { key }: Entry): number {
+  return Number(decodeKey(key)[type === 'alerts' ? 3 : 4]);
+}

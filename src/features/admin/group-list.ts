@@ -1,0 +1,105 @@
+import { nameMatcher } from '../../model/name-match.js';
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Entry, Key, Store } from '../../storage/kv/store.js';
+import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { isGroupId } from '../../chat/context/ids.js';
+import type { ManagedGroup, Page, PageRequest } from '../../chat/context/types.js';
+import { Paging } from '../../chat/paging/paging.js';
+import type { ScanLimiter } from '../../chat/paging/scan-limiter.js';
+import { requireShortText } from '../../chat/people/people-search.js';
+import { partitions } from '../../chat/tables/partitions.js';
+import { tables } from '../../chat/tables/tables.js';
+import { adminReader } from '../../chat/service/admin-reader.js';
+import { LegalHoldList } from '../../chat/service/legal-hold-list.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { smallRanges } from '../../chat/store-access/conversation-ids.js';
+import { groupRange } from '../../chat/tables/key-ranges.js';
+import { isOrphaned } from './is-orphaned.js';
+
+/** Maximum number of groups to examine for one page: each takes a read. */
+const scanLimit = 1_000;
+
+/** Lists all groups for administrators, who need not be members. Reads no messages. */
+export class GroupList {
+  constructor(
+    private readonly context: Pick<ChatContext, 'store'>,
+    private readonly searches: ScanLimiter,
+  ) {}
+
+  /**
+   * The groups whose title or handle matches, in the order of their ids. A page can be shorter than requested, or
+   * empty, and still have a next one. Throws ADMINISTRATORS_ONLY, SEARCH_TEXT_TOO_LONG or SEARCHES_TOO_MANY.
+   */
+  async list(
+    actor: Actor,
+    { text, ...request }: PageRequest & { readonly text: string },
+  ): Promise<Page<ManagedGroup>> {
+    requireShortText(text);
+    const paging = new Paging(['managed groups', text], request, ['text']);
+    const matches = nameMatcher(text);
+    const store = adminReader(this.context.store, actor);
+    return this.searches.run(async () => {
+      const holds = await LegalHoldList.read(store);
+      const items: ManagedGroup[] = [];
+      const after = paging.position?.[0];
+      let last = after ?? '';
+      let scanned = 0;
+      const start = after === undefined ? groupRange().start : partitions.conversation.of(after).end;
+      for (const range of smallRanges({ start, end: groupRange().end })) {
+        let id = idIn((await store.read([{ ...range, limit: 1 }])).results[0]);
+        for (; id !== undefined; scanned += 1) {
+          if (items.length === paging.size || scanned === scanLimit) {
+            return { items, nextPageToken: paging.tokenAt([last]) };
+          }
+          const { group, owners = [], next }: Step = await readStep(store, id, range.end, holds);
+          if (group && matches({ username: group.handle, displayName: group.title }))
+            items.push((await isOrphaned(store, id, owners)) ? { ...group, orphaned: true } : group);
+          last = id;
+          id = next;
+          if (scanned % 100 === 99) await yieldToEventLoop();
+        }
+      }
+      return { items, nextPageToken: '' };
+    });
+  }
+}
+
+type Step = {
+  /** Undefined if the conversation is no group, or was deleted. */
+  readonly group: ManagedGroup | undefined;
+  readonly owners?: readonly number[];
+  /** Id of the conversation after it in its range. */
+  readonly next: string | undefined;
+};
+
+async function readStep(
+  store: Pick<Store, 'read'>,
+  id: string,
+  end: Key,
+  holds: LegalHoldList,
+): Promise<Step> {
+  const { results } = await store.read([
+    { start: partitions.conversation.of(id).end, end, limit: 1 },
+    { key: tables.group.key(id) },
+    { key: tables.groupHead.key(id) },
+  ]);
+  const [following, [group] = [], [head] = []] = results;
+  const next = idIn(following);
+  if (!isGroupId(id) || !group || !head) return { group: undefined, next };
+  const { title, handle, createTime, retentionDays, retentionFixed, owners, join, readOnly } =
+    tables.group.decode(group.value);
+  const { closed, memberCount } = tables.groupHead.decode(head.value);
+  const about = { id, title, handle, memberCount, createTime, retentionDays, retentionFixed };
+  const state = {
+    held: holds.has(id),
+    ...(readOnly && { readOnly }),
+    ...(join === 'open' && { open: true as const }),
+  };
+  return { group: closed ? undefined : { ...about, ...state }, owners, next };
+}
+
+function idIn(entries: readonly Entry[] = []): string | undefined {
+  const [entry] = entries;
+  return entry && String(decodeKey(entry.key)[1]);
+}

@@ -1,0 +1,39 @@
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Time } from '../../chat/context/types.js';
+import { tables } from '../../chat/tables/tables.js';
+import { serviceTables } from '../../chat/tables/service-tables.js';
+import { adminReader } from '../../chat/service/admin-reader.js';
+import type { ServiceStore } from '../../chat/service/service-store.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+
+/** Remembers when the data was last backed up. Another program makes the backups and reports them. */
+export class LastBackup {
+  constructor(
+    private readonly context: Pick<ChatContext, 'store'>,
+    private readonly service: ServiceStore,
+  ) {}
+
+  /** Undefined if no backup is known. Throws ADMINISTRATORS_ONLY. */
+  async get(actor: Actor): Promise<Time | undefined> {
+    const store = adminReader(this.context.store, actor);
+    return (await readRecord(store, tables.backup.key(), serviceTables.backup))?.record.time;
+  }
+
+  /** Records a backup of the data as of `time`. Throws ADMINISTRATORS_ONLY. */
+  async note(actor: Actor, time: Time): Promise<void> {
+    const key = tables.backup.key();
+    await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        const known = draft.read(key, serviceTables.backup)?.time ?? 0;
+        // A time in the future would hide all backups until then.
+        const made = Math.min(time, draft.now);
+        if (made <= known && known <= draft.now) return;
+        draft.put(key, serviceTables.backup.encode({ time: made }));
+        draft.log(actor, { action: 'backup.create' });
+      },
+    });
+  }
+}

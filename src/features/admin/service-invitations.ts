@@ -1,0 +1,310 @@
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Store } from '../../storage/kv/store.js';
+import { idOfCode, newSecretCode, parseSecretCode } from '../../chat/auth/secrets/secret-code.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { confirmedTime } from '../../chat/context/confirmed-time.js';
+import { newAccountId } from '../../chat/context/ids.js';
+import type { Account, Caller, ServiceInvitation, ServiceRole, Time } from '../../chat/context/types.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { GroupAdmissions } from '../../chat/groups/group-admissions.js';
+import { callerProfile } from '../../chat/people/account-lookup.js';
+import { foldUsername } from '../../chat/people/username.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { ServiceInvitationRecord } from '../../chat/tables/service-tables.js';
+import { serviceTables } from '../../chat/tables/service-tables.js';
+import { adminReader } from '../../chat/service/admin-reader.js';
+import { recentAuditEntries } from '../../chat/service/recent-audit-entries.js';
+import { decodeSettings, defaultSettings } from '../../chat/service/service-settings.js';
+import type { ServiceStore } from '../../chat/service/service-store.js';
+import { Staff } from '../../chat/service/staff.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { isSuspended } from '../../chat/service/suspension.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import type { AccountDecisions } from './account-decisions.js';
+import { noOrder, orderFor } from './account-orders.js';
+
+const day = 86_400_000;
+const usualDays = 7;
+const maxInvitations = 1_000;
+const ranks: readonly ServiceRole[] = ['owner', 'administrator', 'member', 'guest'];
+
+export type InvitationRequest = {
+  /** Default: 1. */
+  readonly maxUses: number | undefined;
+  /** Default: in 7 days. */
+  readonly expireTime: Time | undefined;
+  /** Role of the accounts that are created with the invitation. Default: member. */
+  readonly role: ServiceRole | undefined;
+  /** Groups that the accounts join: ids, or handles with '#'. */
+  readonly groups?: readonly string[];
+};
+
+/**
+ * Manages links for creating accounts. They are needed where registration is not open, and can also give a
+ * role.
+ */
+export class ServiceInvitations {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly service: ServiceStore,
+    private readonly decisions: AccountDecisions,
+    private readonly admissions: Pick<GroupAdmissions, 'select'>,
+  ) {}
+
+  /**
+   * Reduces the request to the limits in the service's settings. Throws ADMINISTRATORS_ONLY,
+   * SERVICE_OWNERS_ONLY, INVITATION_TIME_INVALID, SERVICE_INVITATIONS_TOO_MANY or an error about a group.
+   */
+  async create(
+    actor: Actor,
+    request: InvitationRequest,
+  ): Promise<ServiceInvitation & { readonly code: string }> {
+    const { random, now } = this.context;
+    const { maxUses = 1, expireTime = now() + usualDays * day, role = 'member' } = request;
+    if (expireTime <= now()) throw new ChatError('INVITATION_TIME_INVALID');
+    const groups = request.groups?.length
+      ? await this.admissions.select(actor, request.groups, { forGuests: role === 'guest' })
+      : undefined;
+    const { code, id } = newSecretCode(random);
+    const key = tables.serviceInvitation.key(id);
+    const settingsKey = tables.settings.key();
+    const known = await this.all();
+    const record = await this.service.change({
+      reads: [settingsKey],
+      apply: (draft) => {
+        if (role === 'owner' || role === 'administrator') draft.staff.requireOwner(actor);
+        else draft.staff.requireAdministrator(actor);
+        const working = known.filter(([, one]) => works(one, draft.now));
+        if (working.length >= maxInvitations) throw new ChatError('SERVICE_INVITATIONS_TOO_MANY');
+        const over = known.filter(([, { expireTime: end }]) => end <= confirmedTime(this.context));
+        for (const [old] of over.slice(0, 100)) draft.delete(tables.serviceInvitation.key(old));
+        const settings = draft.read(settingsKey, serviceTables.settings) ?? defaultSettings;
+        const most = settings.invitationUses || Number.MAX_SAFE_INTEGER;
+        const created: ServiceInvitationRecord = {
+          creator: actor.kind === 'operator' ? actor.name : draft.staff.nameOf(actor.accountId),
+          createTime: draft.now,
+          expireTime: Math.min(expireTime, draft.now + settings.invitationDays * day),
+          maxUses: Math.min(Math.max(maxUses, 1), most, 1_000_000),
+          uses: 0,
+          role,
+          first: false,
+          groups,
+        };
+        draft.log(actor, {
+          action: 'invitation.create',
+          subject: shown(id),
+          after: role,
+          count: created.maxUses,
+        });
+        draft.put(key, serviceTables.serviceInvitation.encode(created));
+        return created;
+      },
+    });
+    return { ...view(id, record), code };
+  }
+
+  /** Lists invitations that still work. Throws ADMINISTRATORS_ONLY. */
+  async list(actor: Actor): Promise<readonly ServiceInvitation[]> {
+    const { store, now } = this.context;
+    const working = (await this.all(adminReader(store, actor))).filter(([, record]) => works(record, now()));
+    return working.map(([id, record]) => view(id, record)).sort((a, b) => b.createTime - a.createTime);
+  }
+
+  /** Does nothing if the invitation has already ended. Throws ADMINISTRATORS_ONLY. */
+  async revoke(actor: Actor, id: string): Promise<void> {
+    if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw new ChatError('SERVICE_INVITATION_ENDED');
+    const key = tables.serviceInvitation.key(id);
+    await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        if (!draft.read(key, serviceTables.serviceInvitation)) return;
+        draft.log(actor, { action: 'invitation.revoke', subject: shown(id) });
+        draft.delete(key);
+      },
+    });
+  }
+
+  /** The invitation behind a link; undefined if it does not exist or has ended. */
+  async look(text: string): Promise<ServiceInvitation | undefined> {
+    const code = parseSecretCode(text);
+    if (code === undefined) return undefined;
+    const id = idOfCode(code);
+    const found = await readRecord(
+      this.context.store,
+      tables.serviceInvitation.key(id),
+      serviceTables.serviceInvitation,
+    );
+    return found && (await this.isUsable(id, found.record)) ? view(id, found.record) : undefined;
+  }
+
+  /**
+   * Creates an account with an invitation. One commit counts the use and stores the order for the account, so
+   * two people can't share the last use. Throws SERVICE_INVITATION_ENDED, REGISTRATION_CLOSED or
+   * USERNAME_TAKEN.
+   */
+  async join(
+    text: string,
+    { username, password, address }: { username: string; password: string; address: string },
+  ): Promise<Account> {
+    const { store, hasher, random, now } = this.context;
+    const id = idOfCode(parseSecretCode(text) ?? '');
+    const [key, settingsKey] = [tables.serviceInvitation.key(id), tables.settings.key()];
+    const accountKey = tables.account.key(foldUsername(username));
+    // Check before the expensive hash. The commit below decides.
+    const [found, accounts] = (await store.read([{ key }, { key: accountKey }])).results;
+    if (!found?.[0]) throw new ChatError('SERVICE_INVITATION_ENDED');
+    // Check the name first: a repeated call whose first answer was lost should report that the account
+    // exists.
+    if (accounts?.[0]) throw new ChatError('USERNAME_TAKEN');
+    if (!(await this.isUsable(id, serviceTables.serviceInvitation.decode(found[0].value))))
+      throw new ChatError('SERVICE_INVITATION_ENDED');
+    const passwordHash = await hasher.hash(password);
+    const accountId = newAccountId(random);
+    const createTime = now();
+    await this.decisions.place(username, { reads: [key, settingsKey], adds: true }, (draft, account) => {
+      const invitation = draft.read(key, serviceTables.serviceInvitation);
+      if (account && invitation) throw new ChatError('USERNAME_TAKEN');
+      if (!invitation || !works(invitation, draft.now)) throw new ChatError('SERVICE_INVITATION_ENDED');
+      const { role, first } = invitation;
+      const settings = draft.read(settingsKey, serviceTables.settings) ?? defaultSettings;
+      const runs = role === 'owner' || role === 'administrator';
+      if (settings.registration === 'closed' && !runs) throw new ChatError('REGISTRATION_CLOSED');
+      // The service has got another owner in the meantime.
+      if (first && draft.staff.record.roles.includes('owner'))
+        throw new ChatError('SERVICE_INVITATION_ENDED');
+      const used = { ...invitation, uses: invitation.uses + 1 };
+      draft.put(key, serviceTables.serviceInvitation.encode(used));
+      draft.log(undefined, {
+        ...{ action: 'account.join', actorId: accountId, actor: username, address },
+        ...{ subjectId: accountId, subject: username, before: `invitation ${shown(id)}`, after: role },
+      });
+      if (runs) draft.setStaff(draft.staff.with(accountId, username, role));
+      const order = {
+        kind: 'create' as const,
+        accountId,
+        username,
+        createTime,
+        passwordHash,
+        invitation: id,
+        groups: invitation.groups,
+      };
+      return { ...noOrder, ...order, role: role === 'guest' ? 'guest' : 'member' };
+    });
+    return { id: accountId, username, createTime };
+  }
+
+  async hasOwner(): Promise<boolean> {
+    const [staff] = (await this.context.store.read([{ key: tables.staff.key() }])).results;
+    return Staff.from(staff?.[0]).record.roles.includes('owner');
+  }
+
+  /**
+   * Creates a link that makes its first user the owner of the service. Earlier such links end. Returns
+   * undefined if there is already an owner. For the person who starts a server.
+   */
+  async offerOwnership(): Promise<string | undefined> {
+    const { code, id } = newSecretCode(this.context.random);
+    const earlier = (await this.all()).filter(([, { first }]) => first).slice(0, 100);
+    return this.service.change({
+      apply: (draft) => {
+        if (draft.staff.record.roles.includes('owner')) return undefined;
+        for (const [old] of earlier) draft.delete(tables.serviceInvitation.key(old));
+        const record: ServiceInvitationRecord = {
+          ...{ creator: '', createTime: draft.now, expireTime: draft.now + usualDays * day },
+          ...{ maxUses: 1, uses: 0, role: 'owner', first: true },
+        };
+        draft.put(tables.serviceInvitation.key(id), serviceTables.serviceInvitation.encode(record));
+        return code;
+      },
+    });
+  }
+
+  /** Gives an existing account the role of an invitation. Throws SERVICE_INVITATION_ENDED. */
+  async accept({ accountId }: Caller, text: string, address: string): Promise<ServiceRole> {
+    const key = tables.serviceInvitation.key(idOfCode(parseSecretCode(text) ?? ''));
+    const { record: profile } = await callerProfile(this.context.store, accountId);
+    const { username } = profile;
+    if (!(await this.look(text))) throw new ChatError('SERVICE_INVITATION_ENDED');
+    let given: ServiceRole = 'member';
+    await this.decisions.place(username, { reads: [key] }, (draft, account) => {
+      const invitation = draft.read(key, serviceTables.serviceInvitation);
+      const isThere = account?.id === accountId && account.state === 'active';
+      if (!isThere || !invitation || !works(invitation, draft.now))
+        throw new ChatError('SERVICE_INVITATION_ENDED');
+      const { role, first } = invitation;
+      if (first && draft.staff.record.roles.includes('owner'))
+        throw new ChatError('SERVICE_INVITATION_ENDED');
+      const before = draft.staff.roleOf(accountId) ?? account.role;
+      given = before;
+      // An invitation never takes a higher role away.
+      if (ranks.indexOf(role) >= ranks.indexOf(before)) return undefined;
+      given = role;
+      draft.put(key, serviceTables.serviceInvitation.encode({ ...invitation, uses: invitation.uses + 1 }));
+      draft.log(undefined, {
+        ...{ action: 'account.role', by: 'account', actorId: accountId, actor: username, address },
+        ...{ subjectId: accountId, subject: username, before, after: role },
+      });
+      if (role === 'owner' || role === 'administrator')
+        draft.setStaff(draft.staff.with(accountId, username, role));
+      return orderFor(account, { role: 'member', groups: invitation.groups });
+    });
+    return given;
+  }
+
+  /** An invitation does not work while its creator is suspended. */
+  private async isUsable(id: string, invitation: ServiceInvitationRecord): Promise<boolean> {
+    const { store, now } = this.context;
+    if (!works(invitation, now())) return false;
+    const [staff] = (await store.read([{ key: tables.staff.key() }])).results;
+    const { accountIds, usernames } = Staff.from(staff?.[0]).record;
+    const creatorId = accountIds[usernames.indexOf(invitation.creator)];
+    if (creatorId === undefined || !(await isSuspended(store, creatorId))) return true;
+    // An operator can have the same name.
+    for await (const { action, subject, by } of recentAuditEntries(store, invitation.createTime))
+      if (action === 'invitation.create' && subject === shown(id)) return by === 'operator';
+    return false;
+  }
+
+  private async all(
+    store: Pick<Store, 'read'> = this.context.store,
+  ): Promise<readonly (readonly [string, ServiceInvitationRecord])[]> {
+    const [entries = []] = (await store.read([tables.serviceInvitation.range()])).results;
+    return entries.map(({ key, value }) => [
+      String(decodeKey(key).at(-1)),
+      serviceTables.serviceInvitation.decode(value),
+    ]);
+  }
+}
+
+/** Throws REGISTRATION_INVITED or REGISTRATION_CLOSED unless everybody may create an account. */
+export function requireOpen(entry: Parameters<typeof decodeSettings>[0]): void {
+  const { registration } = decodeSettings(entry);
+  if (registration === 'invited') throw new ChatError('REGISTRATION_INVITED');
+  if (registration === 'closed') throw new ChatError('REGISTRATION_CLOSED');
+}
+
+function works({ expireTime, maxUses, uses }: ServiceInvitationRecord, now: Time): boolean {
+  return expireTime > now && uses < maxUses;
+}
+
+function view(
+  id: string,
+  { creator, createTime, expireTime, maxUses, uses, role, groups }: ServiceInvitationRecord,
+): ServiceInvitation {
+  return {
+    id,
+    creator,
+    createTime,
+    expireTime,
+    maxUses,
+    uses,
+    role,
+    ...(groups && { groupIds: groups.map(({ groupId }) => groupId) }),
+  };
+}
+
+/** The short form of an invitation's id for lists and the log. */
+function shown(id: string): string {
+  return id.slice(0, 8);
+}

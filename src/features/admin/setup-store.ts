@@ -1,0 +1,104 @@
+import { maxServiceName } from '../../model/limits.js';
+import type { ServiceInfo, ServiceSetup, SetupChange } from '../../model/service-setup.js';
+import type { Store } from '../../storage/kv/store.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { GroupAdmissions } from '../../chat/groups/group-admissions.js';
+import { cleanLabel } from '../../chat/people/profile-text.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { SetupRecord } from '../../chat/tables/service-tables.js';
+import { serviceTables } from '../../chat/tables/service-tables.js';
+import { adminReader } from '../../chat/service/admin-reader.js';
+import type { ServiceStore } from '../../chat/service/service-store.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { shownName } from './group-name.js';
+
+const noSetup: SetupRecord = { name: '', defaultLayout: 'bubbles', defaultGroups: [] };
+
+/** Reads and changes the service's name, default layout and default groups. */
+export class SetupStore {
+  constructor(
+    private readonly context: Pick<ChatContext, 'store'>,
+    private readonly service: ServiceStore,
+    private readonly admissions: GroupAdmissions,
+  ) {}
+
+  /** For everybody. */
+  async info(): Promise<ServiceInfo> {
+    return infoOf((await readSetup(this.context.store)).record);
+  }
+
+  /** Throws ADMINISTRATORS_ONLY. */
+  async get(actor: Actor): Promise<ServiceSetup> {
+    return this.view((await readSetup(adminReader(this.context.store, actor))).record);
+  }
+
+  /** Throws SERVICE_NAME_INVALID, or the errors of `GroupAdmissions.select`. */
+  async update(actor: Actor, change: SetupChange): Promise<ServiceSetup> {
+    const { store } = this.context;
+    const name = change.name === undefined ? undefined : cleanName(change.name);
+    const key = tables.setup.key();
+    return optimistically(async () => {
+      const { record: old, revision } = await readSetup(adminReader(store, actor));
+      await requireSchema(store, firstSchemaWith.serviceSetup);
+      const kept = old.defaultGroups;
+      const record: SetupRecord = {
+        name: name ?? old.name,
+        defaultLayout: change.defaultLayout ?? old.defaultLayout,
+        defaultGroups: change.defaultGroups
+          ? await this.admissions.select(actor, change.defaultGroups, { kept })
+          : kept,
+      };
+      const [before, after] = await Promise.all([this.view(old), this.view(record)]);
+      const changed = (['name', 'defaultLayout', 'defaultGroups'] as const).filter(
+        (field) => JSON.stringify(old[field]) !== JSON.stringify(record[field]),
+      );
+      return this.service.change({
+        reads: [key],
+        apply: (draft) => {
+          draft.staff.requireAdministrator(actor);
+          if (draft.revisionOf(key) !== revision) return undefined;
+          for (const subject of changed) {
+            const values = { before: logged(before, subject), after: logged(after, subject) };
+            draft.log(actor, { action: 'settings.change', subject, ...values });
+          }
+          if (changed.length > 0) draft.put(key, serviceTables.setup.encode(record));
+          return after;
+        },
+      });
+    });
+  }
+
+  private async view(record: SetupRecord): Promise<ServiceSetup> {
+    const groups = await Promise.all(
+      record.defaultGroups.map(async (admission) => {
+        const found = await this.admissions.inspect(admission);
+        if (!found) return [];
+        const { title, handle } = found.group;
+        return [{ id: admission.groupId, title, handle, effective: found.effective }];
+      }),
+    );
+    return { ...infoOf(record), defaultGroups: groups.flat() };
+  }
+}
+
+async function readSetup(store: Pick<Store, 'read'>) {
+  const stored = await readRecord(store, tables.setup.key(), serviceTables.setup);
+  return { record: stored?.record ?? noSetup, revision: stored?.revision };
+}
+
+function infoOf({ name, defaultLayout }: SetupRecord): ServiceInfo {
+  return { ...(name !== '' && { name }), defaultLayout };
+}
+
+function cleanName(text: string): string {
+  const name = text === '' ? '' : cleanLabel(text, maxServiceName);
+  if (name === undefined) throw new ChatError('SERVICE_NAME_INVALID');
+  return name;
+}
+
+function logged(setup: ServiceSetup, field: keyof ServiceSetup): string {
+  return field === 'defaultGroups' ? setup.defaultGroups.map(shownName).join(', ') : (setup[field] ?? '');
+}

@@ -1,0 +1,55 @@
+import type { Bot } from '../../../model/bots.js';
+import { admit, dismiss } from '../../../chat/commits/groups/group-roster.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Caller } from '../../../chat/context/types.js';
+import { ignoreUnavailable } from '../../../chat/errors/ignore-unavailable.js';
+import type { GroupMembers } from '../../../chat/groups/group-members.js';
+import { GroupEntries } from '../../../chat/membership/group-entries.js';
+import { foldUsername } from '../../../chat/people/username.js';
+import type { Usernames } from '../../../chat/people/usernames.js';
+import { changeGroup } from '../../../chat/writer/change-group.js';
+import type { ConversationWriters } from '../../../chat/writer/conversation-writers.js';
+
+/** Adds bots to their groups and removes them. The members see both, as they do with people. */
+export class BotMembers {
+  constructor(
+    private readonly context: Pick<ChatContext, 'store'>,
+    private readonly writers: ConversationWriters,
+    private readonly usernames: Usernames,
+    private readonly members: Pick<GroupMembers, 'enter' | 'requireActive'>,
+  ) {}
+
+  /** The bot can read the older messages that every newcomer can. */
+  async add(owner: Caller, groupId: string, accountId: string): Promise<void> {
+    const actor = await this.usernames.writer(owner);
+    const newcomers = await this.members.enter([accountId], groupId);
+    await changeGroup(this.writers.group(groupId), {
+      names: [actor.folded, ...newcomers.map(({ folded }) => folded)],
+      prepare: async () => this.members.requireActive(newcomers),
+      apply: (draft) => {
+        const { number } = draft.actor(actor, 'own');
+        const subjects = admit(draft, newcomers, []);
+        if (subjects.length > 0) draft.announce(number, 'added', { subjects });
+      },
+    });
+  }
+
+  async remove(owner: Caller, groupId: string, { accountId, username }: Bot): Promise<void> {
+    const actor = await this.usernames.writer(owner);
+    const folded = foldUsername(username);
+    const gone = await changeGroup(this.writers.group(groupId), {
+      names: [actor.folded, folded],
+      frees: true,
+      apply: (draft) => {
+        const { number } = draft.actor(actor, 'own');
+        const member = draft.member(folded);
+        if (member?.accountId !== accountId || member.state !== 'in') return undefined;
+        const dismissed = dismiss(draft, member, 'removed');
+        draft.announce(number, 'removed', { subjects: [member.number] });
+        return dismissed;
+      },
+    });
+    if (gone)
+      await ignoreUnavailable(new GroupEntries(this.context.store).markLeft(accountId, groupId, gone.turn));
+  }
+}

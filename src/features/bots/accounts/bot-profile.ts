@@ -1,0 +1,44 @@
+import { Readable } from 'node:stream';
+import { botMark, unmarked } from '../../../model/bots.js';
+import type { BotChange } from '../../../model/bots.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Caller } from '../../../chat/context/types.js';
+import type { Files } from '../../files/files.js';
+import type { Profiles } from '../../../chat/people/profiles.js';
+
+export type BotProfileDependencies = {
+  readonly context: ChatContext;
+  readonly files: Pick<Files, 'create' | 'upload'>;
+  readonly profiles: Pick<Profiles, 'set'>;
+};
+
+/** Sets the display names and pictures of bots. */
+export class BotProfiles {
+  constructor(private readonly parts: BotProfileDependencies) {}
+
+  /** The display name gets the mark, because clients show it in place of the username. */
+  async set(accountId: string, { displayName, picture }: BotChange): Promise<void> {
+    if (displayName === undefined && !picture) return;
+    const bot = { accountId, sessionId: '' };
+    const name = displayName && unmarked(displayName.trim()).trim();
+    await this.parts.profiles.set(bot, {
+      displayName: name && `${name} ${botMark}`,
+      picture: picture && (await this.upload(bot, picture)),
+    });
+  }
+
+  /** The file is the bot's, so it outlasts the account of whoever chose it. */
+  private async upload(bot: Caller, bytes: Uint8Array): Promise<string> {
+    if (bytes.length === 0) return '';
+    const { context, files } = this.parts;
+    const clientFileId = Buffer.from(context.random(16)).toString('hex');
+    const { id } = await files.create(bot, {
+      name: 'picture',
+      size: bytes.length,
+      clientFileId,
+      keepDetails: false,
+    });
+    await files.upload(bot, { fileId: id, offset: 0 }, Readable.from([bytes]));
+    return id;
+  }
+}

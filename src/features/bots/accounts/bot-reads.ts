@@ -1,0 +1,74 @@
+import { lruCache } from '../../../chat/concurrency/lru-cache.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { isGroupId } from '../../../chat/context/ids.js';
+import { onlyGroupOf } from '../../../chat/context/reach.js';
+import type { Caller } from '../../../chat/context/types.js';
+import type { Accesses } from '../../../chat/membership/access.js';
+import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
+
+/** Milliseconds between a node's writes for one bot and group. */
+const interval = 5 * 60_000;
+/** In place of a group's id. */
+const allGroups = '';
+
+/** Records which groups bots read, so that the loop guard of every node knows. */
+export class BotReads {
+  private readonly noted = lruCache<string, number>(10_000);
+  private readonly subscribers = new Set<{ readonly bot: Caller }>();
+  private refreshed = -Infinity;
+
+  constructor(
+    private readonly context: ChatContext,
+    private readonly accesses: Accesses,
+  ) {}
+
+  /** Does nothing for people. Without `groupId`, the bot has read all groups in its token's reach. Never rejects. */
+  async note(bot: Caller, groupId: string = onlyGroupOf(bot) ?? allGroups): Promise<void> {
+    const { store, now, elapsed, logger } = this.context;
+    if (bot.scope === undefined || (groupId !== allGroups && !isGroupId(groupId))) return;
+    const name = `${bot.accountId} ${groupId}`;
+    if (elapsed() - (this.noted.get(name) ?? -Infinity) < interval) return;
+    this.noted.set(name, elapsed());
+    try {
+      if (!(await hasSchema(store, firstSchemaWith.botReads))) return;
+      if (groupId !== allGroups) await this.accesses.require(bot, groupId);
+      const [key, value] = [
+        tables.botRead.key(bot.accountId, groupId),
+        tables.botUse.encode({ time: now() }),
+      ];
+      const checks = [profileCheck(bot.accountId, await callerProfile(store, bot.accountId))];
+      await store.commit({ checks, writes: [{ type: 'put', key, value }] });
+    } catch (err) {
+      this.noted.delete(name);
+      logger.info({ err }, 'the read of a bot was not noted');
+    }
+  }
+
+  /** Counts a subscription as reading until the returned function is called. */
+  follow(bot: Caller): () => void {
+    const subscriber = { bot };
+    if (bot.scope !== undefined) this.subscribers.add(subscriber);
+    void this.note(bot);
+    return () => void this.subscribers.delete(subscriber);
+  }
+
+  /** Call this when a conversation has changed. Subscribers read nothing in between. */
+  refresh(): void {
+    const now = this.context.elapsed();
+    if (now - this.refreshed < interval / 5) return;
+    this.refreshed = now;
+    for (const { bot } of this.subscribers) void this.note(bot);
+  }
+
+  /** Whether the bot may have read the group in the last `within` milliseconds. Undefined: older nodes don't record it. */
+  async hasRead(botId: string, groupId: string, within: number): Promise<boolean | undefined> {
+    const { store, now } = this.context;
+    if (!(await hasSchema(store, firstSchemaWith.botReads))) return undefined;
+    const { results } = await store.read(
+      [groupId, allGroups].map((id) => ({ key: tables.botRead.key(botId, id) })),
+    );
+    return results.flat().some(({ value }) => now() - tables.botUse.decode(value).time < within + interval);
+  }
+}

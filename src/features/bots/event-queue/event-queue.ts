@@ -1,0 +1,315 @@
+import type { ButtonPress } from '../../../model/content/interactions.js';
+import type { Commit, Key, Write } from '../../../storage/kv/store.js';
+import { reaches } from '../../../chat/context/reach.js';
+import type { Caller, Conversation, EventBody, Message } from '../../../chat/context/types.js';
+import type { Conversations } from '../../../chat/conversations/conversations.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { Accesses } from '../../../chat/membership/access.js';
+import { readEntryPages } from '../../../chat/membership/conversation-entries.js';
+import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
+import type { BotEventRecord, QueuedEventRecord } from './bot-event-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRange } from '../../../chat/store-access/read-all.js';
+import { botEventKeys } from './bot-event-keys.js';
+import { botEventTables } from './bot-event-tables.js';
+import type { ButtonPresses } from '../interactions/button-presses.js';
+import { EventFinder, sinceOf } from './event-finder.js';
+import type { FinderDependencies } from './event-finder.js';
+import { HeldEvents } from './held-events.js';
+
+/** With this many unconfirmed events of a token, no more are queued. */
+export const maxUnconfirmed = 200;
+const batchSize = 50;
+/** Milliseconds after which any connection can take an unconfirmed event, unless its connection renews the lease. */
+const leaseTime = 5_000;
+const renewalAge = 1_000;
+/** Milliseconds after which nobody wants a command to be carried out any more. */
+export const commandLifetime = 600_000;
+
+export type QueueDependencies = FinderDependencies & {
+  readonly accesses: Accesses;
+  readonly conversations: Pick<Conversations, 'get'>;
+  readonly presses: Pick<ButtonPresses, 'list' | 'confirm'>;
+};
+
+/** `root`: of the thread. Only the press on an ephemeral reply has no `message`. */
+export type BotEvent = QueuedEventRecord & {
+  readonly conversation: Conversation;
+  readonly message: Message | undefined;
+  readonly root: Message | undefined;
+  readonly press: ButtonPress | undefined;
+};
+
+type Row = { readonly key: Key; readonly revision: number; readonly event: QueuedEventRecord };
+
+/**
+ * One connection's end of a token's queue. A commit moves a cursor and stores the events that it passes, and the connection
+ * whose commit succeeds sends them. They stay stored until they are confirmed.
+ */
+export class EventQueue {
+  private readonly finder: EventFinder;
+  private readonly held: HeldEvents;
+  /** The conversations that may have news, in the order of their turns. */
+  private readonly changed = new Set<string>();
+  private mayHavePresses = true;
+  private needsScan = true;
+
+  constructor(
+    private readonly parts: QueueDependencies,
+    private readonly bot: Caller,
+  ) {
+    this.finder = new EventFinder(parts, bot);
+    this.held = new HeldEvents(parts.context.now);
+  }
+
+  /** A token's first connection starts at the present. */
+  async start(): Promise<void> {
+    const { context, accesses } = this.parts;
+    const key = botEventKeys.queue(this.bot);
+    if (await readRecord(context.store, key, botEventTables.eventQueue)) return;
+    const startTime = context.now();
+    const writes: Write[] = [];
+    for (const id of await this.conversationIds()) {
+      const access = await ifMember(accesses.require(this.bot, id));
+      if (!access) continue;
+      const { seq, deletions: change } = access.head;
+      const value = botEventTables.eventCursor.encode({
+        seq,
+        change,
+        since: sinceOf(access),
+        startRevision: access.headRevision,
+        startTime,
+      });
+      writes.push({ type: 'put', key: botEventKeys.cursor(this.bot, id), value });
+    }
+    writes.push({ type: 'put', key, value: botEventTables.eventQueue.encode({}) });
+    while (writes.length > 0) {
+      const part = writes.splice(0, 200);
+      await optimistically<unknown>(
+        async () =>
+          (await this.commit([{ key, revision: null }], part)) ||
+          readRecord(context.store, key, botEventTables.eventQueue),
+      );
+    }
+  }
+
+  /** Takes the events of the bot's subscription, which only say where to look. */
+  notice(body: EventBody): void {
+    if (body.type === 'listChanged' && body.list === 'presses') this.mayHavePresses = true;
+    else if ('message' in body) this.changed.add(body.message.conversationId);
+    else if (body.type === 'conversation') this.changed.add(body.conversation.id);
+    else if ('conversationId' in body && body.conversationId !== undefined)
+      this.changed.add(body.conversationId);
+    else if (body.type === 'resync') this.needsScan = true;
+  }
+
+  /** Call this when an event was sent. */
+  hold(event: QueuedEventRecord): void {
+    this.held.add(event);
+  }
+
+  /**
+   * The next events to send, overdue ones first. Undefined: there is nothing to do for now. Renews the leases of the held events,
+   * so call it every few seconds, but only when the bot is known to have read them.
+   */
+  async take(): Promise<readonly QueuedEventRecord[] | undefined> {
+    const { store, now } = this.parts.context;
+    const rows = (await readRange(store, botEventKeys.events(this.bot)))
+      .map(({ key, value, revision }) => ({ key, revision, event: botEventTables.queuedEvent.decode(value) }))
+      .sort((a, b) => a.revision - b.revision || a.event.position - b.event.position);
+    const { held } = this;
+    const open = rows.filter(({ event }) => !event.givenUp);
+    held.keepOnly(open.map(({ event }) => event));
+    const where = (test: (event: QueuedEventRecord) => boolean): Row[] =>
+      open.filter(({ event }) => test(event)).slice(0, maxUnconfirmed);
+    // Without a handler, Slack's libraries confirm no command or press.
+    const spent = where(
+      ({ id, type, attempt }) =>
+        held.isIgnored(id) && (attempt > 0 || type === 'command' || type === 'press'),
+    );
+    if (spent.length > 0) {
+      await this.giveUp(spent);
+      return [];
+    }
+    // The clock of the last node may have been ahead.
+    const age = ({ sendTime }: QueuedEventRecord): number => Math.abs(now() - sendTime);
+    const overdue = where((event) =>
+      held.has(event.id) ? held.isIgnored(event.id) : age(event) >= leaseTime,
+    );
+    if (overdue.length > 0) return this.rewrite(overdue, ({ attempt }) => ({ attempt: attempt + 1 }));
+    const own = where(({ id }) => held.has(id));
+    if (own.some(({ event }) => age(event) >= renewalAge)) await this.rewrite(own, () => ({}));
+    if (open.length >= maxUnconfirmed) return undefined;
+    try {
+      return await this.takeNew(
+        rows.map(({ event }) => event),
+        Math.min(batchSize, maxUnconfirmed - open.length),
+      );
+    } catch (error) {
+      this.needsScan = true;
+      throw error;
+    }
+  }
+
+  /** What the bot may see of an event now. Undefined: nothing, or it was taken back. */
+  async read(event: QueuedEventRecord): Promise<BotEvent | undefined> {
+    const { context, changes, conversations, presses } = this.parts;
+    const { conversationId, type } = event;
+    const get = async (seq = 0): Promise<Message | undefined> =>
+      seq === 0 ? undefined : (await ifMember(changes.get(this.bot, { conversationId, seqs: [seq] })))?.[0];
+    const conversation = await ifMember(conversations.get(this.bot, { conversationId }));
+    if (!conversation) return undefined;
+    const message = await get(event.seq);
+    if (type === 'press') {
+      const press = (await presses.list(this.bot)).find(({ id }) => id === event.id);
+      return press && { ...event, conversation, press, message, root: await get(press.threadSeq) };
+    }
+    if (!message || (message.deleted && type !== 'deleted')) return undefined;
+    const isVoid =
+      type === 'command' && (message.editTime !== undefined || context.now() - event.time > commandLifetime);
+    return {
+      ...event,
+      conversation,
+      type: isVoid ? 'message' : type,
+      message,
+      root: await get(message.threadSeq),
+      press: undefined,
+    };
+  }
+
+  async confirm(events: readonly BotEventRecord[]): Promise<void> {
+    for (const { id } of events) this.held.confirm(id);
+    await this.remove(events);
+  }
+
+  /** A press stays for the bot's hooks and other tokens, unless it has done its job by opening a link. */
+  private async giveUp(rows: readonly Row[]): Promise<void> {
+    const presses = await this.parts.presses.list(this.bot);
+    const kept = rows.filter(({ event }) => presses.some(({ id, button }) => id === event.id && !button.url));
+    if (kept.length > 0) await this.rewrite(kept, () => ({ givenUp: true }));
+    await this.remove(rows.filter((row) => !kept.includes(row)).map(({ event }) => event));
+  }
+
+  private async remove(events: readonly BotEventRecord[]): Promise<void> {
+    if (events.length === 0) return;
+    const pressIds = events.filter(({ type }) => type === 'press').map(({ id }) => id);
+    if (pressIds.length > 0) await this.parts.presses.confirm(this.bot, pressIds);
+    const writes = events.map(({ id }): Write => ({ type: 'delete', key: botEventKeys.event(this.bot, id) }));
+    await this.parts.context.store.commit({ reserve: true, checks: [], writes });
+  }
+
+  private async takeNew(
+    queued: readonly QueuedEventRecord[],
+    room: number,
+  ): Promise<readonly QueuedEventRecord[] | undefined> {
+    if (this.needsScan) {
+      this.needsScan = false;
+      this.mayHavePresses = true;
+      for (const id of await this.conversationIds()) this.changed.add(id);
+    }
+    // A token that only reads must not take presses from one that can answer.
+    if (this.mayHavePresses && this.bot.scope !== 'read') {
+      this.mayHavePresses = false;
+      const waiting = new Map((await this.parts.presses.list(this.bot)).map((press) => [press.id, press]));
+      await this.remove(
+        queued.filter(({ id, givenUp }) => givenUp && !waiting.has(id)).slice(0, maxUnconfirmed),
+      );
+      for (const { id } of queued) waiting.delete(id);
+      const presses = [...waiting.values()];
+      if (presses.length > 0) return this.takePresses(presses.slice(0, room));
+    }
+    for (const id of this.changed) {
+      this.changed.delete(id);
+      const events = await ifMember(this.takeFrom(id, room));
+      if (!events) continue;
+      this.changed.add(id);
+      return events;
+    }
+    return undefined;
+  }
+
+  private async takePresses(presses: readonly ButtonPress[]): Promise<readonly QueuedEventRecord[]> {
+    this.mayHavePresses = true;
+    const events = presses.map(({ id, conversationId, seq, accountId, pressTime: time }): BotEventRecord => ({
+      id,
+      type: 'press',
+      conversationId,
+      seq,
+      accountId,
+      emoji: '',
+      time,
+    }));
+    return this.claim(
+      events,
+      events.map(({ id }) => ({ key: botEventKeys.event(this.bot, id), revision: null })),
+    );
+  }
+
+  private async takeFrom(id: string, room: number): Promise<readonly QueuedEventRecord[] | undefined> {
+    const key = botEventKeys.cursor(this.bot, id);
+    const stored = await readRecord(this.parts.context.store, key, botEventTables.eventCursor);
+    const access = await this.parts.accesses.require(this.bot, id);
+    const cursor =
+      stored?.record.since === sinceOf(access) ? stored.record : await this.finder.cursorAtJoining(access);
+    const found = await this.finder.next(access, cursor, room);
+    if (!found) return undefined;
+    const moved: Write = { type: 'put', key, value: botEventTables.eventCursor.encode(found.cursor) };
+    return this.claim(found.events, [{ key, revision: stored?.revision ?? null }], [moved, ...found.writes]);
+  }
+
+  private async rewrite(
+    rows: readonly Row[],
+    change: (event: QueuedEventRecord) => Partial<QueuedEventRecord>,
+  ): Promise<readonly QueuedEventRecord[]> {
+    const events = rows.map(({ event }) => ({ ...event, ...change(event) }));
+    return this.claim(
+      events,
+      rows.map(({ key, revision }) => ({ key, revision })),
+    );
+  }
+
+  /** Empty if another connection was faster. */
+  private async claim(
+    events: readonly BotEventRecord[],
+    checks: Commit['checks'],
+    writes: readonly Write[] = [],
+  ): Promise<readonly QueuedEventRecord[]> {
+    const sendTime = this.parts.context.now();
+    const queued = events.map((event, position) => ({
+      attempt: 0,
+      givenUp: false,
+      ...event,
+      sendTime,
+      position,
+    }));
+    const puts = queued.map((event): Write => ({
+      type: 'put',
+      key: botEventKeys.event(this.bot, event.id),
+      value: botEventTables.queuedEvent.encode(event),
+    }));
+    return (await this.commit(checks, [...writes, ...puts])) ? queued : [];
+  }
+
+  /** Leaves no row behind a deleted account. */
+  private async commit(checks: Commit['checks'], writes: readonly Write[]): Promise<boolean> {
+    const { store } = this.parts.context;
+    const { accountId } = this.bot;
+    const exists = profileCheck(accountId, await callerProfile(store, accountId));
+    return (await store.commit({ reserve: true, checks: [exists, ...checks], writes })).ok;
+  }
+
+  private async conversationIds(): Promise<readonly string[]> {
+    const all: string[] = [];
+    for (const range of [tables.groupEntry.range(this.bot.accountId), tables.entry.range(this.bot.accountId)])
+      for await (const { ids } of readEntryPages(this.parts.context.store, range)) all.push(...ids);
+    return all.filter((id) => reaches(this.bot, id));
+  }
+}
+
+async function ifMember<T>(work: Promise<T>): Promise<T | undefined> {
+  return work.catch((error: unknown) => {
+    if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return undefined;
+    throw error;
+  });
+}

@@ -1,0 +1,28 @@
+import { adminFeature } from '../admin/feature.js';
+import { defineFeature } from '../define-feature.js';
+import { filesFeature } from '../files/feature.js';
+import { noticesFeature } from '../notices/feature.js';
+import { notificationsFeature } from '../notifications/feature.js';
+import { createBots } from './create-bots.js';
+import type { HookOptions } from './create-bots.js';
+import { botEventTables } from './event-queue/bot-event-tables.js';
+import { StormJob } from './incoming-webhooks/storm-job.js';
+
+type BotsFeatureOptions = {
+  /** Default: bots can have no hooks. */
+  readonly hooks?: HookOptions | undefined;
+};
+
+export const botsFeature = defineFeature({
+  needs: [adminFeature, filesFeature, noticesFeature, notificationsFeature],
+  tables: botEventTables,
+  create(parts, options: BotsFeatureOptions) {
+    const { hookJob, ...services } = createBots(parts, options.hooks);
+    const stormJob = new StormJob({ ...parts, isMyTurn: parts.isPagingTurn });
+    return {
+      services: { ...services, stormJob, hookOptions: options.hooks },
+      jobs: [hookJob, stormJob],
+      hooks: { onConversation: () => services.botReads.refresh() },
+    };
+  },
+});

@@ -1,0 +1,218 @@
+// A storm goes round: plan a page for the waiting alerts, send it, keep its count current, and close it when it has ended. The
+// record and the page are in different partitions, so each step is stored before the next begins, and can be repeated by any node.
+
+import { stormLimits } from '../../../model/bots.js';
+import { urgentLimits } from '../../../model/content/urgent.js';
+import type { UrgentState } from '../../../model/content/urgent.js';
+import { decodeKey } from '../../../storage/kv/key-codec.js';
+import type { Write } from '../../../storage/kv/store.js';
+import { confirmedTime } from '../../../chat/context/confirmed-time.js';
+import type { Caller, Message } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import { UnreadablePack, unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
+import type { StormRecord } from '../../../chat/tables/bot-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { botKeys } from '../bot-keys.js';
+import type { PageNotices } from '../../../chat/urgent/escalations.js';
+import { isUrgencyRefused } from '../../../chat/urgent/urgent-messages.js';
+import { botCaller } from '../accounts/bot-caller.js';
+import { noPage } from './merged-alerts.js';
+import type { Storm } from './merged-alerts.js';
+import { postLifetime } from './post-steps.js';
+import type { WebhookDependencies } from './tracked-posts.js';
+import { isLimit, sendWarning } from './urgent-alerts.js';
+
+/** Milliseconds between edits of a new page. The interval grows with the page's age, so that it never runs out of edits. */
+const editInterval = 2_000;
+/** After one of these, the bot can't post in the group. */
+const lockedOut = ['CONVERSATION_NOT_FOUND', 'CONVERSATION_CLOSED', 'GROUP_ARCHIVED', 'SILENCED'];
+
+export type StormDependencies = Omit<WebhookDependencies, 'guard' | 'threads'> & {
+  readonly notices: PageNotices;
+};
+
+/** Pages for merged alerts. */
+export class StormPages {
+  constructor(private readonly parts: StormDependencies) {}
+
+  /** Does what is due. Returns false if the storm has neither alerts nor a page. */
+  async advance(storm: Storm): Promise<boolean> {
+    const { context } = this.parts;
+    const { id, record } = storm;
+    if (record.lastSeq === 0 && (await context.store.count(botKeys.mergedBetween(id))) === 0) {
+      if (confirmedTime(context) - record.time > postLifetime) await this.drop(storm);
+      return false;
+    }
+    const bot = await botCaller(context.store, id[1]);
+    try {
+      if (!bot) throw new ChatError('CONVERSATION_NOT_FOUND');
+      if (record.lastSeq === 0) await this.plan(bot, storm);
+      else if (record.pageSeq === 0) await this.send(bot, storm);
+      else await this.follow(bot, storm);
+    } catch (error) {
+      if (!(error instanceof ChatError && lockedOut.includes(error.reason))) throw error;
+      context.logger.warn({ err: error }, 'merged alerts no longer page, because their bot cannot post');
+      await this.tellOwners(storm);
+      await this.drop(storm);
+    }
+    return true;
+  }
+
+  private async plan(bot: Caller, storm: Storm): Promise<void> {
+    const now = this.parts.context.now();
+    // A clock that was ahead must not hold the next page back.
+    if (Math.abs(now - storm.record.pageTime) < stormLimits.pageInterval) return;
+    const counts = await this.count(bot, storm);
+    if (counts.firing === 0) return;
+    const planned = await this.save(storm, { ...counts, knownSeq: counts.lastSeq, pageTime: now });
+    if (planned) await this.send(bot, planned);
+  }
+
+  private async send(bot: Caller, storm: Storm): Promise<void> {
+    const { context, messages } = this.parts;
+    const { id, record } = storm;
+    const [conversationId, , audience] = id;
+    const { knownSeq } = record;
+    const first = await this.firstAlert(bot, storm);
+    const request = {
+      target: { conversationId },
+      text: pageText(record),
+      clientMessageId: `storm:${audience}:${knownSeq}`,
+      knownSeq,
+      replyTo: first && !first.threadSeq ? first.seq : 0,
+    };
+    const page = async (to: readonly string[]): Promise<Message> =>
+      messages.send(bot, { ...request, content: { type: 'urgent', mode: 'any', to } });
+    const named = audience !== '' && first ? namesIn(first) : [];
+    try {
+      const { seq } = await page(named).catch(async (error: unknown) => {
+        // Somebody who was mentioned may have left.
+        if (named.length > 0 && isUrgencyRefused(error)) return page([]);
+        throw error;
+      });
+      await this.save(storm, { pageSeq: seq, pageTime: context.now() });
+    } catch (error) {
+      // The search for an earlier copy has failed. A new plan needs none, and a second page is the smaller harm.
+      if (error instanceof UnreadablePack) {
+        await this.save(storm, noPage);
+        return;
+      }
+      if (!(error instanceof ChatError && isUrgencyRefused(error))) throw error;
+      const outcome = isLimit(error) ? 'will page as soon as there is room' : 'do not ring or escalate';
+      const text = `⚠️ The latest alerts could not be sent as urgent. They ${outcome}.`;
+      await sendWarning(messages, bot, { ...request, text }, error.reason);
+      if (!isLimit(error)) await this.close(storm, 'expired');
+    }
+  }
+
+  private async follow(bot: Caller, storm: Storm): Promise<void> {
+    const { context, changes, urgent } = this.parts;
+    const { id, record } = storm;
+    const target = { conversationId: id[0], seq: record.pageSeq };
+    const state = stateOf((await unlessUnreadable(changes.get(bot, { ...target, seqs: [target.seq] })))?.[0]);
+    if (state !== 'open') return this.close(storm, state);
+    const counts = await this.count(bot, storm);
+    const now = context.now();
+    const isChanged = counts.count !== record.count || counts.firing !== record.firing;
+    const isDue = Math.abs(now - record.time) >= Math.max(editInterval, Math.abs(now - record.pageTime) / 8);
+    if (counts.firing === 0) await urgent.resolve(bot, target);
+    else if (!isChanged || !isDue) return undefined;
+    const edit = { text: pageText(counts), clientEditId: `storm:${counts.lastSeq}:${storm.revision}` };
+    // An acknowledgement covers only the alerts that the page had counted.
+    if (stateOf(await changes.edit(bot, { ...target, ...edit })) === 'open') await this.save(storm, counts);
+    return undefined;
+  }
+
+  /** Rows that are left after this wait for the next page. */
+  private async close(storm: Storm, state: UrgentState): Promise<void> {
+    const { lastSeq } = storm.record;
+    const covered: Write = { type: 'deleteRange', ...botKeys.mergedBetween(storm.id, 0, lastSeq) };
+    const change = { ...noPage, ...(state === 'expired' && { expiredSeq: lastSeq }) };
+    await this.save(storm, change, state === 'resolved' ? [] : [covered]);
+  }
+
+  /** Counts the storm's alerts up to the group's last message. */
+  private async count(
+    bot: Caller,
+    { id, record }: Storm,
+  ): Promise<Pick<StormRecord, 'lastSeq' | 'count' | 'firing'>> {
+    const { context, accesses } = this.parts;
+    const lastSeq = (await accesses.require(bot, id[0])).head.seq;
+    const added =
+      lastSeq > record.lastSeq
+        ? await context.store.count(botKeys.mergedBetween(id, record.lastSeq, lastSeq))
+        : 0;
+    // A row follows its message, so it can appear below the last count, or between these two. It must not count twice.
+    const firing = await context.store.count(botKeys.mergedBetween(id, 0, lastSeq));
+    return { lastSeq, firing, count: record.count + Math.max(added, firing - record.firing) };
+  }
+
+  private async firstAlert(bot: Caller, { id }: Storm): Promise<Message | undefined> {
+    const { context, changes } = this.parts;
+    const [rows = []] = (await context.store.read([{ ...botKeys.mergedBetween(id), limit: 10 }])).results;
+    const seqs = rows.map(({ key }) => Number(decodeKey(key).at(-1)));
+    const alerts =
+      seqs.length > 0 ? await unlessUnreadable(changes.get(bot, { conversationId: id[0], seqs })) : [];
+    return alerts?.find(({ deleted }) => !deleted);
+  }
+
+  /** Undefined if another node was faster. */
+  private async save(
+    { id, record: before, revision }: Storm,
+    change: Partial<StormRecord>,
+    more: readonly Write[] = [],
+  ): Promise<Storm | undefined> {
+    const { store, now } = this.parts.context;
+    const [key, record] = [botKeys.storm(id), { ...before, ...change, time: now() }];
+    const writes = [{ type: 'put' as const, key, value: tables.storm.encode(record) }, ...more];
+    const result = await store.commit({ checks: [{ key, revision }], writes, reserve: true });
+    return result.ok ? { id, record, revision: result.revision } : undefined;
+  }
+
+  /** Reports the alerts that no page has covered. */
+  private async tellOwners({ id, record }: Storm): Promise<void> {
+    const { context, notices } = this.parts;
+    const waiting = botKeys.mergedBetween(id, record.pageSeq === 0 ? 0 : record.lastSeq);
+    const [first] = (await context.store.read([{ ...waiting, limit: 1 }])).results.flat();
+    if (!first) return;
+    const [conversationId] = id;
+    const seq = Number(decodeKey(first.key).at(-1));
+    const owners = [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];
+    const notice = { id: `storm-${conversationId}-${seq}`, conversationId, seq, isPersonal: false };
+    await notices.tell(owners, { ...notice, kind: 'page-unreached' });
+  }
+
+  private async drop({ id, revision }: Storm): Promise<void> {
+    const key = botKeys.storm(id);
+    const writes: Write[] = [
+      { type: 'delete', key },
+      { type: 'deleteRange', ...botKeys.mergedBetween(id) },
+    ];
+    await this.parts.context.store.commit({ checks: [{ key, revision }], writes, reserve: true });
+  }
+}
+
+/** A page that is gone may never have rung. */
+function stateOf(page: Message | undefined): UrgentState {
+  return page?.content?.type === 'urgent' && !page.deleted ? page.content.state : 'expired';
+}
+
+function namesIn({ mentions = [], teams = [] }: Message): readonly string[] {
+  const inTeams = new Set(teams.flatMap(({ accountIds }) => accountIds));
+  const people = mentions.filter(({ accountId }) => accountId !== '' && !inTeams.has(accountId));
+  return [...teams.map(({ name }) => name), ...people.map(({ username }) => username)].slice(
+    0,
+    urgentLimits.maxNames,
+  );
+}
+
+function pageText({ count, firing }: Pick<StormRecord, 'count' | 'firing'>): string {
+  const alerts = `${count.toLocaleString('en-US')} ${count === 1 ? 'alert' : 'alerts'}`;
+  if (firing === 0) return `🟢 *Alert storm: ${alerts}, none still open*`;
+  const open = firing < count ? `, ${firing.toLocaleString('en-US')} still open` : '';
+  return (
+    `🔴 *Alert storm: ${alerts}${open}*\n` +
+    'Alerts are arriving too fast to page for each one, so they share this page. Each has its own message in this channel. ' +
+    'After you acknowledge, new alerts page again within a minute.'
+  );
+}

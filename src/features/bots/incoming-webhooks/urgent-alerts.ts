@@ -1,0 +1,184 @@
+import { stormLimits } from '../../../model/bots.js';
+import type { UrgentState } from '../../../model/content/urgent.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Caller, Message } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { Reason } from '../../../chat/errors/chat-error.js';
+import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
+import type { MessageChanges } from '../../../chat/messages/message-changes.js';
+import type { Messages, SendRequest } from '../../../chat/messages/messages.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
+import { isUrgencyRefused } from '../../../chat/urgent/urgent-messages.js';
+import type { UrgentMessages } from '../../../chat/urgent/urgent-messages.js';
+import { chargeUrgentSend, urgentSendName } from '../../../chat/urgent/urgent-rate.js';
+import { MergedAlerts } from './merged-alerts.js';
+
+type UrgentAlertsDependencies = {
+  readonly context: ChatContext;
+  readonly messages: Pick<Messages, 'send'>;
+  readonly changes: Pick<MessageChanges, 'get'>;
+  readonly urgent: Pick<UrgentMessages, 'resolve' | 'acknowledgeAtSource'>;
+};
+
+type AlertRequest = SendRequest & { readonly target: { readonly conversationId: string } };
+
+/** `pages`: the message is urgent, or merged into a storm's page. */
+export type SentAlert = { readonly message: Message; readonly pages: boolean };
+
+const warning = '⚠️ This alert could not be sent as urgent, so it does not ring or escalate.';
+const causes: Partial<Record<Reason, string>> = {
+  URGENT_DENIED: "This channel doesn't allow urgent messages.",
+  URGENT_NO_RECIPIENTS: 'There is nobody to page.',
+  URGENT_RECIPIENTS_TOO_MANY: 'It would page too many people. Put fewer people in the first escalation step.',
+  URGENT_RATE_EXCEEDED: 'This bot has sent too many urgent messages in the last hour.',
+  URGENT_OPEN_TOO_MANY: 'Too many urgent messages are open here: acknowledge or cancel some.',
+};
+
+/**
+ * Sends and ends the pages of webhooks. An alert is known by the number of its message, whether that is urgent or merged into
+ * a storm's page. Each method can be repeated.
+ */
+export class UrgentAlerts {
+  private readonly merged: MergedAlerts;
+  /** By bot: the sends that are being counted on this node. */
+  private readonly charging = new Map<string, Set<string>>();
+
+  constructor(private readonly parts: UrgentAlertsDependencies) {
+    this.merged = new MergedAlerts(parts.context);
+  }
+
+  /** In a storm, merges the alert. If its urgency is refused for another reason, a warning follows the ordinary message. */
+  async send(bot: Caller, request: AlertRequest): Promise<SentAlert> {
+    const { context, messages } = this.parts;
+    const canMerge = await hasSchema(context.store, firstSchemaWith.alertStorms);
+    let message: Message;
+    try {
+      const isAlone = !canMerge || (await this.reservePage(bot, request));
+      message = await messages.send(
+        bot,
+        isAlone ? { ...request, content: { type: 'urgent', mode: 'any' } } : request,
+      );
+    } catch (error) {
+      if (!(error instanceof ChatError && isUrgencyRefused(error))) throw error;
+      if (!canMerge || !isLimit(error)) {
+        context.logger.warn({ err: error }, 'an alert is posted without its urgency');
+        // Under the same id, a repeated send could not tell this message from a merged one.
+        const clientMessageId = `${request.clientMessageId}${canMerge ? ':plain' : ''}`;
+        return this.warn(
+          bot,
+          request,
+          await messages.send(bot, { ...request, clientMessageId }),
+          error.reason,
+        );
+      }
+      message = await messages.send(bot, request);
+    }
+    if (!lacksUrgency(message)) return { message, pages: !message.deleted };
+    // A repeated send returns the ordinary message of an earlier try, without the refusal.
+    if (!canMerge) return this.warn(bot, request, message);
+    await this.merged.add(message);
+    return { message, pages: true };
+  }
+
+  /** Undefined if the message is gone, or `seq` is 0. One in an unreadable pack counts as expired, so its alert rings again. */
+  async stateOf(bot: Caller, conversationId: string, seq: number): Promise<UrgentState | undefined> {
+    if (seq === 0) return undefined;
+    const found = await this.find(bot, conversationId, seq);
+    if (!found) return 'expired';
+    const [message] = found;
+    if (!message || message.deleted) return undefined;
+    if (message.content?.type === 'urgent') return message.content.state;
+    return this.merged.stateOf(conversationId, bot.accountId, seq);
+  }
+
+  async resolve(bot: Caller, conversationId: string, seq: number): Promise<void> {
+    await this.end(bot, conversationId, seq, 'resolve');
+  }
+
+  async acknowledge(bot: Caller, conversationId: string, seq: number): Promise<void> {
+    await this.end(bot, conversationId, seq, 'acknowledgeAtSource');
+  }
+
+  /** Does nothing if the page has ended or is gone. A storm's page goes on for its other alerts. */
+  private async end(
+    bot: Caller,
+    conversationId: string,
+    seq: number,
+    action: 'resolve' | 'acknowledgeAtSource',
+  ): Promise<void> {
+    if (seq === 0) return;
+    const [message] = (await this.find(bot, conversationId, seq)) ?? [];
+    if (message?.content?.type !== 'urgent') await this.merged.remove(conversationId, bot.accountId, seq);
+    else if (message.content.state === 'open' && !message.deleted)
+      await this.parts.urgent[action](bot, { conversationId, seq });
+  }
+
+  private async find(
+    bot: Caller,
+    conversationId: string,
+    seq: number,
+  ): Promise<readonly Message[] | undefined> {
+    return unlessUnreadable(this.parts.changes.get(bot, { conversationId, seqs: [seq] }));
+  }
+
+  /** Whether the alert gets a page of its own. Throws URGENT_RATE_EXCEEDED if other sends have used up the bot's pages. */
+  private async reservePage({ accountId }: Caller, request: AlertRequest): Promise<boolean> {
+    const { context } = this.parts;
+    const { conversationId } = request.target;
+    if ((await context.store.count(tables.escalation.range(conversationId))) >= stormLimits.maxOpen)
+      return false;
+    const name = urgentSendName(conversationId, request);
+    const names = this.charging.get(accountId) ?? new Set<string>();
+    // These will use up the pages, and a whole burst would contend for one record.
+    if (names.size >= stormLimits.ownPages.most && !names.has(name)) return false;
+    this.charging.set(accountId, names.add(name));
+    try {
+      await chargeUrgentSend(context, accountId, name, stormLimits.ownPages);
+      return true;
+    } finally {
+      if (names.delete(name) && names.size === 0) this.charging.delete(accountId);
+    }
+  }
+
+  private async warn(
+    bot: Caller,
+    request: SendRequest,
+    message: Message,
+    reason?: Reason,
+  ): Promise<SentAlert> {
+    if (lacksUrgency(message))
+      await sendWarning(
+        this.parts.messages,
+        bot,
+        { ...request, text: warning, replyTo: message.seq },
+        reason,
+      );
+    return { message, pages: message.content?.type === 'urgent' };
+  }
+}
+
+/** Whether a refusal of urgency passes by itself. */
+export function isLimit({ reason }: ChatError): boolean {
+  return reason === 'URGENT_RATE_EXCEEDED' || reason === 'URGENT_OPEN_TOO_MANY';
+}
+
+/** Sends the request's text with the cause of a refusal, once for the request's id. */
+export async function sendWarning(
+  messages: Pick<Messages, 'send'>,
+  bot: Caller,
+  request: SendRequest,
+  reason: Reason | undefined,
+): Promise<void> {
+  const text = `${request.text} ${(reason && causes[reason]) ?? ''}`.trimEnd();
+  try {
+    await messages.send(bot, { ...request, text, clientMessageId: `${request.clientMessageId}:warning` });
+  } catch (error) {
+    // Another try has sent the warning with another cause.
+    if (!(error instanceof ChatError && error.reason === 'CLIENT_MESSAGE_ID_REUSED')) throw error;
+  }
+}
+
+function lacksUrgency({ content, deleted }: Message): boolean {
+  return content?.type !== 'urgent' && !deleted;
+}

@@ -1,0 +1,233 @@
+import type { BotToken } from '../../../model/bots.js';
+import type { Key } from '../../../storage/kv/store.js';
+import type { Caller } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import { callerProfile } from '../../../chat/people/account-lookup.js';
+import { assertNotSilenced } from '../../../chat/people/restrictions.js';
+import { foldUsername } from '../../../chat/people/username.js';
+import { encodeBotRecord } from '../../../chat/tables/bot-tables.js';
+import type { BotRecord } from '../../../chat/tables/bot-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import type { Stored } from '../../../chat/store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
+import { tokensIn } from '../accounts/bot-tokens.js';
+import { alertmanagerPost, isAlertmanagers } from './alertmanager-post.js';
+import { payloadOf } from './incoming-post.js';
+import type { Alert, IncomingPost } from './incoming-post.js';
+import { resolvedText } from './pagerduty-event.js';
+import type { PagerDutyEvent } from './pagerduty-event.js';
+import { retryTime } from './post-steps.js';
+import type { Tracking } from './post-steps.js';
+import { slackPost } from './slack-post.js';
+import { TrackedPosts, requestLifetime } from './tracked-posts.js';
+import type { Poster, WebhookDependencies } from './tracked-posts.js';
+import { isUptimeKumas, uptimeKumaPost } from './uptime-kuma-post.js';
+
+const noPageWarning =
+  "⚠️ The last post from this webhook didn't page anyone, because it wasn't recognized as an alert from a monitoring tool. " +
+  'To page for every post, a channel owner can replace the webhook: choose *Page for every post* under *Bots and webhooks*, ' +
+  'or run `holdfast bot token CHANNEL NAME --urgent`. This notice appears only once.';
+
+export type WebhookRequest = {
+  /** The parsed JSON. */
+  readonly payload: unknown;
+  /** Requests with the same key share one message; '': none. */
+  readonly key?: string;
+  /** Repeating a request with the same id does nothing for a day; '': none. */
+  readonly requestId?: string;
+  /** The request's User-Agent header. */
+  readonly userAgent?: string;
+  /** The sender repeats requests that got no answer, without any id. */
+  readonly retries?: boolean;
+  /** Number of the message in whose thread to post; 0: as the payload says. */
+  readonly thread?: number;
+  /** A conversation within the token's reach. Default: the bot's home group. */
+  readonly conversationId?: string;
+};
+
+/** The token of a request, with its bot's record and the group to post to. */
+type Webhook = {
+  readonly caller: Caller;
+  readonly token: BotToken | undefined;
+  readonly key: Key;
+  readonly bot: Stored<BotRecord>;
+  readonly groupId: string;
+  readonly headSeq: number;
+};
+
+/** Incoming webhooks (docs/api/webhooks.md). Methods take the caller of a bot's token, and throw PayloadError or ChatError. */
+export class Webhooks {
+  private readonly tracked: TrackedPosts;
+
+  constructor(private readonly parts: WebhookDependencies) {
+    this.tracked = new TrackedPosts(parts);
+  }
+
+  /** Returns the number of the message that the request has posted or changed. */
+  async post(caller: Caller, request: WebhookRequest): Promise<number> {
+    const webhook = await this.begin(caller, request.conversationId);
+    const { urgent = false, urgentAlerts = false } = webhook.token ?? {};
+    const read = await postIn(request.payload, request.userAgent);
+    const { thread = 0, requestId = '' } = request;
+    const post = thread > 0 ? { ...read, thread } : read;
+    const { alert, monitoring = false } = post;
+    const mayPage = urgent || (urgentAlerts && (alert !== undefined || monitoring));
+    const poster = await this.posterOf(webhook, mayPage && !alert?.acknowledged, alert);
+    const tracking = trackingOf(post, request) ?? (mayPage ? this.unique() : undefined);
+    const work = async () => {
+      if (!tracking) return this.send(webhook, post);
+      if (alert?.acknowledged) await this.tracked.acknowledge(poster, tracking);
+      return this.tracked.post(poster, post, tracking);
+    };
+    const isRemembered = requestId !== '' && tracking?.kind !== 'once';
+    const seq = await this.runFor(poster, async () =>
+      isRemembered ? this.tracked.once(poster, requestId, work) : work(),
+    );
+    if (urgentAlerts && !mayPage) await this.warnOnce(poster);
+    return seq;
+  }
+
+  /** Applies an event of PagerDuty's Events API. Its severity decides whether it pages, whatever the token's settings. */
+  async enqueue(caller: Caller, { alert: sent, text }: PagerDutyEvent): Promise<void> {
+    const webhook = await this.begin(caller);
+    await requireSchema(this.parts.context.store, firstSchemaWith.urgent);
+    // Two tools can use the same key, so a key belongs to its token, as in PagerDuty.
+    const alert = { ...sent, subject: `pagerduty ${caller.sessionId} ${sent.subject}` };
+    const poster = await this.posterOf(webhook, true, alert);
+    const tracking = { kind: 'alert', alert } as const;
+    if (alert.acknowledged) return this.tracked.acknowledge(poster, tracking);
+    return this.runFor(poster, async () => {
+      const current = alert.resolved ? await this.tracked.textOfOpen(poster, tracking) : '';
+      if (current === undefined) return;
+      await this.tracked.post(poster, { text: text || resolvedText(current), alert, thread: 0 }, tracking);
+    });
+  }
+
+  /**
+   * What `post` would make of a request. `isAlert`: a monitoring tool has sent it, or every post of the token pages.
+   * `isTracked`: it names its alert, so it finds that alert's message. `mayPage`: the token has an urgent setting.
+   */
+  async inspect(
+    { accountId, sessionId }: Caller,
+    request: WebhookRequest,
+  ): Promise<{ isAlert: boolean; isTracked: boolean; mayPage: boolean }> {
+    const { results } = await this.parts.context.store.read([
+      { key: tables.session.key(accountId, sessionId) },
+    ]);
+    // The method that takes the request reports what is wrong with it.
+    const post = await postIn(request.payload, request.userAgent).catch(() => undefined);
+    const isTracked = post?.alert !== undefined;
+    const { urgent = false, urgentAlerts: mayPage = false } = tokensIn(results[0])[0] ?? {};
+    return { isAlert: urgent || isTracked || post?.monitoring === true, isTracked, mayPage };
+  }
+
+  /** Replaces the text of one of the bot's messages. */
+  async edit(caller: Caller, seq: number, payload: unknown): Promise<void> {
+    const { groupId: conversationId } = await this.begin(caller);
+    const { text } = await postIn(payload);
+    await this.parts.changes.edit(caller, { conversationId, seq, text, clientEditId: this.newId() });
+  }
+
+  /** Deletes one of the bot's messages for everyone. Also a bot that moderates deletes no others this way. */
+  async delete(caller: Caller, seq: number): Promise<void> {
+    const { groupId: conversationId } = await this.begin(caller);
+    const [message] = await this.parts.changes.get(caller, { conversationId, seqs: [seq] });
+    if (message?.senderId !== caller.accountId) throw new ChatError('MESSAGE_NOT_FOUND');
+    await this.parts.messages.delete(caller, { conversationId, seqs: [seq], forEveryone: true });
+  }
+
+  /** A request that may page looks up earlier messages first, and must not wait for their bucket. */
+  private async runFor<T>({ pages }: Poster, work: () => Promise<T>): Promise<T> {
+    const { prioritize } = this.parts.context;
+    return pages && prioritize ? prioritize(work) : work();
+  }
+
+  /** Posts an ordinary message that no later request concerns. */
+  private async send(
+    { caller, groupId, headSeq }: Webhook,
+    { text, thread, monitoring }: IncomingPost,
+  ): Promise<number> {
+    const { messages, guard } = this.parts;
+    if (!monitoring) await guard.requireNoLoop(caller, groupId, '');
+    const sent = {
+      text,
+      clientMessageId: this.newId(),
+      // The id is new. A search for it among older messages would need their packs, which may be out of reach.
+      knownSeq: headSeq,
+      threadSeq: thread,
+    };
+    return (await messages.send(caller, { target: { conversationId: groupId }, ...sent })).seq;
+  }
+
+  /** Tells the channel that a post on a webhook for urgent alerts has not paged. After a failure, the next such post does. */
+  private async warnOnce(poster: Poster): Promise<void> {
+    const subject = `no page ${poster.caller.sessionId}`;
+    const tracking = { kind: 'once', subject, within: requestLifetime } as const;
+    const warn = async () => this.tracked.post(poster, { text: noPageWarning, thread: 0 }, tracking);
+    try {
+      await this.tracked.once(poster, subject, warn, true);
+    } catch (error) {
+      // The post itself is stored, and an error would make the sender repeat it.
+      this.parts.context.logger.warn({ err: error }, 'a channel was not told that a post did not page');
+    }
+  }
+
+  /** Also notes that the bot reports resolutions, if this request is its first. */
+  private async posterOf(
+    { caller, groupId, key, bot }: Webhook,
+    pages: boolean,
+    alert: Alert | undefined,
+  ): Promise<Poster> {
+    const { resolves } = bot.record;
+    if (alert?.resolved && !resolves) {
+      const value = encodeBotRecord({ ...bot.record, resolves: true });
+      await this.parts.context.store.commit({
+        checks: [{ key, revision: bot.revision }],
+        writes: [{ type: 'put', key, value }],
+      });
+    }
+    return { caller, groupId, resolves, pages };
+  }
+
+  /** Checks and counts the request, and finds the bot's group. */
+  private async begin(caller: Caller, conversationId?: string): Promise<Webhook> {
+    const { store } = this.parts.context;
+    if (caller.scope === undefined || caller.scope === 'read') throw new ChatError('BOT_SCOPE_DENIED');
+    assertNotSilenced(caller);
+    await this.parts.guard.countPost(caller);
+    const profile = await callerProfile(store, caller.accountId);
+    const [session] = (await store.read([{ key: tables.session.key(caller.accountId, caller.sessionId) }]))
+      .results;
+    const { homeId = '' } = caller;
+    const groupId = conversationId ?? homeId;
+    const key = tables.bot.key(homeId, foldUsername(profile.record.username));
+    const bot = await readRecord(store, key, tables.bot);
+    if (!bot) throw new ChatError('CONVERSATION_NOT_FOUND');
+    const { head } = await this.parts.accesses.require(caller, groupId);
+    return { caller, groupId, key, bot, headSeq: head.seq, token: tokensIn(session)[0] };
+  }
+
+  /** For a page that no other request concerns. */
+  private unique(): Tracking {
+    return { kind: 'once', subject: this.newId(), within: 0 };
+  }
+
+  private newId(): string {
+    return `hook:${Buffer.from(this.parts.context.random(12)).toString('base64url')}`;
+  }
+}
+
+export async function postIn(payload: unknown, userAgent = ''): Promise<IncomingPost> {
+  const part = payloadOf(payload);
+  if (isAlertmanagers(part)) return alertmanagerPost(part);
+  return isUptimeKumas(part) ? uptimeKumaPost(part) : slackPost(part, userAgent);
+}
+
+function trackingOf({ alert, text }: IncomingPost, request: WebhookRequest): Tracking | undefined {
+  const { key = '', requestId = '', retries = false } = request;
+  if (key !== '') return { kind: 'key', subject: key };
+  if (alert) return { kind: 'alert', alert };
+  if (requestId !== '') return { kind: 'once', subject: `id ${requestId}`, within: requestLifetime };
+  return retries ? { kind: 'once', subject: `text ${text}`, within: retryTime } : undefined;
+}

@@ -1,0 +1,294 @@
+import { isBot } from '../../../model/bots.js';
+import type { Store } from '../../../storage/kv/store.js';
+import { lruCache } from '../../../chat/concurrency/lru-cache.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Caller, Message, Time } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { Accesses } from '../../../chat/membership/access.js';
+import type { MessageChanges } from '../../../chat/messages/message-changes.js';
+import type { Messages } from '../../../chat/messages/messages.js';
+import type { HookRecord } from '../../../chat/tables/bot-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { importUnfinished } from '../../../chat/store-access/import-state.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRewind } from '../../../chat/store-access/rewind.js';
+import { botCaller } from '../accounts/bot-caller.js';
+import type { StoredHook } from '../accounts/group-bots.js';
+import { isEphemeralResponse, responseText } from '../incoming-webhooks/slack-post.js';
+import type { ButtonPresses } from '../interactions/button-presses.js';
+import type { EphemeralReplies } from '../interactions/ephemeral-replies.js';
+import type { HookResponse, HookClient } from './hook-client.js';
+import { argumentsIn, eventId, isReported, pressRequest, requestFor } from './hook-events.js';
+
+const minute = 60_000;
+/** Milliseconds for which an event is tried. */
+const eventPatience = 24 * 60 * minute;
+/** The same for a command, from the time when it was written: nobody wants it to be carried out hours later. */
+const commandPatience = 2 * minute;
+const longestPause = 10 * minute;
+/** Number of messages that are looked at at a time. */
+const together = 100;
+/** Number of bots' messages in a row, each within a minute, after which no more are sent. */
+export const maxHookBotRun = 100;
+const notShown = 'The answer is not shown: it is marked as "ephemeral", and the whole group would see it.';
+
+export type HookSenderDependencies = {
+  readonly context: ChatContext;
+  readonly caller: HookClient;
+  readonly accesses: Accesses;
+  readonly messages: Pick<Messages, 'send'>;
+  readonly changes: Pick<MessageChanges, 'get' | 'list'>;
+  readonly presses: Pick<ButtonPresses, 'list' | 'confirm'>;
+  readonly ephemeral: Pick<EphemeralReplies, 'post'>;
+};
+
+/**
+ * Sends the events of hooks, in order. A hook follows its group as a client does, by the numbers of messages and of the change
+ * log, so it needs no history of the store and keeps no text. Events get their numbers in a commit before they are sent. So
+ * an event has one number, whichever node sends it and however often.
+ */
+export class HookSender {
+  /** How far hooks have looked without finding anything, and the revision of their records then. It saves commits. */
+  private readonly looked = lruCache<string, { readonly revision: number; readonly seq: number }>(10_000);
+
+  constructor(private readonly parts: HookSenderDependencies) {}
+
+  /** Does one step. Returns when the next one is due: 0 at once, Infinity when the group changes, undefined never. */
+  async step(groupId: string, id: string, signal: AbortSignal): Promise<Time | undefined> {
+    const { store, now } = this.parts.context;
+    const stored = await readRecord(store, tables.hook.key(groupId, id), tables.hook);
+    if (!stored) return undefined;
+    const hook = { groupId, id, ...stored };
+    const { stopped, retryTime, queue, accountId } = hook.record;
+    if (stopped) return Infinity;
+    const { command, events } = hook.record;
+    if (command === '' && events.every((one) => one === 'escalations')) return Infinity;
+    // The clock of the last node may have been ahead.
+    if (retryTime > now() && retryTime - now() <= longestPause) return retryTime;
+    if (await importUnfinished(store)) return now() + minute;
+    const bot = await botCaller(store, accountId);
+    if (!bot) return now() + longestPause;
+    try {
+      if (queue.length === 0 && events.includes('buttons') && (await this.sendPress(hook, bot, signal)))
+        return 0;
+      return queue.length === 0 ? await this.plan(hook, bot) : await this.send(hook, bot, signal);
+    } catch (error) {
+      // The bot was removed, or the group deleted.
+      if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return Infinity;
+      throw error;
+    }
+  }
+
+  /** Finds the next events: all new messages first, so that no change comes before its message. */
+  private async plan(hook: StoredHook, bot: Caller): Promise<Time> {
+    const { groupId: conversationId, record } = hook;
+    const { accesses, changes } = this.parts;
+    const { head } = await accesses.require(bot, conversationId);
+    const name = `${conversationId} ${hook.id}`;
+    const looked = this.looked.get(name);
+    const from = looked?.revision === hook.revision ? looked.seq : record.seq;
+    if (head.seq > from) {
+      const seq = Math.min(from + together, head.seq);
+      const seqs = Array.from({ length: seq - from }, (_, i) => from + 1 + i);
+      const found = await this.choose(hook, bot, await changes.get(asReader(bot), { conversationId, seqs }));
+      const isSame = found.queue.length === 0 && found.botRun === record.botRun;
+      if (isSame && seq - record.seq < together) this.looked.set(name, { revision: hook.revision, seq });
+      else await this.save(hook, { ...found, seq });
+      // A later message wakes the hook.
+      if (!isSame || seq < head.seq || record.events.includes('changes')) return 0;
+    }
+    if (!record.events.includes('changes') || head.deletions <= record.change) return Infinity;
+    try {
+      const { messages, next } = await changes.list(asReader(bot), { conversationId, after: record.change });
+      // A message that has come meanwhile goes first.
+      if (messages.some(({ seq }) => seq > from)) return 0;
+      const queue = messages.filter((one) => isReported(record, one, true)).map(({ seq }) => -seq);
+      await this.save(hook, { queue, change: next, seq: from });
+    } catch (error) {
+      if (!(error instanceof ChatError && error.reason === 'CHANGES_NOT_KEPT')) throw error;
+      await this.tell(
+        hook,
+        bot,
+        `lost-${record.change}`,
+        `${nameOf(record)} was too far behind, and has missed changes.`,
+      );
+      await this.save(hook, { change: head.deletions });
+    }
+    return 0;
+  }
+
+  /** The new messages to report. Leaves out long runs of other bots, which may be answers to this hook. */
+  private async choose(hook: StoredHook, bot: Caller, messages: readonly Message[]) {
+    const { record } = hook;
+    let { botRun, botTime } = record;
+    const queue: number[] = [];
+    for (const message of messages) {
+      if (!isBot(message.sender)) botRun = 0;
+      if (!isReported(record, message, false)) continue;
+      if (isBot(message.sender)) {
+        botRun = message.createTime - botTime < minute ? botRun + 1 : 1;
+        botTime = message.createTime;
+      }
+      if (botRun <= maxHookBotRun) queue.push(message.seq);
+      if (botRun !== maxHookBotRun + 1) continue;
+      const text = `${nameOf(record)} leaves out other bots until they pause or a person writes: this looks like a loop.`;
+      await this.tell(hook, bot, `loop-${message.seq}`, text);
+    }
+    return { queue, botRun, botTime };
+  }
+
+  private async send(hook: StoredHook, bot: Caller, signal: AbortSignal): Promise<Time> {
+    const { context, changes, caller } = this.parts;
+    const { groupId: conversationId, record } = hook;
+    const [next = 0, ...queue] = record.queue;
+    const done = { queue, lastNumber: record.lastNumber + 1, failTime: 0, retryTime: 0 };
+    const [message] = await changes.get(asReader(bot), { conversationId, seqs: [Math.abs(next)] });
+    const isCommand = record.command !== '';
+    // Deleting or editing a command takes it back.
+    if (!message || (isCommand && (message.editTime ?? argumentsIn(record, message) === undefined))) {
+      await this.save(hook, done);
+      return 0;
+    }
+    const rewind = await readRewind(context.store);
+    if (isCommand && rewind && message.createTime <= rewind.keptUntil) {
+      const text = `/${record.command} is not sent again: the servers were restored, and it may have been carried out before.`;
+      await this.tell(hook, bot, 'answer', text, message);
+      await this.save(hook, done);
+      return 0;
+    }
+    if (isCommand && context.now() - message.createTime > commandPatience) {
+      const why = record.problem === '' ? '' : `: ${record.problem}`;
+      await this.tell(hook, bot, 'answer', `/${record.command} got no answer${why}.`, message);
+      await this.save(hook, done);
+      return 0;
+    }
+    const answer = await caller.call(requestFor(hook, message, context.now(), rewind?.generation), signal);
+    const isTaken = answer.status >= 200 && answer.status < 300;
+    if (!isTaken && signal.aborted) return 0;
+    const problem = isTaken ? '' : problemOf(answer);
+    // A receiver that refuses a command has decided.
+    const isRefused =
+      isCommand && answer.status >= 300 && answer.status < 500 && ![408, 429].includes(answer.status);
+    if (!isTaken && !isRefused) return this.fail(hook, bot, answer);
+    if (isCommand) {
+      const text = isTaken ? await responseText(answer) : `/${record.command} was refused: ${problem}.`;
+      if (text !== '' && isTaken && isEphemeralResponse(answer))
+        await this.tellSender(hook, bot, text, message);
+      else if (text !== '') await this.tell(hook, bot, 'answer', text, message);
+    }
+    await this.save(hook, { ...done, problem });
+    return 0;
+  }
+
+  /** Tries to deliver the group's oldest press. False if there was nothing to do. */
+  private async sendPress(hook: StoredHook, bot: Caller, signal: AbortSignal): Promise<boolean> {
+    const { context, caller, presses } = this.parts;
+    const press = (await presses.list(bot)).find(({ conversationId }) => conversationId === hook.groupId);
+    const recovered = { failTime: 0, retryTime: 0, problem: '' };
+    if (!press) {
+      // The press that failed has expired, or another program has confirmed it. The next event gets its full time.
+      if (hook.record.failTime > 0) await this.save(hook, recovered);
+      return hook.record.failTime > 0;
+    }
+    const answer = await caller.call(pressRequest(hook.record, press, context.now()), signal);
+    if (answer.status >= 200 && answer.status < 300) {
+      await presses.confirm(bot, [press.id]);
+      if (hook.record.failTime > 0) await this.save(hook, recovered);
+    } else if (!signal.aborted) await this.fail(hook, bot, answer);
+    return true;
+  }
+
+  /** Answers a command so that only its sender sees it. */
+  private async tellSender(hook: StoredHook, bot: Caller, text: string, to: Message): Promise<void> {
+    const place = { conversationId: hook.groupId, accountId: to.senderId, threadSeq: to.threadSeq };
+    try {
+      await this.parts.ephemeral.post(bot, { ...place, text, clientReplyId: eventId(hook.record, to) });
+    } catch (error) {
+      if (!(error instanceof ChatError)) throw error;
+      if (error.reason === 'UPGRADE_UNFINISHED') await this.tell(hook, bot, 'answer', notShown, to);
+      // A retry would repeat the command.
+      else if (!['EPHEMERAL_RECIPIENT_INVALID', 'SILENCED', 'GROUP_ARCHIVED'].includes(error.reason))
+        throw error;
+    }
+  }
+
+  /** Waits half as long as the event has failed so far. */
+  private async fail(hook: StoredHook, bot: Caller, answer: HookResponse): Promise<Time> {
+    const { record } = hook;
+    const now = this.parts.context.now();
+    const failTime = record.failTime || now;
+    const problem = problemOf(answer);
+    const isCommand = record.command !== '';
+    if (!isCommand && (answer.status === 410 || now - failTime >= eventPatience)) {
+      const text = `${nameOf(record)} has stopped: ${problem}. An owner of this group can resume it, and no message is lost.`;
+      await this.tell(hook, bot, `stop-${hook.revision}`, text);
+      await this.save(hook, { failTime, problem, stopped: true });
+      return 0;
+    }
+    const pause = Math.max(1_000, (now - failTime) / 2, answer.wait);
+    const retryTime = now + Math.ceil(Math.min(pause, isCommand ? commandPatience / 4 : longestPause));
+    await this.save(hook, { failTime, problem, retryTime });
+    return 0;
+  }
+
+  /** Posts as the bot, once for each `occasion` of the next event. */
+  private async tell(
+    { groupId, record }: StoredHook,
+    bot: Caller,
+    occasion: string,
+    text: string,
+    to?: Message,
+  ) {
+    const clientMessageId = `${eventId(record)}:${occasion}`;
+    const request = {
+      target: { conversationId: groupId },
+      text,
+      clientMessageId,
+      knownSeq: to?.seq ?? record.seq,
+    };
+    try {
+      await this.parts.messages.send(bot, {
+        ...request,
+        replyTo: to?.seq ?? 0,
+        threadSeq: to?.threadSeq ?? 0,
+      });
+    } catch (error) {
+      // An earlier attempt has posted another answer, or the bot can't post. A retry would repeat the command.
+      const final = ['CLIENT_MESSAGE_ID_REUSED', 'SILENCED', 'REPLY_NOT_FOUND', 'GROUP_ARCHIVED'];
+      if (!(error instanceof ChatError && final.includes(error.reason))) throw error;
+    }
+  }
+
+  private async save(hook: StoredHook, change: Partial<HookRecord>): Promise<void> {
+    await saveHook(this.parts.context.store, hook, change);
+  }
+}
+
+/** Does nothing if an owner or another node has changed the hook meanwhile. The next step reads it again. */
+export async function saveHook(
+  store: Store,
+  { groupId, id, record, revision }: StoredHook,
+  change: Partial<HookRecord>,
+): Promise<void> {
+  const key = tables.hook.key(groupId, id);
+  const value = tables.hook.encode({ ...record, ...change });
+  await store.commit({
+    reserve: true,
+    checks: [{ key, revision }],
+    writes: [{ type: 'put', key, value }],
+  });
+}
+
+/** Without the path, which can be a secret. */
+function nameOf({ url }: HookRecord): string {
+  return `The hook to \`${new URL(url).host}\``;
+}
+
+export function problemOf({ status, problem }: HookResponse): string {
+  return status === 0 ? problem : `the receiver answers with status ${status}`;
+}
+
+/** The scope marks the caller as a bot, which gets no preview after its removal. */
+export function asReader(bot: Caller): Caller {
+  return { ...bot, scope: 'read' };
+}

@@ -1,0 +1,27 @@
+import { ChatHost } from '../chat/chat-host.js';
+import type { HostOptions } from '../chat/chat-host.js';
+import type { CoreChat } from '../chat/chat.js';
+import type { ChatContext } from '../chat/context/chat-context.js';
+import type { OptionsOf, ServicesOf } from './define-feature.js';
+import { allTables, features } from './features.js';
+import type { RegisteredFeature } from './features.js';
+
+/** Everything that clients can do, without transport and encoding. */
+export type Chat = CoreChat & ServicesOf<RegisteredFeature>;
+
+export type ChatOptions = Omit<HostOptions, 'allTables'> & OptionsOf<RegisteredFeature>;
+
+/** Builds the core and every feature. Nothing runs before `start`. */
+export function createChat(context: ChatContext, options: ChatOptions = {}): Chat {
+  const host = new ChatHost(context, { isMyTurn: options.retention?.isMyTurn, ...options, allTables });
+  const services = {};
+  for (const feature of features) {
+    // `defineFeature` has checked both arguments against what each feature needs.
+    const created = feature.create({ ...host.core, ...services } as never, options as never);
+    const taken = Object.keys(created.services).find((name) => name in services || name in host.chat);
+    if (taken) throw new TypeError(`two services have the name ${taken}`);
+    Object.assign(services, created.services);
+    host.attach(created.jobs, created.hooks);
+  }
+  return { ...host.chat, ...services } as Chat;
+}

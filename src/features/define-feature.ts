@@ -1,0 +1,42 @@
+import type { Core, FeatureHooks } from '../chat/chat-host.js';
+import type { AnyTable } from '../chat/tables/table.js';
+import type { Background } from '../chat/tasks/background.js';
+
+/** A feature on one node. */
+export type Created<Services> = {
+  /** They become members of `Chat`, and of the `parts` of features that need this one. */
+  readonly services: Services;
+  /** The chat starts them, passes them every commit, and closes them. */
+  readonly jobs?: readonly (Background | undefined)[];
+  readonly hooks?: Partial<FeatureHooks>;
+};
+
+/** All that the rest of the program knows about a feature (docs/development/features.md). */
+export type Feature<Needs extends readonly AnyFeature[], Options, Services> = {
+  /** They are created first. The feature may import from them, and from what they need. */
+  readonly needs?: Needs;
+  readonly tables?: Readonly<Record<string, AnyTable>>;
+  /** Does no I/O. `options`: the feature's own among those of `createChat`. */
+  create(parts: Core & ServicesOf<Needs[number]>, options: Options): Created<Services>;
+};
+
+export type AnyFeature = Omit<Feature<[], never, object>, 'needs' | 'create'> & {
+  readonly needs?: readonly AnyFeature[];
+  create(parts: never, options: never): Created<object>;
+};
+
+type Intersection<Union> = (Union extends unknown ? (one: Union) => void : never) extends (
+  all: infer All,
+) => void
+  ? All
+  : never;
+
+/** `F`: a union of features. */
+export type ServicesOf<F extends AnyFeature> = Intersection<ReturnType<F['create']>['services']>;
+export type OptionsOf<F extends AnyFeature> = Intersection<Parameters<F['create']>[1]>;
+
+export function defineFeature<Services, Options = object, const Needs extends readonly AnyFeature[] = []>(
+  feature: Feature<Needs, Options, Services>,
+): Feature<Needs, Options, Services> {
+  return feature;
+}

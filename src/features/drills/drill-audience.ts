@@ -1,0 +1,88 @@
+import { isBot } from '../../model/bots.js';
+import { drillLimits } from '../../model/drill.js';
+import type { Store } from '../../storage/kv/store.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { findAccount, findProfile } from '../../chat/people/account-lookup.js';
+import { readTeams } from '../../chat/people/team-lookup.js';
+import { foldUsername } from '../../chat/people/username.js';
+import type { DrillAudience, DrillRecord } from './tables.js';
+import type { AccountRecord } from '../../chat/tables/tables.js';
+import { tables } from '../../chat/tables/tables.js';
+import { applied, optimistically } from '../../chat/store-access/optimistic.js';
+import { readPages } from '../../chat/store-access/read-pages.js';
+import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { drillTables } from './tables.js';
+import { accountRange } from '../../chat/tables/key-ranges.js';
+import { updateRow } from './drill-rows.js';
+
+/** The people with active accounts, a page at a time. */
+export async function* activePeople(store: Store): AsyncGenerator<readonly AccountRecord[]> {
+  for await (const { entries } of readPages(store, accountRange('', undefined), 200))
+    yield entries
+      .map(({ value }) => tables.account.decode(value))
+      .filter(({ state, username }) => state === 'active' && !isBot(username));
+}
+
+/** Throws DRILL_INVALID, ACCOUNT_NOT_FOUND or UPGRADE_UNFINISHED. */
+export async function resolveAudience(
+  store: Store,
+  to: readonly string[],
+  email: boolean,
+): Promise<DrillAudience> {
+  if (email) await requireSchema(store, firstSchemaWith.drillDeliveries);
+  if (to.length > drillLimits.names || to.some((name) => name.length > 64))
+    throw new ChatError('DRILL_INVALID');
+  const names = [...new Set(to.map((name) => foldUsername(name.replace(/^@/, ''))))];
+  const teams = (await readTeams(store, names)).map(({ name }) => name);
+  const accountIds = await Promise.all(
+    names
+      .filter((name) => !teams.includes(name))
+      .map(async (name) => {
+        const account = isBot(name) ? undefined : await findAccount(store, name);
+        if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
+        return account.record.id;
+      }),
+  );
+  return { everybody: to.length === 0, accountIds, teams, ...(email && { email }) };
+}
+
+/** Undefined if all who were named have left, because an empty list means everybody. */
+export async function audienceNames(
+  store: Store,
+  { everybody, accountIds, teams }: DrillAudience,
+): Promise<readonly string[] | undefined> {
+  const profiles = await Promise.all(accountIds.map(async (id) => findProfile(store, id)));
+  const names = [...teams, ...profiles.flatMap((profile) => profile?.record.username ?? [])];
+  return everybody || names.length > 0 ? names : undefined;
+}
+
+/** Writes a row for each person of a new drill. Any node can repeat this: existing rows stay. */
+export async function listAudience(store: Store, drill: DrillRecord): Promise<void> {
+  if (drill.state !== 'listing') return;
+  const teams = await readTeams(store, drill.teams);
+  const named = new Set([...drill.accountIds, ...teams.flatMap(({ members }) => members.map(([id]) => id))]);
+  for await (const people of activePeople(store)) {
+    const rows = people
+      .filter(({ id }) => drill.everybody || named.has(id))
+      .map(({ id, username }) => ({
+        type: 'put' as const,
+        key: drillTables.drillResult.key(drill.id, id),
+        value: drillTables.drillResult.encode({
+          accountId: id,
+          username,
+          reach: 'pending',
+          answerTime: null,
+        }),
+      }));
+    if (rows.length === 0) continue;
+    await optimistically(async () => {
+      const { results } = await store.read(rows.map(({ key }) => ({ key })));
+      const writes = rows.filter((_, i) => !results[i]?.[0]);
+      const checks = writes.map(({ key }) => ({ key, revision: null }));
+      return writes.length === 0 || applied(await store.commit({ checks, writes }));
+    });
+  }
+  await updateRow(store, drillTables.drill.key(drill.id), drillTables.drill, ({ state }) =>
+    state === 'listing' ? { state: 'sending' as const, accountIds: [] } : undefined,
+  );
+}

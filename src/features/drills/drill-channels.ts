@@ -1,0 +1,168 @@
+import type { DeliveryResult } from '../../model/content/urgent-timeline.js';
+import { drillLimits } from '../../model/drill.js';
+import type { Drill, DrillReach } from '../../model/drill.js';
+import { acknowledgePath, drillTag } from '../../model/push-payload.js';
+import { Semaphore } from '../../chat/concurrency/semaphore.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { MailOptions } from '../notifications/create-notifications.js';
+import { drillEmail } from '../notifications/email/email-templates.js';
+import type { PageResult, PageRound, Pager } from '../notifications/pager.js';
+import type { PushServices } from '../notifications/push/push-service.js';
+import { mayRing } from '../notifications/quiet-hours/may-ring.js';
+import { isSuspended } from '../../chat/service/suspension.js';
+import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
+import { drillKeys } from './drill-keys.js';
+import { drillTables } from './tables.js';
+import { DeliveryLog } from '../../chat/urgent/delivery-log.js';
+import type { DrillAnswers } from './drill-answers.js';
+import { updateRow } from './drill-rows.js';
+
+/** People whose results are stored at a time. */
+const maxWrites = 16;
+
+/** Workers of 0.3 show this. */
+const fallback = { sender: 'Holdfast', text: 'This is a drill. Please answer.' };
+
+const reaches: Partial<Record<DeliveryResult, DrillReach>> = {
+  accepted: 'pushed',
+  failed: 'unreachable',
+  givenUp: 'unreachable',
+  refused: 'refused',
+  quietHours: 'quiet',
+  noDevice: 'noDevice',
+};
+
+export type DrillChannel = 'push' | 'email';
+
+export type DrillAttempt = {
+  readonly drill: Drill;
+  readonly channel: DrillChannel;
+  /** From 1. */
+  readonly number: number;
+  /** No retry follows. */
+  readonly isLast: boolean;
+};
+
+type Dependencies = {
+  readonly context: ChatContext;
+  readonly pager: Pager;
+  readonly answers: DrillAnswers;
+  readonly services: PushServices | undefined;
+  readonly mail: MailOptions | undefined;
+};
+
+/** Hands drills to the pager of urgent messages, and records its results. */
+export class DrillChannels {
+  private readonly log: DeliveryLog;
+  private readonly writes = new Semaphore(maxWrites);
+
+  constructor(private readonly parts: Dependencies) {
+    this.log = new DeliveryLog(parts.context.store);
+  }
+
+  /** Returns the people to try again. */
+  async send(
+    attempt: DrillAttempt,
+    people: readonly string[],
+    signal: AbortSignal,
+  ): Promise<readonly string[]> {
+    const { context } = this.parts;
+    const { drill, channel, number } = attempt;
+    const recording: Promise<void>[] = [];
+    const tried: string[] = [];
+    const onResult = (one: PageResult): void => {
+      // Somebody with an accepted push can have another device that failed.
+      if (one.method === channel && ['failed', 'accepted'].includes(one.result)) tried.push(one.accountId);
+      const recorded = this.writes.run(async () => this.record(attempt, one));
+      // The failure is thrown below.
+      recorded.catch(() => undefined);
+      recording.push(recorded);
+    };
+    const suspended = await Promise.all(people.map(async (id) => isSuspended(context.store, id)));
+    for (const accountId of people.filter((_, i) => suspended[i] === true && channel === 'push'))
+      onResult({ accountId, method: 'push', result: 'noDevice' });
+    const round: PageRound = {
+      id: `drill ${drill.id} ${drill.createTime} ${number}`,
+      accountIds: people.filter((_, i) => suspended[i] === false),
+      mayRing: async (accountId) => mayRing(context, accountId),
+      onResult,
+    };
+    let isDone: boolean;
+    try {
+      isDone = await (channel === 'push' ? this.push(attempt, round) : this.email(drill, round, signal));
+    } finally {
+      await Promise.allSettled(recording);
+    }
+    await Promise.all(recording);
+    return isDone ? [] : tried;
+  }
+
+  /** Takes the notification off the devices of people who have answered. False if it needs a retry. */
+  async silence(drill: Drill, accountIds: readonly string[]): Promise<boolean> {
+    const payload = { id: drillTag(drill), seq: 0, check: { kind: 'drill', token: '' } } as const;
+    const { pager, services } = this.parts;
+    return pager.push(
+      {
+        id: `end of ${payload.id}`,
+        accountIds,
+        mayRing: async () => Promise.resolve(true),
+        onResult: () => undefined,
+      },
+      {
+        lifetime: drillLimits.answerPeriod / 1_000,
+        payload: async () => Promise.resolve(payload),
+        only: ({ endpoint }) => services?.mayWithdraw(endpoint) === true,
+      },
+    );
+  }
+
+  private async push({ drill, number }: DrillAttempt, round: PageRound): Promise<boolean> {
+    const { context, pager, answers } = this.parts;
+    const endTime = drill.createTime + drillLimits.answerPeriod;
+    await pager.app(round);
+    return pager.push(round, {
+      lifetime: Math.max(60, Math.round((endTime - context.now()) / 1_000)),
+      payload: async (to) => ({
+        ...fallback,
+        id: drillTag(drill),
+        seq: drill.createTime + number,
+        check: { kind: 'drill', token: await answers.token(to, endTime) },
+      }),
+    });
+  }
+
+  private async email({ createTime }: Drill, round: PageRound, signal: AbortSignal): Promise<boolean> {
+    const { pager, answers, mail } = this.parts;
+    return pager.email(
+      round,
+      async (accountId, to) => {
+        const token = await answers.token(
+          { accountId, sessionId: '' },
+          createTime + drillLimits.answerPeriod,
+        );
+        const path = `${acknowledgePath}${token}?language=${to.language}`;
+        return drillEmail(to, mail?.pages().map((page) => new URL(path, page).href) ?? []);
+      },
+      signal,
+    );
+  }
+
+  private async record({ drill, number, isLast }: DrillAttempt, one: PageResult): Promise<void> {
+    const { store, now } = this.parts.context;
+    const { accountId, method } = one;
+    const result = isLast && one.result === 'failed' ? 'givenUp' : one.result;
+    const guard = drillTables.drillResult.key(drill.id, accountId);
+    const label = { attempt: number, stage: number === 1 ? 'send' : 'repeat', step: 0 } as const;
+    if (await hasSchema(store, firstSchemaWith.drillDeliveries))
+      await this.log.add({ prefix: drillKeys.deliveryPrefix(drill.id, accountId), guard }, [
+        { ...label, time: now(), recipient: accountId, method, result },
+      ]);
+    const reach = method === 'push' ? reaches[result] : undefined;
+    if (reach)
+      await updateRow(store, guard, drillTables.drillResult, (row) => {
+        // A subscription that is gone has been removed by the next attempt.
+        const stays = row.reach === 'pushed' || (row.reach === 'refused' && reach === 'noDevice');
+        return stays || row.reach === reach ? undefined : { reach };
+      });
+  }
+}

@@ -1,0 +1,117 @@
+import { drillLimits } from '../../model/drill.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { confirmedTime } from '../../chat/context/confirmed-time.js';
+import type { DrillRecord } from './tables.js';
+import { clearRange } from '../../chat/store-access/clear-range.js';
+import { importUnfinished } from '../../chat/store-access/import-state.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { drillTables } from './tables.js';
+import { listAudience } from './drill-audience.js';
+import type { DrillChannels } from './drill-channels.js';
+import { readDrills, updateRow } from './drill-rows.js';
+import { DrillRun } from './drill-run.js';
+
+const day = 24 * 3_600_000;
+
+/** Starts scheduled drills, sends drills, and deletes old ones. The next leader can repeat every step. */
+export class DrillSender {
+  private readonly runs = new Map<string, DrillRun>();
+  /** Emails can queue for minutes, so no round waits for them. By the drill's id. */
+  private readonly mailing = new Map<string, Promise<void>>();
+  private readonly closing = new AbortController();
+
+  constructor(
+    private readonly context: ChatContext,
+    private readonly channels: DrillChannels,
+  ) {}
+
+  /** Milliseconds until the next retry. Infinity: none is ahead. */
+  get retryDelay(): number {
+    const delays = [...this.runs.values()].map(({ retryTime }) => retryTime - this.context.now());
+    return Math.min(...delays.filter((delay) => delay > 0));
+  }
+
+  async round(isWanted: () => boolean = () => true): Promise<void> {
+    const { store } = this.context;
+    await this.startScheduled();
+    const drills = await readDrills(store);
+    const open = drills.slice(0, drillLimits.kept).filter(({ state }) => state !== 'sent');
+    for (const id of this.runs.keys()) if (!open.some((drill) => drill.id === id)) this.runs.delete(id);
+    // Sessions are restored last, so an earlier attempt would find no device.
+    if (open.length > 0 && (await importUnfinished(store))) return;
+    for (const drill of open) await this.send(drill, isWanted);
+    for (const { id } of drills.slice(drillLimits.kept)) {
+      await clearRange(store, drillTables.drillResult.range(id), () => undefined);
+      await clearRange(store, drillTables.drillDelivery.range(id), () => undefined);
+      await store.commit({
+        reserve: true,
+        checks: [],
+        writes: [{ type: 'delete', key: drillTables.drill.key(id) }],
+      });
+    }
+  }
+
+  /** Waits for the emails that are under way. */
+  async settled(): Promise<void> {
+    await Promise.all(this.mailing.values());
+  }
+
+  async close(): Promise<void> {
+    this.closing.abort();
+    await this.settled();
+  }
+
+  /** One commit starts the drill and moves the schedule past all missed times. */
+  private async startScheduled(): Promise<void> {
+    const { store } = this.context;
+    const key = drillTables.drillSchedule.key();
+    const stored = await readRecord(store, key, drillTables.drillSchedule);
+    const now = Math.floor(confirmedTime(this.context));
+    if (!stored || now < stored.record.nextTime || (await importUnfinished(store))) return;
+    const { nextTime, intervalDays, ...audience } = stored.record;
+    const interval = intervalDays * day;
+    // Rounding keeps the next drill at least half an interval from a late one.
+    const following = nextTime + (Math.round((now - nextTime) / interval) + 1) * interval;
+    const id = `scheduled-${nextTime}`;
+    const value = drillTables.drill.encode({ ...audience, id, createTime: now, state: 'listing' });
+    await store.commit({
+      checks: [{ key, revision: stored.revision }],
+      writes: [
+        { type: 'put', key: drillTables.drill.key(id), value },
+        interval === 0
+          ? { type: 'delete', key }
+          : {
+              type: 'put',
+              key,
+              value: drillTables.drillSchedule.encode({ ...stored.record, nextTime: following }),
+            },
+      ],
+    });
+  }
+
+  private async send(drill: DrillRecord, isWanted: () => boolean): Promise<void> {
+    const { store } = this.context;
+    await listAudience(store, drill);
+    if (confirmedTime(this.context) < drill.createTime + drillLimits.answerPeriod) {
+      const run = this.runs.get(drill.id) ?? new DrillRun(this.context, this.channels, drill);
+      this.runs.set(drill.id, run);
+      if (drill.email && !this.mailing.has(drill.id) && isWanted())
+        this.mailing.set(
+          drill.id,
+          run
+            .advance('email', isWanted, this.closing.signal)
+            .catch((error: unknown) => {
+              if (isWanted())
+                this.context.logger.warn({ err: error }, "a drill's emails have to be tried again");
+            })
+            .finally(() => this.mailing.delete(drill.id)),
+        );
+      await run.advance('push', isWanted, this.closing.signal);
+      await run.silenceAnswered();
+      if (!run.isOver) return;
+    }
+    await updateRow(store, drillTables.drill.key(drill.id), drillTables.drill, () => ({
+      state: 'sent' as const,
+    }));
+  }
+}

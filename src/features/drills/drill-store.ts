@@ -1,0 +1,123 @@
+import { drillLimits } from '../../model/drill.js';
+import type { DrillList, DrillResult, DrillSchedule } from '../../model/drill.js';
+import { keyAfter } from '../../storage/kv/key-codec.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { isId } from '../../chat/context/ids.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { DrillRecord } from './tables.js';
+import { adminReader } from '../../chat/service/admin-reader.js';
+import type { ServiceStore } from '../../chat/service/service-store.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { drillTables } from './tables.js';
+import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';
+import { readDeliveries, readDrills } from './drill-rows.js';
+
+const idPattern = /^[\w-]{1,64}$/;
+const pageSize = 1_000;
+const day = 24 * 3_600_000;
+
+/** What administrators do with drills. All methods throw ADMINISTRATORS_ONLY. */
+export class DrillStore {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly service: ServiceStore,
+  ) {}
+
+  /** Idempotent by `id`. The leader's job pushes the drill. */
+  async start(actor: Actor, id: string, to: readonly string[], email = false): Promise<void> {
+    const { store } = this.context;
+    await this.admit(actor);
+    if (!idPattern.test(id)) throw new ChatError('DRILL_INVALID');
+    const audience = await resolveAudience(store, to, email);
+    const key = drillTables.drill.key(id);
+    const drill = await this.service.change({
+      reads: [key],
+      adds: true,
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        const known = draft.read(key, drillTables.drill);
+        if (known) return known;
+        const created: DrillRecord = { ...audience, id, createTime: draft.now, state: 'listing' };
+        draft.put(key, drillTables.drill.encode(created));
+        draft.log(actor, { action: 'drill.start' });
+        return created;
+      },
+    });
+    await listAudience(store, drill);
+  }
+
+  /** Undefined removes the schedule. */
+  async setSchedule(actor: Actor, schedule: DrillSchedule | undefined): Promise<void> {
+    await this.admit(actor);
+    const value = schedule && (await this.encodeSchedule(schedule));
+    const key = drillTables.drillSchedule.key();
+    await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        if (value) draft.put(key, value);
+        else if (draft.revisionOf(key) === undefined) return;
+        else draft.delete(key);
+        draft.log(actor, { action: 'drill.schedule' });
+      },
+    });
+  }
+
+  async list(actor: Actor): Promise<DrillList> {
+    const { store } = this.context;
+    await this.admit(actor);
+    const drills = (await readDrills(store)).slice(0, drillLimits.kept);
+    const stored = (await readRecord(store, drillTables.drillSchedule.key(), drillTables.drillSchedule))
+      ?.record;
+    const to = stored && (await audienceNames(store, stored));
+    return {
+      drills,
+      schedule: stored &&
+        to && {
+          to,
+          nextTime: stored.nextTime,
+          intervalDays: stored.intervalDays,
+          email: stored.email === true,
+        },
+    };
+  }
+
+  async results(
+    actor: Actor,
+    id: string,
+    pageToken = '',
+  ): Promise<{ readonly results: readonly DrillResult[]; readonly nextPageToken: string }> {
+    const { store } = this.context;
+    await this.admit(actor);
+    if (!idPattern.test(id) || !(await readRecord(store, drillTables.drill.key(id), drillTables.drill)))
+      throw new ChatError('DRILL_NOT_FOUND');
+    if (pageToken !== '' && !isId(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
+    const range = drillTables.drillResult.range(id);
+    const start = pageToken === '' ? range.start : keyAfter(drillTables.drillResult.key(id, pageToken));
+    const [entries = []] = (await store.read([{ ...range, start, limit: pageSize }])).results;
+    const results = entries.map(({ value }) => drillTables.drillResult.decode(value));
+    const deliveries = await readDeliveries(store, id, results);
+    return {
+      results: results.map((one) => ({ ...one, deliveries: deliveries.get(one.accountId) ?? [] })),
+      nextPageToken: results[pageSize - 1]?.accountId ?? '',
+    };
+  }
+
+  private async encodeSchedule({ to, nextTime, intervalDays, email }: DrillSchedule): Promise<Uint8Array> {
+    const daysAhead = (nextTime - this.context.now()) / day;
+    if (daysAhead <= 0 || daysAhead > drillLimits.intervalDays + 1 || intervalDays > drillLimits.intervalDays)
+      throw new ChatError('DRILL_INVALID');
+    return drillTables.drillSchedule.encode({
+      ...(await resolveAudience(this.context.store, to, email === true)),
+      nextTime,
+      intervalDays,
+    });
+  }
+
+  private async admit(actor: Actor): Promise<void> {
+    await adminReader(this.context.store, actor).read([]);
+    await requireSchema(this.context.store, firstSchemaWith.drills);
+  }
+}

@@ -1,0 +1,128 @@
+import {
+  emojiMediaTypes,
+  isEmojiName,
+  maxCustomEmoji,
+  maxEmojiBytes,
+  maxEmojiSide,
+} from '../../model/custom-emoji.js';
+import type { CustomEmoji } from '../../model/custom-emoji.js';
+import { loadEmojiNames } from '../../model/slack/emoji-names.js';
+import { keyAfter } from '../../storage/kv/key-codec.js';
+import type { Attachments } from '../../chat/attachments/attachments.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { isId } from '../../chat/context/ids.js';
+import type { Caller, Page } from '../../chat/context/types.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { readFile } from '../files/stored-file.js';
+import { assertNotSilenced, requireMember } from '../../chat/people/restrictions.js';
+import type { EmojiRecord } from '../../chat/tables/emoji-tables.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { ServiceStore } from '../../chat/service/service-store.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { emojiUse } from '../../chat/tables/emoji-tables.js';
+
+const pageSize = 1_000;
+
+export type NewEmoji = Pick<CustomEmoji, 'name' | 'fileId'>;
+
+/** The service's own emoji. Each is a row that refers to an ordinary file, and keeps that file from the collector. */
+export class EmojiStore {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly service: ServiceStore,
+    private readonly attachments: Attachments,
+  ) {}
+
+  async add(caller: Caller, { name, fileId }: NewEmoji): Promise<void> {
+    requireMember(caller);
+    assertNotSilenced(caller);
+    const { accountId } = caller;
+    const existing =
+      (await this.find(name)) ?? (await this.create({ name, fileId, creatorId: accountId }, accountId));
+    if (existing && existing.fileId !== fileId) throw new ChatError('EMOJI_NAME_TAKEN');
+  }
+
+  /** For an authorised import, whose files belong to `ownerId`. Returns whether the name existed. No file: only checks. */
+  async addImported({ name, fileId }: NewEmoji, ownerId: string): Promise<boolean> {
+    if (await this.find(name)) return true;
+    return fileId !== '' && (await this.create({ name, fileId, creatorId: '' }, ownerId)) !== undefined;
+  }
+
+  async list({ accountId }: Caller, pageToken = ''): Promise<Page<CustomEmoji>> {
+    if (pageToken !== '' && !isEmojiName(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
+    const range = {
+      start: keyAfter(tables.emoji.key(pageToken)),
+      end: tables.emoji.range().end,
+      limit: pageSize,
+    };
+    const [entries = []] = (await this.context.store.read([range])).results;
+    const items = entries.map(({ value }): CustomEmoji => {
+      const { name, fileId, creatorId } = tables.emoji.decode(value);
+      return { name, fileId, own: creatorId === accountId };
+    });
+    return { items, nextPageToken: items[pageSize - 1]?.name ?? '' };
+  }
+
+  /** False if there is no such emoji. Throws ADMINISTRATORS_ONLY for somebody else's. */
+  async remove(actor: Actor, name: string): Promise<boolean> {
+    if (!isEmojiName(name)) throw new ChatError('EMOJI_NAME_INVALID');
+    const key = tables.emoji.key(name);
+    return this.service.change({
+      reads: [key],
+      apply: (commit) => {
+        const emoji = commit.read(key, tables.emoji);
+        if (!emoji) return false;
+        if (actor.kind !== 'account' || actor.accountId !== emoji.creatorId) {
+          commit.staff.requireAdministrator(actor);
+          commit.log(actor, { action: 'emoji.remove', before: name });
+        }
+        commit.delete(key);
+        commit.delete(tables.emojiFile.key(emoji.fileId, name));
+        commit.put(tables.emojiHead.key(), tables.emojiHead.encode({}));
+        return true;
+      },
+    });
+  }
+
+  /** Throws if no emoji can have this name. */
+  private async find(name: string): Promise<EmojiRecord | undefined> {
+    const { store } = this.context;
+    if (!isEmojiName(name)) throw new ChatError('EMOJI_NAME_INVALID');
+    if ((await loadEmojiNames())(name) !== undefined) throw new ChatError('EMOJI_NAME_TAKEN');
+    await requireSchema(store, firstSchemaWith.customEmoji);
+    return (await readRecord(store, tables.emoji.key(name), tables.emoji))?.record;
+  }
+
+  /** Returns the emoji that has taken the name meanwhile, if any. Concurrent additions can pass the limit by a few. */
+  private async create(emoji: EmojiRecord, ownerId: string): Promise<EmojiRecord | undefined> {
+    const { name, fileId } = emoji;
+    await this.requirePicture(fileId, ownerId);
+    if ((await this.context.store.count(tables.emoji.range())) >= maxCustomEmoji)
+      throw new ChatError('EMOJI_TOO_MANY');
+    await this.attachments.attach({ accountId: ownerId }, emojiUse, [fileId]);
+    const key = tables.emoji.key(name);
+    return this.service.change({
+      reads: [key],
+      adds: true,
+      apply: (commit) => {
+        const existing = commit.read(key, tables.emoji);
+        if (existing) return existing;
+        commit.put(key, tables.emoji.encode(emoji));
+        commit.put(tables.emojiFile.key(fileId, name), tables.emojiFile.encode({}));
+        commit.put(tables.emojiHead.key(), tables.emojiHead.encode({}));
+        return undefined;
+      },
+    });
+  }
+
+  private async requirePicture(fileId: string, ownerId: string): Promise<void> {
+    const file = isId(fileId) ? await readFile(this.context.store, fileId) : undefined;
+    if (file?.record.ownerId !== ownerId) throw new ChatError('FILE_NOT_FOUND');
+    const { state, type, size, width, height } = file.record;
+    if (state !== 'complete') throw new ChatError('FILE_INCOMPLETE');
+    if (!emojiMediaTypes.includes(type) || size > maxEmojiBytes || Math.max(width, height) > maxEmojiSide)
+      throw new ChatError('EMOJI_PICTURE_INVALID');
+  }
+}

@@ -1,0 +1,52 @@
+import { SignedTokens } from '../../chat/auth/secrets/signed-tokens.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Message } from '../../chat/context/types.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { isSuspended } from '../../chat/service/suspension.js';
+import type { UrgentMessages } from '../../chat/urgent/urgent-messages.js';
+
+const purpose = 'acknowledge';
+/** Milliseconds from the send. Longer than any escalation. */
+const lifetime = 3 * 86_400_000;
+const refusals = [
+  'NOT_FOUND',
+  'PERMISSION_DENIED',
+  'FAILED_PRECONDITION',
+  'UNAUTHENTICATED',
+  'INVALID_ARGUMENT',
+];
+
+/** A token acknowledges one message as one person, on any node. */
+export class AcknowledgeTokens {
+  private readonly tokens: SignedTokens;
+
+  constructor(
+    private readonly context: ChatContext,
+    private readonly urgent: UrgentMessages,
+  ) {
+    this.tokens = new SignedTokens(context);
+  }
+
+  async issue(accountId: string, { conversationId, seq, createTime }: Message): Promise<string> {
+    return this.tokens.seal(purpose, [accountId, conversationId, seq, createTime]);
+  }
+
+  /** False if the token is wrong or old, or its person has lost access. */
+  async redeem(token: string): Promise<boolean> {
+    const { store, now } = this.context;
+    const [accountId, conversationId, seq, createTime] = (await this.tokens.open(purpose, token)) ?? [];
+    if (typeof accountId !== 'string' || typeof conversationId !== 'string') return false;
+    if (now() >= Number(createTime) + lifetime || (await isSuspended(store, accountId))) return false;
+    const caller = { accountId, sessionId: '' };
+    const target = { conversationId, seq: Number(seq) };
+    try {
+      // After a rewind, another message can have this number.
+      if ((await this.urgent.get(caller, target)).message.createTime !== createTime) return false;
+      await this.urgent.acknowledge(caller, target);
+      return true;
+    } catch (error) {
+      if (error instanceof ChatError && refusals.includes(error.code)) return false;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import type { DeliveryMethod } from '../../model/content/urgent-timeline.js';
+import type { Verdict } from '../../chat/commits/messages/message-operations.js';
+import type { Reach } from '../../chat/tables/urgent-tables.js';
+import type { Aim } from '../../chat/urgent/escalations.js';
+import type { LoggedDelivery } from '../../chat/urgent/delivery-log.js';
+
+/** Milliseconds after which an attempt that has notified nobody falls through, although a hanging service may still take it. */
+const verdictTimeout = 10_000;
+
+/** A delivery, with the people who were notified if it was accepted. A hook can stand for many, or for none. */
+export type Report = Pick<LoggedDelivery, 'recipient' | 'method' | 'result'> & {
+  readonly accountIds: readonly string[];
+};
+
+/** What one attempt has achieved so far. */
+export class AttemptResults {
+  /** Not in the timeline yet. */
+  readonly unrecorded: LoggedDelivery[] = [];
+  private readonly notified = new Map<DeliveryMethod, Set<string>>();
+  /** The methods whose first try has not ended. */
+  private readonly untried: Set<DeliveryMethod>;
+  private deadline = Infinity;
+
+  constructor(methods: readonly DeliveryMethod[]) {
+    this.untried = new Set(methods);
+  }
+
+  get reach(): Reach {
+    const methods = [...this.notified.keys()];
+    return methods.some((one) => one !== 'app') ? 'delivered' : methods.length > 0 ? 'app' : 'none';
+  }
+
+  /** A try begins. The wait for the store before the first one says nothing about the people. `now`: monotonic. */
+  begin(now: number): void {
+    this.deadline = Math.min(this.deadline, now + verdictTimeout);
+  }
+
+  add({ accountIds, ...delivery }: Report & LoggedDelivery): void {
+    this.unrecorded.push(delivery);
+    if (delivery.result !== 'accepted' || accountIds.length === 0) return;
+    const people = this.notified.get(delivery.method) ?? new Set();
+    for (const id of accountIds) people.add(id);
+    this.notified.set(delivery.method, people);
+  }
+
+  tried(method: DeliveryMethod): void {
+    this.untried.delete(method);
+  }
+
+  /** Undefined while a first try may still reach somebody. It never waits for retries. */
+  outcome({ accountIds, methods, isAnswered }: Aim, now: number): Verdict['outcome'] {
+    if (isAnswered) return 'reached';
+    if (accountIds.length === 0) return 'noRecipients';
+    if (methods.some((method) => accountIds.some((id) => this.notified.get(method)?.has(id))))
+      return 'reached';
+    return now >= this.deadline || !methods.some((method) => this.untried.has(method))
+      ? 'reachedNobody'
+      : undefined;
+  }
+}

@@ -1,0 +1,176 @@
+import type { DeliveryResult } from '../../model/content/urgent-timeline.js';
+import type { UrgentTarget } from '../../model/content/urgent.js';
+import { permalink } from '../../model/permalink.js';
+import { acknowledgePath, urgentTag } from '../../model/push-payload.js';
+import type { PushPayload } from '../../model/push-payload.js';
+import type { EscalationHooks, HookOutcome } from '../bots/outgoing-hooks/escalation-hooks.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Message } from '../../chat/context/types.js';
+import { senderName } from '../notifications/content/sender-name.js';
+import type { MailOptions } from '../notifications/create-notifications.js';
+import { urgentEmail } from '../notifications/email/email-templates.js';
+import type { EmailContent, PageRound, Pager } from '../notifications/pager.js';
+import { pushContent } from '../notifications/push/push-content.js';
+import type { PushServices } from '../notifications/push/push-service.js';
+import type { ProfileStore } from '../../chat/people/profile-store.js';
+import { tables } from '../../chat/tables/tables.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import type { Attempt, Audience, Escalations } from '../../chat/urgent/escalations.js';
+import type { AcknowledgeTokens } from './acknowledge-tokens.js';
+import type { Report } from './attempt-results.js';
+import type { Reachability } from './reachability.js';
+
+/** Seconds for which a push service keeps a notification. */
+const lifetime = 86_400;
+const hookResults: Readonly<Record<HookOutcome, DeliveryResult>> = {
+  sent: 'accepted',
+  failed: 'failed',
+  dropped: 'refused',
+};
+
+/** One try of an attempt by one method. */
+export type Try = {
+  readonly attempt: Attempt;
+  readonly audience: Audience;
+  readonly signal: AbortSignal;
+  readonly report: (report: Report) => void;
+};
+
+type Dependencies = {
+  readonly context: ChatContext;
+  readonly profiles: ProfileStore;
+  readonly pager: Pager;
+  readonly escalations: Escalations;
+  readonly escalationHooks: EscalationHooks;
+  readonly reachability: Reachability;
+  readonly acknowledgeTokens: AcknowledgeTokens;
+  readonly services: PushServices | undefined;
+  readonly pages: (() => readonly string[]) | undefined;
+  readonly mail: MailOptions | undefined;
+};
+
+/** Sends the pushes, emails and hooks of urgent messages. Methods return false if something needs a retry. */
+export class UrgentChannels {
+  constructor(private readonly parts: Dependencies) {}
+
+  async app(one: Try): Promise<boolean> {
+    return this.parts.pager.app(this.roundOf(one));
+  }
+
+  /** `before`: gets the people whose devices are about to be notified. */
+  async push(one: Try, before: (accountIds: readonly string[]) => Promise<void>): Promise<boolean> {
+    const { profiles, acknowledgeTokens, pager } = this.parts;
+    const { message } = one.audience;
+    const { conversationId, seq, createTime, threadSeq } = message;
+    const group = await this.groupTitle(message);
+    const heading = {
+      ...(await this.subjectOf(message)),
+      seq: createTime + one.attempt.number,
+      sender: await senderName(profiles, message),
+      ...(group === undefined ? { with: message.sender } : { group }),
+      ...(threadSeq !== undefined && { thread: threadSeq }),
+    };
+    return pager.push(this.roundOf(one), {
+      lifetime,
+      before,
+      payload: async ({ accountId, withText }) => {
+        const urgent = { conversationId, seq, token: await acknowledgeTokens.issue(accountId, message) };
+        return { ...heading, ...pushContent(message, withText), urgent };
+      },
+    });
+  }
+
+  /** Leaves out browsers that punish a push which shows nothing. `id`: the same for each retry. */
+  async silence(id: string, target: UrgentTarget, accountIds: readonly string[]): Promise<boolean> {
+    const { pager, services } = this.parts;
+    const urgent = { conversationId: target.conversationId, seq: target.seq, token: '' };
+    const payload = { ...(await this.subjectOf(target)), seq: 0, urgent };
+    return pager.push(
+      { id, accountIds, mayRing: () => Promise.resolve(true), onResult: () => undefined },
+      {
+        lifetime,
+        payload: () => Promise.resolve(payload),
+        only: ({ endpoint }) => services?.mayWithdraw(endpoint) === true,
+      },
+    );
+  }
+
+  async hook({ attempt, audience, signal, report }: Try): Promise<boolean> {
+    const { pager, reachability, escalationHooks } = this.parts;
+    const { id, hook: hookId, step } = attempt;
+    if (hookId === undefined) return true;
+    const { message, waiting } = audience;
+    const { conversationId, seq } = message;
+    // The sender may own the hook, so a missing person would reveal a block.
+    const mayRing = await Promise.all(
+      waiting.map(async ({ accountId }) => reachability.mayRing(accountId, message)),
+    );
+    const people = waiting.filter((_, i) => mayRing[i] === true);
+    const call = { conversationId, seq, hookId, step, people, link: this.linkTo(message) };
+    const result = await pager.once(id, async () => hookResults[await escalationHooks.send(call, signal)]);
+    report({ recipient: hookId, method: 'hook', result, accountIds: people.map((one) => one.accountId) });
+    return result !== 'failed';
+  }
+
+  async email(one: Try): Promise<boolean> {
+    const { pager, mail, acknowledgeTokens } = this.parts;
+    const { message } = one.audience;
+    const isWaiting = this.waitingCheck(message);
+    // Read now: somebody who is removed while the email queues must not get a later title.
+    const group = await this.groupTitle(message);
+    const content: EmailContent = async (accountId, to) => {
+      if (!(await isWaiting(accountId))) return undefined;
+      const token = await acknowledgeTokens.issue(accountId, message);
+      const links = (mail?.pages() ?? []).map(
+        (page) => new URL(`${acknowledgePath}${token}?language=${to.language}`, page).href,
+      );
+      const { text } = pushContent(message, to.withText);
+      return urgentEmail({ sender: message.sender, group, text, link: this.linkTo(message) }, to, links);
+    };
+    return pager.email(this.roundOf(one), content, one.signal);
+  }
+
+  private roundOf({ attempt, audience, report }: Try): PageRound {
+    const { message, numbers, recipients } = audience;
+    const muted = new Set(numbers.keys());
+    for (const { accountId } of recipients) muted.delete(accountId);
+    return {
+      id: attempt.id,
+      accountIds: [...numbers.keys()],
+      muted,
+      mayRing: async (accountId) => this.parts.reachability.mayRing(accountId, message),
+      onResult: ({ accountId, method, result }) =>
+        report({ recipient: numbers.get(accountId) ?? 0, method, result, accountIds: [accountId] }),
+    };
+  }
+
+  /** An email can queue for minutes, and cannot be withdrawn. The check reads the audience once for each change. */
+  private waitingCheck(target: UrgentTarget): (accountId: string) => Promise<boolean> {
+    const { context, escalations } = this.parts;
+    const key = tables.escalation.key(target.conversationId, target.seq);
+    let last: { readonly revision: number; readonly audience: Promise<Audience | undefined> } | undefined;
+    return async (id) => {
+      const row = await readRecord(context.store, key, tables.escalation);
+      if (!row) return false;
+      if (last?.revision !== row.revision)
+        last = { revision: row.revision, audience: escalations.audience(target) };
+      return (await last.audience)?.recipients.some(({ accountId }) => accountId === id) ?? false;
+    };
+  }
+
+  /** A device remembers the tags that have ended, and a rewind uses them again. */
+  private async subjectOf(target: UrgentTarget): Promise<Pick<PushPayload, 'id' | 'generation'>> {
+    const rewind = await readRecord(this.parts.context.store, tables.rewind.key(), tables.rewind);
+    return { id: urgentTag(target), ...(rewind && { generation: rewind.record.generation }) };
+  }
+
+  private async groupTitle({ conversationId }: Message): Promise<string | undefined> {
+    return (await readRecord(this.parts.context.store, tables.group.key(conversationId), tables.group))
+      ?.record.title;
+  }
+
+  private linkTo(message: Message): string {
+    const page = this.parts.pages?.()[0];
+    return page === undefined ? '' : permalink(page, message);
+  }
+}

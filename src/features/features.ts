@@ -1,0 +1,21 @@
+import { packTables } from '../chat/packs/pack-tables.js';
+import type { AnyTable } from '../chat/tables/table.js';
+import { tables } from '../chat/tables/tables.js';
+import type { AnyFeature } from './define-feature.js';
+import * as registered from './registered.js';
+
+export type RegisteredFeature = (typeof registered)[keyof typeof registered];
+
+function withNeeds(feature: AnyFeature): AnyFeature[] {
+  return [...(feature.needs ?? []).flatMap(withNeeds), feature];
+}
+
+/** Each comes after those that it needs. */
+export const features: readonly AnyFeature[] = [...new Set(Object.values(registered).flatMap(withNeeds))];
+
+/** Every kind of row that the chat stores. */
+export const allTables: readonly AnyTable[] = [
+  tables,
+  packTables,
+  ...features.map((feature) => feature.tables ?? {}),
+].flatMap((some) => Object.values<AnyTable>(some));

@@ -1,0 +1,15 @@
+import { BlobError } from '../../storage/blobs/blob-store.js';
+import type { BlobErrorCode } from '../../storage/blobs/blob-store.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Reason } from '../../chat/errors/chat-error.js';
+
+const reasons: Record<BlobErrorCode, Reason> = {
+  FULL: 'FILES_FULL',
+  UNAVAILABLE: 'FILES_UNAVAILABLE',
+  MISSING: 'FILES_UNAVAILABLE',
+};
+
+/** Converts errors of `BlobStore`; returns others as they are. */
+export function asRefusal(cause: unknown): unknown {
+  return cause instanceof BlobError ? new ChatError(reasons[cause.code], { cause }) : cause;
+}

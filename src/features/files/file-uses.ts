@@ -1,0 +1,73 @@
+import { BlobError } from '../../storage/blobs/blob-store.js';
+import { keyAfter } from '../../storage/kv/key-codec.js';
+import { limits } from '../../storage/kv/limits.js';
+import { StoreError } from '../../storage/kv/store-error.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { KeyRange } from '../../storage/kv/store.js';
+
+/**
+ * Tells one round of the collector which files messages have. Files come in the order of their random ids, so a lookup for
+ * each would open a pack for each. Instead, each conversation's list is read once, and cached with 8 bytes for a file.
+ */
+export class FileUses {
+  /** Sorted fingerprints, by conversation. */
+  private readonly lists = new Map<string, Float64Array>();
+  private readonly unreadable = new Set<string>();
+
+  constructor(private readonly context: Pick<ChatContext, 'store' | 'logger'>) {}
+
+  /** False only if a read during the call has found no message with the file. Throws StoreError. */
+  async mayHave(conversationId: string, fileId: string): Promise<boolean> {
+    if (this.unreadable.has(conversationId)) return true;
+    const { store, logger } = this.context;
+    try {
+      const list = this.lists.get(conversationId) ?? (await this.readList(conversationId));
+      if (includes(list, fingerprintOf(fileId))) return true;
+      const { results } = await store.read([
+        { ...tables.messageOfFile.range(conversationId, fileId), limit: 1 },
+      ]);
+      return results.flat().length > 0;
+    } catch (err) {
+      // A missing pack must hold up neither the other conversations nor retention, which runs afterwards.
+      if (!(err instanceof StoreError && (err.code === 'CORRUPT' || err.cause instanceof BlobError)))
+        throw err;
+      logger.warn(
+        { err, conversationId },
+        'all files of a conversation stay, because its messages cannot be read',
+      );
+      this.unreadable.add(conversationId);
+      return true;
+    }
+  }
+
+  private async readList(conversationId: string): Promise<Float64Array> {
+    const fingerprints: number[] = [];
+    for (let range: KeyRange = tables.filesOfMessage.range(conversationId); ;) {
+      const [rows = []] = (await this.context.store.read([range])).results;
+      for (const { value } of rows)
+        fingerprints.push(...tables.filesOfMessage.decode(value).fileIds.map(fingerprintOf));
+      const last = rows[limits.readEntries - 1];
+      if (!last) break;
+      range = { ...range, start: keyAfter(last.key) };
+    }
+    const list = Float64Array.from(fingerprints).sort();
+    this.lists.set(conversationId, list);
+    return list;
+  }
+}
+
+/** 48 bits of an id, which is a hash. A collision can only keep a file. */
+function fingerprintOf(fileId: string): number {
+  return Buffer.from(fileId, 'base64url').readUIntBE(0, 6);
+}
+
+function includes(sorted: Float64Array, wanted: number): boolean {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((sorted[middle] ?? Infinity) < wanted) low = middle + 1;
+    else high = middle;
+  }
+  return sorted[low] === wanted;
+}

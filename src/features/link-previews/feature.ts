@@ -1,0 +1,15 @@
+import { defineFeature } from '../define-feature.js';
+import { LinkPreviews } from './link-previews.js';
+import type { LinkReader } from './link-previews.js';
+
+type LinkPreviewsFeatureOptions = {
+  /** Default: links have no previews. */
+  readonly links?: LinkReader | undefined;
+};
+
+export const linkPreviewsFeature = defineFeature({
+  create(parts, options: LinkPreviewsFeatureOptions) {
+    const linkPreviews = new LinkPreviews(parts.context, parts.accesses, options.links);
+    return { services: { linkPreviews }, jobs: [linkPreviews] };
+  },
+});

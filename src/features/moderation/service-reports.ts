@@ -1,0 +1,262 @@
+import { Job } from '../../platform/jobs/job.js';
+import type { Entry, Store } from '../../storage/kv/store.js';
+import { readGroupName } from '../admin/group-name.js';
+import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { checkConversationId } from '../../chat/context/ids.js';
+import type { Page, PageRequest, ServiceReport } from '../../chat/context/types.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { GroupPeople } from '../../chat/membership/group-people.js';
+import { Paging } from '../../chat/paging/paging.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { ServiceReportRecord, ServiceReportedRecord } from '../../chat/tables/service-tables.js';
+import { serviceTables } from '../../chat/tables/service-tables.js';
+import { adminReader } from '../../chat/service/admin-reader.js';
+import type { ServiceCommitBuilder, ServiceStore } from '../../chat/service/service-store.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { readAuthors } from './message-authors.js';
+import { isThere, readReported, readReporters, showReported } from './reported-messages.js';
+import type { Reported } from './reported-messages.js';
+
+/** Maximum number of messages with open reports. */
+const mostMessages = 500;
+/** Maximum number of these that one account was the first to report. */
+const mostByOne = 25;
+/** Maximum number of reports per message. */
+const mostOfOne = 20;
+/** Number of messages per read. */
+const together = 100;
+
+const nothing: ServiceReportedRecord = { numbers: [], conversationIds: [], seqs: [], firstIds: [] };
+
+type Options = {
+  /** Milliseconds between searches for reports of deleted messages. */
+  readonly sweep: number;
+  /** Whether this node does the work. It does no harm if two nodes do. */
+  readonly isMyTurn: () => boolean;
+};
+
+/**
+ * Manages reports to the service's administrators, from all conversations. They are separate from the reports
+ * to a group's moderators, so a moderator can't dismiss them here. Deleting a message can't remove its
+ * reports, because they are in another partition. So reports of deleted messages are filtered out when
+ * reading, and removed later.
+ */
+export class ServiceReports {
+  private readonly job: Job;
+
+  constructor(
+    private readonly context: ChatContext,
+    private readonly service: ServiceStore,
+    private readonly people: GroupPeople,
+    options: Options,
+  ) {
+    this.job = new Job({
+      name: 'report_pruning',
+      observer: context.jobObserver,
+      interval: options.sweep,
+      fixedRate: true,
+      run: async () => (options.isMyTurn() ? this.prune() : 'skipped'),
+      onError: (err) => context.logger.warn({ err }, 'reports of deleted messages could not be removed yet'),
+    });
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  async close(): Promise<void> {
+    await this.job.close();
+  }
+
+  /** A second report by the same account changes nothing. Throws REPORTS_TOO_MANY. */
+  async add(
+    accountId: string,
+    { conversationId, seq, reason }: Reported & { readonly reason: string },
+  ): Promise<void> {
+    const key = tables.serviceReport.key(conversationId, seq);
+    await this.service.change({
+      reads: [key, tables.serviceReported.key()],
+      apply: (draft) => {
+        const before = draft.read(key, serviceTables.serviceReport);
+        const { reporterIds = [], reasons = [], times = [] } = before ?? {};
+        // Ignore a second report by the same account, and any beyond the maximum.
+        if (reporterIds.includes(accountId) || reporterIds.length >= mostOfOne) return;
+        if (!before) {
+          const { numbers, conversationIds, seqs, firstIds } = listIn(draft);
+          const own = firstIds.filter((id) => id === accountId).length;
+          if (numbers.length >= mostMessages || own >= mostByOne) throw new ChatError('REPORTS_TOO_MANY');
+          putList(draft, {
+            numbers: [...numbers, (numbers.at(-1) ?? 0) + 1],
+            conversationIds: [...conversationIds, conversationId],
+            seqs: [...seqs, seq],
+            firstIds: [...firstIds, accountId],
+          });
+        }
+        putReport(
+          draft,
+          { conversationId, seq },
+          {
+            reporterIds: [...reporterIds, accountId],
+            reasons: [...reasons, reason],
+            times: [...times, draft.now],
+          },
+        );
+      },
+    });
+  }
+
+  /** Most recently reported first. Throws ADMINISTRATORS_ONLY. */
+  async list(actor: Actor, request: PageRequest): Promise<Page<ServiceReport>> {
+    const paging = new Paging(['service reports'], request, ['number']);
+    const store = adminReader(this.context.store, actor);
+    const before = paging.position?.[0] ?? Infinity;
+    const open = (await readOpen(store)).filter(({ number }) => number < before).reverse();
+    const page = paging.begin<{ readonly number: number; readonly report: ServiceReport }>();
+    const width = Math.min(together, paging.size + 1);
+    for (let at = 0; at < open.length && !page.isFull; at += width) {
+      const part = open.slice(at, at + width);
+      const found = (await readReported(store, this.people, part)).flatMap((stored, i) =>
+        isThere(stored) ? [{ number: part[i]?.number ?? 0, stored }] : [],
+      );
+      await page.fill(found, async (some) => {
+        const reports = await showReported(
+          store,
+          some.map(({ stored }) => stored),
+        );
+        return reports.map((report, i) => ({ number: some[i]?.number ?? 0, report }));
+      });
+    }
+    const { items, nextPageToken } = paging.finish(page, ({ number }) => [number]);
+    return { items: items.map(({ report }) => report), nextPageToken };
+  }
+
+  /** Number of messages that `list` would return, at most 100. Checks no permission. */
+  async count(): Promise<number> {
+    const { store } = this.context;
+    const open = await readOpen(store);
+    let found = 0;
+    // Usually, one read is enough: few of the messages are deleted.
+    for (let at = 0; at < open.length && found < together; at += together) {
+      const part = await readReported(store, this.people, open.slice(at, at + together));
+      found += part.filter(isThere).length;
+    }
+    return Math.min(found, together);
+  }
+
+  /**
+   * Closes all reports of a message, without deleting it. Does nothing if there are none. Throws
+   * ADMINISTRATORS_ONLY.
+   */
+  async dismiss(actor: Actor, reported: Reported): Promise<void> {
+    const { conversationId, seq } = reported;
+    checkConversationId(conversationId);
+    const key = tables.serviceReport.key(conversationId, seq);
+    const store = adminReader(this.context.store, actor);
+    const [author] = await readAuthors(store, conversationId, [seq]);
+    const { accountId: subjectId = '', username: subject = '' } = author ?? {};
+    const after = await readGroupName(store, conversationId);
+    await this.service.change({
+      reads: [key, tables.serviceReported.key()],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        if (!draft.read(key, serviceTables.serviceReport)) return;
+        end(draft, [reported]);
+        const before = `${conversationId} ${seq}`;
+        draft.log(actor, { action: 'report.dismiss', subjectId, subject, before, after });
+      },
+    });
+  }
+
+  /**
+   * Removes reports of deleted messages, and the names and reasons of reporters whose accounts were deleted.
+   */
+  async prune(): Promise<void> {
+    const { store } = this.context;
+    const open = await readOpen(store);
+    for (let at = 0; at < open.length && !this.job.closed; at += together) {
+      const part = open.slice(at, at + together);
+      const looked = await readReported(store, this.people, part);
+      const gone = part.filter((_, i) => looked[i] === 'gone');
+      const found = looked.filter(isThere);
+      const reporters = await readReporters(store, found);
+      const hasLeft = (id: string) => id !== '' && !reporters.has(id);
+      const left = found.filter(({ reports }) => reports.reporterIds.some(hasLeft));
+      if (gone.length > 0 || left.length > 0) {
+        const rows = left.map(({ conversationId, seq }) => tables.serviceReport.key(conversationId, seq));
+        await this.service.change({
+          reads: [tables.serviceReported.key(), ...rows],
+          apply: (draft) => {
+            const who = new Set(left.flatMap(({ reports }) => reports.reporterIds.filter(hasLeft)));
+            end(draft, gone, who);
+            for (const one of left) forgetReporters(draft, one, who);
+          },
+        });
+      }
+      await yieldToEventLoop();
+    }
+  }
+}
+
+async function readOpen(
+  store: Pick<Store, 'read'>,
+): Promise<readonly (Reported & { readonly number: number })[]> {
+  const [[entry] = []] = (await store.read([{ key: tables.serviceReported.key() }])).results;
+  const { numbers, conversationIds, seqs } = decodeList(entry);
+  return numbers.map((number, i) => ({
+    number,
+    conversationId: conversationIds[i] ?? '',
+    seq: seqs[i] ?? 0,
+  }));
+}
+
+function decodeList(entry: Entry | undefined): ServiceReportedRecord {
+  return entry ? serviceTables.serviceReported.decode(entry.value) : nothing;
+}
+
+function listIn(draft: ServiceCommitBuilder): ServiceReportedRecord {
+  return draft.read(tables.serviceReported.key(), serviceTables.serviceReported) ?? nothing;
+}
+
+function putList(draft: ServiceCommitBuilder, list: ServiceReportedRecord): void {
+  draft.put(tables.serviceReported.key(), serviceTables.serviceReported.encode(list));
+}
+
+function putReport(
+  draft: ServiceCommitBuilder,
+  { conversationId, seq }: Reported,
+  record: ServiceReportRecord,
+): void {
+  draft.put(tables.serviceReport.key(conversationId, seq), serviceTables.serviceReport.encode(record));
+}
+
+/** Removes the reports of the messages in `over`. `left`: deleted accounts, whose ids are removed. */
+function end(
+  draft: ServiceCommitBuilder,
+  over: readonly Reported[],
+  left: ReadonlySet<string> = new Set(),
+): void {
+  const { numbers, conversationIds, seqs, firstIds } = listIn(draft);
+  const isKept = (_: unknown, i: number) =>
+    !over.some((one) => one.conversationId === conversationIds[i] && one.seq === seqs[i]);
+  putList(draft, {
+    numbers: numbers.filter(isKept),
+    conversationIds: conversationIds.filter(isKept),
+    seqs: seqs.filter(isKept),
+    firstIds: firstIds.filter(isKept).map((id) => (left.has(id) ? '' : id)),
+  });
+  for (const { conversationId, seq } of over) draft.delete(tables.serviceReport.key(conversationId, seq));
+}
+
+/** Keeps the reports of deleted accounts, but removes their ids and reasons. */
+function forgetReporters(draft: ServiceCommitBuilder, one: Reported, left: ReadonlySet<string>): void {
+  const key = tables.serviceReport.key(one.conversationId, one.seq);
+  const record = draft.read(key, serviceTables.serviceReport);
+  if (!record) return;
+  const { reporterIds, reasons, times } = record;
+  putReport(draft, one, {
+    reporterIds: reporterIds.map((id) => (left.has(id) ? '' : id)),
+    reasons: reasons.map((reason, i) => (left.has(reporterIds[i] ?? '') ? '' : reason)),
+    times,
+  });
+}

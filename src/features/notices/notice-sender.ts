@@ -1,0 +1,159 @@
+import { createHash } from 'node:crypto';
+import { serverMessages } from '../../model/i18n/server-messages.js';
+import type { Notice } from '../../model/notice.js';
+import { permalink } from '../../model/permalink.js';
+import type { PushPayload } from '../../model/push-payload.js';
+import { lruCache } from '../../chat/concurrency/lru-cache.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { oneLine } from '../notifications/content/one-line.js';
+import type { MailOptions } from '../notifications/create-notifications.js';
+import type { DevicePush } from '../notifications/push/device-push.js';
+import { pushContent } from '../notifications/push/push-content.js';
+import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
+import type { MailBoxRecord } from '../notifications/email/mail-tables.js';
+import type { NoticeRecord } from './tables.js';
+import { isSuspended } from '../../chat/service/suspension.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { mailTables } from '../notifications/email/mail-tables.js';
+import { isUrgentKind } from './notice-rows.js';
+import { summaryOf } from './notice-views.js';
+import type { NoticeViews } from './notice-views.js';
+
+export const noticeMethods = ['push', 'email'] as const;
+export type NoticeMethod = (typeof noticeMethods)[number];
+
+/** `isReached`: a service has accepted it. `isDone`: nothing is left to try again. */
+export type SendResult = { readonly isReached: boolean; readonly isDone: boolean };
+
+/** Notices of one kind, the most important first. */
+export type SameKind = readonly [NoticeRecord, ...NoticeRecord[]];
+
+/** `id`: the same for each attempt. `listed`: the notices that the notification names. */
+type Digest = {
+  readonly id: string;
+  readonly first: Notice;
+  readonly listed: readonly Notice[];
+  readonly count: number;
+};
+
+/** Seconds for which a push service keeps a notification. */
+const lifetime = 86_400;
+const maxListed = 5;
+
+export type NoticeSenderDependencies = {
+  readonly context: ChatContext;
+  readonly devicePush: DevicePush;
+  readonly mail: MailOptions | undefined;
+};
+
+/** Sends one push or email about several notices. */
+export class NoticeSender {
+  /** Keeps the retries for one device from reaching the others. */
+  private readonly pushed = lruCache<string, string>(10_000);
+
+  constructor(
+    private readonly dependencies: NoticeSenderDependencies,
+    private readonly views: NoticeViews,
+  ) {}
+
+  /** Whether a notice of this kind would be sent to the person now. */
+  async canNotify(accountId: string, kind: string): Promise<boolean> {
+    const { context, devicePush } = this.dependencies;
+    if ((await isSuspended(context.store, accountId)) || (await this.isQuiet(accountId, kind))) return false;
+    return (await devicePush.devices(accountId)).length > 0 || (await this.boxOf(accountId)) !== undefined;
+  }
+
+  async isQuiet(accountId: string, kind: string): Promise<boolean> {
+    return isQuiet(this.dependencies.context, accountId, { isUrgent: isUrgentKind(kind) });
+  }
+
+  async send(accountId: string, method: NoticeMethod, rows: SameKind): Promise<SendResult> {
+    if (await isSuspended(this.dependencies.context.store, accountId))
+      return { isReached: false, isDone: true };
+    const show = async (row: NoticeRecord) => this.views.show(accountId, row);
+    const first = await show(rows[0]);
+    const events = rows.map(({ conversationId, step, total, time }) => [conversationId, step, total, time]);
+    const digest: Digest = {
+      id: createHash('sha256').update([accountId, first.kind, events].join()).digest('hex').slice(0, 32),
+      first,
+      listed: [first, ...(await Promise.all(rows.slice(1, maxListed).map(show)))],
+      count: rows.reduce((sum, { total, dismissed }) => sum + total - dismissed, 0),
+    };
+    return method === 'push' ? this.push(accountId, digest) : this.email(accountId, digest);
+  }
+
+  private async push(accountId: string, digest: Digest): Promise<SendResult> {
+    const { context, devicePush } = this.dependencies;
+    const options = { urgent: digest.first.urgent, skipsBackoff: digest.first.urgent, lifetime };
+    const outcomes = await Promise.all(
+      (await devicePush.devices(accountId)).map(async (to) => {
+        const name = `${digest.id} ${to.sessionId}`;
+        const outcome =
+          this.pushed.get(name) ??
+          (await devicePush.send(to, payloadOf(digest, to.withText, context.now()), options));
+        if (typeof outcome === 'string') this.pushed.set(name, outcome);
+        return outcome;
+      }),
+    );
+    return {
+      isReached: outcomes.includes('accepted'),
+      isDone: outcomes.every((outcome) => typeof outcome === 'string'),
+    };
+  }
+
+  private async email(accountId: string, { id, first, listed, count }: Digest): Promise<SendResult> {
+    const { mail } = this.dependencies;
+    const box = await this.boxOf(accountId);
+    if (!mail || !box) return { isReached: false, isDone: true };
+    const { t } = serverMessages[box.language];
+    const [page] = mail.pages();
+    const summary = summaryOf(first.kind, count, box.language);
+    const items = listed.map((notice) => {
+      const { title, step, message } = notice;
+      const place = [title, step && t('notice.step', { count: step })].filter(Boolean).join(', ');
+      const said = saidIn(notice, box.withText);
+      return [oneLine(place), said && `    ${said}`, message && page && permalink(page, message)];
+    });
+    const advice = t(first.urgent ? 'notice.pageAdvice' : 'notice.advice');
+    const text = [[`${summary}.`], ...items, [advice, ...mail.pages()]]
+      .map((lines) => lines.filter(Boolean).join('\n'))
+      .filter(Boolean)
+      .join('\n\n');
+    const { result } = await mail.service.send({
+      to: box.address,
+      id,
+      subject: `Holdfast: ${summary}`,
+      text,
+    });
+    return { isReached: result === 'accepted', isDone: result === 'accepted' || result === 'refused' };
+  }
+
+  private async boxOf(accountId: string): Promise<MailBoxRecord | undefined> {
+    const { context, mail } = this.dependencies;
+    const box =
+      mail &&
+      (await readRecord(context.store, mailTables.mailBox.key(accountId), mailTables.mailBox))?.record;
+    return box?.address ? box : undefined;
+  }
+}
+
+/** Workers of 0.4 show `sender` above `text`, keep a notification that `rings`, and open `#/conversation/ID`. */
+function payloadOf({ first, listed, count }: Digest, withText: boolean, now: number): PushPayload {
+  const { kind, conversationId, message, urgent } = first;
+  const titles = [...new Set(listed.flatMap(({ title }) => title ?? []))].join(', ');
+  const said = listed.length === 1 ? saidIn(first, withText) : '';
+  return {
+    id: `${conversationId}/${kind}`,
+    seq: now,
+    notice: { kind, count, ...(message && { message: { conversationId, seq: message.seq } }) },
+    ...(message?.threadSeq !== undefined && { thread: message.threadSeq }),
+    sender: summaryOf(kind, count),
+    text: [titles, said].filter(Boolean).join(' · '),
+    ...(urgent && { rings: true }),
+  };
+}
+
+function saidIn({ message }: Notice, withText: boolean): string {
+  const text = message && pushContent(message, withText).text;
+  return text ? oneLine([message.sender, text].filter(Boolean).join(': ')) : '';
+}

@@ -1,0 +1,82 @@
+import type { Time } from '../../chat/context/types.js';
+import { keyIn } from '../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../chat/tables/record.js';
+import { defineTable } from '../../chat/tables/table.js';
+
+const { text, number, flag, listOf, oneOf } = kinds;
+
+/** Partition user: the events of one subject. It has no name of a channel and nothing of a message's content. */
+export type NoticeRecord = {
+  readonly kind: string;
+  readonly conversationId: string;
+  /** `step`, `seq` and `time` describe the latest event. 0: none. */
+  readonly step: number;
+  readonly seq: number;
+  readonly time: Time;
+  /** Hashes of the ids of the latest events. */
+  readonly ids: readonly string[];
+  /** Events so far, and how many of them are dismissed, pushed and emailed. */
+  readonly total: number;
+  readonly dismissed: number;
+  readonly push: number;
+  readonly email: number;
+  /** When a push or an email was last accepted; 0: never. */
+  readonly pushTime: Time;
+  readonly emailTime: Time;
+};
+
+/** Partition service: whether the latest notices of a subject have reached anybody. */
+export type NoticeOutcomeRecord = {
+  readonly kind: string;
+  readonly state: 'sending' | 'unreached' | 'reached';
+  readonly time: Time;
+};
+
+/** Partition service: who is warned that a step reaches nobody. `isTold`: all of them have their notice. */
+export type EmptyStepRecord = { readonly accountIds: readonly string[]; readonly isTold: boolean };
+
+export const noticeTables = {
+  personalNotice: defineTable({
+    key: keyIn.user<[subject: string]>('nt'),
+    record: defineRecord<NoticeRecord>('notice to a person', 1, {
+      kind: text,
+      conversationId: text,
+      step: number,
+      seq: number,
+      time: number,
+      ids: listOf(text),
+      total: number,
+      dismissed: number,
+      push: number,
+      email: number,
+      pushTime: number,
+      emailTime: number,
+    }),
+  }),
+  /** Partition user: written whenever the list changes, for checks and for the event streams. */
+  noticeHead: defineTable({
+    key: keyIn.user('ntn'),
+    record: defineRecord<object>('head of notices', 1, {}),
+    changeEvent: 'notices',
+  }),
+  /** Partition service: the person may have notices to be sent by the method in the key. */
+  noticePointer: defineTable({
+    key: keyIn.service<[accountId: string, method: string]>('nt'),
+    record: defineRecord<object>('pointer to notices', 1, {}),
+  }),
+  noticeOutcome: defineTable({
+    key: keyIn.service<[subject: string]>('nto'),
+    record: defineRecord<NoticeOutcomeRecord>('outcome of a notice', 1, {
+      kind: text,
+      state: oneOf('sending', 'unreached', 'reached'),
+      time: number,
+    }),
+  }),
+  emptyStep: defineTable({
+    key: keyIn.service<[groupId: string, step: number]>('nts'),
+    record: defineRecord<EmptyStepRecord>('warning about a step', 1, {
+      accountIds: listOf(text),
+      isTold: flag,
+    }),
+  }),
+};

@@ -1,0 +1,159 @@
+import { summaryText } from '../../../model/content/content-summary.js';
+import type { ContentSummary } from '../../../model/content/content-summary.js';
+import { serverMessages } from '../../../model/i18n/server-messages.js';
+import type { Time } from '../../../chat/context/types.js';
+import type { MailLanguage } from './mail-tables.js';
+import { oneLine } from '../content/one-line.js';
+import type { Email } from './mail-service.js';
+
+/** A conversation with unread messages that arrived while the person was away. */
+export type Unread = {
+  /** Name of the person or the group. */
+  readonly name: string;
+  readonly isGroup: boolean;
+  readonly count: number;
+  /** The newest of these messages, if letters contain texts. */
+  readonly last?:
+    | { readonly sender: string; readonly text: string; readonly summary?: ContentSummary | undefined }
+    | undefined;
+};
+
+export type Digest = {
+  readonly username: string;
+  /** At most `mostListed`. */
+  readonly listed: readonly Unread[];
+  /** Number of further conversations. */
+  readonly others: number;
+};
+
+/** Number of servers that a letter names. */
+const mostPages = 3;
+/** Number above which servers do not count. */
+const mostCounted = 99;
+
+export function codeEmail(to: string, username: string, code: string, language: MailLanguage): Email {
+  const { t } = serverMessages[language];
+  return {
+    to,
+    subject: t('mail.codeSubject', { code }),
+    text: t('mail.code', { name: username, code }),
+  };
+}
+
+/** `pages`: as for `digestEmail`. */
+export function newDeviceEmail(
+  session: {
+    readonly username: string;
+    readonly deviceName: string;
+    readonly address: string;
+    readonly createTime: Time;
+  },
+  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  pages: readonly string[],
+): Email {
+  const { t } = serverMessages[to.language];
+  const time = `${new Date(session.createTime).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+  const about = [session.deviceName, session.address, time].map(oneLine).filter((part) => part !== '');
+  const links = pages.map((page) => `${page.replace(/\/$/, '')}/#/settings/devices`);
+  const text = [
+    t('mail.device', { name: session.username }),
+    '',
+    `    ${about.join(', ')}`,
+    '',
+    t('mail.notMe'),
+    ...(links.length > 0 ? ['', t('mail.devices'), ...links] : []),
+  ].join('\n');
+  return { to: to.address, id: to.id, subject: t('mail.deviceSubject'), text };
+}
+
+export function expiryEmail(
+  login: { readonly username: string; readonly deviceName: string; readonly expireTime: Time },
+  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  pages: readonly string[],
+): Email {
+  const { t } = serverMessages[to.language];
+  const about = [
+    login.username,
+    oneLine(login.deviceName),
+    new Date(login.expireTime).toISOString().slice(0, 10),
+  ];
+  const text = [t('mail.expiry'), '', `    ${about.filter(Boolean).join(', ')}`, '', ...pages].join('\n');
+  return { to: to.address, id: to.id, subject: t('mail.expirySubject'), text };
+}
+
+/** `acknowledgeLinks`: one for each server. */
+export function urgentEmail(
+  message: {
+    readonly sender: string;
+    readonly group: string | undefined;
+    readonly text: string | undefined;
+    readonly link: string;
+  },
+  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  acknowledgeLinks: readonly string[],
+): Email {
+  const { t } = serverMessages[to.language];
+  const subject = t('urgent.subject', { name: oneLine(message.sender) });
+  const said = oneLine(message.text ?? '');
+  const paragraphs = [
+    message.group === undefined ? subject : `${subject} (${oneLine(message.group)})`,
+    // Indented, so that it can't pass for the request to acknowledge.
+    said && `    ${said}`,
+    message.link,
+    [t('urgent.request'), ...acknowledgeLinks].join('\n'),
+  ];
+  return { to: to.address, id: to.id, subject, text: paragraphs.filter(Boolean).join('\n\n') };
+}
+
+export function drillEmail(
+  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  acknowledgeLinks: readonly string[],
+): Email {
+  const { t } = serverMessages[to.language];
+  const text = [t('drill.request'), ...acknowledgeLinks].join('\n');
+  return { to: to.address, id: to.id, subject: t('drill.subject'), text };
+}
+
+export function testEmail(to: string): Email {
+  const text = 'This message is a test: the mail settings of Holdfast work.';
+  return { to, subject: 'Holdfast can send mail', text };
+}
+
+/** `pages`: URLs of the page on several servers, the best first; none: unknown. `stopLink`: '': unknown. */
+export function digestEmail(
+  { username, listed, others }: Digest,
+  to: { readonly address: string; readonly id: string; readonly language: MailLanguage },
+  { pages, stopLink }: { readonly pages: readonly string[]; readonly stopLink: string },
+): Email {
+  const { t } = serverMessages[to.language];
+  const lines = listed.flatMap(({ name, isGroup, count, last }) => {
+    const title = `${isGroup ? '# ' : ''}${oneLine(name)}: ${t('mail.unread', { text: countText(count) })}`;
+    if (!last) return [title];
+    const summary = last.summary && summaryText(last.summary, (term) => t(`mail.${term}`));
+    const said = oneLine(summary ?? last.text) || t('mail.file');
+    return [title, `    ${isGroup ? `${oneLine(last.sender)}: ` : ''}${said}`];
+  });
+  const [page, ...otherPages] = pages.slice(0, mostPages);
+  const count = listed.reduce((sum, one) => sum + one.count, 0);
+  const isMore = others > 0 || listed.some((one) => one.count > mostCounted);
+  const text = [
+    ...[t('mail.greeting', { name: username }), '', t('mail.intro'), '', ...lines],
+    ...(others > 0 ? [t('mail.others', { count: others })] : []),
+    ...(page === undefined ? [] : ['', t('mail.open'), page]),
+    ...(otherPages.length === 0 ? [] : ['', t('mail.otherwise'), ...otherPages]),
+    ...(stopLink === '' ? [] : ['', '-- ', t('mail.once'), stopLink]),
+  ].join('\n');
+  return {
+    ...{
+      to: to.address,
+      id: to.id,
+      text,
+      subject: t('mail.subject', { count: isMore ? Math.min(count, mostCounted) : count, isCapped: isMore }),
+    },
+    ...(stopLink !== '' && { stopLink }),
+  };
+}
+
+function countText(count: number): string {
+  return count > mostCounted ? `${mostCounted}+` : String(count);
+}

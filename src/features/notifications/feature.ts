@@ -1,0 +1,33 @@
+import { defineFeature } from '../define-feature.js';
+import { createNotifications } from './create-notifications.js';
+import type { MailOptions } from './create-notifications.js';
+import { mailTables } from './email/mail-tables.js';
+import { Pager } from './pager.js';
+import type { PushServices } from './push/push-service.js';
+import { pushTables } from './push/push-tables.js';
+import { quietTables } from './quiet-hours/quiet-tables.js';
+
+type NotificationsFeatureOptions = {
+  /** Default: no notifications are sent to devices. */
+  readonly push?: PushServices | undefined;
+  /** Default: no mail is sent. */
+  readonly mail?: MailOptions | undefined;
+  /** Whether this node escalates urgent messages in place of a leader that hangs. */
+  readonly standsIn?: () => boolean;
+};
+
+export const notificationsFeature = defineFeature({
+  tables: { ...pushTables, ...mailTables, ...quietTables },
+  create(parts, options: NotificationsFeatureOptions) {
+    const { notices, pushJob, mailJob, ...services } = createNotifications(parts, options.push, options.mail);
+    const { context, live, isMyTurn } = parts;
+    const pager = new Pager({ context, live, devicePush: services.devicePush, mail: options.mail });
+    /** Whether this node pages people: as the leader's node, or in its place. */
+    const isPagingTurn = (): boolean => isMyTurn() || options.standsIn?.() === true;
+    return {
+      services: { ...services, pager, isPagingTurn, pushServices: options.push, mailOptions: options.mail },
+      jobs: [pushJob, mailJob, notices],
+      hooks: { onNewDevice: (opened) => notices.tell(opened) },
+    };
+  },
+});

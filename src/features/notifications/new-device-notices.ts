@@ -1,0 +1,102 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { PushPayload } from '../../model/push-payload.js';
+import type { NewDevice } from '../../chat/auth/sessions/session-opening.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { tables } from '../../chat/tables/tables.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { mailTables } from './email/mail-tables.js';
+import { newDeviceEmail } from './email/email-templates.js';
+import type { MailService } from './email/mail-service.js';
+import type { DevicePush } from './push/device-push.js';
+
+/** Milliseconds before each further attempt to tell somebody. */
+const pauses = [5_000, 60_000, 600_000];
+/** Seconds for which a push service keeps the notice. */
+const lifetime = 7 * 24 * 3_600;
+/** Notices that wait at the same time. Beyond, only open clients are told. */
+const mostWaiting = 1_000;
+
+export type NewDeviceNoticesDependencies = {
+  readonly context: ChatContext;
+  readonly push: DevicePush;
+  readonly mail: { readonly service: MailService; readonly pages: () => readonly string[] } | undefined;
+};
+
+/**
+ * Tells an account's owner by push and by mail that somebody has logged in on a new device. Open clients learn of it from
+ * the event stream, and later ones from their list of sessions. So a notice is only kept in memory, and lost with its node.
+ */
+export class NewDeviceNotices {
+  private readonly stopping = new AbortController();
+  private readonly running = new Set<Promise<void>>();
+
+  constructor(private readonly parts: NewDeviceNoticesDependencies) {}
+
+  /** Returns at once. */
+  tell(opened: NewDevice): void {
+    if (this.running.size >= mostWaiting) return;
+    for (const work of [this.push(opened), this.mail(opened)]) {
+      const done = work.catch((error: unknown) => {
+        if (!this.stopping.signal.aborted)
+          this.parts.context.logger.warn({ err: error }, 'an account was not told of a new device');
+      });
+      this.running.add(done);
+      void done.then(() => this.running.delete(done));
+    }
+  }
+
+  /** Gives up what waits. The services are closed by their other users. */
+  async close(): Promise<void> {
+    this.stopping.abort();
+    await Promise.all(this.running);
+  }
+
+  private async push({ accountId, sessionId }: NewDevice): Promise<void> {
+    const { push } = this.parts;
+    await Promise.all(
+      (await push.devices(accountId)).map(async (to) =>
+        this.repeat(async () => {
+          const session = await this.read(accountId, sessionId);
+          if (!session?.isNew) return true;
+          const { deviceName, address, createTime } = session;
+          const payload: PushPayload = {
+            id: 'device',
+            seq: createTime,
+            device: { name: deviceName, address },
+          };
+          return typeof (await push.send(to, payload, { urgent: true, lifetime })) === 'string';
+        }),
+      ),
+    );
+  }
+
+  private async mail({ accountId, username, sessionId }: NewDevice): Promise<void> {
+    const { mail, context } = this.parts;
+    if (!mail) return;
+    await this.repeat(async () => {
+      const box = (await readRecord(context.store, mailTables.mailBox.key(accountId), mailTables.mailBox))
+        ?.record;
+      const session = box && box.address !== '' ? await this.read(accountId, sessionId) : undefined;
+      if (!box || !session?.isNew) return true;
+      const { result } = await mail.service.send(
+        newDeviceEmail({ username, ...session }, { ...box, id: sessionId.slice(0, 32) }, mail.pages()),
+      );
+      return result === 'accepted' || result === 'refused';
+    });
+  }
+
+  /** Until it is done, or has failed several times. */
+  private async repeat(attempt: () => Promise<boolean>): Promise<void> {
+    const { signal } = this.stopping;
+    for (const pause of [...pauses, 0]) {
+      if (signal.aborted || (await attempt()) || pause === 0) return;
+      await sleep(pause, undefined, { signal, ref: false });
+    }
+  }
+
+  /** Undefined if the session has ended meanwhile. */
+  private async read(accountId: string, sessionId: string) {
+    const key = tables.session.key(accountId, sessionId);
+    return (await readRecord(this.parts.context.store, key, tables.session))?.record;
+  }
+}

@@ -1,0 +1,57 @@
+import type { PushPayload } from '../../../model/push-payload.js';
+import { decodeKey } from '../../../storage/kv/key-codec.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Caller } from '../../../chat/context/types.js';
+import type { PushSubscriptionRecord } from './push-tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRange } from '../../../chat/store-access/read-all.js';
+import { pushTables } from './push-tables.js';
+import { encodePayload } from './encode-payload.js';
+import type { PushMessage, PushOutcome, PushServices } from './push-service.js';
+import type { PushStore } from './push-store.js';
+
+const maxDevices = 10;
+
+export type PushDevice = PushSubscriptionRecord & Pick<Caller, 'accountId' | 'sessionId'>;
+
+/** Pushes straight to a person's devices, for callers that retry by themselves. */
+export class DevicePush {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly subscriptions: PushStore,
+    private readonly services: PushServices | undefined,
+  ) {}
+
+  /** The newest subscriptions whose logins are valid. */
+  async devices(accountId: string): Promise<readonly PushDevice[]> {
+    if (!this.services) return [];
+    const { store, now } = this.context;
+    const devices: PushDevice[] = [];
+    for (const { key, value } of await readRange(store, pushTables.pushSubscription.range(accountId))) {
+      const sessionId = String(decodeKey(key).at(-1));
+      const session = await readRecord(store, tables.session.key(accountId, sessionId), tables.session);
+      if (session && session.record.expireTime > now())
+        devices.push({ ...pushTables.pushSubscription.decode(value), accountId, sessionId });
+    }
+    return devices.sort((a, b) => b.createTime - a.createTime).slice(0, maxDevices);
+  }
+
+  /** Drops a text that is too large, and removes a subscription that is gone. */
+  async send(
+    to: PushDevice,
+    payload: PushPayload,
+    options: Pick<PushMessage, 'urgent' | 'lifetime' | 'skipsBackoff'>,
+  ): Promise<PushOutcome> {
+    const { services, subscriptions } = this;
+    if (!services) return 'refused';
+    const pause = options.skipsBackoff ? 0 : services.pause(to.endpoint);
+    if (pause > 0) return pause;
+    const message = { ...options, text: encodePayload(payload), subject: payload.id };
+    const outcome = await services.send(to, message, await subscriptions.keys());
+    const { text, summary: _summary, ...short } = payload;
+    if (outcome === 'tooLarge' && text !== undefined) return this.send(to, short, options);
+    if (outcome === 'gone') await subscriptions.unsubscribe(to, to.endpoint);
+    return outcome;
+  }
+}

@@ -1,0 +1,36 @@
+import { summaryText } from '../../../model/content/content-summary.js';
+import { serverMessages } from '../../../model/i18n/server-messages.js';
+import { firstWords } from '../../../model/markup/plain-text.js';
+import type { PushPayload } from '../../../model/push-payload.js';
+import type { Message } from '../../../chat/context/types.js';
+import { summaryOf } from '../content/summary-of.js';
+import { withTitle } from '../content/with-title.js';
+
+/** Number of characters of a text that devices show. */
+const longest = 300;
+
+/** What a device is told of a message's content. Without texts, it only learns whether that is a call. */
+export function pushContent(
+  message: Message,
+  withText: boolean,
+): Pick<PushPayload, 'text' | 'files' | 'summary'> {
+  const { title, text, withoutText, files = [] } = message;
+  const summary = summaryOf(message, wordsOf);
+  if (!withText) return summary?.type === 'call' ? { summary } : {};
+  if (summary)
+    return { summary, text: summaryText(summary, (term) => serverMessages.en.t(`mail.${term}`)) ?? '' };
+  if (!withoutText) return { text: withTitle(title, wordsOf(text), longest) };
+  if (title !== undefined) return { text: title };
+  const kinds = new Set(files.map(({ type }) => type.split('/')[0]));
+  const [first] = kinds.size === 1 ? kinds : [];
+  const kind = first === 'image' ? 'picture' : first === 'video' ? 'video' : 'file';
+  return { files: { count: files.length, kind } };
+}
+
+/** The same text goes to many devices, one after the other. */
+const last = { text: '', words: '' };
+
+function wordsOf(text: string): string {
+  if (text !== last.text) Object.assign(last, { text, words: firstWords(text, longest) });
+  return last.words;
+}

@@ -1,0 +1,133 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Write } from '../../../storage/kv/store.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { pushTables } from './push-tables.js';
+
+/** Number of writes per commit. */
+const together = 400;
+/** Milliseconds to wait for more writes. */
+const gathering = 200;
+/** Milliseconds that a node has to say that it leaves. */
+const farewell = 1_000;
+/** Milliseconds between attempts while the store does not answer. */
+const retryPause = 300;
+
+type Waiting = {
+  readonly writes: readonly Write[];
+  readonly resolve: () => void;
+  readonly reject: (error: Error) => void;
+};
+
+/**
+ * Stores what devices show, together with the position. Every commit checks that no other node has taken over, so that two
+ * nodes never write at the same time.
+ */
+export class PushJournal {
+  /** Revision of the stored position; 0: there is none. */
+  revision = 0;
+  private isOwn = false;
+  private waiting: Waiting[] = [];
+  private working: Promise<void> | undefined;
+  /** Another node has taken over. */
+  isLost = false;
+
+  constructor(
+    private readonly context: Pick<ChatContext, 'store'>,
+    private readonly node: string,
+    private readonly position: () => number,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  /** `revision`: of the position that the last node has stored. The first write takes over from it. */
+  begin(revision = 0): void {
+    this.revision = revision;
+    this.isOwn = false;
+    this.isLost = false;
+  }
+
+  /** Takes over at once, from this position on. Returns the revision of the commit. */
+  async take(position: number): Promise<number> {
+    const revision = await this.commit([], position, this.node);
+    if (revision === undefined) throw new Error('another node notifies devices');
+    return revision;
+  }
+
+  /** Resolves once the writes are stored. Rejects if another node has taken over. */
+  async write(writes: readonly Write[]): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.waiting.push({ writes, resolve, reject });
+      this.proceed();
+    });
+  }
+
+  private proceed(): void {
+    this.working ??= this.work().finally(() => {
+      this.working = undefined;
+      if (this.waiting.length > 0) this.proceed();
+    });
+  }
+
+  /** Stores the position, and whether this node goes on. */
+  async leave(position: number): Promise<void> {
+    await this.working;
+    if (this.isOwn && !this.isLost) await this.commit([], position, '', AbortSignal.timeout(farewell));
+    this.isOwn = false;
+  }
+
+  private async work(): Promise<void> {
+    while (this.waiting.length > 0) {
+      // What ends at about the same time is stored together, so that other commits seldom have to wait for it.
+      await sleep(gathering, undefined, { signal: this.signal }).catch(() => undefined);
+      const part = this.waiting.splice(0, together);
+      try {
+        await this.store(part.flatMap(({ writes }) => writes));
+        for (const { resolve } of part) resolve();
+      } catch (error) {
+        for (const { reject } of part) reject(error as Error);
+      }
+    }
+  }
+
+  /** All writes can be repeated, so an unknown outcome does no harm. */
+  private async store(writes: readonly Write[]): Promise<void> {
+    for (;;) {
+      if (this.isLost) throw new Error('another node notifies devices');
+      try {
+        if ((await this.commit(writes, this.position(), this.node)) !== undefined) return;
+        const stored = await readRecord(
+          this.context.store,
+          pushTables.pushPosition.key(),
+          pushTables.pushPosition,
+        );
+        const isOthers = this.isOwn && stored?.record.node !== this.node;
+        if (isOthers) this.isLost = true;
+        else this.revision = stored?.revision ?? 0;
+      } catch (error) {
+        if (this.signal.aborted) throw error;
+        await sleep(retryPause, undefined, { signal: this.signal }).catch(() => undefined);
+      }
+    }
+  }
+
+  /** Returns the revision of the commit; undefined if another one has stored its position since. */
+  private async commit(
+    writes: readonly Write[],
+    position: number,
+    node: string,
+    signal?: AbortSignal,
+  ): Promise<number | undefined> {
+    const key = pushTables.pushPosition.key();
+    const value = pushTables.pushPosition.encode({ revision: position, node });
+    const commit = {
+      reserve: true,
+      checks: [{ key, revision: this.revision === 0 ? null : this.revision }],
+      writes: [...writes, { type: 'put' as const, key, value }],
+    };
+    const result = await this.context.store.commit(commit, signal ? { signal } : {});
+    if (!result.ok) return undefined;
+    this.revision = result.revision;
+    this.isOwn = true;
+    return result.revision;
+  }
+}

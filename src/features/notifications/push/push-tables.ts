@@ -1,0 +1,78 @@
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+
+const { text, number, bytes, flag } = kinds;
+
+/** The keys with which the nodes identify themselves to push services (RFC 8292). Browsers subscribe to them. */
+export type PushKeysRecord = {
+  /** An uncompressed point of the curve P-256: 65 bytes. */
+  readonly publicKey: Uint8Array;
+  readonly privateKey: Uint8Array;
+};
+
+/** Where a session's browser receives notifications. The key has the account and the session. */
+export type PushSubscriptionRecord = {
+  /** URL of the push service for this browser. */
+  readonly endpoint: string;
+  /** The browser's public key, in the form of `PushKeysRecord.publicKey`. */
+  readonly key: Uint8Array;
+  readonly secret: Uint8Array;
+  /** Notifications contain the texts of messages. */
+  readonly withText: boolean;
+  readonly createTime: Time;
+};
+
+/** The session that uses an endpoint. The key has the hash of the endpoint. */
+export type PushEndpointRecord = { readonly accountId: string; readonly sessionId: string };
+
+/** What a device shows of a conversation. */
+export type AlertRecord = {
+  /** Number of the message; 0: nothing yet. */
+  readonly seq: number;
+  /** `editTime` of the message as it is shown. */
+  readonly editTime: Time;
+  /** Number of a message of which the device has to be told as soon as its push service allows it; 0: none. */
+  readonly waiting: number;
+};
+
+/** How far the messages of the store have been handed over to push services. */
+export type PushPositionRecord = {
+  readonly revision: number;
+  /** The node that does this now; '': none. */
+  readonly node: string;
+};
+
+export const pushTables = {
+  pushKeys: defineTable({
+    key: keyIn.push('k'),
+    record: defineRecord<PushKeysRecord>('key pair for push services', 1, {
+      publicKey: bytes,
+      privateKey: bytes,
+    }),
+  }),
+  pushSubscription: defineTable({
+    key: keyIn.push<[accountId: string, sessionId: string]>('s'),
+    record: defineRecord<PushSubscriptionRecord>('push subscription', 1, {
+      endpoint: text,
+      key: bytes,
+      secret: bytes,
+      withText: flag,
+      createTime: number,
+    }),
+  }),
+  /** `hash`: of the endpoint. */
+  pushEndpoint: defineTable({
+    key: keyIn.push<[hash: string]>('e'),
+    record: defineRecord<PushEndpointRecord>('push endpoint', 1, { accountId: text, sessionId: text }),
+  }),
+  alert: defineTable({
+    key: keyIn.push<[accountId: string, sessionId: string, conversationId: string]>('a'),
+    record: defineRecord<AlertRecord>('alert', 1, { seq: number, editTime: number, waiting: number }),
+  }),
+  pushPosition: defineTable({
+    key: keyIn.store('push'),
+    record: defineRecord<PushPositionRecord>('position of push', 1, { revision: number, node: text }),
+  }),
+};

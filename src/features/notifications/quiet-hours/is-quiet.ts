@@ -1,0 +1,20 @@
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { quietEnd } from '../../../model/quiet-end.js';
+import { quietRules } from './quiet-periods.js';
+import { quietTables } from './quiet-tables.js';
+
+/**
+ * Whether quiet hours hold back a notification that has no message, so that no exception for a person or a word applies.
+ * With a conversation, its own quiet hours replace those of the person.
+ */
+export async function isQuiet(
+  context: Pick<ChatContext, 'store' | 'now'>,
+  accountId: string,
+  { isUrgent, conversationId = '' }: { readonly isUrgent: boolean; readonly conversationId?: string },
+): Promise<boolean> {
+  const quiet = (await readRecord(context.store, quietTables.quiet.key(accountId), quietTables.quiet))?.record;
+  if (!quiet || (isUrgent && quiet.urgent === true)) return false;
+  const now = context.now();
+  return quietEnd(quietRules(quiet, now, now, conversationId), now, conversationId) !== undefined;
+}

@@ -1,0 +1,28 @@
+import { quietEffect } from '../../../model/quiet-hours.js';
+import { isQuiet } from './is-quiet.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Message } from '../../../chat/context/types.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { quietTables } from './quiet-tables.js';
+import { quietRules } from './quiet-periods.js';
+
+/**
+ * Whether an urgent message may ring now. Unlike other messages, it rings once the quiet hours are over. A drill has no
+ * message, so no exception for a conversation, a person or a word applies to it.
+ */
+export async function mayRing(
+  context: Pick<ChatContext, 'store' | 'now'>,
+  accountId: string,
+  message?: Message,
+): Promise<boolean> {
+  if (!message) return !(await isQuiet(context, accountId, { isUrgent: true }));
+  const { store } = context;
+  const quiet = (await readRecord(store, quietTables.quiet.key(accountId), quietTables.quiet))?.record;
+  if (!quiet || quiet.urgent === true) return true;
+  const now = context.now();
+  const rules = quietRules(quiet, now, now, message.conversationId);
+  const username =
+    (await readRecord(store, tables.profile.key(accountId), tables.profile))?.record.username ?? '';
+  return quietEffect(rules, { ...message, editTime: now }, { username, now }) !== 'silent';
+}

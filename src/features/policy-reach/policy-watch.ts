@@ -1,0 +1,231 @@
+import { Job } from '../../platform/jobs/job.js';
+import type { JobResult } from '../../platform/jobs/job.js';
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import { withReadBarrier } from '../../storage/kv/read-barrier.js';
+import type { ChangeBatch, Entry } from '../../storage/kv/store.js';
+import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
+import type { Notices } from '../notices/notices.js';
+import type { EmptyStepRecord } from '../notices/tables.js';
+import type { PolicyStep } from '../../chat/tables/policy-tables.js';
+import { tables } from '../../chat/tables/tables.js';
+import { conversationIds } from '../../chat/store-access/conversation-ids.js';
+import { importUnfinished } from '../../chat/store-access/import-state.js';
+import { readAll, readRange } from '../../chat/store-access/read-all.js';
+import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
+import { groupRange } from '../../chat/tables/key-ranges.js';
+import { noticeTables } from '../notices/tables.js';
+import { policyChangeOf, staffTopic } from './policy-change.js';
+import { StepChecker } from './step-checker.js';
+import type { StepCheckerDependencies } from './step-checker.js';
+
+/** Milliseconds. The sweep finds what no change announces, such as an expired session. */
+const interval = 15_000;
+const sweepInterval = 900_000;
+/** Milliseconds from a change to its check, so that a rotation in two quick requests warns nobody. */
+const defaultDelay = 3_000;
+
+type PolicyWatchDependencies = StepCheckerDependencies & {
+  readonly notices: Notices;
+  readonly isMyTurn: () => boolean;
+  readonly delay: number | undefined;
+};
+
+/** `topics`: the changes that concern the channel (policy-change.ts). */
+type Watched = { readonly topics: ReadonlySet<string>; readonly hasEmptyStep: boolean };
+
+/**
+ * Warns owners of escalation steps that reach nobody (G16). The leader remembers what each channel's steps depend on, and
+ * checks a channel again when one of those things changes. A row for each empty step keeps the warning from being repeated.
+ */
+export class PolicyWatch {
+  private readonly job: Job;
+  /** The channels with steps. Undefined until a sweep has begun. */
+  private watched: Map<string, Watched> | undefined;
+  private readonly toCheck = new Set<string>();
+  /** For each topic, whether all its changes only add. */
+  private changed = new Map<string, boolean>();
+  private lastSweep = -Infinity;
+
+  constructor(private readonly dependencies: PolicyWatchDependencies) {
+    const { context, isMyTurn, delay = defaultDelay } = dependencies;
+    this.job = new Job({
+      name: 'escalation_policies',
+      observer: context.jobObserver,
+      interval,
+      firstDelay: delay,
+      run: async (): Promise<JobResult> => {
+        if (isMyTurn()) return this.round();
+        this.watched = undefined;
+        return 'skipped';
+      },
+      onError: (err, failures) => {
+        if (failures === 1) context.logger.warn({ err }, 'escalation policies could not be checked yet');
+      },
+    });
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  async close(): Promise<void> {
+    await this.job.close();
+  }
+
+  /** Undefined: the feed has missed changes. */
+  take(batch: ChangeBatch | undefined): void {
+    if (!this.watched) return;
+    if (!batch) this.lastSweep = -Infinity;
+    for (const change of batch?.changes ?? []) {
+      const found = policyChangeOf(change);
+      if (!found) continue;
+      const { topic, onlyAdds = false, isPolicy } = found;
+      if (isPolicy) this.toCheck.add(topic);
+      else this.changed.set(topic, onlyAdds && (this.changed.get(topic) ?? true));
+      this.job.wake(this.dependencies.delay ?? defaultDelay);
+    }
+  }
+
+  async round(): Promise<JobResult> {
+    const { store, elapsed } = this.dependencies.context;
+    const isSweepDue = !this.watched || elapsed() - this.lastSweep >= sweepInterval;
+    this.findConcerned();
+    if (!isSweepDue && this.toCheck.size === 0) return undefined;
+    if (!(await hasSchema(store, firstSchemaWith.notices)) || (await importUnfinished(store))) {
+      this.watched = undefined;
+      return 'skipped';
+    }
+    if (isSweepDue) await this.sweep();
+    const devices = new Map<string, Promise<boolean>>();
+    const failures: unknown[] = [];
+    const ids = [...this.toCheck];
+    // A change from now on must be checked in the next round, which looks up the devices again.
+    this.toCheck.clear();
+    for (const id of ids) {
+      if (this.job.closed) return undefined;
+      await withReadBarrier(async () => this.check(id, devices)).catch((error: unknown) => {
+        this.toCheck.add(id);
+        failures.push(error);
+      });
+      await yieldToEventLoop();
+    }
+    if (failures.length > 0) throw failures[0];
+    return undefined;
+  }
+
+  private findConcerned(): void {
+    const { changed } = this;
+    if (changed.size === 0) return;
+    this.changed = new Map();
+    for (const [id, { topics, hasEmptyStep }] of this.watched ?? [])
+      for (const [topic, onlyAdds] of changed)
+        if (topics.has(topic) && (hasEmptyStep || !onlyAdds)) this.toCheck.add(id);
+  }
+
+  /** Policies have no index, because older versions would not maintain it. */
+  private async sweep(): Promise<void> {
+    const { store, elapsed } = this.dependencies.context;
+    this.watched ??= new Map();
+    // A sweep that fails is repeated.
+    this.lastSweep = -Infinity;
+    const ids: string[] = [];
+    for await (const id of conversationIds(store, groupRange())) {
+      if (this.job.closed) return;
+      ids.push(id);
+    }
+    const policies = await readAll(
+      store,
+      ids.map((id) => ({ key: tables.escalationPolicy.key(id) })),
+    );
+    for (const [i, id] of ids.entries()) if (policies[i]?.[0]) this.toCheck.add(id);
+    for (const { key } of await readRange(store, noticeTables.emptyStep.range()))
+      this.toCheck.add(String(decodeKey(key)[3]));
+    this.lastSweep = elapsed();
+  }
+
+  private async check(id: string, devices: Map<string, Promise<boolean>>): Promise<void> {
+    const { context, notices } = this.dependencies;
+    const { results } = await context.store.read([
+      { key: tables.escalationPolicy.key(id) },
+      { key: tables.group.key(id) },
+      { key: tables.groupHead.key(id) },
+      noticeTables.emptyStep.range(id),
+    ]);
+    const [[policy] = [], [group] = [], [head] = [], rows = []] = results;
+    const steps = stepsInUse(policy, group, head);
+    const checker = new StepChecker(this.dependencies, id, devices);
+    const empty: number[] = [];
+    for (const [i, step] of steps.entries())
+      if (await checker.reachesNobody(await checker.named(step))) empty.push(i + 1);
+    let owners = empty.length > 0 ? await notices.channelOwners(id) : [];
+    if (empty.length > 0 && owners.length === 0) owners = await notices.workspaceOwners();
+    const warned = new Map(
+      rows.map(({ key, value }) => [Number(decodeKey(key)[4]), noticeTables.emptyStep.decode(value)]),
+    );
+    for (const [step, row] of warned) if (!empty.includes(step)) await this.endWarning(id, step, row);
+    for (const step of empty) await this.warn(id, step, owners, warned.get(step));
+    const teams = steps.flatMap((step) => step.teams.map((name) => `@${name}`));
+    const topics = new Set([
+      id,
+      ...checker.accountIds,
+      ...teams,
+      ...owners,
+      ...(empty.length > 0 ? [staffTopic] : []),
+    ]);
+    if (policy) this.watched?.set(id, { topics, hasEmptyStep: empty.length > 0 });
+    else this.watched?.delete(id);
+  }
+
+  /** The row names the people before they are told, so that an interruption leaves no notice that never ends. */
+  private async warn(
+    conversationId: string,
+    step: number,
+    owners: readonly string[],
+    row: EmptyStepRecord | undefined,
+  ) {
+    const { context, notices } = this.dependencies;
+    const about = { kind: 'step-emptied', conversationId, step } as const;
+    const put = async (isTold: boolean) => {
+      const [key, value] = [
+        noticeTables.emptyStep.key(conversationId, step),
+        noticeTables.emptyStep.encode({ accountIds: owners, isTold }),
+      ];
+      await context.store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
+    };
+    const former = row?.accountIds.filter((id) => !owners.includes(id)) ?? [];
+    const untold = owners.filter((id) => !row?.isTold || !row.accountIds.includes(id));
+    // Without owners, each check renews the health condition.
+    if (former.length + untold.length === 0 && owners.length > 0) return;
+    if (former.length > 0 || (row?.accountIds.length === 0 && owners.length > 0))
+      await notices.withdraw(former, about);
+    await put(false);
+    if (untold.length > 0 || owners.length === 0) await notices.tell(untold, { ...about, id: 'emptied' });
+    await put(true);
+  }
+
+  private async endWarning(
+    conversationId: string,
+    step: number,
+    { accountIds }: EmptyStepRecord,
+  ): Promise<void> {
+    const { context, notices } = this.dependencies;
+    const key = noticeTables.emptyStep.key(conversationId, step);
+    // If the step is empty again after an interruption here, its owners must be told again.
+    const value = noticeTables.emptyStep.encode({ accountIds, isTold: false });
+    await context.store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
+    await notices.withdraw(accountIds, { kind: 'step-emptied', conversationId, step });
+    await context.store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
+  }
+}
+
+/** None if the channel takes no urgent messages. */
+function stepsInUse(
+  policy: Entry | undefined,
+  group: Entry | undefined,
+  head: Entry | undefined,
+): readonly PolicyStep[] {
+  if (!policy || !group || !head) return [];
+  if (tables.groupHead.decode(head.value).closed || tables.group.decode(group.value).readOnly) return [];
+  const { senders, steps } = tables.escalationPolicy.decode(policy.value);
+  return senders === 'nobody' ? [] : steps;
+}

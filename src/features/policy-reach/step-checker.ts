@@ -1,0 +1,178 @@
+import type { EscalationStep } from '../../model/content/urgent.js';
+import { maxPreviewed } from '../../model/policy-reach.js';
+import type { HookState, StepReach } from '../../model/policy-reach.js';
+import type { HookOptions } from '../bots/create-bots.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { memberPages } from '../../chat/membership/member-pages.js';
+import type { MailOptions } from '../notifications/create-notifications.js';
+import type { DevicePush } from '../notifications/push/device-push.js';
+import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
+import { findProfile } from '../../chat/people/account-lookup.js';
+import { readTeams, teamInGroup, toTeam } from '../../chat/people/team-lookup.js';
+import { foldUsername } from '../../chat/people/username.js';
+import type { MemberRecord } from '../../chat/tables/group-tables.js';
+import type { PolicyStep } from '../../chat/tables/policy-tables.js';
+import { tables } from '../../chat/tables/tables.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readAll } from '../../chat/store-access/read-all.js';
+import { mailTables } from '../notifications/email/mail-tables.js';
+import { activePeople, membersNamed } from '../../chat/urgent/recipients.js';
+
+export type StepCheckerDependencies = {
+  readonly context: ChatContext;
+  readonly devicePush: DevicePush;
+  readonly mail: MailOptions | undefined;
+  readonly hooks: HookOptions | undefined;
+};
+
+/** `hasNames`: it names a person or a team, if only a deleted one. A step without names emails the earlier recipients. */
+export type NamedStep = Pick<EscalationStep, 'people' | 'teams' | 'email' | 'hookId'> & {
+  readonly hasNames: boolean;
+};
+
+/** Finds out whom the steps of one channel would notify now. Checks no permission. */
+export class StepChecker {
+  /** Ids of the accounts on which the results so far depend. */
+  readonly accountIds = new Set<string>();
+
+  /** `devices`: whether an account has one. Checkers that run together can share it. */
+  constructor(
+    private readonly dependencies: StepCheckerDependencies,
+    private readonly groupId: string,
+    private readonly devices = new Map<string, Promise<boolean>>(),
+  ) {}
+
+  async named({ people, ...step }: PolicyStep): Promise<NamedStep> {
+    const rows = await readAll(
+      this.dependencies.context.store,
+      people.map((number) => ({ key: tables.person.key(this.groupId, number) })),
+    );
+    const named = rows.flat().map(({ value }) => tables.person.decode(value));
+    for (const { accountId } of named) this.accountIds.add(accountId);
+    const usernames = named.flatMap(({ username }) => username || []);
+    return { ...step, people: usernames, hasNames: people.length + step.teams.length > 0 };
+  }
+
+  /** Stops at the first way to reach somebody. The hook of a step with names counts only if one of them is a member. */
+  async reachesNobody(step: NamedStep): Promise<boolean> {
+    const { store } = this.dependencies.context;
+    const hasHook = ((await this.hookOf(step)) ?? 'gone') !== 'gone';
+    if (!step.hasNames) return !(hasHook || (step.email && (await this.hasAnyAddress())));
+    for (const { members } of await readTeams(store, step.teams))
+      for (const [accountId] of members) this.accountIds.add(accountId);
+    for (const { accountId } of await membersNamed(store, this.groupId, step))
+      if (hasHook || (await this.hasDevice(accountId)) || (step.email && (await this.hasAddress(accountId))))
+        return false;
+    return true;
+  }
+
+  /** `withTeams`: false leaves the teams and their members out of the lists. */
+  async describe(whole: NamedStep, withTeams: boolean): Promise<StepReach> {
+    const { context, mail } = this.dependencies;
+    const step = withTeams ? whole : { ...whole, teams: [] };
+    const members = await membersNamed(context.store, this.groupId, step);
+    const sendsEmail = step.email && mail !== undefined;
+    const people = await Promise.all(
+      members.slice(0, maxPreviewed).map(async ({ accountId, username }) => ({
+        username,
+        push: await this.hasDevice(accountId),
+        email: sendsEmail && (await this.hasAddress(accountId)),
+        isQuiet: await isQuiet(this.dependencies.context, accountId, {
+          isUrgent: true,
+          conversationId: this.groupId,
+        }),
+      })),
+    );
+    const those = (test: (one: (typeof people)[number]) => boolean) =>
+      people.filter(test).map(({ username }) => username);
+    const { absent, ...missing } = await this.missingIn(step, members);
+    const hook = await this.hookOf(step);
+    return {
+      push: those(({ push }) => push),
+      email: those(({ email }) => email),
+      quiet: those(({ push, email, isQuiet }) => isQuiet && (push || email)),
+      noDevice: those(({ push }) => !push),
+      noAddress: those(({ email }) => sendsEmail && !email),
+      absent: absent.slice(0, maxPreviewed),
+      ...missing,
+      omittedCount: members.length - people.length + Math.max(0, absent.length - maxPreviewed),
+      ...(hook && { hook }),
+      reachesNobody: await this.reachesNobody(whole),
+    };
+  }
+
+  /** A name without an account counts as absent, so that a preview does not tell who has one. */
+  private async missingIn(step: NamedStep, members: readonly MemberRecord[]) {
+    const { store } = this.dependencies.context;
+    const [absent, inactive] = [new Map<string, string>(), [] as string[]];
+    const active = new Set(members.map(({ username }) => foldUsername(username)));
+    for (const name of step.people.filter((one) => !active.has(foldUsername(one)))) {
+      const member = await readRecord(
+        store,
+        tables.member.key(this.groupId, foldUsername(name)),
+        tables.member,
+      );
+      if (member?.record.state === 'in') inactive.push(member.record.username);
+      else absent.set(foldUsername(name), name);
+    }
+    const staffed = new Set<string>();
+    for (const record of await readTeams(store, step.teams)) {
+      const team = await teamInGroup(store, await toTeam(store, record), this.groupId);
+      const outside = [...team.absent, ...team.banned];
+      for (const { username } of outside) absent.set(foldUsername(username), username);
+      if (team.present.length + outside.length > 0) staffed.add(record.name);
+    }
+    return {
+      absent: [...absent.values()],
+      inactive,
+      emptyTeams: step.teams.filter((name) => !staffed.has(name)),
+    };
+  }
+
+  private async hookOf({ hookId = '' }: NamedStep): Promise<HookState | undefined> {
+    const { context, hooks } = this.dependencies;
+    if (hookId === '') return undefined;
+    const hook = (await readRecord(context.store, tables.hook.key(this.groupId, hookId), tables.hook))
+      ?.record;
+    if (!hook || hooks?.caller.accepts(hook.url) !== true) return 'gone';
+    this.accountIds.add(hook.accountId);
+    const bot = (await findProfile(context.store, hook.accountId))?.record;
+    const key = tables.member.key(this.groupId, foldUsername(bot?.username ?? ''));
+    const member = (await readRecord(context.store, key, tables.member))?.record;
+    if (member?.accountId !== hook.accountId || member.state !== 'in') return 'gone';
+    return hook.problem === '' ? 'working' : 'failing';
+  }
+
+  private async hasDevice(accountId: string): Promise<boolean> {
+    const known =
+      this.devices.get(accountId) ??
+      this.dependencies.devicePush.devices(accountId).then((all) => all.length > 0);
+    this.devices.set(accountId, known);
+    return known;
+  }
+
+  private async hasAddress(accountId: string): Promise<boolean> {
+    return (await this.withAddress([{ accountId }])).length > 0;
+  }
+
+  private async hasAnyAddress(): Promise<boolean> {
+    const { context, mail } = this.dependencies;
+    if (!mail) return false;
+    for await (const members of memberPages(context.store, this.groupId)) {
+      for (const { accountId } of members) this.accountIds.add(accountId);
+      if ((await activePeople(context.store, await this.withAddress(members))).length > 0) return true;
+    }
+    return false;
+  }
+
+  private async withAddress<T extends { readonly accountId: string }>(
+    people: readonly T[],
+  ): Promise<readonly T[]> {
+    const { context, mail } = this.dependencies;
+    const requests = mail ? people.map(({ accountId }) => ({ key: mailTables.mailBox.key(accountId) })) : [];
+    const boxes = await readAll(context.store, requests);
+    return people.filter((_, i) =>
+      boxes[i]?.some(({ value }) => mailTables.mailBox.decode(value).address !== ''),
+    );
+  }
+}

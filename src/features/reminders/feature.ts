@@ -1,0 +1,15 @@
+import { defineFeature } from '../define-feature.js';
+import { notificationsFeature } from '../notifications/feature.js';
+import { ReminderPush } from './reminder-push.js';
+import { Reminders } from './reminders.js';
+import { reminderTables } from './tables.js';
+
+export const remindersFeature = defineFeature({
+  needs: [notificationsFeature],
+  tables: reminderTables,
+  create(parts) {
+    const push = parts.pushServices && new ReminderPush(parts.context, parts.devicePush);
+    const reminders = new Reminders(parts, push);
+    return { services: { reminders, reminderJob: reminders.timers }, jobs: [reminders.timers] };
+  },
+});

@@ -1,0 +1,19 @@
+import { adminFeature } from '../admin/feature.js';
+import { defineFeature } from '../define-feature.js';
+import { filesFeature } from '../files/feature.js';
+import { stickersFeature } from '../stickers/feature.js';
+import { createRetention } from './create-retention.js';
+import type { RetentionOptions } from './retention.js';
+
+type RetentionFeatureOptions = {
+  /** How long messages are kept. Default: for ever. */
+  readonly retention?: RetentionOptions;
+};
+
+export const retentionFeature = defineFeature({
+  needs: [adminFeature, filesFeature, stickersFeature],
+  create(parts, options: RetentionFeatureOptions) {
+    const { holds, retention } = createRetention(parts, options.retention);
+    return { services: { holds }, jobs: [retention] };
+  },
+});

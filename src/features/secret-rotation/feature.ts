@@ -1,0 +1,8 @@
+import { defineFeature } from '../define-feature.js';
+import { notificationsFeature } from '../notifications/feature.js';
+import { SecretRotation } from './secret-rotation.js';
+
+export const secretRotationFeature = defineFeature({
+  needs: [notificationsFeature],
+  create: (parts) => ({ services: { secretRotation: new SecretRotation(parts) } }),
+});

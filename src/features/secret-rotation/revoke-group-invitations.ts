@@ -1,0 +1,44 @@
+import { decodeKey } from '../../storage/kv/key-codec.js';
+import { works } from '../../chat/commits/groups/invitation-use.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { isGroupId } from '../../chat/context/ids.js';
+import { tables } from '../../chat/tables/tables.js';
+import { conversationIds } from '../../chat/store-access/conversation-ids.js';
+import { groupRange } from '../../chat/tables/key-ranges.js';
+import { changeGroup } from '../../chat/writer/change-group.js';
+import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+
+/** Ends the invitation links of all groups, whose codes are stored in clear. Returns how many were still valid. */
+export async function revokeGroupInvitations(
+  { store, now }: Pick<ChatContext, 'store' | 'now'>,
+  writers: Pick<ConversationWriters, 'group'>,
+  signal: AbortSignal | undefined,
+): Promise<number> {
+  let count = 0;
+  for await (const groupId of conversationIds(store, groupRange())) {
+    signal?.throwIfAborted();
+    if (!isGroupId(groupId)) continue;
+    const [rows = []] = (await store.read([tables.invitation.range(groupId)])).results;
+    if (rows.length === 0) continue;
+    let exists = false;
+    count += await changeGroup(writers.group(groupId), {
+      names: [],
+      weight: 6 + rows.length,
+      frees: true,
+      prepare: (state) => {
+        exists = state?.group !== undefined && !state.head.closed;
+        return Promise.resolve();
+      },
+      apply: (draft) => {
+        if (!exists) return 0;
+        for (const { key } of rows) {
+          draft.deleteRow(key);
+          draft.invitations.set(String(decodeKey(key)[3]), undefined);
+        }
+        draft.changeHead({});
+        return rows.filter(({ value }) => works(tables.invitation.decode(value), now())).length;
+      },
+    });
+  }
+  return count;
+}

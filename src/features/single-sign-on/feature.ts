@@ -1,0 +1,43 @@
+import { adminFeature } from '../admin/feature.js';
+import { defineFeature } from '../define-feature.js';
+import { teamsFeature } from '../teams/feature.js';
+import type { OutageOptions } from './break-glass/outage-monitor.js';
+import { createSingleSignOn } from './create-single-sign-on.js';
+import type { SignInOptions } from './create-single-sign-on.js';
+import { PasswordRule } from './identities/password-rule.js';
+import { passwordsOnly } from './identities/sign-in-provider.js';
+import type { DirectoryOptions } from './ldap/create-directory.js';
+
+type SingleSignOnFeatureOptions = {
+  /** Default: people sign in with passwords only. */
+  readonly signIn?: SignInOptions | undefined;
+  /** Default: only accounts have passwords. */
+  readonly directory?: DirectoryOptions | undefined;
+  /** How the nodes find out that a provider is down. */
+  readonly outages?: OutageOptions;
+};
+
+export const singleSignOnFeature = defineFeature({
+  needs: [adminFeature, teamsFeature],
+  create(parts, options: SingleSignOnFeatureOptions) {
+    const { signIn = passwordsOnly, directory, outages } = options;
+    const passwordRule = new PasswordRule(parts.context, signIn);
+    const { directoryLogin, sessionReconciler, directoryReconciler, ...services } = createSingleSignOn(
+      { ...parts, passwordRule },
+      signIn,
+      directory,
+      outages,
+    );
+    return {
+      services: { ...services, passwordRule },
+      jobs: [sessionReconciler, directoryReconciler, services.outageMonitor],
+      hooks: {
+        directoryLogin,
+        loginRule: {
+          require: async (accountId) => passwordRule.require(accountId),
+          breakGlass: async (attempt) => services.breakGlass.login(attempt),
+        },
+      },
+    };
+  },
+});

@@ -1,0 +1,203 @@
+import type { AccountDecisions } from '../../admin/account-decisions.js';
+import { orderFor } from '../../admin/account-orders.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { ServiceRole } from '../../../chat/context/types.js';
+import type { GroupHandles } from '../../../chat/conversations/group-handles.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { ExternalMembers } from '../../../chat/groups/external-members.js';
+import { findProfile } from '../../../chat/people/account-lookup.js';
+import type { AccountRecord } from '../../../chat/tables/tables.js';
+import { tables } from '../../../chat/tables/tables.js';
+import type { GrantRecord } from '../../../chat/tables/service-tables.js';
+import { serviceTables } from '../../../chat/tables/service-tables.js';
+import type { ServiceCommitBuilder, ServiceStore } from '../../../chat/service/service-store.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import type { TeamSync } from './team-sync.js';
+
+/**
+ * What the groups of a provider or a directory mean here, by their names there. `role`: a role in the service. `group`:
+ * the handle of a group that its people are added to, with or without '#'. `team`: the name of a team, with or without '@'.
+ */
+export type GroupSyncRules = Readonly<
+  Record<
+    string,
+    {
+      readonly role?: 'owner' | 'administrator' | undefined;
+      readonly group?: string | undefined;
+      readonly team?: string | undefined;
+    }
+  >
+>;
+
+/** A person as a provider or a directory describes it. */
+export type ExternalMember = {
+  readonly accountId: string;
+  /** Identifies the provider or directory, for ever: an issuer's URL, or a name such as `ldap`. */
+  readonly source: string;
+  /** What people call it, for the audit log. */
+  readonly sourceName: string;
+  /** The names of the person's groups there. Undefined: unknown, which changes nothing. */
+  readonly groups: readonly string[] | undefined;
+};
+
+const nothing: GrantRecord = { role: '', before: '', groupIds: [], pending: [] };
+const ranks: readonly ServiceRole[] = ['guest', 'member', 'administrator', 'owner'];
+
+/**
+ * Gives people roles and groups that follow from their groups at a provider, and takes them back. It remembers what it
+ * has given, and leaves alone what was given by hand. If somebody has since taken something away by hand, it stays away
+ * until the provider has taken it back, too.
+ */
+export class GroupSync {
+  constructor(
+    private readonly context: Pick<ChatContext, 'store' | 'logger'>,
+    private readonly service: ServiceStore,
+    private readonly decisions: Pick<AccountDecisions, 'place'>,
+    private readonly handles: Pick<GroupHandles, 'require'>,
+    private readonly members: ExternalMembers,
+    private readonly teams: TeamSync,
+  ) {}
+
+  /** Call this at each sign-in, before the session is opened. Writes only what has changed. Throws StoreError. */
+  async refresh(person: ExternalMember, rules: GroupSyncRules): Promise<void> {
+    if (!person.groups) return;
+    await this.teams.refresh(person, person.groups, rules);
+    const given = person.groups.flatMap((name) => (Object.hasOwn(rules, name) ? [rules[name] ?? {}] : []));
+    const key = tables.grant.key(person.accountId, person.source);
+    const known = await readRecord(this.context.store, key, serviceTables.grant);
+    if (given.length === 0 && !known) return;
+    const roles = given.flatMap(({ role }) => (role ? [role] : []));
+    await this.setRole(person, roles.includes('owner') ? 'owner' : (roles[0] ?? ''));
+    await this.setGroups(person, await this.idsOf(given.flatMap(({ group }) => (group ? [group] : []))));
+  }
+
+  /** Takes back everything that a person has through a provider, for example because it is no longer linked. */
+  async withdraw(person: Omit<ExternalMember, 'groups'>): Promise<void> {
+    await this.refresh({ ...person, groups: [] }, {});
+    await this.teams.withdraw(person);
+  }
+
+  private async setRole(person: ExternalMember, wanted: GrantRecord['role']): Promise<void> {
+    const { accountId, source, sourceName } = person;
+    const { store, logger } = this.context;
+    const profile = await findProfile(store, accountId);
+    if (!profile) return;
+    const key = tables.grant.key(accountId, source);
+    try {
+      await this.decisions.place(profile.record.username, { reads: [key] }, (draft, account) => {
+        if (account?.id !== accountId || account.state !== 'active') return undefined;
+        const known = draft.read(key, serviceTables.grant) ?? nothing;
+        const current = roleIn(draft, account);
+        const next = nextRole(known, current, wanted);
+        if (next.role !== known.role || next.before !== known.before)
+          put(draft, key, { ...known, role: next.role, before: next.before });
+        if (next.result === current) return undefined;
+        const { username } = account;
+        draft.setStaff(draft.staff.with(accountId, username, next.result));
+        const subject = { subjectId: accountId, subject: username, before: current, after: next.result };
+        draft.log(undefined, { action: 'account.role', actor: sourceName, ...subject });
+        return orderFor(account, { role: next.result === 'guest' ? 'guest' : 'member' });
+      });
+    } catch (error) {
+      // The last owner stays, and there is a limit for administrators. Neither keeps anybody from signing in.
+      if (!(error instanceof ChatError) || !isLimit(error)) throw error;
+      logger.warn({ err: error, accountId, source }, 'a role from a provider could not be changed');
+    }
+  }
+
+  private async setGroups(person: ExternalMember, wanted: readonly string[]): Promise<void> {
+    const { accountId, source } = person;
+    const key = tables.grant.key(accountId, source);
+    const known = (await readRecord(this.context.store, key, serviceTables.grant))?.record ?? nothing;
+    const lost = [...known.groupIds, ...known.pending].filter((id) => !wanted.includes(id));
+    const fresh: string[] = [];
+    for (const id of wanted) {
+      if (known.groupIds.includes(id)) continue;
+      // Who is a member already was added by hand, unless an earlier attempt did it and was interrupted.
+      if (known.pending.includes(id) || (await this.members.stateOf(accountId, id)) === 'no') fresh.push(id);
+    }
+    if (lost.length === 0 && fresh.length === 0) return;
+    // Noted first, so that everything that was given can be taken back.
+    await this.note(key, (grant) => ({ ...grant, pending: [...new Set([...grant.pending, ...fresh])] }));
+    const added = await this.each(person, fresh, async (id) => this.members.add(accountId, id));
+    const removed = await this.each(person, lost, async (id) => this.members.remove(accountId, id));
+    await this.note(key, (grant) => ({
+      ...grant,
+      groupIds: [...new Set([...grant.groupIds, ...added])].filter((id) => !removed.includes(id)),
+      pending: grant.pending.filter((id) => !fresh.includes(id) && !removed.includes(id)),
+    }));
+  }
+
+  /** Returns those for which the action has succeeded. A full or deleted group keeps nobody from signing in. */
+  private async each(
+    { accountId, source }: ExternalMember,
+    groupIds: readonly string[],
+    act: (groupId: string) => Promise<void>,
+  ): Promise<readonly string[]> {
+    const done: string[] = [];
+    for (const groupId of groupIds) {
+      try {
+        await act(groupId);
+        done.push(groupId);
+      } catch (error) {
+        if (!(error instanceof ChatError)) throw error;
+        if (error.reason === 'CONVERSATION_NOT_FOUND') done.push(groupId);
+        const details = { err: error, accountId, groupId, source };
+        this.context.logger.warn(details, 'a membership from a provider could not be changed');
+      }
+    }
+    return done;
+  }
+
+  private async note(key: Uint8Array, change: (grant: GrantRecord) => GrantRecord): Promise<void> {
+    await this.service.change({
+      reads: [key],
+      apply: (draft) => put(draft, key, change(draft.read(key, serviceTables.grant) ?? nothing)),
+    });
+  }
+
+  private async idsOf(handles: readonly string[]): Promise<readonly string[]> {
+    const ids = new Set<string>();
+    for (const handle of handles) {
+      try {
+        ids.add(await this.handles.require(handle.replace(/^#/, '')));
+      } catch (error) {
+        if (!(error instanceof ChatError)) throw error;
+        this.context.logger.warn(
+          { handle },
+          'there is no group with the handle that the configuration names',
+        );
+      }
+    }
+    return [...ids];
+  }
+}
+
+/** The role that a person has next, and what to remember of it. */
+export function nextRole(
+  known: Pick<GrantRecord, 'role' | 'before'>,
+  current: ServiceRole,
+  wanted: GrantRecord['role'],
+): Pick<GrantRecord, 'role' | 'before'> & { readonly result: ServiceRole } {
+  // Somebody has changed the role since.
+  if (known.role !== '' && known.role === wanted && current !== known.role)
+    return { ...known, result: current };
+  const base = known.role !== '' && current === known.role ? known.before || 'member' : current;
+  if (wanted === '' || ranks.indexOf(wanted) <= ranks.indexOf(base))
+    return { role: '', before: '', result: base };
+  return { role: wanted, before: base, result: wanted };
+}
+
+function roleIn(draft: ServiceCommitBuilder, { id, role }: AccountRecord): ServiceRole {
+  return draft.staff.roleOf(id) ?? (role === 'guest' ? 'guest' : 'member');
+}
+
+function put(draft: ServiceCommitBuilder, key: Uint8Array, grant: GrantRecord): void {
+  const isEmpty = grant.role === '' && grant.groupIds.length === 0 && grant.pending.length === 0;
+  if (isEmpty) draft.delete(key);
+  else draft.put(key, serviceTables.grant.encode(grant));
+}
+
+function isLimit({ reason }: ChatError): boolean {
+  return reason === 'LAST_SERVICE_OWNER' || reason === 'STAFF_TOO_MANY';
+}

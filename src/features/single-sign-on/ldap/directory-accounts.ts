@@ -1,0 +1,78 @@
+import type { AccountDecisions } from '../../admin/account-decisions.js';
+import { orderFor } from '../../admin/account-orders.js';
+import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { directoryId } from '../identities/directory.js';
+import type { GroupSync } from '../identities/group-sync.js';
+import type { Link, IdentityLinks } from '../identities/identity-links.js';
+
+export type DirectoryAccountsDependencies = {
+  readonly context: Pick<ChatContext, 'store' | 'logger'>;
+  readonly decisions: Pick<AccountDecisions, 'place'>;
+  readonly links: IdentityLinks;
+  readonly outsideGroups: Pick<GroupSync, 'withdraw'>;
+  readonly sessions: Pick<SessionStore, 'endAll'>;
+  /** What people call the directory. */
+  readonly sourceName: string;
+};
+
+/** Disables accounts of people who have left the directory, and enables them if they come back. */
+export class DirectoryAccounts {
+  constructor(private readonly parts: DirectoryAccountsDependencies) {}
+
+  /** `links`: the account's links to the directory. Each of them enables it again if its entry returns. */
+  async disable(accountId: string, links: readonly Link[]): Promise<void> {
+    const { context, outsideGroups, sessions, sourceName } = this.parts;
+    // While the account is active: a person who comes back gets roles and groups anew.
+    await outsideGroups
+      .withdraw({ accountId, source: directoryId, sourceName })
+      .catch((error: unknown) =>
+        context.logger.warn({ err: error, accountId }, 'a leaver has kept its groups'),
+      );
+    try {
+      if (!(await this.change(accountId, 'disabled'))) return;
+    } catch (error) {
+      if (!(error instanceof ChatError) || error.reason !== 'LAST_SERVICE_OWNER') throw error;
+      await sessions.endAll(accountId, '');
+      context.logger.error(
+        { accountId },
+        'the last owner of the service has left the directory, and is only logged out: make somebody else an owner, then disable the account',
+      );
+    }
+    for (const link of links) await this.parts.links.setAdmitted(link, false);
+  }
+
+  /** Only for accounts that `disable` has disabled. */
+  async enable(link: Link): Promise<void> {
+    await this.change(link.accountId, 'active');
+    // A link that stayed marked could later enable an account that an administrator has disabled.
+    for (const one of await this.parts.links.of(link.accountId))
+      if (one.record.issuer === directoryId && !one.record.admitted)
+        await this.parts.links.setAdmitted(one, true);
+  }
+
+  /** Returns false if the account has that state already, for example because an administrator has disabled it. */
+  private async change(accountId: string, state: 'active' | 'disabled'): Promise<boolean> {
+    const { context, decisions, sourceName: actor } = this.parts;
+    // Also of a disabled account.
+    const profile = await readRecord(context.store, tables.profile.key(accountId), tables.profile);
+    if (!profile) return false;
+    const isDone = { now: false };
+    await decisions.place(profile.record.username, {}, (draft, account) => {
+      isDone.now =
+        account?.id === accountId && account.state === (state === 'active' ? 'disabled' : 'active');
+      if (!account || !isDone.now) return undefined;
+      const { username: subject } = account;
+      const before = state === 'active' ? 'disabled' : (draft.staff.roleOf(accountId) ?? account.role);
+      if (state === 'disabled' && draft.staff.roleOf(accountId))
+        draft.setStaff(draft.staff.with(accountId, subject, 'member'));
+      const action = state === 'active' ? 'account.enable' : 'account.disable';
+      draft.log(undefined, { action, actor, subjectId: accountId, subject, before, after: state });
+      return orderFor(account, state === 'active' ? { state } : { state, endSessions: true });
+    });
+    return isDone.now;
+  }
+}

@@ -1,0 +1,175 @@
+import { Job } from '../../../platform/jobs/job.js';
+import type { JobResult } from '../../../platform/jobs/job.js';
+import { decodeKey } from '../../../storage/kv/key-codec.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { replaceRefusals } from '../../../chat/service/break-glass-grants.js';
+import { importUnfinished } from '../../../chat/store-access/import-state.js';
+import { readAll } from '../../../chat/store-access/read-all.js';
+import { readPages } from '../../../chat/store-access/read-pages.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import { directoryId } from '../identities/directory.js';
+import type { Directory } from '../identities/directory.js';
+import type { Link } from '../identities/identity-links.js';
+import { namesTeams } from '../identities/team-sync.js';
+import type { TeamSync } from '../identities/team-sync.js';
+import type { DirectoryAccounts } from './directory-accounts.js';
+
+export type DirectoryReconcilerDependencies = {
+  readonly context: ChatContext;
+  readonly teamSync: Pick<TeamSync, 'refresh'>;
+  readonly directory: Directory;
+  readonly accounts: Pick<DirectoryAccounts, 'disable' | 'enable'>;
+  /** Whether this node is the one that asks. */
+  readonly isMyTurn: () => boolean;
+  /** Milliseconds between two rounds. Default: 15,000. */
+  readonly every?: number | undefined;
+};
+
+const defaultEvery = 15_000;
+const together = 500;
+/** Accounts whose groups are read in one round. Each takes several searches. */
+const groupsPerRound = 50;
+/** Milliseconds between two reports of the same trouble. */
+const reportEvery = 600_000;
+
+/**
+ * Asks the directory who is still there. Whoever is missing twice in a row is disabled, within a minute of leaving. Nothing
+ * happens while the directory fails, and nothing if so many are missing that the configuration is probably wrong.
+ */
+export class DirectoryReconciler {
+  /** Accounts that were missing in the last round. */
+  private missing: ReadonlySet<string> = new Set();
+  private reported: { readonly trouble: string; readonly until: number } | undefined;
+  private readonly job: Job;
+  /** Position of the next account whose groups are read. */
+  private cursor = 0;
+
+  constructor(private readonly parts: DirectoryReconcilerDependencies) {
+    this.job = new Job({
+      name: 'ldap_accounts',
+      observer: parts.context.jobObserver,
+      interval: parts.every ?? defaultEvery,
+      fixedRate: true,
+      run: async () => this.round(),
+      onError: (err) => {
+        // Who was missing may have been missing in a directory that was about to fail.
+        this.missing = new Set();
+        this.report('down', { err }, 'the directory does not tell who has left; everybody stays');
+      },
+    });
+  }
+
+  start(): void {
+    this.job.start();
+  }
+
+  async close(): Promise<void> {
+    await this.job.close();
+  }
+
+  private async round(): Promise<JobResult> {
+    const { context, isMyTurn } = this.parts;
+    if (isMyTurn() && (await hasSchema(context.store, 3)) && !(await importUnfinished(context.store)))
+      return this.look();
+    this.missing = new Set();
+    return 'skipped';
+  }
+
+  private async look(): Promise<void> {
+    const { directory, accounts } = this.parts;
+    const people = await this.people();
+    const present = await directory.present(people.map(({ record }) => record.subject));
+    const admitted = people.filter(({ record }) => record.admitted);
+    // An account has several links if its owner has connected a new entry. One that is present is enough.
+    const here = accountsOf(people.filter(({ record }) => present.has(record.subject)));
+    const absent = [...accountsOf(admitted)].filter((accountId) => !here.has(accountId));
+    // People whom an administrator has disabled would otherwise count as missing for ever.
+    const gone = await this.active(absent);
+    // Break-glass access ends at the first absence, even if too many are missing to disable anybody.
+    await replaceRefusals(this.parts.context.store, directoryId, absent);
+    const known = accountsOf(admitted).size - absent.length + gone.length;
+    const before = this.missing;
+    this.missing = new Set(gone);
+    for (const link of people) {
+      if (!link.record.admitted && present.has(link.record.subject) && !this.job.closed)
+        await accounts.enable(link);
+    }
+    const remaining = admitted.filter(({ record }) => present.has(record.subject));
+    const leavers = gone.filter((accountId) => before.has(accountId));
+    if (leavers.length === 0) return this.syncTeams(remaining);
+    const isMany = gone.length > directory.mostLeavers || (gone.length > 2 && gone.length > known / 2);
+    if (isMany || !(await directory.hasPeople())) {
+      this.report(
+        'many',
+        { missing: gone.length, people: known },
+        'the directory no longer finds so many people that nobody is disabled: check base and filter of sign_in.ldap; if they have really left, raise max_leavers or disable them by hand',
+      );
+      return this.syncTeams(remaining);
+    }
+    for (const accountId of leavers) {
+      const own = admitted.filter((link) => link.accountId === accountId);
+      if (!this.job.closed) await accounts.disable(accountId, own);
+    }
+  }
+
+  private async syncTeams(links: readonly Link[]): Promise<void> {
+    const { directory, teamSync } = this.parts;
+    if (!directory.groups || !namesTeams(directory.rules)) return;
+    const all = [...accountsOf(links)];
+    const start = this.cursor < all.length ? this.cursor : 0;
+    this.cursor = start + groupsPerRound;
+    const due = all.slice(start, this.cursor);
+    const subjectsOf = (id: string) =>
+      links.flatMap(({ accountId, record }) => (accountId === id ? [record.subject] : []));
+    try {
+      const found = await directory.groups(due.flatMap(subjectsOf));
+      for (const accountId of due) {
+        const subjects = subjectsOf(accountId);
+        if (this.job.closed || !subjects.every((one) => found.has(one))) continue;
+        const person = { accountId, source: directoryId, sourceName: directory.name };
+        await teamSync.refresh(
+          person,
+          subjects.flatMap((one) => found.get(one) ?? []),
+          directory.rules,
+        );
+      }
+    } catch (err) {
+      // A failed round would forget who is missing, and leavers would stay.
+      this.report('teams', { err }, 'teams could not be updated from the directory; their members stay');
+    }
+  }
+
+  private async active(accountIds: readonly string[]): Promise<readonly string[]> {
+    const requests = accountIds.map((accountId) => ({ key: tables.profile.key(accountId) }));
+    const profiles = await readAll(this.parts.context.store, requests);
+    return accountIds.filter((_, i) =>
+      profiles[i]?.some(({ value }) => tables.profile.decode(value).state === 'active'),
+    );
+  }
+
+  /** Everybody with an account through the directory. */
+  private async people(): Promise<readonly Link[]> {
+    const found: Link[] = [];
+    for await (const { entries } of readPages(this.parts.context.store, tables.link.range(), together)) {
+      for (const { key, value } of entries) {
+        const record = tables.link.decode(value);
+        const [accountId = '', id = ''] = decodeKey(key).slice(-2).map(String);
+        if (record.issuer === directoryId) found.push({ id, accountId, record });
+      }
+    }
+    return found;
+  }
+
+  private report(trouble: string, details: object, message: string): void {
+    const { elapsed, logger } = this.parts.context;
+    const now = elapsed();
+    if (this.reported?.trouble === trouble && now < this.reported.until) return;
+    this.reported = { trouble, until: now + reportEvery };
+    logger.error(details, message);
+  }
+}
+
+function accountsOf(links: readonly Link[]): ReadonlySet<string> {
+  return new Set(links.map(({ accountId }) => accountId));
+}

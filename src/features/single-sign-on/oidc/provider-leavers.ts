@@ -1,0 +1,133 @@
+import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Suspension } from '../../../chat/context/types.js';
+import { findAccount, findProfile } from '../../../chat/people/account-lookup.js';
+import { foldUsername } from '../../../chat/people/username.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { noteVerdict } from '../../../chat/service/break-glass-grants.js';
+import type { ServiceStore } from '../../../chat/service/service-store.js';
+import { Staff } from '../../../chat/service/staff.js';
+import { forgetSuspension, isSuspended } from '../../../chat/service/suspension.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
+import { directoryId } from '../identities/directory.js';
+import type { IdentityLinks } from '../identities/identity-links.js';
+import type { PasswordRule } from '../identities/password-rule.js';
+import type { SignInProvider } from '../identities/sign-in-provider.js';
+
+export type ProviderLeaversDependencies = {
+  readonly context: Pick<ChatContext, 'store' | 'logger'>;
+  readonly service: ServiceStore;
+  readonly links: IdentityLinks;
+  readonly passwords: PasswordRule;
+  readonly sessions: Pick<SessionStore, 'endAll'>;
+};
+
+/**
+ * Suspends people whom a provider refuses. A refusal does not prove that the person has left, so a suspension deletes
+ * nothing, and ends with the next sign-in.
+ */
+export class ProviderLeavers {
+  constructor(private readonly dependencies: ProviderLeaversDependencies) {}
+
+  /** Only notes the refusal for people who may be here without this provider. Idempotent. */
+  async suspend(accountId: string, provider: SignInProvider, cause: Suspension['cause']): Promise<void> {
+    const { context, service, sessions } = this.dependencies;
+    const { store, logger } = context;
+    await noteVerdict(store, accountId, provider.id, 'refused');
+    if (!provider.suspends) return;
+    const subject = (await findProfile(store, accountId))?.record.username;
+    if (subject === undefined || (await this.isIndependent(accountId, subject, provider))) return;
+    if (!(await hasSchema(store, firstSchemaWith.suspensions))) {
+      logger.warn(
+        { accountId, provider: provider.id },
+        'a provider refuses a person, who cannot be suspended before the data is upgraded: if the person has left, disable the account',
+      );
+      return;
+    }
+    const key = tables.suspension.key(accountId);
+    const withPassword = await this.ownersWithPassword();
+    const isExempt = await service.change({
+      reads: [key],
+      apply: (draft) => {
+        if (draft.read(key, tables.suspension)) return false;
+        const owners = draft.staff.activeOwners;
+        const isLastOf = (ids: readonly string[]): boolean => ids.length === 1 && ids[0] === accountId;
+        if (isLastOf(owners) || isLastOf(owners.filter((id) => withPassword.has(id)))) return true;
+        draft.put(key, tables.suspension.encode({ provider: provider.id, cause, createTime: draft.now }));
+        draft.log(undefined, {
+          action: 'account.suspend',
+          actor: provider.name,
+          subjectId: accountId,
+          subject,
+          before: provider.id,
+          after: cause,
+        });
+        return false;
+      },
+    });
+    if (isExempt) {
+      logger.warn(
+        { accountId, provider: provider.id },
+        'a provider refuses the last owner of the service, or the last one with a password, who keeps the role: if the person has left, make somebody else an owner, then disable the account',
+      );
+      return;
+    }
+    await sessions.endAll(accountId, '');
+    // A concurrent deletion of the account may have missed the record.
+    if (!(await findProfile(store, accountId))) await forgetSuspension(store, accountId);
+  }
+
+  /** The person has signed in through the provider. */
+  async resume(accountId: string, provider: SignInProvider): Promise<void> {
+    const { context, service } = this.dependencies;
+    await noteVerdict(context.store, accountId, provider.id, 'accepted');
+    if (!(await isSuspended(context.store, accountId))) return;
+    const subject = (await findProfile(context.store, accountId))?.record.username ?? '';
+    const key = tables.suspension.key(accountId);
+    await service.change({
+      reads: [key],
+      apply: (draft) => {
+        const suspension = draft.read(key, tables.suspension);
+        if (!suspension) return;
+        draft.delete(key);
+        draft.log(undefined, {
+          action: 'account.resume',
+          actor: provider.name,
+          subjectId: accountId,
+          subject,
+          before: suspension.provider,
+        });
+      },
+    });
+  }
+
+  private async isIndependent(
+    accountId: string,
+    username: string,
+    provider: SignInProvider,
+  ): Promise<boolean> {
+    const { context, links, passwords } = this.dependencies;
+    const own = (await links.of(accountId)).map(({ record }) => record);
+    if (own.some(({ issuer }) => issuer === directoryId)) return true;
+    if (provider.isExclusive) return false;
+    if (own.some((link) => link.provider !== provider.id && link.admitted)) return true;
+    const factors = await readRecord(context.store, tables.factors.key(accountId), tables.factors);
+    const hasPasskey = factors !== undefined && factors.record.passkeys.length > 0;
+    return (hasPasskey || (await this.hasPassword(username))) && passwords.permits(accountId);
+  }
+
+  private async ownersWithPassword(): Promise<ReadonlySet<string>> {
+    const { results } = await this.dependencies.context.store.read([{ key: tables.staff.key() }]);
+    const staff = Staff.from(results[0]?.[0]);
+    const ids = new Set<string>();
+    for (const id of staff.record.accountIds)
+      if (staff.roleOf(id) === 'owner' && (await this.hasPassword(staff.nameOf(id)))) ids.add(id);
+    return ids;
+  }
+
+  private async hasPassword(username: string): Promise<boolean> {
+    const account = await findAccount(this.dependencies.context.store, foldUsername(username));
+    return Boolean(account?.record.passwordHash);
+  }
+}

@@ -1,0 +1,48 @@
+import { maxTeamMembers } from '../../model/teams.js';
+import type { Store } from '../../storage/kv/store.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import { teamsOf } from '../../chat/people/team-lookup.js';
+import { foldUsername } from '../../chat/people/username.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { StoredTeamMember, TeamRecord } from '../../chat/tables/team-tables.js';
+import type { ServiceCommitBuilder } from '../../chat/service/service-store.js';
+import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
+
+/** Throws TEAM_FULL. */
+export function putTeam(
+  draft: ServiceCommitBuilder,
+  name: string,
+  unsorted: readonly StoredTeamMember[],
+): TeamRecord {
+  if (unsorted.length > maxTeamMembers) throw new ChatError('TEAM_FULL');
+  const members = [...unsorted].sort(([, a], [, b]) => (foldUsername(a) < foldUsername(b) ? -1 : 1));
+  draft.put(tables.team.key(name), tables.team.encode({ name, members }));
+  return { name, members };
+}
+
+export function withoutMembers(
+  members: readonly StoredTeamMember[],
+  others: readonly StoredTeamMember[],
+): readonly StoredTeamMember[] {
+  const ids = new Set(others.map(([id]) => id));
+  return members.filter(([id]) => !ids.has(id));
+}
+
+/** Erases a deleted account from all teams. */
+export async function leaveTeams(store: Store, accountId: string): Promise<void> {
+  for (const name of await teamsOf(store, accountId)) {
+    const key = tables.team.key(name);
+    await optimistically(async () => {
+      const team = await readRecord(store, key, tables.team);
+      if (!team) return true;
+      const members = team.record.members.filter(([id]) => id !== accountId);
+      return applied(
+        await store.commit({
+          reserve: true,
+          checks: [{ key, revision: team.revision }],
+          writes: [{ type: 'put', key, value: tables.team.encode({ name, members }), erase: true }],
+        }),
+      );
+    });
+  }
+}

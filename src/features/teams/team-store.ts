@@ -1,0 +1,198 @@
+import { addedAtOnce } from '../../model/limits.js';
+import { maxTeamMembers, maxTeams } from '../../model/teams.js';
+import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Caller } from '../../chat/context/types.js';
+import { afterCommit } from '../../chat/errors/after-commit.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Groups } from '../../chat/groups/groups.js';
+import type { Accesses } from '../../chat/membership/access.js';
+import { encodeAccount } from '../../chat/people/account-lookup.js';
+import { requireMember } from '../../chat/people/restrictions.js';
+import {
+  checkedTeamName,
+  readAllTeams,
+  resolveTeam,
+  teamInGroup,
+  toTeam,
+} from '../../chat/people/team-lookup.js';
+import { teamReservationId } from '../../chat/people/team-reservation.js';
+import { foldUsername, validateUsername } from '../../chat/people/username.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { StoredTeamMember } from '../../chat/tables/team-tables.js';
+import { adminReader } from '../../chat/service/admin-reader.js';
+import type { ServiceStore } from '../../chat/service/service-store.js';
+import type { Actor } from '../../chat/service/staff.js';
+import { requireWhole } from '../../chat/store-access/import-state.js';
+import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { putTeam, withoutMembers } from './team-members.js';
+
+type TeamRequest = { readonly name: string; readonly usernames: readonly string[] };
+type GroupRequest = { readonly name: string; readonly conversationId: string };
+
+/**
+ * Keeps the teams. A team holds its name with a reserved account record, so one key decides between a team and an
+ * account. The reservation outlasts the team, because scripts may still mention it.
+ */
+export class TeamStore {
+  constructor(
+    private readonly context: ChatContext,
+    private readonly service: ServiceStore,
+    private readonly accesses: Accesses,
+    private readonly groups: Pick<Groups, 'addMembers'>,
+  ) {}
+
+  async list(reader: Caller | 'operator'): Promise<readonly TeamSummary[]> {
+    if (reader !== 'operator') requireMember(reader);
+    const teams = await readAllTeams(this.context.store);
+    return teams.map(({ name, members }) => ({ name, memberCount: members.length }));
+  }
+
+  async get(reader: Caller | 'operator', name: string): Promise<Team> {
+    if (reader !== 'operator') requireMember(reader);
+    return resolveTeam(this.context.store, name);
+  }
+
+  async create(actor: Actor, request: TeamRequest): Promise<Team> {
+    const { store } = this.context;
+    const members = await this.findPeople(actor, request.usernames);
+    const name = checkedTeamName(request.name);
+    await requireSchema(store, firstSchemaWith.teams);
+    await requireWhole(store);
+    if ((await store.count(tables.team.range())) >= maxTeams) throw new ChatError('TEAMS_TOO_MANY');
+    const id = await this.reserve(name);
+    const [key, accountKey, orderKey] = [
+      tables.team.key(name),
+      tables.account.key(name),
+      tables.order.key(name),
+    ];
+    const record = await this.service.change({
+      reads: [key, accountKey, orderKey],
+      adds: true,
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        const holder = draft.read(accountKey, tables.account);
+        if (draft.read(key, tables.team) || (holder && holder.id !== id))
+          throw new ChatError('TEAM_NAME_TAKEN');
+        // An administrator may be releasing the name.
+        if (!holder || draft.read(orderKey, tables.order)) throw new ChatError('CONTENDED');
+        draft.log(actor, { action: 'team.create', subject: name });
+        if (members.length > 0)
+          draft.log(actor, { action: 'team.add', subject: name, after: namesOf(members) });
+        return putTeam(draft, name, members);
+      },
+    });
+    return afterCommit(async () => toTeam(store, record));
+  }
+
+  async update(
+    actor: Actor,
+    request: TeamRequest & { readonly change: TeamChange | undefined },
+  ): Promise<Team> {
+    const { change } = request;
+    const given = await this.findPeople(actor, request.usernames);
+    if (!change) throw new ChatError('TEAM_CHANGE_MISSING');
+    const name = checkedTeamName(request.name);
+    const key = tables.team.key(name);
+    const record = await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        const team = draft.read(key, tables.team);
+        if (!team) throw new ChatError('TEAM_NOT_FOUND');
+        const others = withoutMembers(team.members, given);
+        const added = change === 'remove' ? [] : withoutMembers(given, team.members);
+        const removed = { add: [], remove: withoutMembers(team.members, others), set: others }[change];
+        if (added.length + removed.length === 0) return team;
+        if (added.length > 0) draft.log(actor, { action: 'team.add', subject: name, after: namesOf(added) });
+        if (removed.length > 0)
+          draft.log(actor, { action: 'team.remove', subject: name, before: namesOf(removed) });
+        return putTeam(draft, name, [...withoutMembers(team.members, removed), ...added]);
+      },
+    });
+    return afterCommit(async () => toTeam(this.context.store, record));
+  }
+
+  async delete(actor: Actor, given: string): Promise<void> {
+    const name = checkedTeamName(given);
+    const key = tables.team.key(name);
+    await this.service.change({
+      reads: [key],
+      apply: (draft) => {
+        draft.staff.requireAdministrator(actor);
+        if (!draft.read(key, tables.team)) throw new ChatError('TEAM_NOT_FOUND');
+        draft.delete(key);
+        draft.log(actor, { action: 'team.delete', subject: name });
+      },
+    });
+  }
+
+  /** Usernames of the team's members who are not in a group of the caller. */
+  async listAbsent(caller: Caller, request: GroupRequest): Promise<readonly string[]> {
+    const { absent, banned } = await this.inGroup(caller, request);
+    return [...absent, ...banned].map(({ username }) => username);
+  }
+
+  /** Returns the usernames of the new members. `admit` gets their number first, and throws to refuse. */
+  async addToGroup(
+    caller: Caller,
+    request: GroupRequest & { readonly allHistory: boolean },
+    admit?: (count: number) => void,
+  ): Promise<readonly string[]> {
+    const { conversationId, allHistory } = request;
+    const names = (await this.inGroup(caller, request)).absent.map(({ username }) => username);
+    admit?.(names.length);
+    for (let at = 0; at < names.length; at += addedAtOnce) {
+      const usernames = names.slice(at, at + addedAtOnce);
+      const add = async () => this.groups.addMembers(caller, { conversationId, usernames, allHistory });
+      await (at === 0 ? add() : afterCommit(add));
+    }
+    return names;
+  }
+
+  private async inGroup(
+    caller: Caller,
+    { name, conversationId }: GroupRequest,
+  ): ReturnType<typeof teamInGroup> {
+    const team = await this.get(caller, name);
+    await this.accesses.requireGroup(caller, conversationId);
+    return teamInGroup(this.context.store, team, conversationId);
+  }
+
+  /** Reserves the name if it is free. Returns the id that a team's reservation has. */
+  private async reserve(name: string): Promise<string> {
+    const { store, now } = this.context;
+    const id = teamReservationId(name);
+    const key = tables.account.key(name);
+    const value = encodeAccount({
+      id,
+      username: name,
+      createTime: now(),
+      passwordHash: '',
+      state: 'reserved',
+    });
+    await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });
+    return id;
+  }
+
+  /** Throws ADMINISTRATORS_ONLY, TEAM_FULL, ACCOUNT_NOT_FOUND, or an error about a username. */
+  private async findPeople(actor: Actor, usernames: readonly string[]): Promise<readonly StoredTeamMember[]> {
+    if (usernames.length > maxTeamMembers) throw new ChatError('TEAM_FULL');
+    for (const name of usernames) validateUsername(name, true);
+    const names = [...new Set(usernames.map(foldUsername))];
+    const { results } = await adminReader(this.context.store, actor).read(
+      names.map((name) => ({ key: tables.account.key(name) })),
+    );
+    return names.map((about, i): StoredTeamMember => {
+      const entry = results[i]?.[0];
+      const account = entry && tables.account.decode(entry.value);
+      if (!account || account.state === 'deleting' || account.state === 'reserved')
+        throw new ChatError('ACCOUNT_NOT_FOUND', { about });
+      return [account.id, account.username, ''];
+    });
+  }
+}
+
+function namesOf(members: readonly StoredTeamMember[]): string {
+  return members.map(([, username]) => username).join(', ');
+}

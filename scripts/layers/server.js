@@ -20,5 +20,4 @@ export const layers = {
     ['recovery'],
   ],
   'src/server/doctor': [['finding.ts', 'probes'], ['check-context.ts'], ['checks'], ['doctor.ts']],
-  'src/server/routes': [['features'], ['.']],
 };

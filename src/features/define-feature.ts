@@ -1,6 +1,7 @@
 import type { Core, FeatureHooks } from '../chat/chat-host.js';
 import type { AnyTable } from '../chat/tables/table.js';
 import type { Background } from '../chat/tasks/background.js';
+import type { Route, Uses } from '../server/rpc/route.js';
 
 /** A feature on one node. */
 export type Created<Services> = {
@@ -16,6 +17,7 @@ export type Feature<Needs extends readonly AnyFeature[], Options, Services> = {
   /** They are created first. The feature may import from them, and from what they need. */
   readonly needs?: Needs;
   readonly tables?: Readonly<Record<string, AnyTable>>;
+  readonly routes?: readonly Route[];
   /** Does no I/O. `options`: the feature's own among those of `createChat`. */
   create(parts: Core & ServicesOf<Needs[number]>, options: Options): Created<Services>;
 };
@@ -35,8 +37,16 @@ type Intersection<Union> = (Union extends unknown ? (one: Union) => void : never
 export type ServicesOf<F extends AnyFeature> = Intersection<ReturnType<F['create']>['services']>;
 export type OptionsOf<F extends AnyFeature> = Intersection<Parameters<F['create']>[1]>;
 
-export function defineFeature<Services, Options = object, const Needs extends readonly AnyFeature[] = []>(
-  feature: Feature<Needs, Options, Services>,
+type UsedBy<R> = R extends Uses<infer Services> ? (unknown extends Services ? never : Services) : never;
+
+/** The compiler checks that the feature, or one that it needs, has every service that its routes use. */
+export function defineFeature<
+  Services extends Omit<Intersection<UsedBy<R>>, keyof ServicesOf<Needs[number]>>,
+  R extends Route,
+  Options = object,
+  const Needs extends readonly AnyFeature[] = [],
+>(
+  feature: Feature<Needs, Options, Services> & { readonly routes?: readonly R[] },
 ): Feature<Needs, Options, Services> {
   return feature;
 }

@@ -47,7 +47,7 @@ it('hides what somebody sends who is blocked, also once that is over, and tells 
   const away = new Subscriber(chat, ann, { resumeToken });
   await away.caughtUp();
   expect(away.texts()).toEqual(['again']);
-  expect(away.events.map(({ body }) => body.type)).toContain('blocksChanged');
+  expect(away.events.map(({ body }) => body)).toContainEqual({ type: 'listChanged', list: 'blocks' });
 });
 
 it('lets nothing through by changes of earlier messages, and nobody at what is hidden', async () => {
@@ -84,7 +84,7 @@ it('tells all devices of a change, and no others', async () => {
     await device.until(({ body }) => body.type === 'listChanged' && body.list === 'blocks');
   await say(first.chat, ben, 'ben', 'to myself');
   await other.message('to myself');
-  expect(other.events.map(({ body }) => body.type)).not.toContain('blocksChanged');
+  expect(other.events.map(({ body }) => body)).not.toContainEqual({ type: 'listChanged', list: 'blocks' });
 });
 
 it('seems to leave at once when somebody who is blocked adds the one who blocks', async () => {

@@ -271,7 +271,10 @@ it('tells a device of a drill, also after a resume, and of the answer on another
   const before = first.events.at(-1)?.resumeToken;
   await admin.start(operator, 'one', ['ann']);
   await told(first);
-  expect((await subscribe(before)).events.map(({ body }) => body.type)).toContain('drillChanged');
+  expect((await subscribe(before)).events.map(({ body }) => body)).toContainEqual({
+    type: 'listChanged',
+    list: 'drill',
+  });
   const second = await subscribe();
   await answers.answer(ann);
   await told(second);

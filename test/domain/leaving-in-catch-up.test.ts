@@ -6,8 +6,8 @@ import { LaggingReplica } from '../testkit/store/lagging-replica.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 it.each([
-  { pauseAt: 'draftsChanged', returns: false },
-  { pauseAt: 'draftsChanged', returns: true },
+  { pauseAt: 'listChanged', returns: false },
+  { pauseAt: 'listChanged', returns: true },
   { pauseAt: 'read', returns: false },
 ])(
   'delivers nothing behind what it has skipped for a member who left meanwhile (G5): %j',

@@ -162,7 +162,7 @@ it('keeps a draft for all devices, which none overwrites that has not seen it', 
   expect(again.draft.version).toBeGreaterThan(taken.draft.version);
   const away = new Subscriber(first.chat, ann, { personal: true, resumeToken });
   await away.caughtUp();
-  expect(away.events.map(({ body }) => body.type)).toContain('draftsChanged');
+  expect(away.events.map(({ body }) => body)).toContainEqual({ type: 'listChanged', list: 'drafts' });
   expect((await phone.list(ben, { pageSize: 0, pageToken: '' })).items).toEqual([]);
   await say(first.chat, ben, 'ann', 'the end');
   await others.message('the end');

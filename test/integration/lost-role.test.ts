@@ -1,7 +1,7 @@
 import { create } from '@bufbuild/protobuf';
 import { timestampNow } from '@bufbuild/protobuf/wkt';
 import { expect, it } from 'vitest';
-import { serviceKeys } from '../../src/chat/tables/service-keys.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { machineClock } from '../../src/server/clock/machine-clock.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { defaultLimits } from '../../src/server/config/limits-config.js';
@@ -16,7 +16,7 @@ import { storeOver } from '../testkit/store/store-over.js';
 
 const forEverybody = ['GetServiceRole', 'AcceptServiceInvitation'];
 const adminRoutes = routes.filter(({ method }) => method.parent.name === 'AdminService');
-const service = serviceKeys.all();
+const service = partitions.service.all();
 
 /** Whether it asks for what belongs to the whole service, such as who has which role. */
 function isOfService(requests: readonly ReadRequest[]): boolean {

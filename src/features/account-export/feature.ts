@@ -6,6 +6,7 @@ import { notificationsFeature } from '../notifications/feature.js';
 import { remindersFeature } from '../reminders/feature.js';
 import { scheduledMessagesFeature } from '../scheduled-messages/feature.js';
 import { AccountFileStore } from './account-file.js';
+import { accountExportRoutes } from './routes.js';
 
 export const accountExportFeature = defineFeature({
   needs: [
@@ -16,6 +17,7 @@ export const accountExportFeature = defineFeature({
     remindersFeature,
     scheduledMessagesFeature,
   ],
+  routes: accountExportRoutes,
   create: (parts) => ({
     services: {
       accountFiles: new AccountFileStore(parts.context, parts.service, parts.accesses, parts.ephemeral),

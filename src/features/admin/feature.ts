@@ -1,7 +1,12 @@
 import { defineFeature } from '../define-feature.js';
+import { adminAccountRoutes } from './account-routes.js';
 import { createAdmin } from './create-admin.js';
+import { adminGroupRoutes } from './group-routes.js';
+import { adminInvitationRoutes } from './invitation-routes.js';
+import { adminSettingsRoutes } from './settings-routes.js';
 
 export const adminFeature = defineFeature({
+  routes: [...adminAccountRoutes, ...adminGroupRoutes, ...adminInvitationRoutes, ...adminSettingsRoutes],
   create(parts) {
     const services = createAdmin(parts);
     return { services, jobs: [services.orders, services.auditLog] };

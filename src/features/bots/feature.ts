@@ -3,10 +3,13 @@ import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
+import { botAdminRoutes } from './admin-routes.js';
+import { botRoutes } from './bot-routes.js';
 import { createBots } from './create-bots.js';
 import type { HookOptions } from './create-bots.js';
 import { botEventTables } from './event-queue/bot-event-tables.js';
 import { StormJob } from './incoming-webhooks/storm-job.js';
+import { interactionRoutes } from './interaction-routes.js';
 
 type BotsFeatureOptions = {
   /** Default: bots can have no hooks. */
@@ -16,6 +19,7 @@ type BotsFeatureOptions = {
 export const botsFeature = defineFeature({
   needs: [adminFeature, filesFeature, noticesFeature, notificationsFeature],
   tables: botEventTables,
+  routes: [...botAdminRoutes, ...botRoutes, ...interactionRoutes],
   create(parts, options: BotsFeatureOptions) {
     const { hookJob, ...services } = createBots(parts, options.hooks);
     const stormJob = new StormJob({ ...parts, isMyTurn: parts.isPagingTurn });

@@ -1,6 +1,7 @@
 import { defineFeature } from '../define-feature.js';
 import { Calls } from './calls.js';
 import type { CallOptions } from './calls.js';
+import { callRoutes } from './routes.js';
 
 type CallsFeatureOptions = {
   /** Default: calls work between devices that can reach each other directly. */
@@ -8,6 +9,7 @@ type CallsFeatureOptions = {
 };
 
 export const callsFeature = defineFeature({
+  routes: callRoutes,
   create(parts, options: CallsFeatureOptions) {
     const { context, accesses, live } = parts;
     return {

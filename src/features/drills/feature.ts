@@ -1,11 +1,13 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { createDrills } from './create-drills.js';
+import { drillRoutes } from './routes.js';
 import { drillTables } from './tables.js';
 
 export const drillsFeature = defineFeature({
   needs: [notificationsFeature],
   tables: drillTables,
+  routes: drillRoutes,
   create(parts) {
     const drills = createDrills({ ...parts, services: parts.pushServices, mail: parts.mailOptions });
     return { services: { drills }, jobs: [...drills.jobs, drills.sender] };

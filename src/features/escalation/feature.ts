@@ -7,6 +7,7 @@ import { notificationsFeature } from '../notifications/feature.js';
 import { AcknowledgeTokens } from './acknowledge-tokens.js';
 import { EscalationJob } from './escalation-job.js';
 import { Reachability } from './reachability.js';
+import { escalationRoutes } from './routes.js';
 import { UrgentChannels } from './urgent-channels.js';
 
 type EscalationFeatureOptions = {
@@ -16,6 +17,7 @@ type EscalationFeatureOptions = {
 
 export const escalationFeature = defineFeature({
   needs: [botsFeature, noticesFeature, notificationsFeature],
+  routes: escalationRoutes,
   create(parts, options: EscalationFeatureOptions) {
     const { context, urgent, live, devicePush, mailOptions: mail } = parts;
     const acknowledgeTokens = new AcknowledgeTokens(context, urgent);

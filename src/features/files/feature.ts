@@ -1,6 +1,7 @@
 import { defineFeature } from '../define-feature.js';
 import { createFiles, noFiles } from './create-files.js';
 import type { FileOptions } from './create-files.js';
+import { fileRoutes } from './routes.js';
 
 type FilesFeatureOptions = {
   /** Default: there can be no files. */
@@ -8,6 +9,7 @@ type FilesFeatureOptions = {
 };
 
 export const filesFeature = defineFeature({
+  routes: fileRoutes,
   create(parts, options: FilesFeatureOptions) {
     const services = createFiles(parts, options.files ?? noFiles);
     return { services, jobs: [services.collector] };

@@ -1,6 +1,7 @@
 import { defineFeature } from '../define-feature.js';
 import { LinkPreviews } from './link-previews.js';
 import type { LinkReader } from './link-previews.js';
+import { linkPreviewRoutes } from './routes.js';
 
 type LinkPreviewsFeatureOptions = {
   /** Default: links have no previews. */
@@ -8,6 +9,7 @@ type LinkPreviewsFeatureOptions = {
 };
 
 export const linkPreviewsFeature = defineFeature({
+  routes: linkPreviewRoutes,
   create(parts, options: LinkPreviewsFeatureOptions) {
     const linkPreviews = new LinkPreviews(parts.context, parts.accesses, options.links);
     return { services: { linkPreviews }, jobs: [linkPreviews] };

@@ -1,9 +1,11 @@
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { createModeration } from './create-moderation.js';
+import { moderationRoutes } from './routes.js';
 
 export const moderationFeature = defineFeature({
   needs: [adminFeature],
+  routes: moderationRoutes,
   create(parts) {
     const services = createModeration(parts);
     return { services, jobs: [services.serviceReports] };

@@ -2,9 +2,12 @@ import { defineFeature } from '../define-feature.js';
 import { createNotifications } from './create-notifications.js';
 import type { MailOptions } from './create-notifications.js';
 import { mailTables } from './email/mail-tables.js';
+import { mailRoutes } from './mail-routes.js';
 import { Pager } from './pager.js';
+import { pushRoutes } from './push-routes.js';
 import type { PushServices } from './push/push-service.js';
 import { pushTables } from './push/push-tables.js';
+import { quietHoursRoutes } from './quiet-hours-routes.js';
 import { quietTables } from './quiet-hours/quiet-tables.js';
 
 type NotificationsFeatureOptions = {
@@ -18,6 +21,7 @@ type NotificationsFeatureOptions = {
 
 export const notificationsFeature = defineFeature({
   tables: { ...pushTables, ...mailTables, ...quietTables },
+  routes: [...mailRoutes, ...pushRoutes, ...quietHoursRoutes],
   create(parts, options: NotificationsFeatureOptions) {
     const { notices, pushJob, mailJob, ...services } = createNotifications(parts, options.push, options.mail);
     const { context, live, isMyTurn } = parts;

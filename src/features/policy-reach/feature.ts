@@ -4,6 +4,7 @@ import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { PolicyPreviews } from './policy-previews.js';
 import { PolicyWatch } from './policy-watch.js';
+import { policyReachRoutes } from './routes.js';
 
 type PolicyReachFeatureOptions = {
   /** Milliseconds from a change to the check of the escalation steps that depend on it. Default: 3,000. */
@@ -12,6 +13,7 @@ type PolicyReachFeatureOptions = {
 
 export const policyReachFeature = defineFeature({
   needs: [botsFeature, noticesFeature, notificationsFeature],
+  routes: policyReachRoutes,
   create(parts, options: PolicyReachFeatureOptions) {
     const withMethods = { ...parts, mail: parts.mailOptions, hooks: parts.hookOptions };
     const policyWatch = new PolicyWatch({ ...withMethods, delay: options.policyDelay });

@@ -2,11 +2,13 @@ import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { ReminderPush } from './reminder-push.js';
 import { Reminders } from './reminders.js';
+import { reminderRoutes } from './routes.js';
 import { reminderTables } from './tables.js';
 
 export const remindersFeature = defineFeature({
   needs: [notificationsFeature],
   tables: reminderTables,
+  routes: reminderRoutes,
   create(parts) {
     const push = parts.pushServices && new ReminderPush(parts.context, parts.devicePush);
     const reminders = new Reminders(parts, push);

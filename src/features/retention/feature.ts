@@ -4,6 +4,7 @@ import { filesFeature } from '../files/feature.js';
 import { stickersFeature } from '../stickers/feature.js';
 import { createRetention } from './create-retention.js';
 import type { RetentionOptions } from './retention.js';
+import { retentionRoutes } from './routes.js';
 
 type RetentionFeatureOptions = {
   /** How long messages are kept. Default: for ever. */
@@ -12,6 +13,7 @@ type RetentionFeatureOptions = {
 
 export const retentionFeature = defineFeature({
   needs: [adminFeature, filesFeature, stickersFeature],
+  routes: retentionRoutes,
   create(parts, options: RetentionFeatureOptions) {
     const { holds, retention } = createRetention(parts, options.retention);
     return { services: { holds }, jobs: [retention] };

@@ -1,6 +1,7 @@
 import { defineFeature } from '../define-feature.js';
 import { createSearch } from './create-search.js';
 import type { SearchOptions } from './create-search.js';
+import { searchRoutes } from './routes.js';
 
 type SearchFeatureOptions = {
   /** Default: messages can't be searched. */
@@ -8,6 +9,7 @@ type SearchFeatureOptions = {
 };
 
 export const searchFeature = defineFeature({
+  routes: searchRoutes,
   create(parts, options: SearchFeatureOptions) {
     const { indexer, ...services } = createSearch(parts, options.search);
     const indexing = {

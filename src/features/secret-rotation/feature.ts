@@ -1,8 +1,10 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
+import { secretRotationRoutes } from './routes.js';
 import { SecretRotation } from './secret-rotation.js';
 
 export const secretRotationFeature = defineFeature({
   needs: [notificationsFeature],
+  routes: secretRotationRoutes,
   create: (parts) => ({ services: { secretRotation: new SecretRotation(parts) } }),
 });

@@ -1,12 +1,14 @@
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { teamsFeature } from '../teams/feature.js';
+import { breakGlassRoutes } from './break-glass-routes.js';
 import type { OutageOptions } from './break-glass/outage-monitor.js';
 import { createSingleSignOn } from './create-single-sign-on.js';
 import type { SignInOptions } from './create-single-sign-on.js';
 import { PasswordRule } from './identities/password-rule.js';
 import { passwordsOnly } from './identities/sign-in-provider.js';
 import type { DirectoryOptions } from './ldap/create-directory.js';
+import { signInRoutes } from './sign-in-routes.js';
 
 type SingleSignOnFeatureOptions = {
   /** Default: people sign in with passwords only. */
@@ -19,6 +21,7 @@ type SingleSignOnFeatureOptions = {
 
 export const singleSignOnFeature = defineFeature({
   needs: [adminFeature, teamsFeature],
+  routes: [...breakGlassRoutes, ...signInRoutes],
   create(parts, options: SingleSignOnFeatureOptions) {
     const { signIn = passwordsOnly, directory, outages } = options;
     const passwordRule = new PasswordRule(parts.context, signIn);

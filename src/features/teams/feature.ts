@@ -1,7 +1,9 @@
 import { defineFeature } from '../define-feature.js';
+import { teamRoutes } from './routes.js';
 import { TeamStore } from './team-store.js';
 
 export const teamsFeature = defineFeature({
+  routes: teamRoutes,
   create: (parts) => ({
     services: { teams: new TeamStore(parts.context, parts.service, parts.accesses, parts.groups) },
   }),

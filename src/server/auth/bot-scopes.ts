@@ -1,9 +1,9 @@
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Chat } from '../../features/create-chat.js';
 import { botScopes } from '../../model/bots.js';
 import type { BotScope } from '../../model/bots.js';
 import type { Rules } from '../rpc/policy.js';
+import type { ServedChat } from '../rpc/request-context.js';
 import { conversationIds } from './bot-reach.js';
 
 export type BotRules = Pick<Rules, 'bots' | 'uncounted' | 'hears'> & {
@@ -18,7 +18,7 @@ export function allowsScope({ bots, forNotifiers }: BotRules, scope: BotScope): 
 }
 
 /** Does nothing for people. Throws BOT_SCOPE_DENIED or BOT_TOO_FAST. */
-export function requireScope({ botGuard }: Pick<Chat, 'botGuard'>, caller: Caller, rules: BotRules): void {
+export function requireScope({ botGuard }: ServedChat, caller: Caller, rules: BotRules): void {
   if (caller.scope === undefined) return;
   if (!allowsScope(rules, caller.scope)) throw new ChatError('BOT_SCOPE_DENIED');
   if (rules.bots !== 'read' && !rules.uncounted) botGuard.count(caller);
@@ -26,7 +26,7 @@ export function requireScope({ botGuard }: Pick<Chat, 'botGuard'>, caller: Calle
 
 /** Tells the loop guard, in the background, which groups a bot's request reads. Subscriptions are noted where they begin. */
 export function noteReads(
-  { botReads }: Pick<Chat, 'botReads'>,
+  { botReads }: ServedChat,
   caller: Caller,
   { hears }: BotRules,
   request: unknown,

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Chat } from '../../features/create-chat.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import { acknowledgePath } from '../../model/push-payload.js';
 import type { ServerContext } from '../rpc/request-context.js';
@@ -6,7 +7,7 @@ import { sendPlainPage } from './plain-page.js';
 
 /** Only POST acknowledges an urgent message or a drill, because mail scanners open all links. */
 export async function handleAcknowledgeLink(
-  base: Pick<ServerContext, 'chat'>,
+  base: Pick<ServerContext<Chat>, 'chat'>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

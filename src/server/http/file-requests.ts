@@ -4,6 +4,7 @@ import { create, toJson } from '@bufbuild/protobuf';
 import { codeToHttpStatus, errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
 import { FilePreview, FileService, UploadResponseSchema } from '../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Chat } from '../../features/create-chat.js';
 import type { OpenedFile } from '../../features/files/files.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import { authenticate } from '../auth/authenticate.js';
@@ -36,7 +37,11 @@ export class FileRequests {
     private readonly policyOf: PolicyLookup,
   ) {}
 
-  async answer(call: RequestContext, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async answer(
+    call: RequestContext<Chat>,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
     const { method = 'GET' } = request;
     response.setHeader('access-control-allow-origin', '*');
     response.setHeader('access-control-expose-headers', 'content-length, content-range, etag');
@@ -83,7 +88,7 @@ export class FileRequests {
   }
 
   private async take(
-    call: RequestContext,
+    call: RequestContext<Chat>,
     { pathname, searchParams }: URL,
     request: IncomingMessage,
     response: ServerResponse,
@@ -100,7 +105,7 @@ export class FileRequests {
   }
 
   private async send(
-    call: RequestContext,
+    call: RequestContext<Chat>,
     { pathname, searchParams }: URL,
     request: IncomingMessage,
     response: ServerResponse,
@@ -138,7 +143,7 @@ export class FileRequests {
     response.end();
   }
 
-  private async open(call: RequestContext, path: string, query: URLSearchParams): Promise<OpenedFile> {
+  private async open(call: RequestContext<Chat>, path: string, query: URLSearchParams): Promise<OpenedFile> {
     const { files } = call.chat;
     const token = tokenIn(path);
     if (token !== undefined) return files.openLink(token);

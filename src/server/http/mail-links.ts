@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Chat } from '../../features/create-chat.js';
 import type { MailLanguage } from '../../features/notifications/email/mail-tables.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { ServerContext } from '../rpc/request-context.js';
@@ -12,7 +13,7 @@ export const mailPath = '/mail/';
  * programs call it when their own button is pressed (RFC 8058).
  */
 export async function handleMailLink(
-  base: Pick<ServerContext, 'chat'>,
+  base: Pick<ServerContext<Chat>, 'chat'>,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { SignIns } from '../../features/single-sign-on/oidc/sign-ins.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { ServerLanguage } from '../../model/i18n/server-messages.js';
 import { ownOrigin } from '../auth/service-origin.js';
@@ -11,6 +12,8 @@ import { chunksOf } from './request-stream.js';
 import { detourParameter, signInDetour } from './sign-in-detour.js';
 import { securityHeaders } from './web-page.js';
 
+type Services = { readonly signIns: SignIns };
+
 /** Where people type the code of a program, and below it where providers send browsers and messages. */
 export const signInPath = '/sign-in';
 
@@ -18,7 +21,7 @@ const cookieName = 'holdfast-sign-in';
 /** A provider's message with its signature has some KiB. */
 const maxBody = 64 * 1_024;
 
-type Base = Pick<ServerContext, 'chat' | 'addresses'>;
+type Base = Pick<ServerContext<Services>, 'chat' | 'addresses'>;
 
 export function isSignInPath(path: string): boolean {
   return path === signInPath || path.startsWith(`${signInPath}/`);

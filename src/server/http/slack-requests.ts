@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { codeToHttpStatus } from '@connectrpc/connect/protocol-connect';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Chat } from '../../features/create-chat.js';
 import { authenticate } from '../auth/authenticate.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import { RequestContext } from '../rpc/request-context.js';
@@ -20,7 +21,7 @@ import { bodyOf } from './webhook-requests.js';
 export const slackApiPath = '/slack/api/';
 
 export type SlackContext = {
-  readonly call: RequestContext;
+  readonly call: RequestContext<Chat>;
   readonly log: RequestLog;
   readonly hold: MemoryHold;
 };

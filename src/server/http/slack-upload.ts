@@ -2,12 +2,13 @@ import type { IncomingMessage } from 'node:http';
 import { PassThrough, Readable } from 'node:stream';
 import { Busboy } from '@fastify/busboy';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Chat } from '../../features/create-chat.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import { chunksOf, http2StreamOf } from './request-stream.js';
 
 /** Stores the content that is sent to an `upload_url`. Its token is all the login that some of Slack's clients send. */
 export async function takeUpload(
-  call: RequestContext,
+  call: RequestContext<Chat>,
   token: string,
   request: IncomingMessage,
 ): Promise<object> {

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
+import type { Chat } from '../../features/create-chat.js';
 import { pageHeaders } from '../../wire/page-headers.js';
 import type { Addresses, ServerContext } from '../rpc/request-context.js';
 import { contentSecurityPolicy } from './content-security-policy.js';
@@ -24,7 +25,7 @@ const forEver = 'public, max-age=31536000, immutable';
 export class WebPage {
   constructor(
     private readonly files: WebFiles,
-    private readonly base: Pick<ServerContext, 'addresses' | 'chat'>,
+    private readonly base: Pick<ServerContext<Chat>, 'addresses' | 'chat'>,
   ) {}
 
   /**

@@ -12,6 +12,7 @@ import { errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
 import type { Logger } from 'pino';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
+import type { Chat } from '../../features/create-chat.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
 import { screenRequest } from '../auth/screen-request.js';
 import { ownOrigin } from '../auth/service-origin.js';
@@ -85,7 +86,7 @@ export class WebServer {
   constructor(
     routes: readonly Route[],
     page: WebFiles,
-    private readonly base: ServerContext,
+    private readonly base: ServerContext<Chat>,
     private readonly log: RequestLog,
     private readonly logger: Logger,
     private readonly addresses = new ClientAddresses([]),
@@ -336,7 +337,7 @@ export class WebServer {
     };
   }
 
-  private call({ requestHeader, signal, values }: CallContext): RequestContext {
+  private call({ requestHeader, signal, values }: CallContext): RequestContext<Chat> {
     const authorization = requestHeader.get('authorization') ?? undefined;
     const userAgent = requestHeader.get('user-agent') ?? '';
     const address = () => values.get(callerAddress);

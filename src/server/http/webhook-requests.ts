@@ -2,6 +2,7 @@ import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:
 import { PayloadError } from '../../features/bots/incoming-webhooks/incoming-post.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Reason, StatusCode } from '../../chat/errors/chat-error.js';
+import type { Webhooks } from '../../features/bots/incoming-webhooks/webhooks.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import type { RequestLog } from '../rpc/request-log.js';
@@ -10,12 +11,14 @@ import { chunksOf } from './request-stream.js';
 import { payloadIn } from './webhook-body.js';
 import type { WebhookRelay } from './webhook-relay.js';
 
+type Services = { readonly webhooks: Webhooks };
+
 /** Followed by a bot's token, and for an edit or a deletion by a slash and the number of a message. */
 export const webhookPath = '/hooks/';
 const mostBytes = 1_024 * 1_024;
 
 export type WebhookContext = {
-  readonly call: RequestContext;
+  readonly call: RequestContext<Services>;
   readonly log: RequestLog;
   readonly hold: MemoryHold;
   /** Given while this node is not ready. */

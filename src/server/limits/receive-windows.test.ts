@@ -12,7 +12,7 @@ import { GrpcServer } from '../grpc/grpc-server.js';
 import type { WebFiles } from '../http/web-files.js';
 import { WebServer } from '../http/web-server.js';
 import { Certificates } from '../network/certificates.js';
-import { fileRoutes } from '../routes/features/files/routes.js';
+import { fileRoutes } from '../../features/files/routes.js';
 import type { ServerContext } from '../rpc/request-context.js';
 import { RequestLog } from '../rpc/request-log.js';
 import { ReceiveWindows, baseWindow } from './receive-windows.js';

@@ -1,13 +1,14 @@
 import { AuthorityService, RotationStep } from '../../api/holdfast/internal/v1/authority_pb.js';
+import type { Chat } from '../../features/create-chat.js';
 import { operatorOnly } from '../auth/policies.js';
 import { unary } from '../rpc/route.js';
-import type { Route } from '../rpc/route.js';
+import type { Routes } from '../rpc/route.js';
 
 const { method } = AuthorityService;
 
 const steps = { trust: RotationStep.TRUST, reissue: RotationStep.REISSUE, distrust: RotationStep.DISTRUST };
 
-export const authorityRoutes: readonly Route[] = [
+export const authorityRoutes: Routes<Chat> = [
   unary(method.rotateAuthority, 'long', operatorOnly, async (call, _, operator) => {
     const { pki } = call.cluster;
     if (!pki)

@@ -1,5 +1,6 @@
 import { ClusterService, NodeRole } from '../../api/holdfast/v1/cluster_pb.js';
 import { maxPageSize } from '../../chat/paging/paging.js';
+import type { Chat } from '../../features/create-chat.js';
 import { maxTextBytes } from '../../model/limits.js';
 import type { BackupSchedule } from '../../model/types.js';
 import { authenticate } from '../auth/authenticate.js';
@@ -7,7 +8,7 @@ import { actorOf, anybody, sessionOrOperator } from '../auth/policies.js';
 import { encodeBackupSchedule } from '../codec/encode-backup.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import { unary } from '../rpc/route.js';
-import type { Route } from '../rpc/route.js';
+import type { Routes } from '../rpc/route.js';
 import { publicClusterId } from '../status/public-cluster-id.js';
 
 const { method } = ClusterService;
@@ -15,7 +16,7 @@ const { method } = ClusterService;
 /** Operators have to see the status when nobody can sign in, too. */
 const statusPolicy = { ...sessionOrOperator, bots: 'read', breakGlass: true, priority: 'exempt' } as const;
 
-export const clusterRoutes: readonly Route[] = [
+export const clusterRoutes: Routes<Chat> = [
   unary(method.getStatus, 'read', statusPolicy, async (call, request) => {
     const { quotaBytes, packs } = call.cluster;
     const mayProbe = request.probeRaftPort && call.operator !== undefined;
@@ -57,7 +58,7 @@ export const clusterRoutes: readonly Route[] = [
 ];
 
 /** Only for those who may see the last backup, because it names paths and errors. */
-async function visibleSchedule(call: RequestContext): Promise<BackupSchedule | undefined> {
+async function visibleSchedule(call: RequestContext<Chat>): Promise<BackupSchedule | undefined> {
   const schedule = call.scheduledBackups?.schedule;
   if (!schedule || call.operator !== undefined) return schedule;
   try {

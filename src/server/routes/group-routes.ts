@@ -1,15 +1,16 @@
 import { ConversationService, GroupHistory } from '../../api/holdfast/v1/conversation_pb.js';
+import type { Chat } from '../../features/create-chat.js';
 import { receipts, roles } from '../../wire/names.js';
 import { session } from '../auth/policies.js';
 import { decodeJoin, decodeSettings, decodeTime } from '../codec/decode.js';
 import { encodeInvitation, encodeMember, encodeSummary } from '../codec/encode-group.js';
 import { encodeConversation } from '../codec/encode.js';
 import { unary } from '../rpc/route.js';
-import type { Route } from '../rpc/route.js';
+import type { Routes } from '../rpc/route.js';
 
 const { method } = ConversationService;
 
-export const groupRoutes: readonly Route[] = [
+export const groupRoutes: Routes<Chat> = [
   unary(
     method.createGroup,
     'long',

@@ -1,13 +1,14 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { SecurityService } from '../../api/holdfast/v1/security_pb.js';
+import type { Chat } from '../../features/create-chat.js';
 import { passkeySite } from '../auth/passkey-site.js';
 import { anybody, session } from '../auth/policies.js';
 import { unary } from '../rpc/route.js';
-import type { Route } from '../rpc/route.js';
+import type { Routes } from '../rpc/route.js';
 
 const { method } = SecurityService;
 
-export const securityRoutes: readonly Route[] = [
+export const securityRoutes: Routes<Chat> = [
   unary(method.getSecurity, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
     const state = await call.chat.secondFactors.state(caller);
     const { codesTime, passkeys, recoveryCodes, recoveryTime, isRequired, requiredTime, resetTime } = state;

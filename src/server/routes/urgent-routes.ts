@@ -1,15 +1,16 @@
 import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
+import type { Chat } from '../../features/create-chat.js';
 import { encodeTimelineEntry } from '../../wire/urgent-timeline.js';
 import { encodePolicy } from '../../wire/urgent.js';
 import { session } from '../auth/policies.js';
 import { decodeSeq } from '../codec/decode.js';
 import { encodeMessage } from '../codec/encode.js';
 import { unary } from '../rpc/route.js';
-import type { Route } from '../rpc/route.js';
+import type { Routes } from '../rpc/route.js';
 
 const { method } = UrgentService;
 
-export const urgentRoutes: readonly Route[] = [
+export const urgentRoutes: Routes<Chat> = [
   unary(
     method.acknowledgeMessage,
     'change',

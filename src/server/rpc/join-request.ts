@@ -2,6 +2,7 @@ import type { JoinAudit } from '../../features/admin/join-audit-log.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { EtcdError } from '../../cluster/etcd-client/etcd-error.js';
 import { EngineError } from '../../cluster/etcd-supervisor/engine-error.js';
+import type { Chat } from '../../features/create-chat.js';
 import { JoinError } from '../enrolment/join-error.js';
 import type { Joining } from '../enrolment/joining.js';
 import type { RequestContext } from './request-context.js';
@@ -9,20 +10,23 @@ import type { RequestContext } from './request-context.js';
 type Work<T> = (joining: Joining, audit: JoinAudit) => Promise<T>;
 
 /** Runs an operator's request about tokens. */
-export async function tokenRequest<T>(call: RequestContext, work: Work<T>): Promise<T | { refusal: string }> {
+export async function tokenRequest<T>(
+  call: RequestContext<Chat>,
+  work: Work<T>,
+): Promise<T | { refusal: string }> {
   return run(call, work).catch((error: unknown) => ({ refusal: refusalOf(error) }));
 }
 
 /** Runs a request of a joining machine. Throws CALLS_TOO_MANY. */
 export async function joinRequest<T>(
-  call: RequestContext,
+  call: RequestContext<Chat>,
   work: Work<T>,
 ): Promise<T | { case: 'refusal'; value: string }> {
   call.cluster.joining?.limit(call.address);
   return run(call, work).catch((error: unknown) => ({ case: 'refusal' as const, value: refusalOf(error) }));
 }
 
-async function run<T>(call: RequestContext, work: Work<T>): Promise<T> {
+async function run<T>(call: RequestContext<Chat>, work: Work<T>): Promise<T> {
   const { joining } = call.cluster;
   if (!joining)
     throw new JoinError(

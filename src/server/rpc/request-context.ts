@@ -1,6 +1,8 @@
+import type { CoreChat } from '../../chat/chat.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Chat } from '../../features/create-chat.js';
+import type { BotGuard } from '../../features/bots/accounts/bot-guard.js';
+import type { BotReads } from '../../features/bots/accounts/bot-reads.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { ScopeRunner } from '../../storage/kv/read-barrier.js';
 import { encodeRewind } from '../../wire/generation.js';
@@ -22,10 +24,13 @@ export type Addresses = {
   readonly configuredWebServers?: readonly string[];
 };
 
-/** What the server provides for every call. */
-export interface ServerContext {
+/** What every request needs of the chat: the core, and the limits that authentication applies to bots. */
+export type ServedChat = CoreChat & { readonly botGuard: BotGuard; readonly botReads: BotReads };
+
+/** What the server provides for every call. `Services`: those of features that its user needs. */
+export interface ServerContext<Services = object> {
   /** Throws STORE_UNAVAILABLE until the store has been reached. */
-  readonly chat: Chat;
+  readonly chat: ServedChat & Services;
   readonly cluster: Cluster;
   readonly addresses: Addresses;
   /** Undefined: no call is refused for overload. */
@@ -56,7 +61,7 @@ export type Screening = {
 };
 
 /** A call in any protocol. */
-export class RequestContext implements ServerContext {
+export class RequestContext<Services = object> implements ServerContext<Services> {
   readonly time: RequestDeadline;
   /** Until `authenticate` has used it. */
   screening: Screening | undefined;
@@ -72,7 +77,7 @@ export class RequestContext implements ServerContext {
   peerKey: string | undefined;
 
   constructor(
-    private readonly base: ServerContext,
+    private readonly base: ServerContext<Services>,
     /** The header `authorization`. */
     readonly authorization: string | undefined,
     /** Aborts when the caller has gone. Undefined for gRPC and exchanges, where the stream to the caller ends instead. */
@@ -123,7 +128,7 @@ export class RequestContext implements ServerContext {
   }
 
   /** Also throws HISTORY_REWOUND or SERVER_SUPERSEDED, so that no request reaches another history than it was made for. */
-  get chat(): Chat {
+  get chat(): ServedChat & Services {
     const { chat } = this.base;
     if (this.generation === undefined) return chat;
     const rewind = chat.rewind();

@@ -77,7 +77,13 @@ type ExchangeRoute = {
   readonly policy: Rules;
 };
 
+/** `uses` is never set: it lets the compiler check that a route's feature has the services that the route calls. */
+export type Uses<Services> = { readonly uses?: (services: Services) => void };
+
 export type Route = ExchangeRoute | UnaryRoute | StreamRoute | DuplexRoute | UploadRoute;
+
+/** Routes whose handlers find these services of features in `call.chat`. */
+export type Routes<Services> = readonly (Route & Uses<Services>)[];
 
 /** Throws METHOD_UNKNOWN. */
 export type PolicyLookup = (method: DescMethod) => Rules;
@@ -99,12 +105,16 @@ function scopeOf({ screening }: RequestContext): ScopeRunner {
 }
 
 /** `kind`: what happens when the request takes too long. `handle` gets the caller whom the policy has authenticated. */
-export function unary<I extends DescMessage, O extends DescMessage, Who>(
+export function unary<I extends DescMessage, O extends DescMessage, Who, Services = object>(
   method: DescMethodUnary<I, O>,
   kind: RequestKind,
   policy: Policy<Who, MessageShape<NoInfer<I>>>,
-  handle: (call: RequestContext, request: MessageShape<I>, who: Who) => Awaitable<MessageInitShape<O>>,
-): UnaryRoute {
+  handle: (
+    call: RequestContext<Services>,
+    request: MessageShape<I>,
+    who: Who,
+  ) => Awaitable<MessageInitShape<O>>,
+): UnaryRoute & Uses<Services> {
   return {
     kind: 'unary',
     method,
@@ -112,7 +122,11 @@ export function unary<I extends DescMessage, O extends DescMessage, Who>(
     handle: async (call, message) => {
       const request = message as MessageShape<I>;
       const work = () =>
-        scopeOf(call)(() => policy.guard(call, policy, request, (who) => handle(call, request, who)));
+        scopeOf(call)(() =>
+          policy.guard(call, policy, request, (who) =>
+            handle(call as RequestContext<Services>, request, who),
+          ),
+        );
       const began = call.admission?.admit(policy, call, request);
       let response;
       try {
@@ -125,43 +139,51 @@ export function unary<I extends DescMessage, O extends DescMessage, Who>(
   };
 }
 
-export function upload<I extends DescMessage, O extends DescMessage, Who>(
+export function upload<I extends DescMessage, O extends DescMessage, Who, Services = object>(
   method: DescMethodClientStreaming<I, O>,
   policy: Policy<Who, undefined>,
-  handle: (call: RequestContext, requests: AsyncIterable<Buffer>, who: Who) => Awaitable<MessageInitShape<O>>,
-): UploadRoute {
+  handle: (
+    call: RequestContext<Services>,
+    requests: AsyncIterable<Buffer>,
+    who: Who,
+  ) => Awaitable<MessageInitShape<O>>,
+): UploadRoute & Uses<Services> {
   return {
     kind: 'upload',
     method,
     policy,
     handle: async (call, requests) => {
-      const work = () => policy.guard(call, policy, undefined, (who) => handle(call, requests, who));
+      const work = () =>
+        policy.guard(call, policy, undefined, (who) =>
+          handle(call as RequestContext<Services>, requests, who),
+        );
       return create(method.output, await withReadBarrier(work));
     },
   };
 }
 
-export function duplex<Who>(
+export function duplex<Who, Services = object>(
   method: DescMethodBiDiStreaming,
   policy: Policy<Who, undefined>,
-  open: (call: RequestContext, answer: (bytes: Buffer) => void, who: Who) => DuplexHandler,
-): DuplexRoute {
+  open: (call: RequestContext<Services>, answer: (bytes: Buffer) => void, who: Who) => DuplexHandler,
+): DuplexRoute & Uses<Services> {
   return {
     kind: 'duplex',
     method,
     policy,
-    open: (call, answer) => policy.guard(call, policy, undefined, (who) => open(call, answer, who)),
+    open: (call, answer) =>
+      policy.guard(call, policy, undefined, (who) => open(call as RequestContext<Services>, answer, who)),
   };
 }
 
-export function stream<I extends DescMessage, O extends DescMessage, T, Who>(
+export function stream<I extends DescMessage, O extends DescMessage, T, Who, Services = object>(
   method: DescMethodServerStreaming<I, O>,
   policy: Policy<Who, MessageShape<NoInfer<I>>>,
-  open: (call: RequestContext, request: MessageShape<I>, who: Who) => Awaitable<OpenedStream<T>>,
+  open: (call: RequestContext<Services>, request: MessageShape<I>, who: Who) => Awaitable<OpenedStream<T>>,
   encode: (item: T) => MessageInitShape<O>,
   /** Default: what `encode` returns, in Protobuf's binary form. */
   toBytes?: (item: T) => Buffer,
-): StreamRoute {
+): StreamRoute & Uses<Services> {
   const toMessage = (item: unknown) => create(method.output, encode(item as T));
   return {
     kind: 'stream',
@@ -171,7 +193,9 @@ export function stream<I extends DescMessage, O extends DescMessage, T, Who>(
       const request = message as MessageShape<I>;
       call.admission?.admit(policy, call, request);
       return call.limits.decoded.run(request, () =>
-        scopeOf(call)(() => policy.guard(call, policy, request, (who) => open(call, request, who))),
+        scopeOf(call)(() =>
+          policy.guard(call, policy, request, (who) => open(call as RequestContext<Services>, request, who)),
+        ),
       );
     },
     encode: toMessage,

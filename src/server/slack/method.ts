@@ -1,5 +1,6 @@
 import type { DescMethod } from '@bufbuild/protobuf';
 import type { Caller } from '../../chat/context/types.js';
+import type { Chat } from '../../features/create-chat.js';
 import type { PayloadPart } from '../../model/slack/payload-part.js';
 import type { BotRules } from '../auth/bot-scopes.js';
 import type { RequestContext } from '../rpc/request-context.js';
@@ -8,7 +9,7 @@ import type { RequestContext } from '../rpc/request-context.js';
 export class SlackError extends Error {}
 
 export type SlackCall = {
-  readonly call: RequestContext;
+  readonly call: RequestContext<Chat>;
   readonly caller: Caller;
   readonly args: PayloadPart;
   /** Begins the addresses that the bot is given. See `originOf`. */

@@ -1,4 +1,5 @@
 import type { IncomingMessage } from 'node:http';
+import type { Chat } from '../../features/create-chat.js';
 import type { RequestContext } from '../rpc/request-context.js';
 
 /**
@@ -7,7 +8,7 @@ import type { RequestContext } from '../rpc/request-context.js';
  */
 export function originOf(
   { headers, socket }: IncomingMessage,
-  { addresses }: Pick<RequestContext, 'addresses'>,
+  { addresses }: Pick<RequestContext<Chat>, 'addresses'>,
 ): string {
   const first = (name: string): string =>
     String(headers[name] ?? '')

@@ -54,7 +54,8 @@ export class ThreadFollower {
       body.type === 'message' &&
       body.message.event?.kind === 'joined' &&
       body.message.sender === this.username;
-    if (body.type === 'threadsStale' || body.type === 'blocksChanged' || hasJoined) await this.reload();
+    if (body.type === 'threadsStale' || (body.type === 'listChanged' && body.list === 'blocks') || hasJoined)
+      await this.reload();
     return body;
   }
 

@@ -6,6 +6,7 @@ import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { QueuedEventRecord } from '../../../features/bots/event-queue/bot-event-tables.js';
 import { fieldsOf } from '../../../chat/tables/stored-content.js';
+import type { Chat } from '../../../features/create-chat.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import { congestedBytes, silenceTimeout } from '../../exchange/exchange-limits.js';
 import { MeteredWebSocket, normalClosure } from '../../exchange/metered-websocket.js';
@@ -25,7 +26,7 @@ import { hasContent, respond } from './responses.js';
 const idleInterval = 3_000;
 
 export type ConnectionContext = {
-  readonly base: ServerContext;
+  readonly base: ServerContext<Chat>;
   readonly log: RequestLog;
   readonly address: string;
   readonly bot: Caller;

@@ -1,0 +1,37 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
+import { admin } from '../../server/auth/policies.js';
+import { decodeGroupSubject } from '../../server/codec/decode-admin.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { GroupAdministration } from './group-administration.js';
+import type { GroupList } from './group-list.js';
+
+type Services = { readonly allGroups: GroupList; readonly groupAdministration: GroupAdministration };
+
+const { method } = AdminService;
+
+export const adminGroupRoutes: Routes<Services> = [
+  unary(method.listManagedGroups, 'long', admin, async (call, request, actor) => {
+    const { items, nextPageToken } = await call.chat.allGroups.list(actor, request);
+    return {
+      groups: items.map(({ createTime, ...group }) => ({
+        ...group,
+        createTime: timestampFromMs(createTime),
+      })),
+      nextPageToken,
+    };
+  }),
+
+  unary(method.archiveGroup, 'change', admin, async (call, request, actor) => {
+    const group = decodeGroupSubject(request.group);
+    await call.chat.groupAdministration.setReadOnly(actor, group, request.readOnly);
+    return {};
+  }),
+
+  unary(method.assignGroupOwner, 'change', admin, async (call, request, actor) => {
+    const group = decodeGroupSubject(request.group);
+    await call.chat.groupAdministration.assignOwner(actor, group, request.username);
+    return {};
+  }),
+];

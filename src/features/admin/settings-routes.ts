@@ -1,0 +1,105 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { Registration } from '../../api/holdfast/v1/account_pb.js';
+import { AdminService, SecondFactorRule } from '../../api/holdfast/v1/admin_pb.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { ServiceSettings } from '../../model/types.js';
+import { layouts } from '../../wire/layouts.js';
+import { registrations, secondFactorRules } from '../../wire/service-names.js';
+import { admin, provenAdminIf } from '../../server/auth/policies.js';
+import { decodeTime } from '../../server/codec/decode.js';
+import {
+  encodeAuditEntry,
+  encodeServiceSettings,
+  encodeServiceSetup,
+} from '../../server/codec/encode-admin.js';
+import { encodeBackupSchedule } from '../../server/codec/encode-backup.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { AuditLog } from './audit-log.js';
+import type { LastBackup } from './last-backup.js';
+import type { SetupStore } from './setup-store.js';
+
+type Services = { readonly auditLog: AuditLog; readonly backups: LastBackup; readonly setup: SetupStore };
+
+const { method } = AdminService;
+
+/** Milliseconds. A date that somebody types has no time of day and no time zone. */
+const maxDifference = 26 * 3_600_000;
+
+export const adminSettingsRoutes: Routes<Services> = [
+  unary(method.setLogLevel, 'change', admin, async (call, request, actor) => {
+    await call.chat.settings.get(actor);
+    if (!call.setLogLevel(request.level)) throw new ChatError('LOG_LEVEL_INVALID');
+    return {};
+  }),
+
+  unary(method.confirmDate, 'change', admin, async (call, request, actor) => {
+    await call.chat.settings.get(actor);
+    const { clock } = call.cluster;
+    const time = decodeTime(request.time);
+    if (time === undefined || Math.abs(time - clock.shown()) > maxDifference)
+      throw new ChatError('DATE_DIFFERS');
+    clock.confirmDate();
+    return { time: timestampFromMs(clock.now()), confirmed: clock.confirmedNow() !== undefined };
+  }),
+
+  unary(method.getLastBackup, 'read', admin, async (call, _, actor) => {
+    const manual = await call.chat.backups.get(actor);
+    const schedule = call.scheduledBackups?.schedule;
+    const time = schedule?.lastSuccess ? Math.max(schedule.lastSuccess.time, manual ?? 0) : manual;
+    const { backupCommand: command = '' } = call;
+    return {
+      command,
+      ...(time !== undefined && { backupTime: timestampFromMs(time) }),
+      ...(schedule && { schedule: encodeBackupSchedule(schedule) }),
+    };
+  }),
+
+  unary(method.noteBackup, 'change', admin, async (call, request, actor) => {
+    await call.chat.backups.note(actor, decodeTime(request.backupTime) ?? call.cluster.clock.now());
+    return {};
+  }),
+
+  unary(method.getServiceSettings, 'read', admin, async (call, _, actor) => {
+    return { settings: encodeServiceSettings(await call.chat.settings.get(actor)) };
+  }),
+
+  unary(
+    method.updateServiceSettings,
+    'change',
+    provenAdminIf(({ settings }) => decodeRule(settings?.secondFactor) !== undefined),
+    async (call, request, actor) => {
+      const { registration, invitationDays, invitationUses, logDays, secondFactor } = request.settings ?? {};
+      const settings = await call.chat.settings.update(actor, {
+        secondFactor: decodeRule(secondFactor),
+        registration: registrations.nameOf(registration ?? Registration.UNSPECIFIED),
+        invitationDays,
+        invitationUses,
+        logDays,
+      });
+      return { settings: encodeServiceSettings(settings) };
+    },
+  ),
+
+  unary(method.getServiceSetup, 'read', admin, async (call, _, actor) => {
+    return { setup: encodeServiceSetup(await call.chat.setup.get(actor)) };
+  }),
+
+  unary(method.updateServiceSetup, 'change', admin, async (call, request, actor) => {
+    const setup = await call.chat.setup.update(actor, {
+      name: request.name,
+      defaultLayout: layouts.nameOf(request.defaultLayout),
+      defaultGroups: request.defaultGroups?.groups,
+    });
+    return { setup: encodeServiceSetup(setup) };
+  }),
+
+  unary(method.listAuditLog, 'long', admin, async (call, request, actor) => {
+    const { items, nextPageToken } = await call.chat.auditLog.list(actor, request);
+    return { entries: items.map(encodeAuditEntry), nextPageToken };
+  }),
+];
+
+function decodeRule(rule = SecondFactorRule.UNSPECIFIED): ServiceSettings['secondFactor'] | undefined {
+  return secondFactorRules.nameOf(rule);
+}

@@ -1,0 +1,96 @@
+import { BotService } from '../../api/holdfast/v1/bot_pb.js';
+import type { Caller } from '../../chat/context/types.js';
+import type { BotOwner, Bots } from './accounts/bots.js';
+import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
+import { session } from '../../server/auth/policies.js';
+import { encodeBot, encodeHook, encodeToken } from '../../server/codec/encode-bots.js';
+import { linkOrigins } from '../../server/http/page-link.js';
+import { webhookPath } from '../../server/http/webhook-requests.js';
+import type { RequestContext } from '../../server/rpc/request-context.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+
+type Services = { readonly bots: Bots };
+
+const { method } = BotService;
+
+export const botRoutes: Routes<Services> = [
+  unary(method.createBot, 'change', session, async (call, request, caller) => {
+    call.limits.creation(call.address);
+    return { bot: encodeBot(await call.chat.bots.create(ownerOf(call, caller), request)) };
+  }),
+
+  unary(method.listBots, 'read', { ...session, bots: 'read' }, async (call, request, caller) => {
+    const bots = await call.chat.bots.list(caller, request.conversationId);
+    return { bots: bots.map(encodeBot) };
+  }),
+
+  unary(method.removeBot, 'change', session, async (call, request, caller) => {
+    await call.chat.bots.remove(ownerOf(call, caller), request);
+    return {};
+  }),
+
+  unary(method.createBotToken, 'change', session, async (call, request, caller) => {
+    call.limits.botAccess(caller);
+    const { conversationId, name, label, urgentAlerts, urgent } = request;
+    const scope = scopeNames.nameOf(request.scope);
+    const reach = reachNames.nameOf(request.reach);
+    const made = await call.chat.bots.createToken(ownerOf(call, caller), {
+      conversationId,
+      name,
+      label,
+      scope,
+      reach,
+      urgentAlerts,
+      urgent,
+    });
+    const webServers = linkOrigins(call.addresses);
+    const pages = scope === 'read' ? [] : webServers.length > 0 ? webServers : [''];
+    const webhookUrls = pages.map((page) => `${page.replace(/\/$/, '')}${webhookPath}${made.token}`);
+    return { info: encodeToken(made), token: made.token, webhookUrls };
+  }),
+
+  unary(method.revokeBotToken, 'change', session, async (call, request, caller) => {
+    await call.chat.bots.revokeToken(ownerOf(call, caller), request);
+    return {};
+  }),
+
+  unary(method.createHook, 'change', session, async (call, request, caller) => {
+    call.limits.botAccess(caller);
+    const { conversationId, name, url, command, withBots } = request;
+    const events = request.events.flatMap((one) => eventNames.nameOf(one) ?? []);
+    const wish = { conversationId, name, url, events, command, withBots };
+    const { hook, secret } = await call.chat.bots.createHook(ownerOf(call, caller), wish);
+    return { hook: encodeHook(hook), secret };
+  }),
+
+  unary(method.deleteHook, 'change', session, async (call, request, caller) => {
+    await call.chat.bots.deleteHook(ownerOf(call, caller), request);
+    return {};
+  }),
+
+  unary(method.resumeHook, 'change', session, async (call, request, caller) => {
+    await call.chat.bots.resumeHook(ownerOf(call, caller), request);
+    return {};
+  }),
+
+  unary(method.updateBot, 'change', session, async (call, request, caller) => {
+    call.limits.botAccess(caller);
+    return { bot: encodeBot(await call.chat.bots.update(ownerOf(call, caller), request)) };
+  }),
+
+  unary(method.listAvailableBots, 'read', session, async (call, request, caller) => {
+    const bots = await call.chat.bots.listAvailable(ownerOf(call, caller), request.conversationId);
+    return { bots: bots.map(encodeBot) };
+  }),
+
+  unary(method.addBot, 'change', session, async (call, request, caller) => {
+    call.limits.botAccess(caller);
+    return { bot: encodeBot(await call.chat.bots.add(ownerOf(call, caller), request)) };
+  }),
+];
+
+/** The caller, with its address for the audit log. */
+function ownerOf({ address }: RequestContext<Services>, caller: Caller): BotOwner {
+  return { ...caller, address };
+}

@@ -1,0 +1,91 @@
+import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { DrillReach, DrillService } from '../../api/holdfast/v1/drill_pb.js';
+import { methodNames, resultNames } from '../../wire/urgent-timeline.js';
+import { admin, session, sessionUnless } from '../../server/auth/policies.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { Drills } from './create-drills.js';
+
+const { method } = DrillService;
+
+const reaches = {
+  pending: DrillReach.UNSPECIFIED,
+  pushed: DrillReach.PUSHED,
+  noDevice: DrillReach.NO_DEVICE,
+  refused: DrillReach.REFUSED,
+  unreachable: DrillReach.UNREACHABLE,
+  quiet: DrillReach.QUIET,
+};
+
+export const drillRoutes: Routes<{ readonly drills: Drills }> = [
+  unary(
+    method.startDrill,
+    'change',
+    { ...admin, priority: 'ordinary' },
+    async (call, { id, to, email }, actor) => {
+      await call.chat.drills.admin.start(actor, id, to, email);
+      return {};
+    },
+  ),
+
+  unary(
+    method.setDrillSchedule,
+    'change',
+    { ...admin, priority: 'ordinary' },
+    async (call, { schedule }, actor) => {
+      const nextTime = schedule?.nextTime ? timestampMs(schedule.nextTime) : 0;
+      await call.chat.drills.admin.setSchedule(actor, schedule && { ...schedule, nextTime });
+      return {};
+    },
+  ),
+
+  unary(method.listDrills, 'read', { ...admin, priority: 'ordinary' }, async (call, _, actor) => {
+    const { drills, schedule } = await call.chat.drills.admin.list(actor);
+    return {
+      drills: drills.map(({ id, createTime }) => ({ id, createTime: timestampFromMs(createTime) })),
+      ...(schedule && {
+        schedule: {
+          ...schedule,
+          to: [...schedule.to],
+          email: schedule.email === true,
+          nextTime: timestampFromMs(schedule.nextTime),
+        },
+      }),
+    };
+  }),
+
+  unary(
+    method.listDrillResults,
+    'read',
+    { ...admin, priority: 'ordinary' },
+    async (call, { id, pageToken }, actor) => {
+      const page = await call.chat.drills.admin.results(actor, id, pageToken);
+      const results = page.results.map(({ username, reach, answerTime, deliveries }) => ({
+        username,
+        reach: reaches[reach],
+        deliveries: deliveries.map((one) => ({
+          method: methodNames.valueOf(one.method),
+          result: resultNames.valueOf(one.result),
+          count: one.count,
+        })),
+        ...(answerTime !== null && { answerTime: timestampFromMs(answerTime) }),
+      }));
+      return { results, nextPageToken: page.nextPageToken };
+    },
+  ),
+
+  unary(method.getPendingDrill, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
+    const drill = await call.chat.drills.answers.pending(caller);
+    return drill ? { ...drill, pending: true, createTime: timestampFromMs(drill.createTime) } : {};
+  }),
+
+  unary(
+    method.answerDrill,
+    'change',
+    { ...sessionUnless(({ pushToken }) => pushToken !== ''), breakGlass: true },
+    async (call, { pushToken }, caller) => {
+      const { answers } = call.chat.drills;
+      return { answered: await (caller ? answers.answer(caller) : answers.answerWith(pushToken)) };
+    },
+  ),
+];

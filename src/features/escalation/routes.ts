@@ -1,0 +1,42 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
+import { abridgerFor } from '../../chat/message-views/abridged-teams.js';
+import { encodeUrgent } from '../../wire/content.js';
+import { urgentReaches } from '../../wire/urgent.js';
+import { session } from '../../server/auth/policies.js';
+import { decodeSeq } from '../../server/codec/decode.js';
+import { encodeMessage } from '../../server/codec/encode.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { Reachability } from './reachability.js';
+
+const { method } = UrgentService;
+
+export const escalationRoutes: Routes<{ readonly reachability: Reachability }> = [
+  unary(
+    method.getUrgent,
+    'read',
+    { ...session, bots: 'read', breakGlass: true },
+    async (call, request, caller) => {
+      const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
+      const { urgent, nextStepTime, recipients } = await call.chat.reachability.details(caller, target);
+      return {
+        urgent: encodeUrgent(urgent),
+        ...(nextStepTime !== undefined && { nextStepTime: timestampFromMs(nextStepTime) }),
+        recipients: recipients.map(({ acknowledgeTime, reach, ...person }) => ({
+          ...person,
+          ...(acknowledgeTime !== undefined && { acknowledgeTime: timestampFromMs(acknowledgeTime) }),
+          ...(reach && { reach: urgentReaches.valueOf(reach) }),
+        })),
+      };
+    },
+  ),
+
+  unary(method.listPendingUrgent, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
+    const pending = await call.chat.reachability.pending(caller);
+    const abridge = abridgerFor(caller, pending);
+    return {
+      pending: pending.map(({ message, mayRing }) => ({ message: encodeMessage(abridge(message)), mayRing })),
+    };
+  }),
+];

@@ -1,0 +1,87 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
+import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
+import type { ReportedMessageSchema } from '../../api/holdfast/v1/conversation_pb.js';
+import { MessageService } from '../../api/holdfast/v1/message_pb.js';
+import type { ReportedMessage } from '../../chat/context/types.js';
+import { admin, session } from '../../server/auth/policies.js';
+import { decodeSeq } from '../../server/codec/decode.js';
+import { encodeServiceReport } from '../../server/codec/encode-admin.js';
+import { encodeReports } from '../../server/codec/encode-group.js';
+import { encodeMessage } from '../../server/codec/encode.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { Moderation } from './moderation.js';
+import type { Reports } from './reports.js';
+import type { ServiceReports } from './service-reports.js';
+
+type Services = {
+  readonly moderation: Moderation;
+  readonly reports: Reports;
+  readonly serviceReports: ServiceReports;
+};
+
+export const moderationRoutes: Routes<Services> = [
+  unary(AdminService.method.eraseMessages, 'change', admin, async (call, request, actor) => {
+    const { conversationId, seqs } = request;
+    const wanted = { conversationId, seqs: seqs.map(decodeSeq) };
+    await call.chat.moderation.erase(actor, wanted);
+    return {};
+  }),
+
+  unary(AdminService.method.listServiceReports, 'read', admin, async (call, request, actor) => {
+    const { items, nextPageToken } = await call.chat.serviceReports.list(actor, request);
+    return { reports: items.map(encodeServiceReport), nextPageToken };
+  }),
+
+  unary(
+    AdminService.method.dismissServiceReport,
+    'change',
+    admin,
+    async (call, { conversationId, seq }, actor) => {
+      await call.chat.serviceReports.dismiss(actor, { conversationId, seq: decodeSeq(seq) });
+      return {};
+    },
+  ),
+
+  unary(
+    ConversationService.method.listReports,
+    'read',
+    { ...session, bots: 'manage' },
+    async (call, request, caller) => {
+      const { items, nextPageToken } = await call.chat.reports.list(caller, request);
+      return { reports: items.map(encodeReported), nextPageToken };
+    },
+  ),
+
+  unary(
+    ConversationService.method.dismissReport,
+    'change',
+    { ...session, bots: 'manage' },
+    async (call, { conversationId, seq }, caller) => {
+      await call.chat.reports.dismiss(caller, { conversationId, seq: decodeSeq(seq) });
+      return {};
+    },
+  ),
+
+  unary(
+    MessageService.method.reportMessage,
+    'change',
+    { ...session, bots: 'write', breakGlass: true },
+    async (call, request, caller) => {
+      const { conversationId, seq, reason } = request;
+      await call.chat.reports.report(caller, { conversationId, seq: decodeSeq(seq), reason });
+      return {};
+    },
+  ),
+];
+
+function encodeReported({
+  message,
+  reports,
+}: ReportedMessage): MessageInitShape<typeof ReportedMessageSchema> {
+  return {
+    message: encodeMessage(message),
+    reports: encodeReports(reports),
+  };
+}

@@ -1,0 +1,42 @@
+import { timestampFromMs, timestampMs } from '@bufbuild/protobuf/wkt';
+import { ReminderService } from '../../api/holdfast/v1/reminder_pb.js';
+import { abridgerFor } from '../../chat/message-views/abridged-teams.js';
+import { session } from '../../server/auth/policies.js';
+import { decodeSeq } from '../../server/codec/decode.js';
+import { encodeMessage } from '../../server/codec/encode.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { Reminders } from './reminders.js';
+
+const { method } = ReminderService;
+
+export const reminderRoutes: Routes<{ readonly reminders: Reminders }> = [
+  unary(method.setReminder, 'change', { ...session, breakGlass: true }, async (call, request, caller) => {
+    // Each request leaves a timer, so it counts as a short message.
+    call.limits.send(caller, 0);
+    await call.chat.reminders.set(caller, {
+      conversationId: request.conversationId,
+      seq: decodeSeq(request.seq),
+      remindTime: request.remindTime ? timestampMs(request.remindTime) : 0,
+    });
+    return {};
+  }),
+
+  unary(method.listReminders, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
+    const all = await call.chat.reminders.list(caller);
+    const abridge = abridgerFor(caller, all);
+    const reminders = all.map(({ conversationId, seq, remindTime, due, message }) => ({
+      conversationId,
+      seq: BigInt(seq),
+      remindTime: timestampFromMs(remindTime),
+      due,
+      ...(message && { message: encodeMessage(abridge(message)) }),
+    }));
+    return { reminders };
+  }),
+
+  unary(method.removeReminder, 'change', { ...session, breakGlass: true }, async (call, request, caller) => {
+    const target = { conversationId: request.conversationId, seq: decodeSeq(request.seq) };
+    return { removed: await call.chat.reminders.remove(caller, target) };
+  }),
+];

@@ -1,0 +1,32 @@
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
+import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
+import { admin } from '../../server/auth/policies.js';
+import { decodeHoldSubject } from '../../server/codec/decode-admin.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { LegalHolds } from './legal-holds.js';
+
+const { method } = AdminService;
+
+export const retentionRoutes: Routes<{ readonly holds: LegalHolds }> = [
+  unary(method.setLegalHold, 'long', admin, async (call, request, actor) => {
+    const { holds } = call.chat;
+    const subject = decodeHoldSubject(request.subject);
+    return { changed: await (request.held ? holds.begin(actor, subject) : holds.end(actor, subject)) };
+  }),
+
+  unary(method.listLegalHolds, 'read', admin, async (call, _, actor) => {
+    const holds = await call.chat.holds.list(actor);
+    return {
+      holds: holds.map(({ kind, id, name, createTime }) => ({
+        ...{ id, name, isGroup: kind === 'group', createTime: timestampFromMs(createTime) },
+      })),
+    };
+  }),
+
+  unary(method.setGroupRetention, 'change', admin, async (call, request, actor) => {
+    const group = decodeHoldSubject(request.group);
+    await call.chat.holds.setRetention(actor, group, request.retentionDays);
+    return {};
+  }),
+];

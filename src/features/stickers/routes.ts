@@ -1,0 +1,25 @@
+import { StickerService } from '../../api/holdfast/v1/sticker_pb.js';
+import { session } from '../../server/auth/policies.js';
+import { decodePlace, encodeFile } from '../../server/codec/encode-files.js';
+import { unary } from '../../server/rpc/route.js';
+import type { Routes } from '../../server/rpc/route.js';
+import type { Stickers } from './stickers.js';
+
+const { method } = StickerService;
+
+export const stickerRoutes: Routes<{ readonly stickers: Stickers }> = [
+  unary(method.addSticker, 'change', session, async (call, request, caller) => {
+    const { file, added } = await call.chat.stickers.add(caller, decodePlace(request.place));
+    return { file: encodeFile(file), added };
+  }),
+
+  unary(method.listStickers, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
+    const files = await call.limits.list(caller.accountId, async () => call.chat.stickers.list(caller));
+    return { files: files.map(encodeFile) };
+  }),
+
+  unary(method.removeSticker, 'change', session, async (call, request, caller) => {
+    await call.chat.stickers.remove(caller, request.stickerId);
+    return {};
+  }),
+];

@@ -1,3 +1,5 @@
+import type { FeatureReason } from '../chat/errors/chat-error.js';
+import { defineReasons, reasons } from '../chat/errors/chat-error.js';
 import { packTables } from '../chat/packs/pack-tables.js';
 import type { AnyTable } from '../chat/tables/table.js';
 import { tables } from '../chat/tables/tables.js';
@@ -19,3 +21,9 @@ export const allTables: readonly AnyTable[] = [
   packTables,
   ...features.map((feature) => feature.tables ?? {}),
 ].flatMap((some) => Object.values<AnyTable>(some));
+
+/** Every reason for a refusal, as docs/api/errors.md lists them. */
+export const allReasons: readonly FeatureReason[] = [
+  ...Object.values(defineReasons(reasons)),
+  ...features.flatMap((feature) => Object.values(feature.reasons ?? {})),
+];

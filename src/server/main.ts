@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { format } from 'node:util';
 import type { Logger } from 'pino';
-import { ChatError } from '../chat/errors/chat-error.js';
+import { isRefusal } from '../chat/errors/chat-error.js';
 import { PkiFolder } from '../cluster/certs/pki-folder.js';
 import { checkDataLayout, refuseInterruptedRecovery } from '../cluster/etcd-supervisor/data-layout.js';
 import type { DataLayout } from '../cluster/etcd-supervisor/data-layout.js';
@@ -169,7 +169,7 @@ async function offerOwnership(
     const code = await server.chat.invitations.offerOwnership();
     return code && pageLink(server, 'signup', code);
   } catch (error) {
-    if (error instanceof ChatError && error.reason === 'UPGRADE_UNFINISHED') return later;
+    if (isRefusal(error, 'UPGRADE_UNFINISHED')) return later;
     logger.warn({ err: error }, 'the link for the first owner cannot be created now');
     return undefined;
   }

@@ -1,10 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { reasons } from '../../src/chat/errors/chat-error.js';
+import { allReasons } from '../../src/features/features.js';
 
 it('docs/api/errors.md lists every reason with its status and sentence, and no other', async () => {
   const page = await readFile(new URL('../../docs/api/errors.md', import.meta.url), 'utf8');
   const rows = [...page.matchAll(/^\| `([A-Z_]+)` +\| `([A-Z_]+)` +\| (.*?) +\|$/gm)];
   const documented = rows.map(([, reason, status, sentence]) => [reason, status, sentence]);
-  expect(documented).toEqual(Object.entries(reasons).map(([reason, row]) => [reason, ...row]));
+  expect(documented).toEqual(allReasons.map(({ name, code, sentence }) => [name, code, sentence]));
+  expect(new Set(allReasons.map(({ name }) => name)).size).toBe(allReasons.length);
 });

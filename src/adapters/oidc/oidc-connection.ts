@@ -8,6 +8,7 @@ import type {
   TokenCheck,
 } from '../../features/single-sign-on/identities/sign-in-provider.js';
 import { namesTeams } from '../../features/single-sign-on/identities/team-sync.js';
+import { signOnReasons } from '../../features/single-sign-on/reasons.js';
 import { describePerson, hasTooMany } from './claims.js';
 import type { Claims } from './claims.js';
 import type { OidcSettings } from './oidc-settings.js';
@@ -100,7 +101,7 @@ export class OidcConnection {
   ): Promise<ExternalPerson> {
     const { clientId, usernameClaim: username, groupsClaim: groups, missingGroups } = this.settings;
     const claims = tokens.claims();
-    if (!claims || tokens.id_token === undefined) throw new ChatError('SIGN_IN_FAILED');
+    if (!claims || tokens.id_token === undefined) throw new ChatError(signOnReasons.SIGN_IN_FAILED);
     // The library trusts the connection instead.
     await this.keys.verify(tokens.id_token, { audience: clientId, clockTolerance }, true);
     const { iss: issuer, sub: subject, sid } = claims;
@@ -213,7 +214,7 @@ function readLogout(claims: Claims): LogoutNotice {
     'http://schemas.openid.net/event/backchannel-logout' in events;
   const isAbout = typeof sub === 'string' || typeof sid === 'string';
   if (!isLogout || !isAbout || typeof jti !== 'string' || typeof iat !== 'number' || nonce !== undefined)
-    throw new ChatError('SIGN_IN_FAILED');
+    throw new ChatError(signOnReasons.SIGN_IN_FAILED);
   return {
     issuer: String(iss),
     subject: typeof sub === 'string' ? sub : undefined,

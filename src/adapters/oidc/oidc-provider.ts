@@ -7,6 +7,7 @@ import type {
   SignInProvider,
   TokenCheck,
 } from '../../features/single-sign-on/identities/sign-in-provider.js';
+import { signOnReasons } from '../../features/single-sign-on/reasons.js';
 import { boundedFetch, outageIn } from './bounded-fetch.js';
 import type { OidcConnection } from './oidc-connection.js';
 import type { OidcSettings } from './oidc-settings.js';
@@ -122,14 +123,14 @@ export class OidcProvider implements SignInProvider {
       const { isDenial } = await import('./oidc-connection.js');
       if (outageIn(cause)) {
         this.health.note('down', cause);
-        throw new ChatError('SIGN_IN_PROVIDER_DOWN', { cause });
+        throw new ChatError(signOnReasons.SIGN_IN_PROVIDER_DOWN, { cause });
       }
       if (isDenial(cause)) {
         this.health.note('denied');
-        throw new ChatError('SIGN_IN_DENIED', { cause });
+        throw new ChatError(signOnReasons.SIGN_IN_DENIED, { cause });
       }
       this.health.note('failed', cause);
-      throw new ChatError('SIGN_IN_FAILED', { cause });
+      throw new ChatError(signOnReasons.SIGN_IN_FAILED, { cause });
     }
   }
 

@@ -4,6 +4,7 @@ import { LRUCache } from 'lru-cache';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { PreviewPixels } from '../../features/files/files.js';
 import type { Examined, Pictures } from '../../features/files/pictures.js';
+import { fileReasons } from '../../features/files/reasons.js';
 import { findHeif } from '../../platform/tools/provide-heif.js';
 import type { ReadContent } from '../../storage/blobs/read-content.js';
 import { ByteSource } from './byte-source.js';
@@ -82,7 +83,7 @@ export class FilePictures implements Pictures {
     const changes = new Changes(source);
     const found = await cleanContent(kind, source, changes);
     const isPicture = kind.format !== undefined || (kind.type.startsWith('image/') && !bare.has(kind.type));
-    if (!found && isPicture && !keepDetails) throw new ChatError('PICTURE_UNREADABLE');
+    if (!found && isPicture && !keepDetails) throw new ChatError(fileReasons.PICTURE_UNREADABLE);
     const { type = kind.type, width, height } = found ?? { width: 0, height: 0 };
     const cleaned = found && !keepDetails ? changes.apply(read) : undefined;
     const preview = width * height > 0 && width * height <= maxPixels && size <= maxBytes;

@@ -1,6 +1,6 @@
 import { hasAnythingUnread } from '../../model/unread.js';
 import type { Caller, Conversation } from '../context/types.js';
-import { ChatError } from '../errors/chat-error.js';
+import { isRefusal } from '../errors/chat-error.js';
 import { conversationPages } from './conversation-pages.js';
 import type { Conversations } from './conversations.js';
 
@@ -20,7 +20,7 @@ export async function markAllRead(
       await conversations.markRead(caller, { conversationId: id, seq: headSeq, markVersion });
     } catch (error) {
       // The caller may have left the group meanwhile.
-      if (!(error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND')) throw error;
+      if (!isRefusal(error, 'CONVERSATION_NOT_FOUND')) throw error;
     }
   };
   for (let at = 0; at < unread.length; at += batchSize)

@@ -1,18 +1,13 @@
 import { urgentReasons } from './urgent-reasons.js';
 import { botReasons } from './bot-reasons.js';
-import { callReasons } from './call-reasons.js';
 import { changeReasons } from './change-reasons.js';
 import { exchangeReasons } from './exchange-reasons.js';
 import { fileReasons } from './file-reasons.js';
 import { groupReasons } from './group-reasons.js';
-import { importReasons } from './import-reasons.js';
 import { interactionReasons } from './interaction-reasons.js';
 import { mailReasons } from './mail-reasons.js';
 import { profileReasons } from './profile-reasons.js';
-import { pushReasons } from './push-reasons.js';
-import { quietReasons } from './quiet-reasons.js';
 import { scheduledReasons } from './scheduled-reasons.js';
-import { searchReasons } from './search-reasons.js';
 import { secondFactorReasons } from './second-factor-reasons.js';
 import { serviceReasons } from './service-reasons.js';
 import { signInReasons } from './sign-in-reasons.js';
@@ -123,7 +118,6 @@ export const reasons = {
     'You are not in this conversation, or not any more: choose one from your list.',
   ],
   MESSAGE_NOT_FOUND: ['NOT_FOUND', 'There is no message with this sequence number that you can see.'],
-  USERNAME_TAKEN: ['ALREADY_EXISTS', 'This username is taken: choose another one.'],
   NOT_THE_SENDER: ['PERMISSION_DENIED', 'Only the sender of a message can delete it for everyone.'],
   PASSWORD_WRONG: ['PERMISSION_DENIED', 'The password is wrong: nothing was changed.'],
   CREDENTIALS_WRONG: ['UNAUTHENTICATED', 'The username or the password is wrong.'],
@@ -139,39 +133,6 @@ export const reasons = {
   BLOCKED_YOURSELF: ['FAILED_PRECONDITION', "This is your own username: give another person's."],
   KEYWORD_INVALID: ['INVALID_ARGUMENT', 'A keyword has 1 to 64 characters in one line: choose another one.'],
   KEYWORDS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have at most 50 keywords: remove one first.'],
-  FILE_KIND_INVALID: [
-    'INVALID_ARGUMENT',
-    'This file is not a valid sticker or voice message: send it as an ordinary file.',
-  ],
-  STICKERS_TOO_MANY: ['FAILED_PRECONDITION', 'You can have at most 500 stickers: remove some of them first.'],
-  EMOJI_NAME_INVALID: [
-    'INVALID_ARGUMENT',
-    'Name the emoji with 1 to 64 of these characters: a-z, 0-9, _, + and -.',
-  ],
-  EMOJI_NAME_TAKEN: ['ALREADY_EXISTS', 'An emoji has this name already: choose another name.'],
-  EMOJI_PICTURE_INVALID: [
-    'INVALID_ARGUMENT',
-    'Choose a PNG, GIF, JPEG or WebP picture of up to 1 MB and 2048 pixels a side.',
-  ],
-  EMOJI_TOO_MANY: [
-    'FAILED_PRECONDITION',
-    'The service can have at most 10000 emoji: remove some of them first.',
-  ],
-  REMINDERS_TOO_MANY: [
-    'FAILED_PRECONDITION',
-    'You can have at most 100 reminders: remove some of them first.',
-  ],
-  FOLDER_NAME_INVALID: [
-    'INVALID_ARGUMENT',
-    'The name of a folder has 1 to 64 characters in one line: choose another one.',
-  ],
-  FOLDER_NAME_TAKEN: ['ALREADY_EXISTS', 'You already have a folder with this name: choose another one.'],
-  FOLDER_NOT_FOUND: ['NOT_FOUND', 'You have no such folder: choose one from your list.'],
-  FOLDERS_FULL: [
-    'FAILED_PRECONDITION',
-    'You can have at most 50 folders with 1,000 conversations in all: remove some first.',
-  ],
-  SAVED_TOO_MANY: ['FAILED_PRECONDITION', 'You can save at most 1,000 messages: remove some of them first.'],
   BLOCKS_TOO_MANY: ['FAILED_PRECONDITION', 'You can block at most 1,000 people: unblock somebody first.'],
   LOGIN_DELAYED: [
     'RESOURCE_EXHAUSTED',
@@ -236,10 +197,6 @@ export const reasons = {
     'FAILED_PRECONDITION',
     'Another node answers at this address: check "peers" and the names in it.',
   ],
-  DATE_DIFFERS: [
-    'FAILED_PRECONDITION',
-    "The server's clock shows another date: check the date, or set that clock.",
-  ],
   SHUTTING_DOWN: ['UNAVAILABLE', 'The server is stopping: connect again, or to another server.'],
   INTERNAL: ['INTERNAL', 'The server failed; its log has the details.'],
   ...groupReasons,
@@ -251,28 +208,37 @@ export const reasons = {
   ...changeReasons,
   ...fileReasons,
   ...serviceReasons,
-  ...searchReasons,
-  ...pushReasons,
   ...mailReasons,
   ...signInReasons,
-  ...quietReasons,
-  ...importReasons,
   ...secondFactorReasons,
   ...botReasons,
   ...scheduledReasons,
-  ...callReasons,
   ...exchangeReasons,
-  LINK_PREVIEWS_OFF: [
-    'FAILED_PRECONDITION',
-    'Previews of links are turned off on this service: ask its operator.',
-  ],
 } as const satisfies Record<string, readonly [StatusCode, string]>;
 
 export type Reason = keyof typeof reasons;
 
-/** A refusal: the only kind of error that `src/chat` throws on purpose. */
+/** A reason that only a feature has. */
+export type FeatureReason<Name extends string = string> = {
+  readonly name: Name;
+  readonly code: StatusCode;
+  readonly sentence: string;
+};
+
+/** The same as `reasons`, for a feature. Its descriptor lists the result, so that the manual has them. */
+export function defineReasons<Name extends string>(
+  given: Record<Name, readonly [StatusCode, string]>,
+): { readonly [N in Name]: FeatureReason<N> } {
+  const entries = Object.entries<readonly [StatusCode, string]>(given);
+  return Object.fromEntries(entries.map(([name, [code, sentence]]) => [name, { name, code, sentence }])) as {
+    [N in Name]: FeatureReason<N>;
+  };
+}
+
+/** A refusal: the only kind of error that the core and the features throw on purpose. */
 export class ChatError extends Error {
   override readonly name = 'ChatError';
+  readonly reason: string;
   readonly code: StatusCode;
   /** Milliseconds to wait before a retry; undefined: no recommendation. */
   readonly retryDelay: number | undefined;
@@ -280,18 +246,31 @@ export class ChatError extends Error {
   readonly metadata: Record<string, string> | undefined;
 
   constructor(
-    readonly reason: Reason,
+    reason: Reason | FeatureReason,
     /**
      * `about`: put before the message; tells which of several inputs the error concerns, such as a username.
      */
     options: { cause?: unknown; retryDelay?: number; about?: string; metadata?: Record<string, string> } = {},
   ) {
-    const [code, sentence] = reasons[reason];
+    const [code, sentence] = typeof reason === 'string' ? reasons[reason] : [reason.code, reason.sentence];
     const { about } = options;
     const message = about === undefined ? sentence : `${about}: ${sentence}`;
     super(message, 'cause' in options ? { cause: options.cause } : undefined);
+    this.reason = nameOf(reason);
     this.code = code;
     this.retryDelay = options.retryDelay;
     this.metadata = options.metadata;
   }
+}
+
+/** Whether the error is a refusal for one of these reasons. */
+export function isRefusal(
+  error: unknown,
+  ...wanted: readonly (Reason | FeatureReason)[]
+): error is ChatError {
+  return error instanceof ChatError && wanted.some((reason) => nameOf(reason) === error.reason);
+}
+
+function nameOf(reason: Reason | FeatureReason): string {
+  return typeof reason === 'string' ? reason : reason.name;
 }

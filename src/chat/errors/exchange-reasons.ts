@@ -1,6 +1,5 @@
 /** Reasons for refusals that concern StreamService.Exchange. See `reasons` in chat-error.ts. */
 export const exchangeReasons = {
-  REQUEST_CANCELLED: ['CANCELLED', 'The request was cancelled: a change may have been made all the same.'],
   REQUEST_TIMED_OUT: [
     'DEADLINE_EXCEEDED',
     'The request took too long: a change may have been made all the same.',

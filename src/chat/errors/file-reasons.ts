@@ -4,27 +4,6 @@ export const fileReasons = {
     'NOT_FOUND',
     'There is no such file that you can see. It may have been deleted, or never sent within a day.',
   ],
-  FILE_TOO_LARGE: ['INVALID_ARGUMENT', 'The file is larger than this service accepts: send it in parts.'],
-  CLIENT_FILE_ID_MISSING: [
-    'INVALID_ARGUMENT',
-    'Give a client_file_id. Use a new one for each file, and the same one to continue an upload.',
-  ],
-  CLIENT_FILE_ID_INVALID: [
-    'INVALID_ARGUMENT',
-    'A client_file_id consists of 1 to 64 visible ASCII characters.',
-  ],
-  CLIENT_FILE_ID_REUSED: [
-    'ALREADY_EXISTS',
-    'This client_file_id was already used for a file of another size: use a new one.',
-  ],
-  FILE_OFFSET_WRONG: [
-    'FAILED_PRECONDITION',
-    'The servers have less of this file than the offset says: continue from its stored_bytes.',
-  ],
-  FILE_LENGTH_WRONG: [
-    'INVALID_ARGUMENT',
-    'There are more bytes than the size of the file: create it again with the right size.',
-  ],
   FILE_INCOMPLETE: [
     'FAILED_PRECONDITION',
     'This file is not complete yet: continue its upload from its stored_bytes.',
@@ -46,10 +25,6 @@ export const fileReasons = {
   UPLOAD_SLOW: [
     'RESOURCE_EXHAUSTED',
     'This upload is too slow to be completed within a day: continue it over a faster connection.',
-  ],
-  PICTURE_UNREADABLE: [
-    'INVALID_ARGUMENT',
-    'Private details cannot be removed from this picture, because of its format, its size or damage: send it as it is, with keep_details.',
   ],
   PREVIEW_NOT_FOUND: ['NOT_FOUND', 'There is no smaller picture of this file: download the file itself.'],
   FILE_LINK_ENDED: ['PERMISSION_DENIED', 'This link has ended: open the file again.'],

@@ -43,11 +43,6 @@ export const groupReasons = {
     'FAILED_PRECONDITION',
     'Only open groups can be read before joining: open the group first.',
   ],
-  GROUP_HAS_OWNER: ['FAILED_PRECONDITION', 'This group has an owner: ask them to change roles.'],
-  OWNER_INELIGIBLE: [
-    'FAILED_PRECONDITION',
-    'Only an active member of the service can become the owner: choose somebody else.',
-  ],
   MEMBER_NOT_FOUND: ['NOT_FOUND', 'The group has no member with this username: check the spelling.'],
   ESCALATION_POLICY_INVALID: [
     'INVALID_ARGUMENT',
@@ -91,20 +86,6 @@ export const groupReasons = {
     'FAILED_PRECONDITION',
     'Messages about changes in the group cannot be deleted for everyone.',
   ],
-  EVENT_NOT_REPORTABLE: [
-    'FAILED_PRECONDITION',
-    'This message was not written by a person, so it cannot be reported.',
-  ],
-  OWN_MESSAGE_REPORTED: [
-    'FAILED_PRECONDITION',
-    'This is your own message: delete it instead of reporting it.',
-  ],
-  REPORTS_IN_GROUPS_ONLY: [
-    'FAILED_PRECONDITION',
-    'A conversation between two people has no moderators: block the person instead.',
-  ],
-  REPORT_REASON_TOO_LONG: ['INVALID_ARGUMENT', 'A reason has at most 500 characters: choose a shorter one.'],
-  REPORT_REASON_INVALID: ['INVALID_ARGUMENT', 'A reason is plain text: remove control characters.'],
   REPORTS_TOO_MANY: [
     'RESOURCE_EXHAUSTED',
     'Too many reports are open: wait until some of them have been handled.',

@@ -6,7 +6,4 @@ export const teamReasons = {
     'Give the team a name like a username that does not end in a dot or hyphen and is not all, here, channel or everyone.',
   ],
   TEAM_NAME_TAKEN: ['ALREADY_EXISTS', 'A team or an account has this name: choose another one.'],
-  TEAM_FULL: ['FAILED_PRECONDITION', 'A team can have at most 500 members: remove some of them first.'],
-  TEAMS_TOO_MANY: ['FAILED_PRECONDITION', 'There can be at most 200 teams: delete one first.'],
-  TEAM_CHANGE_MISSING: ['INVALID_ARGUMENT', 'Say whether to add, remove or set the members.'],
 } as const;

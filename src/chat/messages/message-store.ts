@@ -10,7 +10,7 @@ import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { checkConversationId, isGroupId } from '../context/ids.js';
 import type { Caller, Message, Page } from '../context/types.js';
-import { ChatError } from '../errors/chat-error.js';
+import { ChatError, isRefusal } from '../errors/chat-error.js';
 import { BucketFailure } from '../errors/unreadable-pack.js';
 import type { Reason } from '../errors/chat-error.js';
 import { previewFor } from '../membership/access.js';
@@ -101,7 +101,7 @@ export class MessageStore implements Messages {
     try {
       return await this.sendOnce(caller, request, resolved);
     } catch (error) {
-      const gone = error instanceof ChatError && staleNameReasons.includes(error.reason);
+      const gone = isRefusal(error, ...staleNameReasons);
       if (!gone || !target || !('username' in target)) throw error;
       // The name may belong to a new account by now.
       this.directory.forget(caller, target.username);
@@ -214,8 +214,7 @@ export class MessageStore implements Messages {
         return { text, files: await this.attachments.attach(caller, target, fileIds) };
       } catch (error) {
         // The message may have been sent and deleted since, and its files with it.
-        if (error instanceof ChatError && error.reason === 'FILE_NOT_FOUND')
-          return { text, unavailable: error };
+        if (isRefusal(error, 'FILE_NOT_FOUND')) return { text, unavailable: error };
         throw error;
       }
     }

@@ -2,7 +2,7 @@ import { withLocalReads } from '../../storage/kv/read-barrier.js';
 import { RateLimit } from '../concurrency/rate-limit.js';
 import type { Rate } from '../concurrency/rate-limit.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { ChatError } from '../errors/chat-error.js';
+import { isRefusal } from '../errors/chat-error.js';
 import type { AuditNote, ServiceStore } from './service-store.js';
 
 /** Milliseconds for which sign-ins are collected before they are written. */
@@ -93,7 +93,7 @@ export class SignInLog {
       );
     } catch (error) {
       // The store's schema does not support the audit log yet.
-      if (error instanceof ChatError && error.reason === 'UPGRADE_UNFINISHED') return;
+      if (isRefusal(error, 'UPGRADE_UNFINISHED')) return;
       this.context.logger.warn(
         { err: error, entries: entries.length },
         'sign-ins are missing in the audit log',

@@ -1,7 +1,7 @@
 import type { Change } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Caller, EventBody } from '../context/types.js';
-import { ChatError } from '../errors/chat-error.js';
+import { isRefusal } from '../errors/chat-error.js';
 import type { ListenerAccess } from '../membership/access.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import { membersIn } from '../message-log/member-lookup.js';
@@ -77,7 +77,7 @@ export class ThreadEvents {
         return thread && { type: 'threadChanged', thread, news };
       });
     } catch (error) {
-      if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return undefined;
+      if (isRefusal(error, 'CONVERSATION_NOT_FOUND')) return undefined;
       throw error;
     }
   }

@@ -7,7 +7,7 @@ import type { LogKind } from '../commits/messages/log-kind.js';
 import type { LogOperation } from '../commits/messages/message-operations.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { Message, TimeLimit } from '../context/types.js';
-import { ChatError } from '../errors/chat-error.js';
+import { isRefusal } from '../errors/chat-error.js';
 import type { Writer } from '../people/usernames.js';
 import type { LegalHoldList } from '../service/legal-hold-list.js';
 import type { ReplicaReader } from '../store-access/replica-reader.js';
@@ -118,7 +118,7 @@ export class ConversationWriter<State extends LogState = LogState, Own extends Q
       try {
         return await this.submit<readonly number[]>({ type: 'delete', sender, seqs, kept: [...kept] });
       } catch (error) {
-        const isTooLarge = error instanceof ChatError && error.reason === 'DELETION_TOO_LARGE';
+        const isTooLarge = isRefusal(error, 'DELETION_TOO_LARGE');
         // The service's own deletions need not be made at once.
         if (isTooLarge && !sender && seqs.length > 1) {
           const [first = [], second = []] = halves(seqs);

@@ -1,6 +1,6 @@
 import { observeRevision, resetBarrier } from '../../storage/kv/read-barrier.js';
 import type { ChatContext } from '../context/chat-context.js';
-import { ChatError } from '../errors/chat-error.js';
+import { isRefusal } from '../errors/chat-error.js';
 import type { ReplicaReader } from '../store-access/replica-reader.js';
 import type { Queued } from './commit-queue.js';
 import { isUrgent } from './is-urgent.js';
@@ -21,7 +21,7 @@ export class WriterUsage {
     try {
       return await action();
     } catch (error) {
-      if (error instanceof ChatError && error.reason === 'OUTCOME_UNKNOWN') resetBarrier();
+      if (isRefusal(error, 'OUTCOME_UNKNOWN')) resetBarrier();
       throw error;
     } finally {
       observeRevision(this.replica.revision);

@@ -26,7 +26,9 @@ import type { PasswordRule } from '../single-sign-on/identities/password-rule.js
 import { importedSince, requireWhole, unfinished } from '../../chat/store-access/import-state.js';
 import { accountRange } from '../../chat/tables/key-ranges.js';
 import type { UnfinishedTasks } from '../../chat/tasks/unfinished-tasks.js';
+import { adminReasons } from '../admin/reasons.js';
 import type { Accounts } from './accounts.js';
+import { accountReasons } from './reasons.js';
 import type { TaskSteps } from './task-steps.js';
 
 export class AccountStore implements Accounts {
@@ -58,7 +60,7 @@ export class AccountStore implements Accounts {
     const reads = [{ key }, { key: tables.settings.key() }, { key: tables.setup.key() }];
     const [accounts, settings, setup] = (await store.read(reads)).results;
     requireOpen(settings?.[0]);
-    if (accounts?.[0]) throw new ChatError('USERNAME_TAKEN');
+    if (accounts?.[0]) throw new ChatError(adminReasons.USERNAME_TAKEN);
     // Check the password after the name: people can see for themselves that a password is short, but not that
     // a name is taken.
     validateNewPassword(password);
@@ -95,7 +97,7 @@ export class AccountStore implements Accounts {
       store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key: profileKey }] });
     if (!created.ok) {
       await removeProfile();
-      throw new ChatError('USERNAME_TAKEN');
+      throw new ChatError(adminReasons.USERNAME_TAKEN);
     }
     try {
       // An import writes its marker and then checks that the store is empty. This code writes the account and
@@ -117,7 +119,7 @@ export class AccountStore implements Accounts {
     const id = newAccountId(this.context.random);
     const createTime = this.context.now();
     await this.decisions.place(username, { adds: true }, (_, account) => {
-      if (account) throw new ChatError('USERNAME_TAKEN');
+      if (account) throw new ChatError(adminReasons.USERNAME_TAKEN);
       return {
         ...noOrder,
         kind: 'create',
@@ -201,7 +203,7 @@ export class AccountStore implements Accounts {
     await this.sessions.secondFactor.requireProof(caller);
     await this.passwordRule.require(accountId);
     const before = await callerAccount(store, accountId);
-    if (before.account.record.passwordHash !== '') throw new ChatError('PASSWORD_EXISTS');
+    if (before.account.record.passwordHash !== '') throw new ChatError(accountReasons.PASSWORD_EXISTS);
     const passwordHash = await hasher.hash(password);
     const key = tables.account.key(before.folded);
     const { revision, record } = before.account;

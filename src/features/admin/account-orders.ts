@@ -17,6 +17,7 @@ import type { Stored } from '../../chat/store-access/optimistic.js';
 import type { UnfinishedTasks } from '../../chat/tasks/unfinished-tasks.js';
 import { WorkReconciler } from '../../chat/tasks/work-reconciler.js';
 import type { WorkReconcilerOptions } from '../../chat/tasks/work-reconciler.js';
+import { adminReasons } from './reasons.js';
 
 type Order = Stored<OrderRecord>;
 
@@ -88,7 +89,7 @@ export class AccountOrders {
       this.left.resumeSoon(folded);
       throw new ChatError('OUTCOME_UNKNOWN', { cause });
     }
-    if (!done && isOwn) throw new ChatError('USERNAME_TAKEN');
+    if (!done && isOwn) throw new ChatError(adminReasons.USERNAME_TAKEN);
   }
 
   /** Returns false if an account could not be created because its name was taken. */

@@ -7,7 +7,6 @@ import { encodeManagedAccount } from '../../server/codec/encode-admin.js';
 import { pageLink } from '../../server/http/page-link.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { ServiceReports } from '../moderation/service-reports.js';
 import type { Administration } from './administration.js';
 import type { PasswordResets } from './password-resets.js';
 import { isStaffRole } from './staff-role.js';
@@ -15,7 +14,6 @@ import { isStaffRole } from './staff-role.js';
 type Services = {
   readonly administration: Administration;
   readonly resets: PasswordResets;
-  readonly serviceReports: ServiceReports;
 };
 
 export const adminAccountRoutes: Routes<Services> = [
@@ -26,22 +24,6 @@ export const adminAccountRoutes: Routes<Services> = [
     if (!validateOnly) await resets.use(code, newPassword, call.address);
     return { username, first };
   }),
-
-  // Answers everybody who is signed in.
-  unary(
-    AdminService.method.getServiceRole,
-    'read',
-    { ...admin, breakGlass: true },
-    async (call, _, actor) => {
-      const { administration, serviceReports } = call.chat;
-      const role = actor.kind === 'operator' ? 'owner' : await administration.roleOf(actor.accountId);
-      const decides = role === 'owner' || role === 'administrator';
-      return {
-        role: serviceRoles.valueOf(role),
-        openReports: decides ? await serviceReports.count() : 0,
-      };
-    },
-  ),
 
   unary(
     AdminService.method.setServiceRole,

@@ -30,6 +30,7 @@ import { accountRange } from '../../chat/tables/key-ranges.js';
 import type { AccountDecisions } from './account-decisions.js';
 import { noOrder, orderFor } from './account-orders.js';
 import type { Administration, NewAccount } from './administration.js';
+import { adminReasons } from './reasons.js';
 
 type Subject = { readonly username: string };
 
@@ -56,7 +57,7 @@ export class AdminStore implements Administration {
     actor: Actor,
     { username, role }: Subject & { readonly role: ServiceRole | undefined },
   ): Promise<ManagedAccount> {
-    if (!role) throw new ChatError('SERVICE_ROLE_MISSING');
+    if (!role) throw new ChatError(adminReasons.SERVICE_ROLE_MISSING);
     const runs = role === 'owner' || role === 'administrator';
     await this.decisions.about(actor, username, (draft, account) => {
       const { id, username: name, state } = account;
@@ -133,7 +134,7 @@ export class AdminStore implements Administration {
     const staff = Staff.from(results[0]?.[0]);
     if (role === 'owner' || role === 'administrator') staff.requireOwner(actor);
     else staff.requireAdministrator(actor);
-    if (await this.row(username)) throw new ChatError('USERNAME_TAKEN');
+    if (await this.row(username)) throw new ChatError(adminReasons.USERNAME_TAKEN);
   }
 
   async create(actor: Actor, request: NewAccount): Promise<ManagedAccount> {
@@ -149,7 +150,7 @@ export class AdminStore implements Administration {
     };
     await this.decisions.place(username, { adds: true }, (draft, account) => {
       draft.staff.requireAdministrator(actor);
-      if (account) throw new ChatError('USERNAME_TAKEN');
+      if (account) throw new ChatError(adminReasons.USERNAME_TAKEN);
       draft.log(actor, {
         ...{ action: 'account.create', subjectId: order.accountId, subject: username, after: order.role },
       });
@@ -236,7 +237,7 @@ export class AdminStore implements Administration {
     const isFree = !known || (await LegalHoldList.isFree(this.context.store, known.id));
     await this.decisions.about(actor, username, (draft, account) => {
       const { id, username: subject } = account;
-      if (!isFree) throw new ChatError('HOLD_NOT_ENDED');
+      if (!isFree) throw new ChatError(adminReasons.HOLD_NOT_ENDED);
       const before = roleIn(draft.staff, account);
       if (draft.staff.roleOf(id)) draft.setStaff(draft.staff.with(id, subject, 'member'));
       const after = [freeName ? 'name free' : 'name reserved', erase ? 'messages erased' : ''];
@@ -258,7 +259,7 @@ export class AdminStore implements Administration {
       draft.staff.requireAdministrator(actor);
       if (draft.read(teamKey, tables.team)) throw new ChatError('TEAM_NAME_TAKEN');
       if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
-      if (account.state !== 'reserved') throw new ChatError('ACCOUNT_NOT_DELETED');
+      if (account.state !== 'reserved') throw new ChatError(adminReasons.ACCOUNT_NOT_DELETED);
       draft.log(actor, { action: 'username.release', subjectId: account.id, subject: account.username });
       return orderFor(account, { kind: 'release' });
     });

@@ -20,6 +20,7 @@ import { changeGroup } from '../../chat/writer/change-group.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
 import { shownName } from './group-name.js';
 import { canOwn, isOrphaned } from './is-orphaned.js';
+import { adminReasons } from './reasons.js';
 
 export type GroupSubject = { readonly conversationId: string } | { readonly handle: string };
 
@@ -74,11 +75,11 @@ export class GroupAdministration {
     const account = await readRecord(store, tables.account.key(folded), tables.account);
     if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
     const { id: accountId, username } = account.record;
-    if (!(await canOwn(store, { accountId, username }))) throw new ChatError('OWNER_INELIGIBLE');
+    if (!(await canOwn(store, { accountId, username }))) throw new ChatError(adminReasons.OWNER_INELIGIBLE);
     const row = (await readRecord(store, tables.member.key(id, folded), tables.member))?.record;
     const state = row?.accountId === accountId ? row.state : undefined;
     if (state === 'in' && row?.role === 'owner') return;
-    if (!(await isOrphaned(store, id, group.owners))) throw new ChatError('GROUP_HAS_OWNER');
+    if (!(await isOrphaned(store, id, group.owners))) throw new ChatError(adminReasons.GROUP_HAS_OWNER);
     if (state !== 'in') {
       if (group.join !== 'open') throw new ChatError('MEMBER_NOT_FOUND');
       if (state === 'banned') throw new ChatError('MEMBER_BANNED');
@@ -105,7 +106,7 @@ export class GroupAdministration {
         const member = draft.member(folded);
         if (member?.accountId !== accountId || member.state !== 'in') throw new ChatError('MEMBER_NOT_FOUND');
         if (member.role === 'owner') return;
-        if (hasOwner) throw new ChatError('GROUP_HAS_OWNER');
+        if (hasOwner) throw new ChatError(adminReasons.GROUP_HAS_OWNER);
         setRole(draft, member, 'owner');
         draft.announce(administrator, 'role', { subjects: [member.number], text: 'owner' });
       },

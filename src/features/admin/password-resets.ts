@@ -13,6 +13,7 @@ import { isSuspended } from '../../chat/service/suspension.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import type { AccountDecisions } from './account-decisions.js';
 import { orderFor } from './account-orders.js';
+import { adminReasons } from './reasons.js';
 
 /** A link for choosing a new password. */
 export type ResetLink = { readonly username: string; readonly code: string; readonly expireTime: Time };
@@ -52,7 +53,8 @@ export class PasswordResets {
     const { username } = record;
     const key = tables.account.key(foldUsername(username));
     const account = (await readRecord(this.context.store, key, tables.account))?.record;
-    if (account?.id !== accountId || account.state !== 'active') throw new ChatError('RESET_ENDED');
+    if (account?.id !== accountId || account.state !== 'active')
+      throw new ChatError(adminReasons.RESET_ENDED);
     return { username, first: account.passwordHash === '' };
   }
 
@@ -70,7 +72,7 @@ export class PasswordResets {
     await this.decisions.place(username, { reads: [key] }, (draft, account) => {
       const isThere = account?.id === accountId && account.state === 'active';
       if (!isThere || !works(draft.read(key, serviceTables.reset), id, draft.now))
-        throw new ChatError('RESET_ENDED');
+        throw new ChatError(adminReasons.RESET_ENDED);
       draft.delete(key);
       const who = { actorId: accountId, actor: username, subjectId: accountId, subject: username };
       draft.log(undefined, { action: 'account.reset', ...who, address });
@@ -86,9 +88,9 @@ export class PasswordResets {
     const id = idOfCode(parseSecretCode(secret) ?? '');
     const { store, now } = this.context;
     const found = accountId === '' ? undefined : await readRecord(store, key, serviceTables.reset);
-    if (!found || !works(found.record, id, now())) throw new ChatError('RESET_ENDED');
+    if (!found || !works(found.record, id, now())) throw new ChatError(adminReasons.RESET_ENDED);
     const maker = (await resetMakers(store, now() - resetLife.first)).get(accountId) ?? '';
-    if (maker !== '' && (await isSuspended(store, maker))) throw new ChatError('RESET_ENDED');
+    if (maker !== '' && (await isSuspended(store, maker))) throw new ChatError(adminReasons.RESET_ENDED);
     return { accountId, id, key, record: found.record };
   }
 }

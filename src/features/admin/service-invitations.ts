@@ -22,6 +22,7 @@ import { isSuspended } from '../../chat/service/suspension.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import type { AccountDecisions } from './account-decisions.js';
 import { noOrder, orderFor } from './account-orders.js';
+import { adminReasons } from './reasons.js';
 
 const day = 86_400_000;
 const usualDays = 7;
@@ -75,7 +76,7 @@ export class ServiceInvitations {
         if (role === 'owner' || role === 'administrator') draft.staff.requireOwner(actor);
         else draft.staff.requireAdministrator(actor);
         const working = known.filter(([, one]) => works(one, draft.now));
-        if (working.length >= maxInvitations) throw new ChatError('SERVICE_INVITATIONS_TOO_MANY');
+        if (working.length >= maxInvitations) throw new ChatError(adminReasons.SERVICE_INVITATIONS_TOO_MANY);
         const over = known.filter(([, { expireTime: end }]) => end <= confirmedTime(this.context));
         for (const [old] of over.slice(0, 100)) draft.delete(tables.serviceInvitation.key(old));
         const settings = draft.read(settingsKey, serviceTables.settings) ?? defaultSettings;
@@ -112,7 +113,7 @@ export class ServiceInvitations {
 
   /** Does nothing if the invitation has already ended. Throws ADMINISTRATORS_ONLY. */
   async revoke(actor: Actor, id: string): Promise<void> {
-    if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw new ChatError('SERVICE_INVITATION_ENDED');
+    if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
     const key = tables.serviceInvitation.key(id);
     await this.service.change({
       reads: [key],
@@ -153,26 +154,27 @@ export class ServiceInvitations {
     const accountKey = tables.account.key(foldUsername(username));
     // Check before the expensive hash. The commit below decides.
     const [found, accounts] = (await store.read([{ key }, { key: accountKey }])).results;
-    if (!found?.[0]) throw new ChatError('SERVICE_INVITATION_ENDED');
+    if (!found?.[0]) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
     // Check the name first: a repeated call whose first answer was lost should report that the account
     // exists.
-    if (accounts?.[0]) throw new ChatError('USERNAME_TAKEN');
+    if (accounts?.[0]) throw new ChatError(adminReasons.USERNAME_TAKEN);
     if (!(await this.isUsable(id, serviceTables.serviceInvitation.decode(found[0].value))))
-      throw new ChatError('SERVICE_INVITATION_ENDED');
+      throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
     const passwordHash = await hasher.hash(password);
     const accountId = newAccountId(random);
     const createTime = now();
     await this.decisions.place(username, { reads: [key, settingsKey], adds: true }, (draft, account) => {
       const invitation = draft.read(key, serviceTables.serviceInvitation);
-      if (account && invitation) throw new ChatError('USERNAME_TAKEN');
-      if (!invitation || !works(invitation, draft.now)) throw new ChatError('SERVICE_INVITATION_ENDED');
+      if (account && invitation) throw new ChatError(adminReasons.USERNAME_TAKEN);
+      if (!invitation || !works(invitation, draft.now))
+        throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
       const { role, first } = invitation;
       const settings = draft.read(settingsKey, serviceTables.settings) ?? defaultSettings;
       const runs = role === 'owner' || role === 'administrator';
-      if (settings.registration === 'closed' && !runs) throw new ChatError('REGISTRATION_CLOSED');
+      if (settings.registration === 'closed' && !runs) throw new ChatError(adminReasons.REGISTRATION_CLOSED);
       // The service has got another owner in the meantime.
       if (first && draft.staff.record.roles.includes('owner'))
-        throw new ChatError('SERVICE_INVITATION_ENDED');
+        throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
       const used = { ...invitation, uses: invitation.uses + 1 };
       draft.put(key, serviceTables.serviceInvitation.encode(used));
       draft.log(undefined, {
@@ -225,16 +227,16 @@ export class ServiceInvitations {
     const key = tables.serviceInvitation.key(idOfCode(parseSecretCode(text) ?? ''));
     const { record: profile } = await callerProfile(this.context.store, accountId);
     const { username } = profile;
-    if (!(await this.look(text))) throw new ChatError('SERVICE_INVITATION_ENDED');
+    if (!(await this.look(text))) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
     let given: ServiceRole = 'member';
     await this.decisions.place(username, { reads: [key] }, (draft, account) => {
       const invitation = draft.read(key, serviceTables.serviceInvitation);
       const isThere = account?.id === accountId && account.state === 'active';
       if (!isThere || !invitation || !works(invitation, draft.now))
-        throw new ChatError('SERVICE_INVITATION_ENDED');
+        throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
       const { role, first } = invitation;
       if (first && draft.staff.record.roles.includes('owner'))
-        throw new ChatError('SERVICE_INVITATION_ENDED');
+        throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
       const before = draft.staff.roleOf(accountId) ?? account.role;
       given = before;
       // An invitation never takes a higher role away.
@@ -280,8 +282,8 @@ export class ServiceInvitations {
 /** Throws REGISTRATION_INVITED or REGISTRATION_CLOSED unless everybody may create an account. */
 export function requireOpen(entry: Parameters<typeof decodeSettings>[0]): void {
   const { registration } = decodeSettings(entry);
-  if (registration === 'invited') throw new ChatError('REGISTRATION_INVITED');
-  if (registration === 'closed') throw new ChatError('REGISTRATION_CLOSED');
+  if (registration === 'invited') throw new ChatError(adminReasons.REGISTRATION_INVITED);
+  if (registration === 'closed') throw new ChatError(adminReasons.REGISTRATION_CLOSED);
 }
 
 function works({ expireTime, maxUses, uses }: ServiceInvitationRecord, now: Time): boolean {

@@ -17,6 +17,7 @@ import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
 import type { AuditLog } from './audit-log.js';
 import type { LastBackup } from './last-backup.js';
+import { adminReasons } from './reasons.js';
 import type { SetupStore } from './setup-store.js';
 
 type Services = { readonly auditLog: AuditLog; readonly backups: LastBackup; readonly setup: SetupStore };
@@ -29,7 +30,7 @@ const maxDifference = 26 * 3_600_000;
 export const adminSettingsRoutes: Routes<Services> = [
   unary(method.setLogLevel, 'change', admin, async (call, request, actor) => {
     await call.chat.settings.get(actor);
-    if (!call.setLogLevel(request.level)) throw new ChatError('LOG_LEVEL_INVALID');
+    if (!call.setLogLevel(request.level)) throw new ChatError(adminReasons.LOG_LEVEL_INVALID);
     return {};
   }),
 
@@ -38,7 +39,7 @@ export const adminSettingsRoutes: Routes<Services> = [
     const { clock } = call.cluster;
     const time = decodeTime(request.time);
     if (time === undefined || Math.abs(time - clock.shown()) > maxDifference)
-      throw new ChatError('DATE_DIFFERS');
+      throw new ChatError(adminReasons.DATE_DIFFERS);
     clock.confirmDate();
     return { time: timestampFromMs(clock.now()), confirmed: clock.confirmedNow() !== undefined };
   }),

@@ -14,6 +14,7 @@ import type { Actor } from '../../chat/service/staff.js';
 import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
 import { shownName } from './group-name.js';
+import { adminReasons } from './reasons.js';
 
 const noSetup: SetupRecord = { name: '', defaultLayout: 'bubbles', defaultGroups: [] };
 
@@ -95,7 +96,7 @@ function infoOf({ name, defaultLayout }: SetupRecord): ServiceInfo {
 
 function cleanName(text: string): string {
   const name = text === '' ? '' : cleanLabel(text, maxServiceName);
-  if (name === undefined) throw new ChatError('SERVICE_NAME_INVALID');
+  if (name === undefined) throw new ChatError(adminReasons.SERVICE_NAME_INVALID);
   return name;
 }
 

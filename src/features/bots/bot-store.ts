@@ -27,6 +27,7 @@ import { encodeToken } from './accounts/bot-tokens.js';
 import type { BotOwner, BotRequest, Bots, HookRequest } from './accounts/bots.js';
 import { groupBots, hookView, storedHook } from './accounts/group-bots.js';
 import type { HookClient } from './outgoing-hooks/hook-client.js';
+import { botReasons } from './reasons.js';
 
 export const maxTokens = 10;
 export const maxHooks = 50;
@@ -53,7 +54,7 @@ export class BotStore implements Bots {
     assertNotSilenced(caller);
     await this.requireOwner(caller, groupId);
     const username = botUsername(name);
-    if (await this.find(groupId, username)) throw new ChatError('BOT_NAME_TAKEN');
+    if (await this.find(groupId, username)) throw new ChatError(botReasons.BOT_NAME_TAKEN);
     await this.accesses.requireWritable(caller, groupId);
     const { accountId, ...bot } = await provideBot(this.context, groupId, username);
     const { createTime } = bot;
@@ -116,7 +117,7 @@ export class BotStore implements Bots {
     const present = await this.find(groupId, folded);
     if (present) return present;
     const bot = offered.find(({ username }) => foldUsername(username) === folded);
-    if (!bot) throw new ChatError('BOT_NOT_AVAILABLE');
+    if (!bot) throw new ChatError(botReasons.BOT_NOT_AVAILABLE);
     await this.accesses.requireWritable(caller, groupId);
     await this.sharing.register(groupId, bot);
     await this.log.write(caller, 'add', groupId, bot);
@@ -143,7 +144,7 @@ export class BotStore implements Bots {
     const { store, now, random } = this.context;
     const { scope, label } = request;
     const { bot } = await this.own(caller, request);
-    if (scope === undefined) throw new ChatError('BOT_SCOPE_MISSING');
+    if (scope === undefined) throw new ChatError(botReasons.BOT_SCOPE_MISSING);
     // It could add and invite people, which a guest can't.
     if (scope === 'manage') requireMember(caller);
     requireDeviceName(label);
@@ -156,7 +157,7 @@ export class BotStore implements Bots {
       requireMember(caller);
       await requireSchema(store, firstSchemaWith.sharedBots);
     }
-    if (bot.tokens.length >= maxTokens) throw new ChatError('BOT_TOKENS_TOO_MANY');
+    if (bot.tokens.length >= maxTokens) throw new ChatError(botReasons.BOT_TOKENS_TOO_MANY);
     const { token, sessionId: id } = newSessionToken(bot.accountId, random);
     const shown = {
       id,
@@ -202,10 +203,10 @@ export class BotStore implements Bots {
     if (wish.events.includes('buttons')) await requireSchema(store, firstSchemaWith.interactions);
     if (wish.events.includes('escalations')) await requireSchema(store, firstSchemaWith.urgent);
     const [rows = []] = (await store.read([tables.hook.range(groupId)])).results;
-    if (rows.length >= maxHooks) throw new ChatError('HOOKS_TOO_MANY');
+    if (rows.length >= maxHooks) throw new ChatError(botReasons.HOOKS_TOO_MANY);
     // A command is the id of its hook, so the check of the commit keeps it unique.
     const id = wish.command === '' ? Buffer.from(random(6)).toString('hex') : `/${wish.command}`;
-    if (rows.some((row) => storedHook(row).id === id)) throw new ChatError('HOOK_COMMAND_TAKEN');
+    if (rows.some((row) => storedHook(row).id === id)) throw new ChatError(botReasons.HOOK_COMMAND_TAKEN);
     const record: HookRecord = {
       ...{ ...wish, ...freshHook, accountId: bot.accountId, secret: random(32), createTime: now() },
       ...{ seq: access.head.seq, change: access.head.deletions },
@@ -220,7 +221,7 @@ export class BotStore implements Bots {
       checks: [{ key, revision: null }],
       writes: [{ type: 'put', key, value }],
     });
-    if (!result.ok) throw new ChatError('HOOK_COMMAND_TAKEN');
+    if (!result.ok) throw new ChatError(botReasons.HOOK_COMMAND_TAKEN);
     return {
       hook: hookView({ id, record }),
       secret: `whsec_${Buffer.from(record.secret).toString('base64')}`,
@@ -239,7 +240,7 @@ export class BotStore implements Bots {
     await this.logHook(caller, 'hook-resume', request);
     await optimistically(async () => {
       const hook = await readRecord(store, key, tables.hook);
-      if (!hook) throw new ChatError('HOOK_NOT_FOUND');
+      if (!hook) throw new ChatError(botReasons.HOOK_NOT_FOUND);
       const value = tables.hook.encode({
         ...hook.record,
         stopped: false,
@@ -268,15 +269,16 @@ export class BotStore implements Bots {
   private checked({ url, withBots, ...wish }: HookSettings): HookSettings {
     const command = wish.command.replace(/^\//, '');
     const events = hookEvents.filter((one) => wish.events.includes(one));
-    if ((wish.command === '') === (events.length === 0)) throw new ChatError('HOOK_EVENTS_INVALID');
-    if (wish.command !== '' && !commandPattern.test(command)) throw new ChatError('HOOK_COMMAND_INVALID');
-    if (!this.caller.accepts(url)) throw new ChatError('HOOK_URL_INVALID');
+    if ((wish.command === '') === (events.length === 0)) throw new ChatError(botReasons.HOOK_EVENTS_INVALID);
+    if (wish.command !== '' && !commandPattern.test(command))
+      throw new ChatError(botReasons.HOOK_COMMAND_INVALID);
+    if (!this.caller.accepts(url)) throw new ChatError(botReasons.HOOK_URL_INVALID);
     return { url, events, command, withBots: withBots && command === '' };
   }
 
   private async hookKey(caller: Caller, { conversationId, hookId }: HookRequest) {
     await this.requireOwner(caller, conversationId);
-    if (!/^\/?[\w-]{1,32}$/.test(hookId)) throw new ChatError('HOOK_NOT_FOUND');
+    if (!/^\/?[\w-]{1,32}$/.test(hookId)) throw new ChatError(botReasons.HOOK_NOT_FOUND);
     return tables.hook.key(conversationId, hookId);
   }
 
@@ -293,7 +295,7 @@ export class BotStore implements Bots {
   /** Like `present`, in the bot's home group. Also throws BOT_EXTERNAL. */
   private async own(caller: Caller, request: BotRequest) {
     const found = await this.present(caller, request);
-    if (found.bot.external) throw new ChatError('BOT_EXTERNAL');
+    if (found.bot.external) throw new ChatError(botReasons.BOT_EXTERNAL);
     return found;
   }
 
@@ -301,7 +303,7 @@ export class BotStore implements Bots {
   private async present(caller: Caller, { conversationId, name }: BotRequest) {
     const access = await this.requireOwner(caller, conversationId);
     const bot = await this.find(conversationId, botUsername(name));
-    if (!bot) throw new ChatError('BOT_NOT_FOUND');
+    if (!bot) throw new ChatError(botReasons.BOT_NOT_FOUND);
     return { bot, access };
   }
 

@@ -11,6 +11,7 @@ import { isBlocking } from '../../chat/membership/direct-heads.js';
 import { authorize } from '../../chat/membership/group-permissions.js';
 import { assertNotSilenced } from '../../chat/people/restrictions.js';
 import { tables } from '../../chat/tables/tables.js';
+import { callReasons } from './reasons.js';
 
 /** Seconds for which a device may use the TURN servers. They check it during a call, too. */
 const credentialTime = 24 * 3_600;
@@ -56,11 +57,11 @@ export class Calls {
 
   async signal(caller: Caller, { conversationId, toAccountId, content }: OwnCallSignal): Promise<void> {
     const { accountId } = caller;
-    if (!this.options.enabled) throw new ChatError('VOICE_CALLS_OFF');
+    if (!this.options.enabled) throw new ChatError(callReasons.VOICE_CALLS_OFF);
     assertNotSilenced(caller);
     const bytes = Buffer.byteLength(content);
     if (bytes === 0 || bytes > maxSignalBytes || toAccountId.length > 64)
-      throw new ChatError('VOICE_SIGNAL_INVALID');
+      throw new ChatError(callReasons.VOICE_SIGNAL_INVALID);
     const retryDelay = Math.ceil(this.rate.delay(accountId));
     if (retryDelay > 0) throw new ChatError('CALLS_TOO_MANY', { retryDelay });
     this.rate.take(accountId, Math.ceil(bytes / 1_024));
@@ -73,7 +74,7 @@ export class Calls {
       await this.spread({ ...signal, username: access.info.memberNames[access.self] ?? '' });
       return;
     }
-    if (access.head.memberCount > maxCallMembers) throw new ChatError('VOICE_GROUP_TOO_LARGE');
+    if (access.head.memberCount > maxCallMembers) throw new ChatError(callReasons.VOICE_GROUP_TOO_LARGE);
     const group = results[0]?.[0];
     if (!group) throw new ChatError('CONVERSATION_NOT_FOUND');
     authorize(access.member, 'post', tables.group.decode(group.value));

@@ -13,6 +13,7 @@ import { isSuspended } from '../../chat/service/suspension.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { drillTables } from './tables.js';
 import { drillsOf, updateRow } from './drill-rows.js';
+import { drillReasons } from './reasons.js';
 
 type Device = Pick<Caller, 'accountId' | 'sessionId'>;
 
@@ -63,7 +64,7 @@ export class DrillAnswers {
     const { store, now } = this.context;
     const [accountId, sessionId, expireTime] = (await this.tokens.open(purpose, token)) ?? [];
     if (typeof accountId !== 'string' || typeof sessionId !== 'string' || now() >= Number(expireTime))
-      throw new ChatError('DRILL_NOT_FOUND');
+      throw new ChatError(drillReasons.DRILL_NOT_FOUND);
     await callerProfile(store, accountId);
     if (await isSuspended(store, accountId)) throw new ChatError('SESSION_ENDED');
     return this.answer({ accountId, sessionId });

@@ -14,6 +14,7 @@ import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.j
 import { drillTables } from './tables.js';
 import { accountRange } from '../../chat/tables/key-ranges.js';
 import { updateRow } from './drill-rows.js';
+import { drillReasons } from './reasons.js';
 
 /** The people with active accounts, a page at a time. */
 export async function* activePeople(store: Store): AsyncGenerator<readonly AccountRecord[]> {
@@ -31,7 +32,7 @@ export async function resolveAudience(
 ): Promise<DrillAudience> {
   if (email) await requireSchema(store, firstSchemaWith.drillDeliveries);
   if (to.length > drillLimits.names || to.some((name) => name.length > 64))
-    throw new ChatError('DRILL_INVALID');
+    throw new ChatError(drillReasons.DRILL_INVALID);
   const names = [...new Set(to.map((name) => foldUsername(name.replace(/^@/, ''))))];
   const teams = (await readTeams(store, names)).map(({ name }) => name);
   const accountIds = await Promise.all(

@@ -13,6 +13,7 @@ import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.j
 import { drillTables } from './tables.js';
 import { audienceNames, listAudience, resolveAudience } from './drill-audience.js';
 import { readDeliveries, readDrills } from './drill-rows.js';
+import { drillReasons } from './reasons.js';
 
 const idPattern = /^[\w-]{1,64}$/;
 const pageSize = 1_000;
@@ -29,7 +30,7 @@ export class DrillStore {
   async start(actor: Actor, id: string, to: readonly string[], email = false): Promise<void> {
     const { store } = this.context;
     await this.admit(actor);
-    if (!idPattern.test(id)) throw new ChatError('DRILL_INVALID');
+    if (!idPattern.test(id)) throw new ChatError(drillReasons.DRILL_INVALID);
     const audience = await resolveAudience(store, to, email);
     const key = drillTables.drill.key(id);
     const drill = await this.service.change({
@@ -92,7 +93,7 @@ export class DrillStore {
     const { store } = this.context;
     await this.admit(actor);
     if (!idPattern.test(id) || !(await readRecord(store, drillTables.drill.key(id), drillTables.drill)))
-      throw new ChatError('DRILL_NOT_FOUND');
+      throw new ChatError(drillReasons.DRILL_NOT_FOUND);
     if (pageToken !== '' && !isId(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
     const range = drillTables.drillResult.range(id);
     const start = pageToken === '' ? range.start : keyAfter(drillTables.drillResult.key(id, pageToken));
@@ -108,7 +109,7 @@ export class DrillStore {
   private async encodeSchedule({ to, nextTime, intervalDays, email }: DrillSchedule): Promise<Uint8Array> {
     const daysAhead = (nextTime - this.context.now()) / day;
     if (daysAhead <= 0 || daysAhead > drillLimits.intervalDays + 1 || intervalDays > drillLimits.intervalDays)
-      throw new ChatError('DRILL_INVALID');
+      throw new ChatError(drillReasons.DRILL_INVALID);
     return drillTables.drillSchedule.encode({
       ...(await resolveAudience(this.context.store, to, email === true)),
       nextTime,

@@ -22,6 +22,7 @@ import type { Actor } from '../../chat/service/staff.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
 import { emojiUse } from '../../chat/tables/emoji-tables.js';
+import { emojiReasons } from './reasons.js';
 
 const pageSize = 1_000;
 
@@ -41,7 +42,7 @@ export class EmojiStore {
     const { accountId } = caller;
     const existing =
       (await this.find(name)) ?? (await this.create({ name, fileId, creatorId: accountId }, accountId));
-    if (existing && existing.fileId !== fileId) throw new ChatError('EMOJI_NAME_TAKEN');
+    if (existing && existing.fileId !== fileId) throw new ChatError(emojiReasons.EMOJI_NAME_TAKEN);
   }
 
   /** For an authorised import, whose files belong to `ownerId`. Returns whether the name existed. No file: only checks. */
@@ -67,7 +68,7 @@ export class EmojiStore {
 
   /** False if there is no such emoji. Throws ADMINISTRATORS_ONLY for somebody else's. */
   async remove(actor: Actor, name: string): Promise<boolean> {
-    if (!isEmojiName(name)) throw new ChatError('EMOJI_NAME_INVALID');
+    if (!isEmojiName(name)) throw new ChatError(emojiReasons.EMOJI_NAME_INVALID);
     const key = tables.emoji.key(name);
     return this.service.change({
       reads: [key],
@@ -89,8 +90,8 @@ export class EmojiStore {
   /** Throws if no emoji can have this name. */
   private async find(name: string): Promise<EmojiRecord | undefined> {
     const { store } = this.context;
-    if (!isEmojiName(name)) throw new ChatError('EMOJI_NAME_INVALID');
-    if ((await loadEmojiNames())(name) !== undefined) throw new ChatError('EMOJI_NAME_TAKEN');
+    if (!isEmojiName(name)) throw new ChatError(emojiReasons.EMOJI_NAME_INVALID);
+    if ((await loadEmojiNames())(name) !== undefined) throw new ChatError(emojiReasons.EMOJI_NAME_TAKEN);
     await requireSchema(store, firstSchemaWith.customEmoji);
     return (await readRecord(store, tables.emoji.key(name), tables.emoji))?.record;
   }
@@ -100,7 +101,7 @@ export class EmojiStore {
     const { name, fileId } = emoji;
     await this.requirePicture(fileId, ownerId);
     if ((await this.context.store.count(tables.emoji.range())) >= maxCustomEmoji)
-      throw new ChatError('EMOJI_TOO_MANY');
+      throw new ChatError(emojiReasons.EMOJI_TOO_MANY);
     await this.attachments.attach({ accountId: ownerId }, emojiUse, [fileId]);
     const key = tables.emoji.key(name);
     return this.service.change({
@@ -123,6 +124,6 @@ export class EmojiStore {
     const { state, type, size, width, height } = file.record;
     if (state !== 'complete') throw new ChatError('FILE_INCOMPLETE');
     if (!emojiMediaTypes.includes(type) || size > maxEmojiBytes || Math.max(width, height) > maxEmojiSide)
-      throw new ChatError('EMOJI_PICTURE_INVALID');
+      throw new ChatError(emojiReasons.EMOJI_PICTURE_INVALID);
   }
 }

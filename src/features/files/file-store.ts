@@ -11,7 +11,7 @@ import type { ChatContext } from '../../chat/context/chat-context.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import { checkConversationId, fileIdOf, isId } from '../../chat/context/ids.js';
 import type { Caller, FileInfo, Page, PageRequest, SentFiles } from '../../chat/context/types.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import { previewFor } from '../../chat/membership/access.js';
 import type { Accesses } from '../../chat/membership/access.js';
 import type { MessageViews } from '../../chat/message-views/message-views.js';
@@ -28,6 +28,7 @@ import { FileLinks } from './file-links.js';
 import type { FileQuota } from './file-quota.js';
 import type { FilePlace, Files, NewFileRequest, OpenedFile, PreviewPixels, UploadLink } from './files.js';
 import type { Pictures } from './pictures.js';
+import { fileReasons } from './reasons.js';
 import { isEmojiPicture, isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
 import { fileView, readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
@@ -77,10 +78,11 @@ export class FileStore implements Files {
     assertNotSilenced(caller);
     const { store, now } = this.context;
     const { size, clientFileId } = request;
-    if (clientFileId === '') throw new ChatError('CLIENT_FILE_ID_MISSING');
-    if (!clientIdPattern.test(clientFileId)) throw new ChatError('CLIENT_FILE_ID_INVALID');
+    if (clientFileId === '') throw new ChatError(fileReasons.CLIENT_FILE_ID_MISSING);
+    if (!clientIdPattern.test(clientFileId)) throw new ChatError(fileReasons.CLIENT_FILE_ID_INVALID);
     const { file: most } = this.parts.limits;
-    if (size > most) throw new ChatError('FILE_TOO_LARGE', { about: `More than ${fileSize(most)}` });
+    if (size > most)
+      throw new ChatError(fileReasons.FILE_TOO_LARGE, { about: `More than ${fileSize(most)}` });
     await requireSchema(store, 3);
     const reach = caller.reach === 'all' ? caller.reach : undefined;
     const id = fileIdOf(caller.accountId, clientFileId, reach);
@@ -209,7 +211,7 @@ export class FileStore implements Files {
     try {
       await space.take(accountId, fileId, size);
     } catch (error) {
-      if (!(error instanceof ChatError) || error.reason !== 'FILE_SPACE_USED') throw error;
+      if (!isRefusal(error, 'FILE_SPACE_USED')) throw error;
       const latest = confirmedTime(this.context) - silentFor;
       const isAbandoned = ({ record, chunks }: StoredFile) =>
         record.state === 'open' && Math.max(record.createTime, chunks.at(-1)?.time ?? 0) < latest;
@@ -257,7 +259,7 @@ export class FileStore implements Files {
   private again(file: StoredFile, size: number): FileInfo {
     // The size of a complete file can differ: private details were removed.
     if (file.record.state === 'open' && file.record.size !== size)
-      throw new ChatError('CLIENT_FILE_ID_REUSED');
+      throw new ChatError(fileReasons.CLIENT_FILE_ID_REUSED);
     return fileView(file);
   }
 

@@ -9,6 +9,7 @@ import type { FileRecord } from '../../chat/tables/file-tables.js';
 import { isStoredKind } from '../../chat/tables/stored-kind.js';
 import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
 import type { NewFileRequest } from './files.js';
+import { fileReasons } from './reasons.js';
 
 /** What to store of a new file. Before schema 6, only its name tells its kind. Throws FILE_KIND_INVALID. */
 export async function nameAndKind(
@@ -18,7 +19,7 @@ export async function nameAndKind(
   const { kind } = request;
   const name = cleanFileName(request.name);
   if (!kind || (kind.type === 'ordinary' && !legacyKindOfName(name))) return { name, kind: null };
-  if (!isStoredKind(kind)) throw new ChatError('FILE_KIND_INVALID');
+  if (!isStoredKind(kind)) throw new ChatError(fileReasons.FILE_KIND_INVALID);
   const likelyType = `${kind.type === 'sticker' ? 'image' : 'audio'}/${name.slice(name.lastIndexOf('.') + 1)}`;
   return {
     name: kind.type === 'ordinary' ? name : fallbackName(kind, likelyType),
@@ -29,6 +30,6 @@ export async function nameAndKind(
 /** The name of a file once its content is known. Throws FILE_KIND_INVALID if the content does not fit its kind. */
 export function finalName({ name, kind }: FileRecord, media: Media): string {
   if (!kind || kind.type === 'ordinary') return name;
-  if (!fitsKind(kind, media)) throw new ChatError('FILE_KIND_INVALID');
+  if (!fitsKind(kind, media)) throw new ChatError(fileReasons.FILE_KIND_INVALID);
   return fallbackName(kind, media.type);
 }

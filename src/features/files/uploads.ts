@@ -10,6 +10,7 @@ import type { FileRecord, ChunkRecord } from '../../chat/tables/file-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { asRefusal } from './blob-errors.js';
 import type { Pictures } from './pictures.js';
+import { fileReasons } from './reasons.js';
 import { fileView, readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
 import { finalName } from './upload-kind.js';
@@ -44,7 +45,7 @@ export class Uploads {
     let file = await readFile(this.context.store, fileId);
     if (!file || !ownsFile(caller, file.record)) throw new ChatError('FILE_NOT_FOUND');
     if (file.record.state === 'complete') return fileView(file);
-    if (offset > file.storedBytes) throw new ChatError('FILE_OFFSET_WRONG');
+    if (offset > file.storedBytes) throw new ChatError(fileReasons.FILE_OFFSET_WRONG);
     const source = new Source(bytes, file.storedBytes - offset, file.record.size - file.storedBytes);
     let added = Promise.resolve(file);
     try {
@@ -120,7 +121,7 @@ export class Uploads {
     const isEnough = chunk.size > 0 && (source.error === undefined || chunk.size >= worthKeeping);
     if (isEnough && !source.tooLong) return chunk;
     this.discard([chunk]);
-    if (source.tooLong) throw new ChatError('FILE_LENGTH_WRONG');
+    if (source.tooLong) throw new ChatError(fileReasons.FILE_LENGTH_WRONG);
     return undefined;
   }
 

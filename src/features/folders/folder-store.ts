@@ -11,6 +11,7 @@ import { callerProfile, profileCheck } from '../../chat/people/account-lookup.js
 import { applied, optimistically } from '../../chat/store-access/optimistic.js';
 import { readAll } from '../../chat/store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { folderReasons } from './reasons.js';
 import { folderTables } from './tables.js';
 import { folderEntryRow, folderRow, isFolderName, readFolders } from './stored-folders.js';
 import type { StoredFolder } from './stored-folders.js';
@@ -45,7 +46,7 @@ export class FolderStore {
       const known = folderNamed(folders, name);
       id = known?.id ?? Buffer.from(this.context.random(16)).toString('base64url');
       if (known) return [];
-      if (folders.length >= maxFolders) throw new ChatError('FOLDERS_FULL');
+      if (folders.length >= maxFolders) throw new ChatError(folderReasons.FOLDERS_FULL);
       const order = (folders.at(-1)?.order ?? -1) + 1;
       return [{ type: 'put', ...folderRow(accountId, { id, name, collapsed: false, order }) }];
     });
@@ -58,7 +59,7 @@ export class FolderStore {
       const others = folders.filter((one) => one !== folder);
       const { collapsed = folder.collapsed, beforeId = folderId } = update;
       const name = validName(update.name ?? folder.name);
-      if (folderNamed(others, name)) throw new ChatError('FOLDER_NAME_TAKEN');
+      if (folderNamed(others, name)) throw new ChatError(folderReasons.FOLDER_NAME_TAKEN);
       const at =
         beforeId === folderId
           ? folders.indexOf(folder)
@@ -101,7 +102,7 @@ export class FolderStore {
       );
       if (folderId === '') return writes;
       const count = folders.flatMap(({ conversationIds }) => conversationIds).length;
-      if (count - writes.length >= maxFolderEntries) throw new ChatError('FOLDERS_FULL');
+      if (count - writes.length >= maxFolderEntries) throw new ChatError(folderReasons.FOLDERS_FULL);
       writes.push({ type: 'put', ...folderEntryRow(accountId, { folderId, conversationId }) });
       return writes;
     });
@@ -142,12 +143,12 @@ export class FolderStore {
 
 function requireFolder(folders: readonly StoredFolder[], folderId: string): StoredFolder {
   const folder = folders.find(({ id }) => id === folderId);
-  if (!folder) throw new ChatError('FOLDER_NOT_FOUND');
+  if (!folder) throw new ChatError(folderReasons.FOLDER_NOT_FOUND);
   return folder;
 }
 
 function validName(typed: string): string {
   const name = typed.trim();
-  if (!isFolderName(name)) throw new ChatError('FOLDER_NAME_INVALID');
+  if (!isFolderName(name)) throw new ChatError(folderReasons.FOLDER_NAME_INVALID);
   return name;
 }

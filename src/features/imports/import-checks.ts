@@ -14,6 +14,7 @@ import { maxMentions } from '../../model/markup/mentions.js';
 import { directConversationId, groupIdOf, isId } from '../../chat/context/ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { checkText } from '../../chat/message-log/message-text.js';
+import { importReasons } from './reasons.js';
 
 const maxKey = 1_000;
 /** People whom the messages of one call can name. */
@@ -21,7 +22,7 @@ const maxNamed = 5_000;
 
 /** Throws IMPORT_INVALID unless the condition holds. */
 export function requireValid(condition: boolean): asserts condition {
-  if (!condition) throw new ChatError('IMPORT_INVALID');
+  if (!condition) throw new ChatError(importReasons.IMPORT_INVALID);
 }
 
 /** Stands for something of another chat without saying what it is called there. */
@@ -67,7 +68,7 @@ export function checkMessages({ afterSeq, people, messages }: ImportMessages): v
     messages.length > 0 && messages.length <= importLimits.rows && bytes <= importLimits.textBytes,
   );
   // `rowsOf` is an upper bound, so the commit decides. This only limits the work before the commit.
-  if (rows > 2 * importLimits.rows) throw new ChatError('IMPORT_TOO_LARGE');
+  if (rows > 2 * importLimits.rows) throw new ChatError(importReasons.IMPORT_TOO_LARGE);
 }
 
 /** Throws IMPORT_INVALID, or an error about the text. */

@@ -19,6 +19,7 @@ import { forEach, existingProfile } from './existing-profile.js';
 import { requireValid } from './import-checks.js';
 import { ImportedRows, readPins } from './imported-rows.js';
 import type { ReadyMessage } from './imported-rows.js';
+import { importReasons } from './reasons.js';
 
 const notStored: MessagesOutcome = { stored: false, unpinned: 0 };
 
@@ -81,7 +82,7 @@ export class ImportedDirects {
       value: encodeHead({ ...before, seq, lastTime, counts }),
     });
     const commit = { checks: [{ key, revision: state?.revision ?? null }], writes };
-    if (!fitsInCommit(commit)) throw new ChatError('IMPORT_TOO_LARGE');
+    if (!fitsInCommit(commit)) throw new ChatError(importReasons.IMPORT_TOO_LARGE);
     const result = await store.commit(commit);
     if (!result.ok) return notStored;
     await this.markRead(id, pair, seq);

@@ -9,6 +9,7 @@ import { fileView, readFile } from '../files/stored-file.js';
 import type { StoredFile } from '../files/stored-file.js';
 import type { Uploads } from '../files/uploads.js';
 import { tables } from '../../chat/tables/tables.js';
+import { fileReasons } from '../files/reasons.js';
 import { existingProfile } from './existing-profile.js';
 import { checkAccounts, hashOfKey, requireValid } from './import-checks.js';
 
@@ -30,7 +31,7 @@ export class ImportedFiles {
     checkAccounts([owner]);
     requireValid(Number.isSafeInteger(size));
     if (size > this.maxBytes)
-      throw new ChatError('FILE_TOO_LARGE', { about: `More than ${fileSize(this.maxBytes)}` });
+      throw new ChatError(fileReasons.FILE_TOO_LARGE, { about: `More than ${fileSize(this.maxBytes)}` });
     const fileId = fileIdOf(owner.accountId, `import ${hashOfKey(source, key)} ${size}`);
     const file = (await readFile(this.context.store, fileId)) ?? (await this.create(fileId, request));
     const isOpen = file.record.state === 'open';

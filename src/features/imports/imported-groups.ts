@@ -16,6 +16,7 @@ import { announce, rowOf } from './imported-members.js';
 import type { ImportedMembers } from './imported-members.js';
 import { ImportedRows, noPins, readPins } from './imported-rows.js';
 import type { ReadyMessage } from './imported-rows.js';
+import { importReasons } from './reasons.js';
 
 /** More than a writer puts into one commit, so the change gets a commit of its own and sees no other. */
 const alone = 500;
@@ -98,7 +99,9 @@ export class ImportedGroups {
           };
         },
       }).catch((cause: unknown) => {
-        throw cause instanceof CommitTooLarge ? new ChatError('IMPORT_TOO_LARGE', { cause }) : cause;
+        throw cause instanceof CommitTooLarge
+          ? new ChatError(importReasons.IMPORT_TOO_LARGE, { cause })
+          : cause;
       });
       await this.members.introduce(id, missing);
       return outcome;

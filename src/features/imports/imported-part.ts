@@ -6,7 +6,7 @@ import { readGroup } from '../../chat/commits/groups/group-state.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type { GroupHandles } from '../../chat/conversations/group-handles.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { isRefusal } from '../../chat/errors/chat-error.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
 import { idBytesOf, isImported } from '../../chat/tables/imported-id.js';
 import { tables } from '../../chat/tables/tables.js';
@@ -84,7 +84,7 @@ async function firstFree(handles: GroupHandles, wanted: readonly string[]): Prom
     try {
       await handles.require(handle);
     } catch (error) {
-      if (error instanceof ChatError && error.reason === 'GROUP_NOT_FOUND') return handle;
+      if (isRefusal(error, 'GROUP_NOT_FOUND')) return handle;
       throw error;
     }
   }

@@ -3,7 +3,7 @@ import type { AccountDecisions } from '../admin/account-decisions.js';
 import { noOrder, orderFor } from '../admin/account-orders.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { newAccountId } from '../../chat/context/ids.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { isRefusal } from '../../chat/errors/chat-error.js';
 import type { ProfileStore } from '../../chat/people/profile-store.js';
 import { cleanDisplayName } from '../../chat/people/profile-text.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
@@ -14,6 +14,7 @@ import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { readRange } from '../../chat/store-access/read-all.js';
+import { adminReasons } from '../admin/reasons.js';
 import { importTables } from './tables.js';
 import { hashOfKey } from './import-checks.js';
 
@@ -144,7 +145,7 @@ export class ImportedPeople {
         return { ...noOrder, kind: 'create', accountId, username, createTime: draft.now, role };
       });
     } catch (error) {
-      if (!(error instanceof ChatError) || error.reason !== 'USERNAME_TAKEN') throw error;
+      if (!isRefusal(error, adminReasons.USERNAME_TAKEN)) throw error;
     }
     const account = await this.accountWithId(accountId);
     return account && this.complete(wanted, account);

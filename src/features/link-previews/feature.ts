@@ -1,6 +1,7 @@
 import { defineFeature } from '../define-feature.js';
 import { LinkPreviews } from './link-previews.js';
 import type { LinkReader } from './link-previews.js';
+import { linkPreviewReasons } from './reasons.js';
 import { linkPreviewRoutes } from './routes.js';
 
 type LinkPreviewsFeatureOptions = {
@@ -9,6 +10,7 @@ type LinkPreviewsFeatureOptions = {
 };
 
 export const linkPreviewsFeature = defineFeature({
+  reasons: linkPreviewReasons,
   routes: linkPreviewRoutes,
   create(parts, options: LinkPreviewsFeatureOptions) {
     const linkPreviews = new LinkPreviews(parts.context, parts.accesses, options.links);

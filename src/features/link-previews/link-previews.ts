@@ -6,6 +6,7 @@ import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { previewFor } from '../../chat/membership/access.js';
 import type { Accesses } from '../../chat/membership/access.js';
+import { linkPreviewReasons } from './reasons.js';
 
 const hour = 3_600_000;
 const longestUrl = 2_048;
@@ -47,7 +48,7 @@ export class LinkPreviews {
 
   async get(caller: Caller, conversationId: string, url: string): Promise<LinkPreview | undefined> {
     const { reader } = this;
-    if (!reader) throw new ChatError('LINK_PREVIEWS_OFF');
+    if (!reader) throw new ChatError(linkPreviewReasons.LINK_PREVIEWS_OFF);
     await this.accesses.require(caller, conversationId, previewFor(caller));
     if (url.length > longestUrl) return undefined;
     const name = `${conversationId} ${url}`;

@@ -3,7 +3,7 @@ import type { ChatContext } from '../../chat/context/chat-context.js';
 import { checkConversationId, isGroupId } from '../../chat/context/ids.js';
 import type { Caller, Page, PageRequest, ReportedMessage } from '../../chat/context/types.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { Access, Accesses, GroupAccess } from '../../chat/membership/access.js';
 import type { GroupPeople } from '../../chat/membership/group-people.js';
 import { authorize } from '../../chat/membership/group-permissions.js';
@@ -20,6 +20,7 @@ import { tables } from '../../chat/tables/tables.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { moderationReasons } from './reasons.js';
 import type { ReportRequest, Reports } from './reports.js';
 import type { ServiceReports } from './service-reports.js';
 
@@ -48,7 +49,7 @@ export class ReportStore implements Reports {
       await this.service.add(caller.accountId, { conversationId: id, seq, reason });
     } catch (error) {
       // The group's moderators can still receive the report.
-      const isFull = error instanceof ChatError && error.reason === 'REPORTS_TOO_MANY';
+      const isFull = isRefusal(error, 'REPORTS_TOO_MANY');
       if (!isFull || kind !== 'group') throw error;
     }
     if (kind === 'group') {
@@ -171,7 +172,7 @@ export class ReportStore implements Reports {
   private async requireGroup(id: string): Promise<void> {
     await requireSchema(this.context.store, 3);
     checkConversationId(id);
-    if (!isGroupId(id)) throw new ChatError('REPORTS_IN_GROUPS_ONLY');
+    if (!isGroupId(id)) throw new ChatError(moderationReasons.REPORTS_IN_GROUPS_ONLY);
   }
 }
 
@@ -190,12 +191,13 @@ function reportsIn(
 function requireOthers(message: StoredMessage | undefined, readable: Readable, self: number): void {
   if (!message || message.record.text === null || !isReadable(readable, message.seq))
     throw new ChatError('MESSAGE_NOT_FOUND');
-  if (message.record.event !== '') throw new ChatError('EVENT_NOT_REPORTABLE');
-  if (message.record.sender === self) throw new ChatError('OWN_MESSAGE_REPORTED');
+  if (message.record.event !== '') throw new ChatError(moderationReasons.EVENT_NOT_REPORTABLE);
+  if (message.record.sender === self) throw new ChatError(moderationReasons.OWN_MESSAGE_REPORTED);
 }
 
 function validateReason(reason: string): void {
-  if (reason.length > maxReason) throw new ChatError('REPORT_REASON_TOO_LONG');
+  if (reason.length > maxReason) throw new ChatError(moderationReasons.REPORT_REASON_TOO_LONG);
   // Allow line breaks and tabs, but no other control characters.
-  if (!reason.isWellFormed() || /[^\P{Cc}\n\t]/u.test(reason)) throw new ChatError('REPORT_REASON_INVALID');
+  if (!reason.isWellFormed() || /[^\P{Cc}\n\t]/u.test(reason))
+    throw new ChatError(moderationReasons.REPORT_REASON_INVALID);
 }

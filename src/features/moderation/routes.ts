@@ -11,11 +11,14 @@ import { encodeReports } from '../../server/codec/encode-group.js';
 import { encodeMessage } from '../../server/codec/encode.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
+import { serviceRoles } from '../../wire/service-names.js';
+import type { Administration } from '../admin/administration.js';
 import type { Moderation } from './moderation.js';
 import type { Reports } from './reports.js';
 import type { ServiceReports } from './service-reports.js';
 
 type Services = {
+  readonly administration: Administration;
   readonly moderation: Moderation;
   readonly reports: Reports;
   readonly serviceReports: ServiceReports;
@@ -72,6 +75,22 @@ export const moderationRoutes: Routes<Services> = [
       const { conversationId, seq, reason } = request;
       await call.chat.reports.report(caller, { conversationId, seq: decodeSeq(seq), reason });
       return {};
+    },
+  ),
+
+  // Answers everybody who is signed in, and tells admins how many reports wait.
+  unary(
+    AdminService.method.getServiceRole,
+    'read',
+    { ...admin, breakGlass: true },
+    async (call, _, actor) => {
+      const { administration, serviceReports } = call.chat;
+      const role = actor.kind === 'operator' ? 'owner' : await administration.roleOf(actor.accountId);
+      const decides = role === 'owner' || role === 'administrator';
+      return {
+        role: serviceRoles.valueOf(role),
+        openReports: decides ? await serviceReports.count() : 0,
+      };
     },
   ),
 ];

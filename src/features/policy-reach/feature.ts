@@ -1,5 +1,6 @@
 import { botsFeature } from '../bots/feature.js';
 import { defineFeature } from '../define-feature.js';
+import { escalationFeature } from '../escalation/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { PolicyPreviews } from './policy-previews.js';
@@ -12,7 +13,7 @@ type PolicyReachFeatureOptions = {
 };
 
 export const policyReachFeature = defineFeature({
-  needs: [botsFeature, noticesFeature, notificationsFeature],
+  needs: [botsFeature, escalationFeature, noticesFeature, notificationsFeature],
   routes: policyReachRoutes,
   create(parts, options: PolicyReachFeatureOptions) {
     const withMethods = { ...parts, mail: parts.mailOptions, hooks: parts.hookOptions };

@@ -1,5 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
+import { reminderReasons } from './reasons.js';
 import { ReminderPush } from './reminder-push.js';
 import { Reminders } from './reminders.js';
 import { reminderRoutes } from './routes.js';
@@ -8,6 +9,7 @@ import { reminderTables } from './tables.js';
 export const remindersFeature = defineFeature({
   needs: [notificationsFeature],
   tables: reminderTables,
+  reasons: reminderReasons,
   routes: reminderRoutes,
   create(parts) {
     const push = parts.pushServices && new ReminderPush(parts.context, parts.devicePush);

@@ -15,6 +15,7 @@ import type { TimerOutcome } from '../../chat/tasks/durable-timers.js';
 import { maxReminders } from '../../model/reminder.js';
 import type { Reminder, ReminderRequest, ReminderTarget } from '../../model/reminder.js';
 import { maxScheduleDelay } from '../../model/scheduled.js';
+import { reminderReasons } from './reasons.js';
 import type { ReminderPush } from './reminder-push.js';
 import { reminderTables } from './tables.js';
 import type { ReminderRecord } from './tables.js';
@@ -48,7 +49,7 @@ export class Reminders {
     const setTimer = async () => this.timers.set(remindTime, accountId, conversationId, seq);
     await transactAs(store, accountId, async (tx) => {
       const [existing, all] = await tx.read([place, reminder.range(accountId), head.at(accountId)]);
-      if (!existing && all.length >= maxReminders) throw new ChatError('REMINDERS_TOO_MANY');
+      if (!existing && all.length >= maxReminders) throw new ChatError(reminderReasons.REMINDERS_TOO_MANY);
       await setTimer();
       tx.put(place, record);
       tx.put(head.at(accountId), {});

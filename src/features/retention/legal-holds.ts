@@ -22,6 +22,7 @@ import type { Actor } from '../../chat/service/staff.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { retentionReasons } from './reasons.js';
 
 const maxHolds = 100;
 
@@ -63,7 +64,7 @@ export class LegalHolds {
     const changed = await this.change(actor, subject, (holds, now) => {
       if (holds.has(subject.id)) return undefined;
       const { ids, names, times, ending } = without(holds, subject.id);
-      if (ids.length >= maxHolds) throw new ChatError('HOLDS_TOO_MANY');
+      if (ids.length >= maxHolds) throw new ChatError(retentionReasons.HOLDS_TOO_MANY);
       const added = { ids: [...ids, subject.id], names: [...names, subject.name] };
       return { ...added, times: [...times, now], ending: [...ending, false] };
     });

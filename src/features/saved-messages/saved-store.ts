@@ -18,6 +18,7 @@ import { callerProfile, profileCheck } from '../../chat/people/account-lookup.js
 import { tables } from '../../chat/tables/tables.js';
 import { applied, optimistically } from '../../chat/store-access/optimistic.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
+import { savedReasons } from './reasons.js';
 import type { SavedMessages } from './saved-messages.js';
 
 /** The maximum number of entries that one read returns. */
@@ -49,7 +50,7 @@ export class SavedStore implements SavedMessages {
       const [known, saving] = [results[0]?.[0], results[1]?.[0]];
       if ((known === undefined) === remove) return true;
       const { count, lastOrder } = saving ? tables.saving.decode(saving.value) : { count: 0, lastOrder: 0 };
-      if (!remove && count >= maxSaved) throw new ChatError('SAVED_TOO_MANY');
+      if (!remove && count >= maxSaved) throw new ChatError(savedReasons.SAVED_TOO_MANY);
       const order = lastOrder + 1;
       const after = remove ? { count: count - 1, lastOrder } : { count: count + 1, lastOrder: order };
       const result = await store.commit({

@@ -7,7 +7,6 @@ import type { ChatContext } from '../../chat/context/chat-context.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Reason } from '../../chat/errors/chat-error.js';
 import type { Accesses } from '../../chat/membership/access.js';
 import type { Messages } from '../../chat/messages/messages.js';
 import type { SentMessages } from '../../chat/messages/sent-messages.js';
@@ -18,6 +17,7 @@ import { isSuspended } from '../../chat/service/suspension.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { optimistically } from '../../chat/store-access/optimistic.js';
 import { readPages } from '../../chat/store-access/read-pages.js';
+import { scheduledReasons } from './reasons.js';
 import { scheduledTables } from './tables.js';
 import { clientMessageIdOf } from './scheduled-id.js';
 import { ScheduledRows } from './scheduled-rows.js';
@@ -144,16 +144,18 @@ export class ScheduledJob {
       // The deletion of the account removes the message.
       if (record.state === 'refused' || !profile || profile.state === 'deleting') return true;
       const folded = foldUsername(profile.username);
-      const refuse = async (refusal: Reason) => {
+      const refuse = async (refusal: string) => {
         const isSent = await this.isSent(accountId, folded, id, record);
         return rows.commit(isSent ? undefined : { ...record, state: 'refused', refusal });
       };
-      if (rows.isInDoubt) return refuse('SCHEDULED_HELD');
+      if (rows.isInDoubt) return refuse(scheduledReasons.SCHEDULED_HELD.name);
       const caller = await this.callerOf(accountId, folded);
       if (!caller) return refuse('ACCOUNT_DISABLED');
       const latest = record.sendTime + longestLateness;
       if (now() > latest)
-        return confirmedTime(this.parts.context) > latest ? refuse('SCHEDULED_TOO_LATE') : 'postponed';
+        return confirmedTime(this.parts.context) > latest
+          ? refuse(scheduledReasons.SCHEDULED_TOO_LATE.name)
+          : 'postponed';
       // The person may only have to sign in again.
       if (await isSuspended(store, accountId)) return 'postponed';
       if (record.state === 'waiting') {
@@ -182,7 +184,7 @@ export class ScheduledJob {
   }
 
   /** Returns the reason if the message is refused for good. Throws if it may work later. */
-  private async send(caller: Caller, id: string, record: ScheduledRecord): Promise<Reason | undefined> {
+  private async send(caller: Caller, id: string, record: ScheduledRecord): Promise<string | undefined> {
     const { conversationId, peerId, text, replyTo, threadSeq, alsoToGroup, title, knownSeq } = record;
     try {
       await this.parts.messages.send(caller, {
@@ -196,7 +198,9 @@ export class ScheduledJob {
       if (!(error instanceof ChatError)) throw error;
       if (['UNAVAILABLE', 'RESOURCE_EXHAUSTED', 'INTERNAL'].includes(error.code)) throw error;
       // Its sentence would ask to check a spelling that was right.
-      return error.reason === 'ACCOUNT_NOT_FOUND' ? 'SCHEDULED_PERSON_GONE' : error.reason;
+      return error.reason === 'ACCOUNT_NOT_FOUND'
+        ? scheduledReasons.SCHEDULED_PERSON_GONE.name
+        : error.reason;
     }
   }
 

@@ -17,6 +17,7 @@ import { scheduledKeys, scheduledTables } from './tables.js';
 import type { ScheduledRecord } from './tables.js';
 import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { scheduledReasons } from './reasons.js';
 import { isExtendedId, isScheduledId } from './scheduled-id.js';
 import { ScheduledRows } from './scheduled-rows.js';
 
@@ -63,7 +64,7 @@ export class ScheduledStore {
       }
       // This also refuses a repetition that comes after the message was sent.
       this.checkTime(sendTime);
-      if (rows.count >= maxScheduled) throw new ChatError('SCHEDULED_TOO_MANY');
+      if (rows.count >= maxScheduled) throw new ChatError(scheduledReasons.SCHEDULED_TOO_MANY);
       return this.replace(caller, id, rows, {
         ...content,
         sendTime: await this.lastAt(caller, sendTime),
@@ -80,8 +81,8 @@ export class ScheduledStore {
     const record = await optimistically(async () => {
       const rows = await this.rowsOf(caller, id);
       const before = rows.record;
-      if (!before) throw new ChatError('SCHEDULED_NOT_FOUND');
-      if (before.state === 'sending') throw new ChatError('SCHEDULED_SENDING');
+      if (!before) throw new ChatError(scheduledReasons.SCHEDULED_NOT_FOUND);
+      if (before.state === 'sending') throw new ChatError(scheduledReasons.SCHEDULED_SENDING);
       const { text = before.text, sendTime: wanted = before.sendTime } = change;
       if (wanted !== 'now') this.checkTime(wanted);
       let sendTime = wanted === 'now' ? this.context.now() : wanted;
@@ -97,7 +98,7 @@ export class ScheduledStore {
     return optimistically(async () => {
       const rows = await this.rowsOf(caller, id);
       if (!rows.record) return false;
-      if (rows.record.state === 'sending') throw new ChatError('SCHEDULED_SENDING');
+      if (rows.record.state === 'sending') throw new ChatError(scheduledReasons.SCHEDULED_SENDING);
       if (!(await rows.commit(undefined))) return undefined;
       await this.forget(caller, id, rows.record);
       return true;
@@ -162,7 +163,7 @@ export class ScheduledStore {
   }
 
   private async rowsOf({ accountId }: Caller, id: string): Promise<ScheduledRows> {
-    if (!isScheduledId(id)) throw new ChatError('SCHEDULED_ID_INVALID');
+    if (!isScheduledId(id)) throw new ChatError(scheduledReasons.SCHEDULED_ID_INVALID);
     const rows = await ScheduledRows.read(this.context.store, accountId, id);
     if (rows.profile?.state !== 'active') throw new ChatError('SESSION_ENDED');
     return rows;

@@ -246,7 +246,9 @@ function conditionsOf(
 /** Says which of several names the error is about. */
 function naming(about: string): (error: unknown) => never {
   return (error) => {
-    throw error instanceof ChatError ? new ChatError(error.reason, { about, cause: error }) : error;
+    if (!(error instanceof ChatError)) throw error;
+    const { reason: name, code, message: sentence } = error;
+    throw new ChatError({ name, code, sentence }, { about, cause: error });
   };
 }
 

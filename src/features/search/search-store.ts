@@ -15,6 +15,7 @@ import { exactnessOf } from './exactness.js';
 import { excerptOf } from './excerpt.js';
 import type { Indexer } from './indexer.js';
 import { withLiteralDashes, withLiteralNames } from './literal-terms.js';
+import { searchReasons } from './reasons.js';
 import { SearchIndexError } from './search-index.js';
 import type { IndexResponse, IndexQuery, Place } from './search-index.js';
 import type { SearchScope, Wanted } from './search-scope.js';
@@ -64,7 +65,7 @@ export class SearchStore implements Search {
 
   async find(caller: Caller, request: SearchRequest): Promise<SearchResults> {
     const { query, conversationId = '', since = 0, until = 0, bestFirst = false } = request;
-    if (query.length > maxQuery) throw new ChatError('QUERY_TOO_LONG');
+    if (query.length > maxQuery) throw new ChatError(searchReasons.QUERY_TOO_LONG);
     const pageSize = request.pageSize === 0 ? defaultPage : request.pageSize;
     const about = ['search', caller.accountId, query, conversationId, since, until, bestFirst ? 1 : 0];
     const paging = new Paging(about, { ...request, pageSize }, ['number', 'text', 'number']);
@@ -210,12 +211,12 @@ export class SearchStore implements Search {
 
 /** Refuses what cannot be searched. `isLimited`: the request has a conversation or times besides its query. */
 function validate(pieces: readonly SearchNode[], isLimited: boolean): void {
-  if (!isLimited && pieces.length === 0) throw new ChatError('QUERY_MISSING');
+  if (!isLimited && pieces.length === 0) throw new ChatError(searchReasons.QUERY_MISSING);
   for (const clause of clausesOf(pieces)) {
     const isAll = (kind: string): boolean =>
       clause.every(({ type, isNegated }) => type === kind && !isNegated);
     if (clause.length > 1 && !['text', 'from', 'in', 'has'].some(isAll))
-      throw new ChatError('QUERY_OR_INVALID');
+      throw new ChatError(searchReasons.QUERY_OR_INVALID);
   }
 }
 
@@ -252,6 +253,6 @@ export async function orUnavailable<T>(search: Promise<T>): Promise<T> {
     return await search;
   } catch (cause) {
     if (!(cause instanceof SearchIndexError)) throw cause;
-    throw new ChatError('SEARCH_UNAVAILABLE', { cause, retryDelay: 1_000 });
+    throw new ChatError(searchReasons.SEARCH_UNAVAILABLE, { cause, retryDelay: 1_000 });
   }
 }

@@ -8,6 +8,7 @@ import { operatorOnly } from '../../server/auth/policies.js';
 import type { RequestContext } from '../../server/rpc/request-context.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
+import { secretRotationReasons } from './reasons.js';
 
 type Services = { readonly secretRotation: SecretRotation };
 
@@ -19,7 +20,7 @@ export const secretRotationRoutes: Routes<Services> = [
     const choices = { endSessions: request.endSessions, resetTwoFactor: request.resetTwoFactor };
     await call.chat.secretRotation.writeAuditLog(operator, choices);
     const { replaced, remaining } = await rotate(call, choices).catch((cause: unknown) => {
-      throw call.signal?.aborted ? new ChatError('REQUEST_CANCELLED', { cause }) : cause;
+      throw call.signal?.aborted ? new ChatError(secretRotationReasons.REQUEST_CANCELLED, { cause }) : cause;
     });
     return { replaced: replaced.map(encodeItem), remaining: remaining.map(encodeItem) };
   }),

@@ -4,7 +4,7 @@ import type { Attachments } from '../../chat/attachments/attachments.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isId } from '../../chat/context/ids.js';
 import type { Caller, FileInfo } from '../../chat/context/types.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { FilePlace, Files } from '../files/files.js';
 import { fileView, readFile } from '../files/stored-file.js';
 import type { MessageViews } from '../../chat/message-views/message-views.js';
@@ -14,6 +14,8 @@ import { tables } from '../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { readRange } from '../../chat/store-access/read-all.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../../chat/store-access/schema.js';
+import { fileReasons } from '../files/reasons.js';
+import { stickerReasons } from './reasons.js';
 import { StickerNotes } from './sticker-notes.js';
 import type { StickerNote } from './sticker-notes.js';
 import type { AddedSticker, Stickers } from './stickers.js';
@@ -56,10 +58,10 @@ export class StickerStore implements Stickers {
     return optimistically(async (): Promise<AddedSticker | undefined> => {
       const collection = await this.current(caller.accountId);
       const file = await this.find(caller, place);
-      if (file.kind?.type !== 'sticker') throw new ChatError('FILE_KIND_INVALID');
+      if (file.kind?.type !== 'sticker') throw new ChatError(fileReasons.FILE_KIND_INVALID);
       const known = collection.files.find((one) => stickerIdOf(one) === stickerIdOf(file));
       if (known) return { file: known, added: false };
-      if (collection.files.length >= maxStickers) throw new ChatError('STICKERS_TOO_MANY');
+      if (collection.files.length >= maxStickers) throw new ChatError(stickerReasons.STICKERS_TOO_MANY);
       return (await this.append(collection, [file])) && { file, added: true };
     });
   }
@@ -84,7 +86,7 @@ export class StickerStore implements Stickers {
     if (await hasSchema(store, firstSchemaWith.fileKinds)) {
       // Neither a full store nor a disabled account may stop retention.
       await this.current(accountId).catch((err: unknown) => {
-        if (err instanceof ChatError && err.reason === 'SESSION_ENDED') return;
+        if (isRefusal(err, 'SESSION_ENDED')) return;
         logger.warn({ err, accountId }, 'the stickers in the notes of a person could not be taken over yet');
       });
     }

@@ -7,6 +7,7 @@ import { tables } from '../../chat/tables/tables.js';
 import type { StoredTeamMember, TeamRecord } from '../../chat/tables/team-tables.js';
 import type { ServiceCommitBuilder } from '../../chat/service/service-store.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
+import { teamReasons } from './reasons.js';
 
 /** Throws TEAM_FULL. */
 export function putTeam(
@@ -14,7 +15,7 @@ export function putTeam(
   name: string,
   unsorted: readonly StoredTeamMember[],
 ): TeamRecord {
-  if (unsorted.length > maxTeamMembers) throw new ChatError('TEAM_FULL');
+  if (unsorted.length > maxTeamMembers) throw new ChatError(teamReasons.TEAM_FULL);
   const members = [...unsorted].sort(([, a], [, b]) => (foldUsername(a) < foldUsername(b) ? -1 : 1));
   draft.put(tables.team.key(name), tables.team.encode({ name, members }));
   return { name, members };

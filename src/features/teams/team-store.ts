@@ -25,6 +25,7 @@ import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { requireWhole } from '../../chat/store-access/import-state.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { teamReasons } from './reasons.js';
 import { putTeam, withoutMembers } from './team-members.js';
 
 type TeamRequest = { readonly name: string; readonly usernames: readonly string[] };
@@ -59,7 +60,7 @@ export class TeamStore {
     const name = checkedTeamName(request.name);
     await requireSchema(store, firstSchemaWith.teams);
     await requireWhole(store);
-    if ((await store.count(tables.team.range())) >= maxTeams) throw new ChatError('TEAMS_TOO_MANY');
+    if ((await store.count(tables.team.range())) >= maxTeams) throw new ChatError(teamReasons.TEAMS_TOO_MANY);
     const id = await this.reserve(name);
     const [key, accountKey, orderKey] = [
       tables.team.key(name),
@@ -91,7 +92,7 @@ export class TeamStore {
   ): Promise<Team> {
     const { change } = request;
     const given = await this.findPeople(actor, request.usernames);
-    if (!change) throw new ChatError('TEAM_CHANGE_MISSING');
+    if (!change) throw new ChatError(teamReasons.TEAM_CHANGE_MISSING);
     const name = checkedTeamName(request.name);
     const key = tables.team.key(name);
     const record = await this.service.change({
@@ -177,7 +178,7 @@ export class TeamStore {
 
   /** Throws ADMINISTRATORS_ONLY, TEAM_FULL, ACCOUNT_NOT_FOUND, or an error about a username. */
   private async findPeople(actor: Actor, usernames: readonly string[]): Promise<readonly StoredTeamMember[]> {
-    if (usernames.length > maxTeamMembers) throw new ChatError('TEAM_FULL');
+    if (usernames.length > maxTeamMembers) throw new ChatError(teamReasons.TEAM_FULL);
     for (const name of usernames) validateUsername(name, true);
     const names = [...new Set(usernames.map(foldUsername))];
     const { results } = await adminReader(this.context.store, actor).read(

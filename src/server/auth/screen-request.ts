@@ -3,7 +3,7 @@
 // much decoded by `Login`, and sends take their turn in the order of their arrival.
 import type { DescMethod } from '@bufbuild/protobuf';
 import { parseSessionToken } from '../../chat/auth/sessions/session-token.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import { continueRequest, withReadBarrier } from '../../storage/kv/read-barrier.js';
 import { decompress } from '../rpc/decompress.js';
 import { maxAnonymousBytes } from '../rpc/parse-request.js';
@@ -36,7 +36,7 @@ export async function screenRequest(
     try {
       return await decompress(bytes, encoding, maxAnonymousBytes);
     } catch (error) {
-      if (!(error instanceof ChatError) || error.reason !== 'REQUEST_TOO_LARGE') throw error;
+      if (!isRefusal(error, 'REQUEST_TOO_LARGE')) throw error;
     }
   }
   await identify(call, route);

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { SignIns } from '../../features/single-sign-on/oidc/sign-ins.js';
+import { signOnReasons } from '../../features/single-sign-on/reasons.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { ServerLanguage } from '../../model/i18n/server-messages.js';
 import { ownOrigin } from '../auth/service-origin.js';
@@ -107,7 +108,7 @@ async function confirm(
 ): Promise<void> {
   const { t } = serverMessages[language];
   const key = cookieOf(request);
-  if (key === '' || body.get('key') !== key) throw new ChatError('SIGN_IN_ENDED');
+  if (key === '' || body.get('key') !== key) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
   const url = await chat.signIns.confirm(body.get('code') ?? '', key, originOf(request, addresses));
   // Browsers apply `form-action` to redirects, too, so this is none.
   const href = escapeHtml(url);

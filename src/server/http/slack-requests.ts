@@ -103,7 +103,14 @@ async function callMethod(
   const token = args.text('token');
   const authorization = token === '' ? base.authorization : `Bearer ${token}`;
   const userAgent = request.headers['user-agent'];
-  const call = new RequestContext(base, authorization, undefined, () => base.address, undefined, userAgent);
+  const call = new RequestContext<Chat>(
+    base,
+    authorization,
+    undefined,
+    () => base.address,
+    undefined,
+    userAgent,
+  );
   const rules = { ...policyOf(method.rpc), ...method.rules };
   call.admission?.admit({ priority: rules.priority === 'send' ? 'send' : 'ordinary' }, call, {});
   // A node without a majority refuses here (G9). The method has no deadline, so that it can settle unknown outcomes.

@@ -3,6 +3,7 @@ import { PassThrough, Readable } from 'node:stream';
 import { Busboy } from '@fastify/busboy';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { Chat } from '../../features/create-chat.js';
+import { fileReasons } from '../../features/files/reasons.js';
 import type { RequestContext } from '../rpc/request-context.js';
 import { chunksOf, http2StreamOf } from './request-stream.js';
 
@@ -18,7 +19,7 @@ export async function takeUpload(
   const file = await call.limits.windows.upload(http2StreamOf(request), contentOf(request), async (chunks) =>
     files.upload(caller, { fileId, offset: 0 }, chunks),
   );
-  if (!file.complete) throw new ChatError('FILE_LENGTH_WRONG');
+  if (!file.complete) throw new ChatError(fileReasons.FILE_LENGTH_WRONG);
   return {};
 }
 

@@ -1,7 +1,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from 'node:http';
 import { PayloadError } from '../../features/bots/incoming-webhooks/incoming-post.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Reason, StatusCode } from '../../chat/errors/chat-error.js';
+import type { StatusCode } from '../../chat/errors/chat-error.js';
 import type { Webhooks } from '../../features/bots/incoming-webhooks/webhooks.js';
 import type { MemoryHold } from '../limits/request-memory.js';
 import type { RequestContext } from '../rpc/request-context.js';
@@ -29,7 +29,7 @@ type Answer = { readonly status: number; readonly word: string };
 
 const removed = { status: 404, word: 'no_service' };
 /** Slack's words, as far as it has any. */
-const byReason: Partial<Record<Reason, Answer>> = {
+const byReason: Partial<Record<string, Answer>> = {
   TOKEN_MALFORMED: removed,
   SESSION_ENDED: removed,
   SESSION_EXPIRED: removed,

@@ -3,7 +3,7 @@ import type { Rate } from '../../chat/concurrency/rate-limit.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
 import type { Caller, Time } from '../../chat/context/types.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../chat/errors/chat-error.js';
 import type { Reason } from '../../chat/errors/chat-error.js';
 import type { LimitsConfig } from '../config/limits-config.js';
 import { networkOf } from './client-address.js';
@@ -148,7 +148,7 @@ export class RequestLimits {
     try {
       return await act();
     } catch (error) {
-      if (error instanceof ChatError && wrongLogins.has(error.reason)) this.logins?.take(network);
+      if (isRefusal(error, ...wrongLogins)) this.logins?.take(network);
       throw error;
     }
   }

@@ -1,16 +1,17 @@
 import { JoinService } from '../../api/holdfast/internal/v1/join_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Chat } from '../../features/create-chat.js';
 import { anybody } from '../auth/policies.js';
 import { joinRequest } from '../rpc/join-request.js';
 import { unary } from '../rpc/route.js';
-import type { Route } from '../rpc/route.js';
+import type { Routes } from '../rpc/route.js';
 
 const { method } = JoinService;
 
 /** A machine that is no member yet. Its proof is a join token, a key or a certificate, which each method checks. */
 const joining = { ...anybody, priority: 'exempt' } as const;
 
-export const joinRoutes: readonly Route[] = [
+export const joinRoutes: Routes<Chat> = [
   unary(method.enrol, 'long', joining, async (call, request) => ({
     outcome: await joinRequest(call, async ({ enrolments }, audit) => ({
       case: 'enrolled' as const,

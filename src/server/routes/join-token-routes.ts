@@ -1,12 +1,13 @@
 import { JoinTokenService } from '../../api/holdfast/internal/v1/join_token_pb.js';
+import type { Chat } from '../../features/create-chat.js';
 import { operatorOnly } from '../auth/policies.js';
 import { tokenRequest } from '../rpc/join-request.js';
 import { unary } from '../rpc/route.js';
-import type { Route } from '../rpc/route.js';
+import type { Routes } from '../rpc/route.js';
 
 const { method } = JoinTokenService;
 
-export const joinTokenRoutes: readonly Route[] = [
+export const joinTokenRoutes: Routes<Chat> = [
   unary(method.createJoinToken, 'change', operatorOnly, async (call, request) =>
     tokenRequest(call, async ({ tokens }, audit) =>
       tokens.create(request.lifetimeSeconds * 1_000, request.maxUses, audit),

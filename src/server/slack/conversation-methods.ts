@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Kinds } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import { botReasons } from '../../features/bots/reasons.js';
 import { isBot } from '../../model/bots.js';
 import { addedAtOnce, maxNameLength } from '../../model/limits.js';
 import type { Conversation } from '../../model/types.js';
@@ -53,7 +54,7 @@ export async function openConversation(request: SlackCall): Promise<object> {
   const [user, ...others] = listIn(args, 'users').filter((id) => id !== slackId('U', caller.accountId));
   if (user === undefined) throw new SlackError('users_list_not_supplied');
   if (others.length > 0) throw new SlackError('too_many_users');
-  if (caller.reach !== 'all') throw new ChatError('BOT_REACH_DENIED');
+  if (caller.reach !== 'all') throw new ChatError(botReasons.BOT_REACH_DENIED);
   if (isBot((await userOf(request, user)).username)) throw new SlackError('cannot_dm_bot');
   return { channel: channelJson(request, await channelOf(request, user)) };
 }

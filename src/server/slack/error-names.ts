@@ -1,6 +1,6 @@
-import type { ChatError, Reason, StatusCode } from '../../chat/errors/chat-error.js';
+import type { ChatError } from '../../chat/errors/chat-error.js';
 
-const names: Partial<Record<Reason | StatusCode, string>> = {
+const names: Partial<Record<string, string>> = {
   TOKEN_MISSING: 'not_authed',
   BOT_SCOPE_DENIED: 'missing_scope',
   BOT_REACH_DENIED: 'missing_scope',

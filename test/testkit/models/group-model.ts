@@ -1,6 +1,7 @@
 import type { GroupSettings } from '../../../src/chat/context/types.js';
 import type { GroupEvent, MemberRole } from '../../../src/chat/context/types.js';
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
+import { adminReasons } from '../../../src/features/admin/reasons.js';
 
 export type Person = { readonly name: string; alive: boolean };
 
@@ -67,7 +68,7 @@ export class GroupModel {
   }
 
   createPerson(name: string): Person {
-    if (this.person(name)) throw new ChatError('USERNAME_TAKEN');
+    if (this.person(name)) throw new ChatError(adminReasons.USERNAME_TAKEN);
     const person = { name, alive: true };
     this.people.push(person);
     return person;

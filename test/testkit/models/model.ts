@@ -1,4 +1,5 @@
 import { ChatError } from '../../../src/chat/errors/chat-error.js';
+import { adminReasons } from '../../../src/features/admin/reasons.js';
 
 export type Person = { readonly name: string; alive: boolean };
 
@@ -30,7 +31,7 @@ export class Model {
   }
 
   create(name: string): Person {
-    if (this.person(name)) throw new ChatError('USERNAME_TAKEN');
+    if (this.person(name)) throw new ChatError(adminReasons.USERNAME_TAKEN);
     const person = { name, alive: true };
     this.people.push(person);
     return person;

@@ -1,5 +1,5 @@
 import type { ChatContext } from '../../context/chat-context.js';
-import { ChatError } from '../../errors/chat-error.js';
+import { ChatError, isRefusal } from '../../errors/chat-error.js';
 import { findProfile } from '../../people/account-lookup.js';
 import { foldUsername } from '../../people/username.js';
 import { requireWhole } from '../../store-access/import-state.js';
@@ -39,7 +39,7 @@ export class PasswordlessLogin {
       // Where only a provider decides who comes in, a passkey is no other way while the provider answers.
       await this.rule.require(accountId);
     } catch (error) {
-      if (!(error instanceof ChatError) || error.reason !== 'PASSWORDS_OFF') throw error;
+      if (!isRefusal(error, 'PASSWORDS_OFF')) throw error;
       // Without `remember`, because a remembered device is a credential.
       const open = async () =>
         this.open(request, { ...owner, second: { passkey, alone: true }, breakGlass: true });

@@ -9,13 +9,14 @@ import { encodeBotRecord } from '../../../chat/tables/bot-tables.js';
 import type { BotRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
+import { botReasons } from '../reasons.js';
 
 export const maxBots = 100;
 
 /** The username for a name with or without the mark. Throws BOT_NAME_INVALID. */
 export function botUsername(name: string): string {
   const bare = unmarked(name);
-  if (bare.length > maxBotName || !namePattern.test(bare)) throw new ChatError('BOT_NAME_INVALID');
+  if (bare.length > maxBotName || !namePattern.test(bare)) throw new ChatError(botReasons.BOT_NAME_INVALID);
   return `${bare}${botMark}`;
 }
 
@@ -39,10 +40,10 @@ export async function provideBot(
     if (stored) {
       const account = tables.account.decode(stored.value);
       if (account.id !== bot?.accountId || bot.external || account.state !== 'active')
-        throw new ChatError('BOT_NAME_TAKEN');
+        throw new ChatError(botReasons.BOT_NAME_TAKEN);
       return bot;
     }
-    if (!row && all.length >= maxBots) throw new ChatError('BOTS_TOO_MANY');
+    if (!row && all.length >= maxBots) throw new ChatError(botReasons.BOTS_TOO_MANY);
     const profile = bot && (await readRecord(store, tables.profile.key(bot.accountId), tables.profile));
     // Without a profile, the id may be that of an account which an administrator has deleted.
     const isBegun = bot !== undefined && !bot.external && profile?.record.state === 'active';

@@ -8,6 +8,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { Accesses } from '../../../chat/membership/access.js';
 import type { MessageChanges } from '../../../chat/messages/message-changes.js';
 import type { Messages } from '../../../chat/messages/messages.js';
+import { botReasons } from '../reasons.js';
 import type { BotReads } from './bot-reads.js';
 import { groupBots, hasReadingToken } from './group-bots.js';
 
@@ -81,7 +82,7 @@ export class BotGuard {
     if (last.some((one) => one.senderId === caller.accountId && one.clientMessageId === clientMessageId))
       return;
     const senders = [...new Set(last.map(({ senderId }) => senderId))];
-    if ((await Promise.all(senders.map(reads))).every(Boolean)) throw new ChatError('BOT_LOOP');
+    if ((await Promise.all(senders.map(reads))).every(Boolean)) throw new ChatError(botReasons.BOT_LOOP);
   }
 
   private async isReading(bot: Bot, groupId: string): Promise<boolean> {

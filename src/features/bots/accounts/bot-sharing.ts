@@ -11,6 +11,7 @@ import { foldUsername } from '../../../chat/people/username.js';
 import { encodeBotRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
+import { botReasons } from '../reasons.js';
 import { maxBots } from './bot-accounts.js';
 import { groupBots } from './group-bots.js';
 
@@ -42,7 +43,7 @@ export class BotSharing {
     const key = tables.bot.key(homeId, foldUsername(username));
     await optimistically(async () => {
       const row = await readRecord(store, key, tables.bot);
-      if (!row) throw new ChatError('BOT_NOT_FOUND');
+      if (!row) throw new ChatError(botReasons.BOT_NOT_FOUND);
       const value = encodeBotRecord({ ...row.record, available });
       const checks = [{ key, revision: row.revision }];
       return applied(
@@ -61,7 +62,7 @@ export class BotSharing {
     await optimistically(async () => {
       const [[row] = [], all = []] = (await store.read([{ key }, tables.bot.range(groupId)])).results;
       if (row && tables.bot.decode(row.value).accountId === accountId) return true;
-      if (!row && all.length >= maxBots) throw new ChatError('BOTS_TOO_MANY');
+      if (!row && all.length >= maxBots) throw new ChatError(botReasons.BOTS_TOO_MANY);
       const value = encodeBotRecord({ accountId, username, createTime, resolves: false, external: true });
       const checks = [{ key, revision: row?.revision ?? null }];
       return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] }));
@@ -79,7 +80,7 @@ export class BotSharing {
 
   async createGroup(bot: Caller, request: CreateGroupRequest): Promise<Conversation> {
     const { context, groups } = this.parts;
-    if (bot.scope !== 'manage' || bot.reach !== 'all') throw new ChatError('BOT_REACH_DENIED');
+    if (bot.scope !== 'manage' || bot.reach !== 'all') throw new ChatError(botReasons.BOT_REACH_DENIED);
     const { record } = await callerProfile(context.store, bot.accountId);
     const group = await groups.create(bot, { ...request, unnamed: false });
     await this.register(group.id, { ...record, accountId: bot.accountId });

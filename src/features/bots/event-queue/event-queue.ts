@@ -3,7 +3,7 @@ import type { Commit, Key, Write } from '../../../storage/kv/store.js';
 import { reaches } from '../../../chat/context/reach.js';
 import type { Caller, Conversation, EventBody, Message } from '../../../chat/context/types.js';
 import type { Conversations } from '../../../chat/conversations/conversations.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { isRefusal } from '../../../chat/errors/chat-error.js';
 import type { Accesses } from '../../../chat/membership/access.js';
 import { readEntryPages } from '../../../chat/membership/conversation-entries.js';
 import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
@@ -309,7 +309,7 @@ export class EventQueue {
 
 async function ifMember<T>(work: Promise<T>): Promise<T | undefined> {
   return work.catch((error: unknown) => {
-    if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return undefined;
+    if (isRefusal(error, 'CONVERSATION_NOT_FOUND')) return undefined;
     throw error;
   });
 }

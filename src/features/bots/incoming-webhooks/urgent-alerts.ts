@@ -2,8 +2,7 @@ import { stormLimits } from '../../../model/bots.js';
 import type { UrgentState } from '../../../model/content/urgent.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller, Message } from '../../../chat/context/types.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
-import type { Reason } from '../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
 import type { MessageChanges } from '../../../chat/messages/message-changes.js';
 import type { Messages, SendRequest } from '../../../chat/messages/messages.js';
@@ -27,7 +26,7 @@ type AlertRequest = SendRequest & { readonly target: { readonly conversationId: 
 export type SentAlert = { readonly message: Message; readonly pages: boolean };
 
 const warning = '⚠️ This alert could not be sent as urgent, so it does not ring or escalate.';
-const causes: Partial<Record<Reason, string>> = {
+const causes: Partial<Record<string, string>> = {
   URGENT_DENIED: "This channel doesn't allow urgent messages.",
   URGENT_NO_RECIPIENTS: 'There is nobody to page.',
   URGENT_RECIPIENTS_TOO_MANY: 'It would page too many people. Put fewer people in the first escalation step.',
@@ -145,7 +144,7 @@ export class UrgentAlerts {
     bot: Caller,
     request: SendRequest,
     message: Message,
-    reason?: Reason,
+    reason?: string,
   ): Promise<SentAlert> {
     if (lacksUrgency(message))
       await sendWarning(
@@ -168,14 +167,14 @@ export async function sendWarning(
   messages: Pick<Messages, 'send'>,
   bot: Caller,
   request: SendRequest,
-  reason: Reason | undefined,
+  reason: string | undefined,
 ): Promise<void> {
   const text = `${request.text} ${(reason && causes[reason]) ?? ''}`.trimEnd();
   try {
     await messages.send(bot, { ...request, text, clientMessageId: `${request.clientMessageId}:warning` });
   } catch (error) {
     // Another try has sent the warning with another cause.
-    if (!(error instanceof ChatError && error.reason === 'CLIENT_MESSAGE_ID_REUSED')) throw error;
+    if (!isRefusal(error, 'CLIENT_MESSAGE_ID_REUSED')) throw error;
   }
 }
 

@@ -10,6 +10,7 @@ import type { PressRecord } from '../../../chat/tables/interaction-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { readAll } from '../../../chat/store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
+import { botReasons } from '../reasons.js';
 import type { EphemeralReplies } from './ephemeral-replies.js';
 import { ExpiringRows, rowId } from './expiring-rows.js';
 import { memberName, visibleRows } from './interaction-access.js';
@@ -46,18 +47,18 @@ export class ButtonPresses {
     await requireSchema(context.store, firstSchemaWith.interactions);
     const id = rowId(request.clientPressId, [accountId, conversationId, seq, ephemeralId, row, buttonId]);
     const source = await this.sourceOf(caller, request);
-    if (!source) throw new ChatError('BUTTON_NOT_FOUND');
+    if (!source) throw new ChatError(botReasons.BUTTON_NOT_FOUND);
     const { botId, buttons, threadSeq = 0 } = source;
     // The bot may have answered the first attempt by removing the button.
     if (await this.rows.wasAdded(botId, id)) return;
     const button = buttons.find((one) => one.id === buttonId && (one.rowId ?? '') === row);
     if (!button || (await memberName(this.parts, botId, conversationId)) === undefined)
-      throw new ChatError('BUTTON_NOT_FOUND');
+      throw new ChatError(botReasons.BUTTON_NOT_FOUND);
     // Concurrent presses can pass these limits by a few, rather than conflict with each other.
     const waiting = await this.rows.list(botId);
     const own = waiting.filter((one) => one.accountId === accountId);
     if (waiting.length >= interactionLimits.maxPresses || own.length >= interactionLimits.maxPressesOfPerson)
-      throw new ChatError('PRESSES_TOO_MANY');
+      throw new ChatError(botReasons.PRESSES_TOO_MANY);
     const pressTime = context.now();
     const expireTime = pressTime + interactionLimits.lifetime;
     const record = {
@@ -71,7 +72,7 @@ export class ButtonPresses {
       pressTime,
       expireTime,
     };
-    if (!(await this.rows.add(botId, record))) throw new ChatError('BUTTON_NOT_FOUND');
+    if (!(await this.rows.add(botId, record))) throw new ChatError(botReasons.BUTTON_NOT_FOUND);
   }
 
   /** Oldest first. Leaves out the presses of people who have been deleted or disabled since. */

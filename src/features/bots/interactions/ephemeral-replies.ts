@@ -16,6 +16,7 @@ import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import type { EphemeralRecord } from '../../../chat/tables/interaction-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
+import { botReasons } from '../reasons.js';
 import { ExpiringRows, rowId } from './expiring-rows.js';
 import { memberName, visibleRows } from './interaction-access.js';
 import type { InteractionDependencies } from './interaction-access.js';
@@ -48,7 +49,8 @@ export class EphemeralReplies {
     await accesses.requireWritable(caller, conversationId);
     await requireSchema(context.store, firstSchemaWith.interactions);
     const recipient = await memberName(this.parts, accountId, conversationId);
-    if (recipient === undefined || isBot(recipient)) throw new ChatError('EPHEMERAL_RECIPIENT_INVALID');
+    if (recipient === undefined || isBot(recipient))
+      throw new ChatError(botReasons.EPHEMERAL_RECIPIENT_INVALID);
     const all = await this.rows.list(accountId);
     const earlier = all.find((one) => one.id === id);
     if (earlier) return toReply(earlier);
@@ -61,7 +63,7 @@ export class EphemeralReplies {
     const alike = all.filter((one) => blocked.has(one.botId) === blocked.has(botId));
     const evicted = alike.slice(0, Math.max(0, alike.length + 1 - interactionLimits.maxReplies));
     if (!(await this.rows.add(accountId, record, evicted)))
-      throw new ChatError('EPHEMERAL_RECIPIENT_INVALID');
+      throw new ChatError(botReasons.EPHEMERAL_RECIPIENT_INVALID);
     return toReply(record);
   }
 
@@ -69,12 +71,13 @@ export class EphemeralReplies {
     requireBotName(await this.parts.usernames.of(caller.accountId));
     const body = checkedBody(caller, change);
     const before = await this.rows.get(change.accountId, change.id);
-    if (before?.botId !== caller.accountId) throw new ChatError('EPHEMERAL_NOT_FOUND');
+    if (before?.botId !== caller.accountId) throw new ChatError(botReasons.EPHEMERAL_NOT_FOUND);
     await this.parts.accesses.requireWritable(caller, before.conversationId);
     if ((await memberName(this.parts, change.accountId, before.conversationId)) === undefined)
-      throw new ChatError('EPHEMERAL_RECIPIENT_INVALID');
+      throw new ChatError(botReasons.EPHEMERAL_RECIPIENT_INVALID);
     const record = { ...before, ...body };
-    if (!(await this.rows.replace(change.accountId, record))) throw new ChatError('EPHEMERAL_NOT_FOUND');
+    if (!(await this.rows.replace(change.accountId, record)))
+      throw new ChatError(botReasons.EPHEMERAL_NOT_FOUND);
     return toReply(record);
   }
 

@@ -13,6 +13,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
 import { readRange } from '../../../chat/store-access/read-all.js';
 import { readPages } from '../../../chat/store-access/read-pages.js';
+import { botReasons } from '../reasons.js';
 
 const hour = 3_600_000;
 const rowsPerCommit = 50;
@@ -30,7 +31,7 @@ type RowKind<T extends Row> = {
 
 /** The same for each retry. `scope`: within which the client's id is unique. */
 export function rowId(clientId: string, scope: readonly (string | number)[]): string {
-  if (!clientIdPattern.test(clientId)) throw new ChatError('INTERACTION_ID_INVALID');
+  if (!clientIdPattern.test(clientId)) throw new ChatError(botReasons.INTERACTION_ID_INVALID);
   return createHash('sha256')
     .update(JSON.stringify([clientId, ...scope]))
     .digest()

@@ -2,7 +2,7 @@ import type { BlockCache } from '../../../chat/blocking/block-cache.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { isId } from '../../../chat/context/ids.js';
 import type { Caller } from '../../../chat/context/types.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { isRefusal } from '../../../chat/errors/chat-error.js';
 import type { Accesses } from '../../../chat/membership/access.js';
 import type { MessageViews } from '../../../chat/message-views/message-views.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
@@ -28,7 +28,7 @@ export async function visibleRows<T extends { readonly conversationId: string }>
       await accesses.require(caller, id);
       visible.add(id);
     } catch (error) {
-      if (!(error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND')) throw error;
+      if (!isRefusal(error, 'CONVERSATION_NOT_FOUND')) throw error;
     }
   }
   return rows.filter(({ conversationId }) => visible.has(conversationId));

@@ -13,6 +13,7 @@ import { applied, optimistically, readRecord, storedRecord } from '../../../chat
 import { readAll } from '../../../chat/store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import { groupBots } from '../accounts/group-bots.js';
+import { botReasons } from '../reasons.js';
 import type { InteractionDependencies } from './interaction-access.js';
 
 /** The commands that clients suggest. Using one is an ordinary message. */
@@ -26,8 +27,9 @@ export class SlashCommands {
     requireBotName(await this.parts.usernames.of(accountId));
     assertNotSilenced(bot);
     const commands = given.map(({ name, description }) => ({ name, description: description.trim() }));
-    if (!commands.every(({ name }) => commandPattern.test(name))) throw new ChatError('HOOK_COMMAND_INVALID');
-    if (!areValidCommands(commands)) throw new ChatError('COMMANDS_INVALID');
+    if (!commands.every(({ name }) => commandPattern.test(name)))
+      throw new ChatError(botReasons.HOOK_COMMAND_INVALID);
+    if (!areValidCommands(commands)) throw new ChatError(botReasons.COMMANDS_INVALID);
     await requireSchema(store, firstSchemaWith.interactions);
     const key = tables.botCommands.key(accountId);
     await optimistically(async () => {

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
 import type { Message } from '../../../chat/context/types.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
 import { botCaller } from '../accounts/bot-caller.js';
 import type { StoredHook } from '../accounts/group-bots.js';
+import { botReasons } from '../reasons.js';
 import { messageJson, signedRequest } from './hook-events.js';
 import { asReader, problemOf, saveHook } from './hook-sender.js';
 import type { HookSenderDependencies } from './hook-sender.js';
@@ -31,7 +32,7 @@ export class EscalationHooks {
 
   /** Throws HOOK_NOT_FOUND unless a step of this group can name the hook. */
   async require(groupId: string, hookId: string): Promise<void> {
-    if (!(await this.find(groupId, hookId))) throw new ChatError('HOOK_NOT_FOUND');
+    if (!(await this.find(groupId, hookId))) throw new ChatError(botReasons.HOOK_NOT_FOUND);
   }
 
   /** Makes one request, whose id is the same for each try on each node. Throws only if the store fails. */
@@ -75,7 +76,7 @@ export class EscalationHooks {
     try {
       return (await this.parts.changes.get(asReader(bot), { conversationId: groupId, seqs: [seq] }))[0];
     } catch (error) {
-      if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return undefined;
+      if (isRefusal(error, 'CONVERSATION_NOT_FOUND')) return undefined;
       throw error;
     }
   }

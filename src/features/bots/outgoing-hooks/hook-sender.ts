@@ -3,7 +3,7 @@ import type { Store } from '../../../storage/kv/store.js';
 import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller, Message, Time } from '../../../chat/context/types.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import type { Accesses } from '../../../chat/membership/access.js';
 import type { MessageChanges } from '../../../chat/messages/message-changes.js';
 import type { Messages } from '../../../chat/messages/messages.js';
@@ -17,6 +17,7 @@ import type { StoredHook } from '../accounts/group-bots.js';
 import { isEphemeralResponse, responseText } from '../incoming-webhooks/slack-post.js';
 import type { ButtonPresses } from '../interactions/button-presses.js';
 import type { EphemeralReplies } from '../interactions/ephemeral-replies.js';
+import { botReasons } from '../reasons.js';
 import type { HookResponse, HookClient } from './hook-client.js';
 import { argumentsIn, eventId, isReported, pressRequest, requestFor } from './hook-events.js';
 
@@ -74,7 +75,7 @@ export class HookSender {
       return queue.length === 0 ? await this.plan(hook, bot) : await this.send(hook, bot, signal);
     } catch (error) {
       // The bot was removed, or the group deleted.
-      if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return Infinity;
+      if (isRefusal(error, 'CONVERSATION_NOT_FOUND')) return Infinity;
       throw error;
     }
   }
@@ -105,7 +106,7 @@ export class HookSender {
       const queue = messages.filter((one) => isReported(record, one, true)).map(({ seq }) => -seq);
       await this.save(hook, { queue, change: next, seq: from });
     } catch (error) {
-      if (!(error instanceof ChatError && error.reason === 'CHANGES_NOT_KEPT')) throw error;
+      if (!isRefusal(error, 'CHANGES_NOT_KEPT')) throw error;
       await this.tell(
         hook,
         bot,
@@ -207,7 +208,7 @@ export class HookSender {
       if (!(error instanceof ChatError)) throw error;
       if (error.reason === 'UPGRADE_UNFINISHED') await this.tell(hook, bot, 'answer', notShown, to);
       // A retry would repeat the command.
-      else if (!['EPHEMERAL_RECIPIENT_INVALID', 'SILENCED', 'GROUP_ARCHIVED'].includes(error.reason))
+      else if (![botReasons.EPHEMERAL_RECIPIENT_INVALID, 'SILENCED', 'GROUP_ARCHIVED'].includes(error.reason))
         throw error;
     }
   }

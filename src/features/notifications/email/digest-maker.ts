@@ -7,7 +7,7 @@ import { decodeBlocked } from '../../../chat/blocking/ignored-senders.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Conversation, Message, Time } from '../../../chat/context/types.js';
 import type { ConversationStore } from '../../../chat/conversations/conversation-store.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { isRefusal } from '../../../chat/errors/chat-error.js';
 import type { KeywordMatcher } from '../../../chat/keywords/keyword-matcher.js';
 import { decodeKeywords } from '../../../chat/keywords/keyword-store.js';
 import type { Accesses } from '../../../chat/membership/access.js';
@@ -225,7 +225,7 @@ function mayHaveHits(conversation: Conversation, now: Time): boolean {
 }
 
 function unlessLeft(error: unknown): [] {
-  if (error instanceof ChatError && error.reason === 'CONVERSATION_NOT_FOUND') return [];
+  if (isRefusal(error, 'CONVERSATION_NOT_FOUND')) return [];
   throw error;
 }
 

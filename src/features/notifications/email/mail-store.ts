@@ -5,6 +5,7 @@ import { callerProfile } from '../../../chat/people/account-lookup.js';
 import type { MailCodeRecord } from './mail-tables.js';
 import { applied, optimistically, readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
+import { notificationReasons } from '../reasons.js';
 import { mailTables } from './mail-tables.js';
 import { codeEmail, testEmail } from './email-templates.js';
 import { mailAddress } from './mail-address.js';
@@ -43,7 +44,7 @@ export class MailStore implements Mail {
   async set(caller: Caller, { address: typed, withText, language }: MailSettingsUpdate): Promise<MailState> {
     const service = this.requireService();
     const address = mailAddress(typed);
-    if (address === undefined) throw new ChatError('MAIL_ADDRESS_INVALID');
+    if (address === undefined) throw new ChatError(notificationReasons.MAIL_ADDRESS_INVALID);
     const { store, now, random } = this.context;
     await requireSchema(store, 3);
     const { accountId } = caller;
@@ -71,7 +72,9 @@ export class MailStore implements Mail {
       const { result } = await service.send(codeEmail(address, username, code, language));
       if (result !== 'accepted') {
         await this.forgetCode(accountId, code);
-        throw new ChatError(result === 'refused' ? 'MAIL_ADDRESS_REFUSED' : 'MAIL_NOT_SENT');
+        throw new ChatError(
+          result === 'refused' ? notificationReasons.MAIL_ADDRESS_REFUSED : notificationReasons.MAIL_NOT_SENT,
+        );
       }
     }
     return this.state(caller);
@@ -110,7 +113,7 @@ export class MailStore implements Mail {
       });
       return applied(result) && { right: true };
     });
-    if (!isRight.right) throw new ChatError('MAIL_CODE_WRONG');
+    if (!isRight.right) throw new ChatError(notificationReasons.MAIL_CODE_WRONG);
     return this.state(caller);
   }
 
@@ -126,13 +129,13 @@ export class MailStore implements Mail {
   async test(typed: string) {
     const service = this.requireService();
     const address = mailAddress(typed);
-    if (address === undefined) throw new ChatError('MAIL_ADDRESS_INVALID');
+    if (address === undefined) throw new ChatError(notificationReasons.MAIL_ADDRESS_INVALID);
     const { result, answer } = await service.send(testEmail(address));
     return { sent: result === 'accepted', answer };
   }
 
   private requireService(): MailService {
-    if (!this.service) throw new ChatError('MAIL_OFF');
+    if (!this.service) throw new ChatError(notificationReasons.MAIL_OFF);
     return this.service;
   }
 

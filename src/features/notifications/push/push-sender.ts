@@ -7,7 +7,7 @@ import { RateLimit } from '../../../chat/concurrency/rate-limit.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import { isGroupId } from '../../../chat/context/ids.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { isRefusal } from '../../../chat/errors/chat-error.js';
 import { pushTables } from './push-tables.js';
 import type { AlertMaker } from './alert-maker.js';
 import { encodePayload } from './encode-payload.js';
@@ -197,7 +197,7 @@ export class PushSender {
 
   private pauseAfter(error: unknown, task: Task): number {
     const { context, onGone } = this.parts;
-    if (error instanceof ChatError && error.reason === 'SESSION_ENDED') {
+    if (isRefusal(error, 'SESSION_ENDED')) {
       // The account is gone.
       onGone(task.device);
       return 0;

@@ -6,6 +6,7 @@ import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { applied, optimistically, readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
+import { notificationReasons } from '../reasons.js';
 import { pushTables } from './push-tables.js';
 import type { Device } from './push-events.js';
 import type { PushKeyPair, PushServices } from './push-service.js';
@@ -37,7 +38,7 @@ export class PushStore implements Push {
    */
   async keys(): Promise<PushKeyPair> {
     const { services } = this;
-    if (!services) throw new ChatError('PUSH_OFF');
+    if (!services) throw new ChatError(notificationReasons.PUSH_OFF);
     const { store } = this.context;
     await requireSchema(store, 3);
     const key = pushTables.pushKeys.key();
@@ -56,10 +57,10 @@ export class PushStore implements Push {
 
   async subscribe(caller: Caller, subscription: PushSubscription): Promise<void> {
     const { services } = this;
-    if (!services) throw new ChatError('PUSH_OFF');
+    if (!services) throw new ChatError(notificationReasons.PUSH_OFF);
     const { endpoint, key, secret, withText } = subscription;
-    if (!services.accepts(endpoint)) throw new ChatError('PUSH_ENDPOINT_INVALID');
-    if (!services.isValid(subscription)) throw new ChatError('PUSH_KEYS_INVALID');
+    if (!services.accepts(endpoint)) throw new ChatError(notificationReasons.PUSH_ENDPOINT_INVALID);
+    if (!services.isValid(subscription)) throw new ChatError(notificationReasons.PUSH_KEYS_INVALID);
     const { store, now } = this.context;
     await requireSchema(store, 3);
     const { accountId, sessionId } = caller;

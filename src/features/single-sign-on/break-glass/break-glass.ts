@@ -24,6 +24,7 @@ import { readRecord } from '../../../chat/store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
+import { signOnReasons } from '../reasons.js';
 import type { OutageVotes } from './outage-votes.js';
 
 type BreakGlassDependencies = {
@@ -71,7 +72,8 @@ export class BreakGlass {
         draft.staff.requireOwner(actor);
         const { withdrawn = true, sessionIds = [] } = draft.read(key, tables.breakGlassGrant) ?? {};
         if (named !== withdrawn) return;
-        if (named && grants.size >= breakGlassLimits.people) throw new ChatError('BREAK_GLASS_TOO_MANY');
+        if (named && grants.size >= breakGlassLimits.people)
+          throw new ChatError(signOnReasons.BREAK_GLASS_TOO_MANY);
         draft.put(key, tables.breakGlassGrant.encode({ withdrawn: !named, testedPasskey: '', sessionIds }));
         const action = named ? 'break-glass.grant' : 'break-glass.withdraw';
         draft.log(actor, { action, subjectId: account.id, subject: account.username });
@@ -95,7 +97,7 @@ export class BreakGlass {
       reads: [key],
       apply: (draft) => {
         const grant = draft.read(key, tables.breakGlassGrant);
-        if (!grant || grant.withdrawn) throw new ChatError('BREAK_GLASS_REFUSED');
+        if (!grant || grant.withdrawn) throw new ChatError(signOnReasons.BREAK_GLASS_REFUSED);
         draft.put(key, tables.breakGlassGrant.encode({ ...grant, testedPasskey: id }));
       },
     });
@@ -109,7 +111,7 @@ export class BreakGlass {
     if ((await votes.outages()).length === 0) return undefined;
     // The passkey comes first, so that no stranger learns who is named.
     await this.verify(accountId, passkey);
-    if (!(await this.admits(accountId))) throw new ChatError('BREAK_GLASS_REFUSED');
+    if (!(await this.admits(accountId))) throw new ChatError(signOnReasons.BREAK_GLASS_REFUSED);
     const opened = await open();
     const { username } = opened.account;
     const sessionId = parseSessionToken(opened.token)?.sessionId ?? '';
@@ -120,7 +122,7 @@ export class BreakGlass {
         reads: [key],
         apply: (draft) => {
           const grant = draft.read(key, tables.breakGlassGrant);
-          if (!grant || grant.withdrawn) throw new ChatError('BREAK_GLASS_REFUSED');
+          if (!grant || grant.withdrawn) throw new ChatError(signOnReasons.BREAK_GLASS_REFUSED);
           const sessionIds = [...grant.sessionIds, sessionId];
           draft.put(key, tables.breakGlassGrant.encode({ ...grant, sessionIds }));
           draft.log(

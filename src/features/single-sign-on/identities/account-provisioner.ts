@@ -2,11 +2,13 @@ import type { AccountDecisions } from '../../admin/account-decisions.js';
 import { noOrder } from '../../admin/account-orders.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { newAccountId } from '../../../chat/context/ids.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LinkRecord } from '../../../chat/tables/sign-in-tables.js';
 import { optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
+import { adminReasons } from '../../admin/reasons.js';
+import { signOnReasons } from '../reasons.js';
 import type { IdentityLinks } from './identity-links.js';
 import { usernamesFrom } from './usernames-from.js';
 
@@ -40,7 +42,7 @@ export class AccountProvisioner {
     if (isThere) return accountId;
     await this.decisions.place(username, { adds: true }, (draft, account) => {
       if (account?.id === accountId) return undefined;
-      if (account) throw new ChatError('USERNAME_TAKEN');
+      if (account) throw new ChatError(adminReasons.USERNAME_TAKEN);
       draft.log(undefined, {
         ...{ action: 'account.newcomer', actorId: accountId, actor: username, address },
         ...{ subjectId: accountId, subject: username, before: sourceName, after: 'member' },
@@ -61,7 +63,7 @@ export class AccountProvisioner {
       try {
         await this.links.put(accountId, { ...link, username });
       } catch (error) {
-        if (error instanceof ChatError && error.reason === 'LINK_TAKEN') return undefined;
+        if (isRefusal(error, signOnReasons.LINK_TAKEN)) return undefined;
         throw error;
       }
       return { accountId, isThere: false };

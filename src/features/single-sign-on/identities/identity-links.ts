@@ -5,6 +5,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LinkRecord } from '../../../chat/tables/sign-in-tables.js';
 import { applied, optimistically, readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
+import { signOnReasons } from '../reasons.js';
 import { externalIdHash } from './external-id-hash.js';
 
 /** A person at a provider. An e-mail address never identifies anybody, because it can change hands. */
@@ -53,7 +54,7 @@ export class IdentityLinks {
       // Two nodes that create an account for the same person at once must not replace each other's.
       const mayReplace = other !== undefined && record.username === '';
       const begun = mayReplace ? await this.begun(other, id) : undefined;
-      if (other !== undefined && !begun) throw new ChatError('LINK_TAKEN');
+      if (other !== undefined && !begun) throw new ChatError(signOnReasons.LINK_TAKEN);
       const profile = storedRecord(results[2]?.[0], tables.profile);
       if (profile?.record.state === 'deleting') throw new ChatError('ACCOUNT_NOT_FOUND');
       const writes: Write[] = [

@@ -5,6 +5,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { Staff } from '../../../chat/service/staff.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
+import { signOnReasons } from '../reasons.js';
 import { directoryId } from './directory.js';
 import type { Link } from './identity-links.js';
 import type { SignInRules } from './sign-in-provider.js';
@@ -44,7 +45,7 @@ export class PasswordRule implements LocalLoginRule {
       .map(({ value }) => tables.link.decode(value).provider)
       .filter((id) => this.exclusive.has(id));
     if (own.length > 0 && !own.includes(provider) && !(await this.isOwner(accountId)))
-      throw new ChatError('PROVIDER_EXCLUSIVE');
+      throw new ChatError(signOnReasons.PROVIDER_EXCLUSIVE);
   }
 
   /** False for a suspended owner. */

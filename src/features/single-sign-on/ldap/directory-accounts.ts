@@ -2,7 +2,7 @@ import type { AccountDecisions } from '../../admin/account-decisions.js';
 import { orderFor } from '../../admin/account-orders.js';
 import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { isRefusal } from '../../../chat/errors/chat-error.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
 import { directoryId } from '../identities/directory.js';
@@ -35,7 +35,7 @@ export class DirectoryAccounts {
     try {
       if (!(await this.change(accountId, 'disabled'))) return;
     } catch (error) {
-      if (!(error instanceof ChatError) || error.reason !== 'LAST_SERVICE_OWNER') throw error;
+      if (!isRefusal(error, 'LAST_SERVICE_OWNER')) throw error;
       await sessions.endAll(accountId, '');
       context.logger.error(
         { accountId },

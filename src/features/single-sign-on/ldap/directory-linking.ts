@@ -4,6 +4,7 @@ import type { DirectoryPerson } from '../../../chat/auth/sessions/login-sources.
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { foldUsername } from '../../../chat/people/username.js';
+import { signOnReasons } from '../reasons.js';
 import type { DirectoryLogin } from './directory-login.js';
 
 /** Connects the accounts that people have to their entries in the directory. */
@@ -24,7 +25,7 @@ export class DirectoryLinking {
     { username, password }: { readonly username: string; readonly password: string },
   ): Promise<void> {
     const { login } = this;
-    if (!login) throw new ChatError('DIRECTORY_OFF');
+    if (!login) throw new ChatError(signOnReasons.DIRECTORY_OFF);
     // Whoever has found an open session must not get a way in of their own.
     await this.proofs.requireProof(caller);
     const typed = username.trim().normalize();

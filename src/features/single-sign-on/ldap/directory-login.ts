@@ -2,16 +2,18 @@ import type { DirectoryPerson, DirectoryAuthenticator } from '../../../chat/auth
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
 import type { ProfileStore } from '../../../chat/people/profile-store.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
+import { adminReasons } from '../../admin/reasons.js';
 import type { AccountProvisioner } from '../identities/account-provisioner.js';
 import { DirectoryError, directoryId } from '../identities/directory.js';
 import type { Directory } from '../identities/directory.js';
 import type { GroupSync } from '../identities/group-sync.js';
 import type { IdentityLinks } from '../identities/identity-links.js';
+import { signOnReasons } from '../reasons.js';
 import type { DirectoryAccounts } from './directory-accounts.js';
 
 export type DirectoryLoginDependencies = {
@@ -40,7 +42,7 @@ export class DirectoryLogin implements DirectoryAuthenticator {
     } catch (cause) {
       if (!(cause instanceof DirectoryError)) throw cause;
       context.logger.warn({ err: cause }, 'nobody can sign in through the directory for the moment');
-      throw new ChatError('DIRECTORY_DOWN', { cause });
+      throw new ChatError(signOnReasons.DIRECTORY_DOWN, { cause });
     }
   }
 
@@ -85,14 +87,14 @@ export class DirectoryLogin implements DirectoryAuthenticator {
   /** `begun`: the username of an account whose creation was interrupted. */
   private async create(person: DirectoryPerson, address: string, begun: string | undefined): Promise<string> {
     const { directory, newcomers, profiles } = this.parts;
-    if (!directory.newAccounts && begun === undefined) throw new ChatError('PERSON_UNKNOWN');
+    if (!directory.newAccounts && begun === undefined) throw new ChatError(signOnReasons.PERSON_UNKNOWN);
     const username = begun ?? (await newcomers.freeName([person.name]));
-    if (username === undefined) throw new ChatError('DIRECTORY_NAME_TAKEN');
+    if (username === undefined) throw new ChatError(signOnReasons.DIRECTORY_NAME_TAKEN);
     const accountId = await newcomers
       .create(this.linkTo(person), username, directory.name, address)
       .catch((error: unknown) => {
-        const isTaken = error instanceof ChatError && error.reason === 'USERNAME_TAKEN';
-        throw isTaken ? new ChatError('DIRECTORY_NAME_TAKEN') : error;
+        const isTaken = isRefusal(error, adminReasons.USERNAME_TAKEN);
+        throw isTaken ? new ChatError(signOnReasons.DIRECTORY_NAME_TAKEN) : error;
       });
     // A name that is not permitted here keeps nobody out.
     const displayName = person.displayName.slice(0, 64);

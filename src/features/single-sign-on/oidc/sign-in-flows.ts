@@ -11,6 +11,7 @@ import { readRecord } from '../../../chat/store-access/optimistic.js';
 import type { Stored } from '../../../chat/store-access/optimistic.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { ProviderRequest } from '../identities/sign-in-provider.js';
+import { signOnReasons } from '../reasons.js';
 import { tokenVersion } from './token-version.js';
 
 /** Milliseconds that people have to sign in at the provider. */
@@ -67,7 +68,7 @@ export class SignInFlows {
   async byState(state: string): Promise<Flow> {
     const [id = '', secret = ''] = state.split('.', 2);
     const flow = await this.require(id);
-    if (!isSame(flow.record.state, idOfCode(secret))) throw new ChatError('SIGN_IN_ENDED');
+    if (!isSame(flow.record.state, idOfCode(secret))) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     return flow;
   }
 
@@ -81,7 +82,7 @@ export class SignInFlows {
     } catch (error) {
       if (!(error instanceof ChatError)) throw error;
     }
-    throw new ChatError('SIGN_IN_CODE_WRONG');
+    throw new ChatError(signOnReasons.SIGN_IN_CODE_WRONG);
   }
 
   /** Makes the next step. Throws SIGN_IN_ENDED if another one was made since. */
@@ -95,7 +96,7 @@ export class SignInFlows {
       checks: [{ key, revision: flow.revision }],
       writes,
     });
-    if (!result.ok) throw new ChatError('SIGN_IN_ENDED');
+    if (!result.ok) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     return { ...flow, record, revision: result.revision };
   }
 
@@ -105,7 +106,7 @@ export class SignInFlows {
     const all = record.typed === '' ? [key] : [key, tables.typedCode.key(record.typed)];
     const writes = all.map((one) => ({ type: 'delete' as const, key: one }));
     const result = await this.context.store.commit({ reserve: true, checks: [{ key, revision }], writes });
-    if (!result.ok) throw new ChatError('SIGN_IN_ENDED');
+    if (!result.ok) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
   }
 
   /** New secrets for a request to the provider, and what is stored of them. */
@@ -143,7 +144,7 @@ export class SignInFlows {
     const found = /^[\w-]{22}$/.test(id)
       ? await readRecord(store, tables.flow.key(id), tables.flow)
       : undefined;
-    if (!found || found.record.expireTime <= now()) throw new ChatError('SIGN_IN_ENDED');
+    if (!found || found.record.expireTime <= now()) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     return { id, ...found };
   }
 }

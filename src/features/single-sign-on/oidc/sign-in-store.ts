@@ -6,7 +6,7 @@ import { parseSessionToken } from '../../../chat/auth/sessions/session-token.js'
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
-import { ChatError, reasons } from '../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal, reasons } from '../../../chat/errors/chat-error.js';
 import type { Reason } from '../../../chat/errors/chat-error.js';
 import { callerAccount, findProfile } from '../../../chat/people/account-lookup.js';
 import type { ProfileStore } from '../../../chat/people/profile-store.js';
@@ -15,6 +15,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import type { FlowRecord, LinkRecord } from '../../../chat/tables/sign-in-tables.js';
 import type { AuditAction } from '../../../chat/service/audit-actions.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
+import { adminReasons } from '../../admin/reasons.js';
 import type { AccountProvisioner } from '../identities/account-provisioner.js';
 import { directoryId } from '../identities/directory.js';
 import { externalIdHash } from '../identities/external-id-hash.js';
@@ -23,6 +24,7 @@ import type { Link, IdentityLinks, ExternalId } from '../identities/identity-lin
 import type { PasswordRule } from '../identities/password-rule.js';
 import type { SignInProvider, SignInRules } from '../identities/sign-in-provider.js';
 import { usernamesFrom } from '../identities/usernames-from.js';
+import { signOnReasons } from '../reasons.js';
 import type { ProviderLeavers } from './provider-leavers.js';
 import type { ProviderSessions } from './provider-sessions.js';
 import { emptyFlow, isSame } from './sign-in-flows.js';
@@ -98,7 +100,8 @@ export class SignInStore implements SignIns {
     const found = await this.parts.flows.byTyped(typed);
     const flow = { ...found, record: { ...found.record, origin: origin ?? found.record.origin } };
     // Whoever was sent to the provider may begin anew, for example after a failure there.
-    if (flow.record.stage !== 'begun' && flow.record.stage !== 'away') throw new ChatError('SIGN_IN_ENDED');
+    if (flow.record.stage !== 'begun' && flow.record.stage !== 'away')
+      throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     return this.send(this.provider(flow.record.provider), flow, browser);
   }
 
@@ -108,7 +111,7 @@ export class SignInStore implements SignIns {
     const { record } = found;
     const isOwn = record.browser === '' || isSame(record.browser, idOfCode(browser));
     if (record.stage !== 'away' || record.provider !== providerId || !isOwn)
-      throw new ChatError('SIGN_IN_ENDED');
+      throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     const provider = this.provider(providerId);
     // From here on, the same answer is refused, by every node.
     const flow = await flows.step(found, { stage: 'back' });
@@ -139,14 +142,14 @@ export class SignInStore implements SignIns {
     const flow = await this.proven(request);
     if (!flow) return { state: 'waiting' };
     const { record } = flow;
-    if (record.accountId !== '') throw new ChatError('SIGN_IN_ENDED');
+    if (record.accountId !== '') throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     const provider = this.provider(record.provider);
     const link = await this.knownLink(record);
     const admitted = isAdmitted(provider, record, link?.record);
     if (!admitted) {
       if (link) await this.shutOut(provider, link);
       await flows.end(flow);
-      throw new ChatError('NOT_ADMITTED');
+      throw new ChatError(signOnReasons.NOT_ADMITTED);
     }
     if (link?.record.username === '') {
       await flows.end(flow);
@@ -166,7 +169,7 @@ export class SignInStore implements SignIns {
       });
       return { state: 'done', ...session };
     }
-    if (!provider.newAccounts) throw new ChatError('PERSON_UNKNOWN');
+    if (!provider.newAccounts) throw new ChatError(signOnReasons.PERSON_UNKNOWN);
     // Only the best name is taken without a question: a worse one might hide that the person has an account.
     const [suggested = ''] = usernamesFrom([link?.record.username ?? '', ...record.names]);
     const username = request.username === '' ? suggested : request.username;
@@ -174,7 +177,7 @@ export class SignInStore implements SignIns {
     const made = await newcomers
       .create(this.newLink(record), username, provider.name, record.address)
       .catch((error: unknown) => {
-        if (!(error instanceof ChatError) || error.reason !== 'USERNAME_TAKEN') throw error;
+        if (!isRefusal(error, adminReasons.USERNAME_TAKEN)) throw error;
         return undefined;
       });
     if (made === undefined) return { state: 'choice', username };
@@ -190,10 +193,10 @@ export class SignInStore implements SignIns {
 
   async link(caller: Caller, request: Pick<FinishRequest, 'ticket' | 'code'>): Promise<void> {
     const flow = await this.proven(request);
-    if (!flow || flow.record.accountId !== caller.accountId) throw new ChatError('SIGN_IN_ENDED');
+    if (!flow || flow.record.accountId !== caller.accountId) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     const provider = this.provider(flow.record.provider);
     await this.parts.flows.end(flow);
-    if (!isAdmitted(provider, flow.record, undefined)) throw new ChatError('NOT_ADMITTED');
+    if (!isAdmitted(provider, flow.record, undefined)) throw new ChatError(signOnReasons.NOT_ADMITTED);
     await this.knownLink(flow.record);
     await this.add(provider, flow.record, caller);
   }
@@ -228,7 +231,7 @@ export class SignInStore implements SignIns {
       const isLast = !others.some(
         ({ record }) => record.provider === link.record.provider && record.admitted,
       );
-      if (passwords.binds(link) && isLast && !isOwner) throw new ChatError('LINK_REQUIRED');
+      if (passwords.binds(link) && isLast && !isOwner) throw new ChatError(signOnReasons.LINK_REQUIRED);
     });
     if (!gone) return;
     const { issuer, provider } = gone.record;
@@ -252,7 +255,7 @@ export class SignInStore implements SignIns {
       checks: [{ key, revision: null }],
       writes: [{ type: 'put', key, value: tables.notice.encode({ expireTime }) }],
     });
-    if (!used.ok) throw new ChatError('SIGN_IN_FAILED');
+    if (!used.ok) throw new ChatError(signOnReasons.SIGN_IN_FAILED);
     const person =
       sid === undefined && subject !== undefined ? await links.find({ issuer, subject }) : undefined;
     try {
@@ -270,7 +273,7 @@ export class SignInStore implements SignIns {
 
   private provider(id: string): SignInProvider {
     const provider = this.parts.rules.providers.find((one) => one.id === id);
-    if (!provider) throw new ChatError('SIGN_IN_PROVIDER_UNKNOWN');
+    if (!provider) throw new ChatError(signOnReasons.SIGN_IN_PROVIDER_UNKNOWN);
     return provider;
   }
 
@@ -295,10 +298,10 @@ export class SignInStore implements SignIns {
     const { stage, kind, failure, code: hash } = flow.record;
     if (stage === 'failed') {
       await this.parts.flows.end(flow);
-      throw new ChatError(failure in reasons ? (failure as Reason) : 'SIGN_IN_FAILED');
+      throw new ChatError(failure in reasons ? (failure as Reason) : signOnReasons.SIGN_IN_FAILED);
     }
     if (stage !== 'proven') return undefined;
-    if (kind === 'page' && !isSame(hash, idOfCode(code))) throw new ChatError('SIGN_IN_ENDED');
+    if (kind === 'page' && !isSame(hash, idOfCode(code))) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     return flow;
   }
 

@@ -1,7 +1,8 @@
 import type { BotEvent } from '../../../features/bots/event-queue/event-queue.js';
 import { replyId } from '../../../features/bots/interactions/ephemeral-replies.js';
 import type { Caller } from '../../../chat/context/types.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
+import { isRefusal } from '../../../chat/errors/chat-error.js';
+import { botReasons } from '../../../features/bots/reasons.js';
 import type { Chat } from '../../../features/create-chat.js';
 import { requireScope } from '../../auth/bot-scopes.js';
 import { argumentsOf, isSet } from '../arguments.js';
@@ -71,7 +72,7 @@ async function replaceReply(request: SlackCall, id: string, accountId: string): 
     await request.call.chat.ephemeral.replace(request.caller, { ...post, id, accountId });
     return true;
   } catch (error) {
-    if (error instanceof ChatError && error.reason === 'EPHEMERAL_NOT_FOUND') return false;
+    if (isRefusal(error, botReasons.EPHEMERAL_NOT_FOUND)) return false;
     throw error;
   }
 }

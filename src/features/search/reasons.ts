@@ -1,5 +1,6 @@
-/** Reasons for refusing a search; see `reasons` in chat-error.ts. */
-export const searchReasons = {
+import { defineReasons } from '../../chat/errors/chat-error.js';
+
+export const searchReasons = defineReasons({
   QUERY_MISSING: ['INVALID_ARGUMENT', 'Say what to search for: a word, or a filter such as from:ben.'],
   QUERY_TOO_LONG: ['INVALID_ARGUMENT', 'A search has at most 1,000 characters: use fewer words.'],
   QUERY_OR_INVALID: [
@@ -10,4 +11,4 @@ export const searchReasons = {
     'UNAVAILABLE',
     'This server cannot search messages now. Try again later, or through another server.',
   ],
-} as const;
+});

@@ -1,5 +1,6 @@
-/** Reasons for refusals that concern the import of another chat. See `reasons` in chat-error.ts. */
-export const importReasons = {
+import { defineReasons } from '../../chat/errors/chat-error.js';
+
+export const importReasons = defineReasons({
   IMPORT_INVALID: [
     'INVALID_ARGUMENT',
     'This request breaks a rule of ImportService: use "holdfast import" of the same version as the server.',
@@ -8,4 +9,4 @@ export const importReasons = {
     'INVALID_ARGUMENT',
     'These messages do not fit into one commit: import fewer at a time.',
   ],
-} as const;
+});

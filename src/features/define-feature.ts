@@ -1,5 +1,4 @@
 import type { Core, FeatureHooks } from '../chat/chat-host.js';
-import type { FeatureReason } from '../chat/errors/chat-error.js';
 import type { AnyTable } from '../chat/tables/table.js';
 import type { Background } from '../chat/tasks/background.js';
 import type { Route, Uses } from '../server/rpc/route.js';
@@ -18,7 +17,6 @@ export type Feature<Needs extends readonly AnyFeature[], Options, Services> = {
   /** They are created first. The feature may import from them, and from what they need. */
   readonly needs?: Needs;
   readonly tables?: Readonly<Record<string, AnyTable>>;
-  readonly reasons?: Readonly<Record<string, FeatureReason>>;
   readonly routes?: readonly Route[];
   /** Does no I/O. `options`: the feature's own among those of `createChat`. */
   create(parts: Core & ServicesOf<Needs[number]>, options: Options): Created<Services>;

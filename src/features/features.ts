@@ -1,5 +1,5 @@
 import type { FeatureReason } from '../chat/errors/chat-error.js';
-import { defineReasons, reasons } from '../chat/errors/chat-error.js';
+import { knownReasons } from '../chat/errors/chat-error.js';
 import { packTables } from '../chat/packs/pack-tables.js';
 import type { AnyTable } from '../chat/tables/table.js';
 import { tables } from '../chat/tables/tables.js';
@@ -23,7 +23,6 @@ export const allTables: readonly AnyTable[] = [
 ].flatMap((some) => Object.values<AnyTable>(some));
 
 /** Every reason for a refusal, as docs/api/errors.md lists them. */
-export const allReasons: readonly FeatureReason[] = [
-  ...Object.values(defineReasons(reasons)),
-  ...features.flatMap((feature) => Object.values(feature.reasons ?? {})),
-];
+export const allReasons: readonly FeatureReason[] = [...knownReasons.values()].sort((a, b) =>
+  a.name < b.name ? -1 : 1,
+);

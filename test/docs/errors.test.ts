@@ -7,5 +7,4 @@ it('docs/api/errors.md lists every reason with its status and sentence, and no o
   const rows = [...page.matchAll(/^\| `([A-Z_]+)` +\| `([A-Z_]+)` +\| (.*?) +\|$/gm)];
   const documented = rows.map(([, reason, status, sentence]) => [reason, status, sentence]);
   expect(documented).toEqual(allReasons.map(({ name, code, sentence }) => [name, code, sentence]));
-  expect(new Set(allReasons.map(({ name }) => name)).size).toBe(allReasons.length);
 });

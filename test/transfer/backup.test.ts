@@ -5,6 +5,7 @@ import { eventually } from '../../harness/deadline.js';
 import type { ChatError } from '../../src/chat/errors/chat-error.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
+import { partitions } from '../../src/chat/tables/partitions.js';
 import { encodeTask } from '../../src/chat/tasks/unfinished-tasks.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
 import { checkBackup } from '../../src/data/backup/read-backup.js';
@@ -106,8 +107,8 @@ beforeEach(async () => {
   const kinds = linesOf(sample).map((line) =>
     kindOf(Buffer.from((JSON.parse(line) as string[])[0] ?? '', 'base64')),
   );
-  const shown = kinds.filter((kind) => kind?.part !== 'service');
-  expect(new Set(shown.map((kind) => kind?.name)).size).toBe(kindCount);
+  const shown = kinds.filter((kind) => kind?.table.options.key.partition !== partitions.service);
+  expect(new Set(shown.map((kind) => kind?.table.name)).size).toBe(kindCount);
   await chat.close();
   await store.close();
 });

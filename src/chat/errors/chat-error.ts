@@ -225,15 +225,24 @@ export type FeatureReason<Name extends string = string> = {
   readonly sentence: string;
 };
 
-/** The same as `reasons`, for a feature. Its descriptor lists the result, so that the manual has them. */
+const byName = new Map<string, FeatureReason>();
+
+/** The reasons of the core and of the features that are loaded, for names that were stored or sent. */
+export const knownReasons: ReadonlyMap<string, FeatureReason> = byName;
+
+/** The same as `reasons`, for a feature. Throws if a name is taken. */
 export function defineReasons<Name extends string>(
   given: Record<Name, readonly [StatusCode, string]>,
 ): { readonly [N in Name]: FeatureReason<N> } {
-  const entries = Object.entries<readonly [StatusCode, string]>(given);
-  return Object.fromEntries(entries.map(([name, [code, sentence]]) => [name, { name, code, sentence }])) as {
-    [N in Name]: FeatureReason<N>;
-  };
+  const entries = Object.entries<readonly [StatusCode, string]>(given).map(([name, [code, sentence]]) => {
+    if (byName.has(name)) throw new TypeError(`two reasons have the name ${name}`);
+    byName.set(name, { name, code, sentence });
+    return [name, byName.get(name)];
+  });
+  return Object.fromEntries(entries) as { [N in Name]: FeatureReason<N> };
 }
+
+defineReasons(reasons);
 
 /** A refusal: the only kind of error that the core and the features throw on purpose. */
 export class ChatError extends Error {

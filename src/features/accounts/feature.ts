@@ -5,12 +5,10 @@ import { notificationsFeature } from '../notifications/feature.js';
 import { singleSignOnFeature } from '../single-sign-on/feature.js';
 import { teamsFeature } from '../teams/feature.js';
 import { createAccounts } from './create-accounts.js';
-import { accountReasons } from './reasons.js';
 import { accountRoutes } from './routes.js';
 
 export const accountsFeature = defineFeature({
   needs: [adminFeature, drillsFeature, notificationsFeature, singleSignOnFeature, teamsFeature],
-  reasons: accountReasons,
   routes: accountRoutes,
   create(parts) {
     const { accounts, taskSteps } = createAccounts(parts);

@@ -3,11 +3,9 @@ import { adminAccountRoutes } from './account-routes.js';
 import { createAdmin } from './create-admin.js';
 import { adminGroupRoutes } from './group-routes.js';
 import { adminInvitationRoutes } from './invitation-routes.js';
-import { adminReasons } from './reasons.js';
 import { adminSettingsRoutes } from './settings-routes.js';
 
 export const adminFeature = defineFeature({
-  reasons: adminReasons,
   routes: [...adminAccountRoutes, ...adminGroupRoutes, ...adminInvitationRoutes, ...adminSettingsRoutes],
   create(parts) {
     const services = createAdmin(parts);

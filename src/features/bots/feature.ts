@@ -10,7 +10,6 @@ import type { HookOptions } from './create-bots.js';
 import { botEventTables } from './event-queue/bot-event-tables.js';
 import { StormJob } from './incoming-webhooks/storm-job.js';
 import { interactionRoutes } from './interaction-routes.js';
-import { botReasons } from './reasons.js';
 
 type BotsFeatureOptions = {
   /** Default: bots can have no hooks. */
@@ -20,7 +19,6 @@ type BotsFeatureOptions = {
 export const botsFeature = defineFeature({
   needs: [adminFeature, filesFeature, noticesFeature, notificationsFeature],
   tables: botEventTables,
-  reasons: botReasons,
   routes: [...botAdminRoutes, ...botRoutes, ...interactionRoutes],
   create(parts, options: BotsFeatureOptions) {
     const { hookJob, ...services } = createBots(parts, options.hooks);

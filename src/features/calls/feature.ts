@@ -1,7 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { Calls } from './calls.js';
 import type { CallOptions } from './calls.js';
-import { callReasons } from './reasons.js';
 import { callRoutes } from './routes.js';
 
 type CallsFeatureOptions = {
@@ -10,7 +9,6 @@ type CallsFeatureOptions = {
 };
 
 export const callsFeature = defineFeature({
-  reasons: callReasons,
   routes: callRoutes,
   create(parts, options: CallsFeatureOptions) {
     const { context, accesses, live } = parts;

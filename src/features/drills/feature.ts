@@ -1,14 +1,12 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { createDrills } from './create-drills.js';
-import { drillReasons } from './reasons.js';
 import { drillRoutes } from './routes.js';
 import { drillTables } from './tables.js';
 
 export const drillsFeature = defineFeature({
   needs: [notificationsFeature],
   tables: drillTables,
-  reasons: drillReasons,
   routes: drillRoutes,
   create(parts) {
     const drills = createDrills({ ...parts, services: parts.pushServices, mail: parts.mailOptions });

@@ -1,12 +1,10 @@
 import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { EmojiStore } from './emoji-store.js';
-import { emojiReasons } from './reasons.js';
 import { emojiRoutes } from './routes.js';
 
 export const emojiFeature = defineFeature({
   needs: [filesFeature],
-  reasons: emojiReasons,
   routes: emojiRoutes,
   create: (parts) => ({
     services: { emoji: new EmojiStore(parts.context, parts.service, parts.attachments) },

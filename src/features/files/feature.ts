@@ -1,7 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { createFiles, noFiles } from './create-files.js';
 import type { FileOptions } from './create-files.js';
-import { fileReasons } from './reasons.js';
 import { fileRoutes } from './routes.js';
 
 type FilesFeatureOptions = {
@@ -10,7 +9,6 @@ type FilesFeatureOptions = {
 };
 
 export const filesFeature = defineFeature({
-  reasons: fileReasons,
   routes: fileRoutes,
   create(parts, options: FilesFeatureOptions) {
     const services = createFiles(parts, options.files ?? noFiles);

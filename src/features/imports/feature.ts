@@ -5,7 +5,6 @@ import { noFiles } from '../files/create-files.js';
 import type { FileOptions } from '../files/create-files.js';
 import { filesFeature } from '../files/feature.js';
 import { createImports } from './create-imports.js';
-import { importReasons } from './reasons.js';
 import { importRoutes } from './routes.js';
 import { importTables } from './tables.js';
 
@@ -17,7 +16,6 @@ type ImportsFeatureOptions = {
 export const importsFeature = defineFeature({
   needs: [adminFeature, emojiFeature, filesFeature],
   tables: importTables,
-  reasons: importReasons,
   routes: importRoutes,
   create: (parts, options: ImportsFeatureOptions) => ({
     services: { imports: createImports(parts, options.files ?? noFiles) },

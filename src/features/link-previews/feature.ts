@@ -1,7 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { LinkPreviews } from './link-previews.js';
 import type { LinkReader } from './link-previews.js';
-import { linkPreviewReasons } from './reasons.js';
 import { linkPreviewRoutes } from './routes.js';
 
 type LinkPreviewsFeatureOptions = {
@@ -10,7 +9,6 @@ type LinkPreviewsFeatureOptions = {
 };
 
 export const linkPreviewsFeature = defineFeature({
-  reasons: linkPreviewReasons,
   routes: linkPreviewRoutes,
   create(parts, options: LinkPreviewsFeatureOptions) {
     const linkPreviews = new LinkPreviews(parts.context, parts.accesses, options.links);

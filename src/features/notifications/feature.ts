@@ -9,7 +9,6 @@ import type { PushServices } from './push/push-service.js';
 import { pushTables } from './push/push-tables.js';
 import { quietHoursRoutes } from './quiet-hours-routes.js';
 import { quietTables } from './quiet-hours/quiet-tables.js';
-import { notificationReasons } from './reasons.js';
 
 type NotificationsFeatureOptions = {
   /** Default: no notifications are sent to devices. */
@@ -22,7 +21,6 @@ type NotificationsFeatureOptions = {
 
 export const notificationsFeature = defineFeature({
   tables: { ...pushTables, ...mailTables, ...quietTables },
-  reasons: notificationReasons,
   routes: [...mailRoutes, ...pushRoutes, ...quietHoursRoutes],
   create(parts, options: NotificationsFeatureOptions) {
     const { notices, pushJob, mailJob, ...services } = createNotifications(parts, options.push, options.mail);

@@ -1,6 +1,5 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
-import { reminderReasons } from './reasons.js';
 import { ReminderPush } from './reminder-push.js';
 import { Reminders } from './reminders.js';
 import { reminderRoutes } from './routes.js';
@@ -9,7 +8,6 @@ import { reminderTables } from './tables.js';
 export const remindersFeature = defineFeature({
   needs: [notificationsFeature],
   tables: reminderTables,
-  reasons: reminderReasons,
   routes: reminderRoutes,
   create(parts) {
     const push = parts.pushServices && new ReminderPush(parts.context, parts.devicePush);

@@ -3,7 +3,6 @@ import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { stickersFeature } from '../stickers/feature.js';
 import { createRetention } from './create-retention.js';
-import { retentionReasons } from './reasons.js';
 import type { RetentionOptions } from './retention.js';
 import { retentionRoutes } from './routes.js';
 
@@ -14,7 +13,6 @@ type RetentionFeatureOptions = {
 
 export const retentionFeature = defineFeature({
   needs: [adminFeature, filesFeature, stickersFeature],
-  reasons: retentionReasons,
   routes: retentionRoutes,
   create(parts, options: RetentionFeatureOptions) {
     const { holds, retention } = createRetention(parts, options.retention);

@@ -1,12 +1,10 @@
 import { defineFeature } from '../define-feature.js';
 import { createScheduledMessages } from './create-scheduled-messages.js';
-import { scheduledReasons } from './reasons.js';
 import { scheduledMessageRoutes } from './routes.js';
 import { scheduledTables } from './tables.js';
 
 export const scheduledMessagesFeature = defineFeature({
   tables: scheduledTables,
-  reasons: scheduledReasons,
   routes: scheduledMessageRoutes,
   create(parts) {
     const services = createScheduledMessages(parts);

@@ -5,8 +5,7 @@ import { checkedTitle } from '../../chat/commits/threads/thread-title.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Caller, Target, Time } from '../../chat/context/types.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
-import { ChatError, reasons } from '../../chat/errors/chat-error.js';
-import type { Reason } from '../../chat/errors/chat-error.js';
+import { ChatError, knownReasons } from '../../chat/errors/chat-error.js';
 import type { Accesses } from '../../chat/membership/access.js';
 import type { DirectConversations } from '../../chat/membership/direct-conversations.js';
 import { checkText } from '../../chat/message-log/message-text.js';
@@ -181,12 +180,12 @@ export class ScheduledStore {
         ? undefined
         : await readRecord(this.context.store, tables.profile.key(peerId), tables.profile);
     // A newer node may have stored a reason that this one does not know.
-    const reason = (record.refusal in reasons ? record.refusal : 'INTERNAL') as Reason;
+    const error = state === 'refused' && new ChatError(knownReasons.get(record.refusal) ?? 'INTERNAL');
     return {
       ...{ id, conversationId, text, sendTime, replyTo, threadSeq, alsoToGroup, title },
       username: peer?.record.username ?? '',
       sending: state === 'sending',
-      ...(state === 'refused' && { refusal: { reason, message: reasons[reason][1] } }),
+      ...(error && { refusal: { reason: error.reason, message: error.message } }),
     };
   }
 }

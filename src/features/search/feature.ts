@@ -1,7 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { createSearch } from './create-search.js';
 import type { SearchOptions } from './create-search.js';
-import { searchReasons } from './reasons.js';
 import { searchRoutes } from './routes.js';
 
 type SearchFeatureOptions = {
@@ -10,7 +9,6 @@ type SearchFeatureOptions = {
 };
 
 export const searchFeature = defineFeature({
-  reasons: searchReasons,
   routes: searchRoutes,
   create(parts, options: SearchFeatureOptions) {
     const { indexer, ...services } = createSearch(parts, options.search);

@@ -8,7 +8,6 @@ import type { SignInOptions } from './create-single-sign-on.js';
 import { PasswordRule } from './identities/password-rule.js';
 import { passwordsOnly } from './identities/sign-in-provider.js';
 import type { DirectoryOptions } from './ldap/create-directory.js';
-import { signOnReasons } from './reasons.js';
 import { signInRoutes } from './sign-in-routes.js';
 
 type SingleSignOnFeatureOptions = {
@@ -22,7 +21,6 @@ type SingleSignOnFeatureOptions = {
 
 export const singleSignOnFeature = defineFeature({
   needs: [adminFeature, teamsFeature],
-  reasons: signOnReasons,
   routes: [...breakGlassRoutes, ...signInRoutes],
   create(parts, options: SingleSignOnFeatureOptions) {
     const { signIn = passwordsOnly, directory, outages } = options;

@@ -1,10 +1,8 @@
 import { defineFeature } from '../define-feature.js';
-import { teamReasons } from './reasons.js';
 import { teamRoutes } from './routes.js';
 import { TeamStore } from './team-store.js';
 
 export const teamsFeature = defineFeature({
-  reasons: teamReasons,
   routes: teamRoutes,
   create: (parts) => ({
     services: { teams: new TeamStore(parts.context, parts.service, parts.accesses, parts.groups) },

@@ -6,8 +6,7 @@ import { parseSessionToken } from '../../../chat/auth/sessions/session-token.js'
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
-import { ChatError, isRefusal, reasons } from '../../../chat/errors/chat-error.js';
-import type { Reason } from '../../../chat/errors/chat-error.js';
+import { ChatError, isRefusal, knownReasons } from '../../../chat/errors/chat-error.js';
 import { callerAccount, findProfile } from '../../../chat/people/account-lookup.js';
 import type { ProfileStore } from '../../../chat/people/profile-store.js';
 import { foldUsername } from '../../../chat/people/username.js';
@@ -298,7 +297,7 @@ export class SignInStore implements SignIns {
     const { stage, kind, failure, code: hash } = flow.record;
     if (stage === 'failed') {
       await this.parts.flows.end(flow);
-      throw new ChatError(failure in reasons ? (failure as Reason) : signOnReasons.SIGN_IN_FAILED);
+      throw new ChatError(knownReasons.get(failure) ?? signOnReasons.SIGN_IN_FAILED);
     }
     if (stage !== 'proven') return undefined;
     if (kind === 'page' && !isSame(hash, idOfCode(code))) throw new ChatError(signOnReasons.SIGN_IN_ENDED);

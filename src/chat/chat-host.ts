@@ -120,7 +120,14 @@ export class ChatHost {
         options.onWritten?.();
       },
       onBatch: (batch) => {
-        for (const job of this.jobs) job.take?.(batch);
+        for (const job of this.jobs) {
+          try {
+            job.take?.(batch);
+          } catch (err) {
+            // The other jobs and the streams still have to hear of the commit.
+            context.logger.error({ err }, 'a job has failed to follow a commit');
+          }
+        }
       },
     });
     return { ...core, hooks, incarnation };

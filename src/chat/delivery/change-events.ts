@@ -2,7 +2,6 @@ import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Change, Revision, Store } from '../../storage/kv/store.js';
 import type { EventBody } from '../context/types.js';
 import { read } from '../store-access/read-rows.js';
-import { partitions } from '../tables/partitions.js';
 import { TableIndex } from '../tables/table-index.js';
 import type { AnyTable, Table } from '../tables/table.js';
 import type { FeedChange } from './feed-change.js';
@@ -24,8 +23,8 @@ export class ChangeEvents {
     const event = table?.changeEvent;
     if (!event || change.type === 'delete') return undefined;
     const row = table.row({ ...change, revision });
-    const to = event.recipient?.(...row.parts) ?? (isPerUser(table) ? String(row.parts[0]) : undefined);
-    if (!event.live) return { to, change: { type: 'list', event, record: row.record } };
+    const to = event.recipient?.(...row.parts) ?? (event.everybody ? undefined : String(row.parts[0]));
+    if (!event.live) return { to, change: { type: 'list', event, row } };
     const live = event.live(row);
     return live && { to, change: { type: 'personal', ...live, bytes: change.value.length } };
   }
@@ -38,7 +37,7 @@ export class ChangeEvents {
     const { caller, personal } = subscriber;
     const ranges = this.tables.all
       .filter(({ changeEvent: event }) => event?.catchUp !== false && (personal || event?.always))
-      .map((table) => (isPerUser(table) ? table.startingWith(caller.accountId) : table.startingWith()));
+      .map((table) => table.startingWith(...(table.changeEvent?.everybody ? [] : [caller.accountId])));
     const changed = new Map<string, Revision>();
     for (const row of (await read(store, ranges)).flat()) {
       const event = row.table.changeEvent;
@@ -56,11 +55,7 @@ export class ChangeEvents {
 export function listEvents(changes: readonly FeedChange[], { caller, personal }: Listener): EventBody[] {
   const lists = changes.flatMap((change) => {
     if (change.type !== 'list' || !(personal || change.event.always)) return [];
-    return change.event.concerns?.(caller, change.record) === false ? [] : change.event.list;
+    return change.event.concerns?.(caller, change.row.record) === false ? [] : change.event.list;
   });
   return [...new Set(lists)].map((list) => ({ type: 'listChanged', list }));
-}
-
-function isPerUser({ options }: AnyTable): boolean {
-  return options.key.partition === partitions.user;
 }

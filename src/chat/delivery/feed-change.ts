@@ -9,7 +9,7 @@ import { isImported } from '../tables/imported-id.js';
 import type { EntryRecord, HeadRecord, InfoRecord, MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import type { Partition } from '../tables/partition-of.js';
-import type { ChangeEvent } from '../tables/table.js';
+import type { ChangeEvent, Row } from '../tables/table.js';
 import type { ThreadChange } from '../threads/thread-events.js';
 
 /** A change that concerns subscribers. */
@@ -57,7 +57,11 @@ export type FeedChange =
   | { readonly type: 'member'; readonly conversationId: string }
   | { readonly type: 'left'; readonly conversationId: string }
   /** A row with a change event was written. */
-  | { readonly type: 'list'; readonly event: ChangeEvent<KeyPart[], unknown>; readonly record: unknown }
+  | {
+      readonly type: 'list';
+      readonly event: ChangeEvent<KeyPart[], unknown>;
+      readonly row: Row<KeyPart[], unknown>;
+    }
   /** The same, for a table whose events carry the change. `bytes`: the size of the row. */
   | {
       readonly type: 'personal';

@@ -1,5 +1,5 @@
 import type { KeyPart } from '../../storage/kv/key-codec.js';
-import type { ReadOptions, ReadRequest, Store } from '../../storage/kv/store.js';
+import type { KeyRange, ReadOptions, ReadRange, ReadRequest, Store } from '../../storage/kv/store.js';
 import { RowRef } from '../tables/table.js';
 import type { Row, RowRange } from '../tables/table.js';
 import { readAll, readRange } from './read-all.js';
@@ -49,12 +49,12 @@ export async function readRow<K extends KeyPart[], T>(
   return entry && table.row(entry);
 }
 
-/** All rows of a range, whatever its limit. If that needs several reads, each has a snapshot of its own. */
+/** All rows of a range. If that needs several reads, each has a snapshot of its own. */
 export async function readRows<K extends KeyPart[], T>(
   store: Reader,
   range: RowRange<K, T>,
 ): Promise<readonly Row<K, T>[]> {
-  return (await readRange(store, range)).map((entry) => range.table.row(entry));
+  return (await readRange(store, whole(range))).map((entry) => range.table.row(entry));
 }
 
 /** Yields all rows of a range, `size` at a time. Each page is from one snapshot, and the last may be empty. */
@@ -63,6 +63,12 @@ export async function* readRowPages<K extends KeyPart[], T>(
   range: RowRange<K, T>,
   size: number,
 ): AsyncGenerator<readonly Row<K, T>[]> {
-  for await (const { entries } of readPages(store, range, size))
+  for await (const { entries } of readPages(store, whole(range), size))
     yield entries.map((entry) => range.table.row(entry));
+}
+
+/** Throws for a range of `first` or `last`, whose limit only `read` observes. */
+export function whole(range: ReadRange): KeyRange {
+  if (range.limit !== undefined) throw new TypeError('a range with a limit is used as a whole');
+  return { start: range.start, end: range.end };
 }

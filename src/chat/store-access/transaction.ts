@@ -1,10 +1,12 @@
 import type { KeyPart } from '../../storage/kv/key-codec.js';
+import { limits } from '../../storage/kv/limits.js';
 import type {
   Check,
   Commit,
   CommitResult,
   Key,
   KeyRange,
+  RequestOptions,
   Revision,
   Store,
   Write,
@@ -12,7 +14,7 @@ import type {
 import { RowRef } from '../tables/table.js';
 import type { Row } from '../tables/table.js';
 import { optimistically } from './optimistic.js';
-import { read } from './read-rows.js';
+import { read, whole } from './read-rows.js';
 import type { Query, Results } from './read-rows.js';
 import { requireSchema } from './schema.js';
 
@@ -34,7 +36,7 @@ export class Transaction {
 
   /**
    * The commit fails if one of the single rows changes, appears or disappears. Ranges are not checked: guard a list with
-   * a head row that each of its changes rewrites.
+   * a head row that each of its changes rewrites. For rows of other partitions, use `read` of the store.
    */
   async read<const Queries extends readonly Query[]>(queries: Queries): Promise<Results<Queries>> {
     const results = await read(this.store, queries);
@@ -62,7 +64,7 @@ export class Transaction {
 
   delete(rows: { readonly key: Key } | KeyRange): void {
     if ('key' in rows) this.writes.push({ type: 'delete', key: rows.key });
-    else this.writes.push({ type: 'deleteRange', start: rows.start, end: rows.end });
+    else this.writes.push({ type: 'deleteRange', ...whole(rows) });
   }
 
   /** Adds checks and writes that the core has prepared. */
@@ -76,12 +78,12 @@ export class Transaction {
     this.reserve = true;
   }
 
-  /** Undefined without writes: nothing is committed or checked then. Throws UPGRADE_UNFINISHED. */
-  async commit(): Promise<CommitResult | undefined> {
+  /** Without writes, nothing is committed or checked, and the revision is 0. Throws UPGRADE_UNFINISHED. */
+  async commit(options?: RequestOptions): Promise<CommitResult> {
     const { store, checks, writes, reserve, schema } = this;
-    if (writes.length === 0) return undefined;
+    if (writes.length === 0) return { ok: true, revision: 0 };
     if (schema > 1) await requireSchema(store, schema);
-    return store.commit({ checks, writes, ...(reserve && { reserve }) });
+    return store.commit({ checks, writes, ...(reserve && { reserve }) }, options);
   }
 }
 
@@ -93,17 +95,31 @@ export async function transact<T>(store: Store, work: (tx: Transaction) => T | P
   const { value } = await optimistically(async () => {
     const tx = new Transaction(store);
     const outcome = { value: await work(tx) };
-    return (await tx.commit())?.ok === false ? undefined : outcome;
+    return (await tx.commit()).ok ? outcome : undefined;
   });
   return value;
 }
 
-/** One attempt of `transact`, for work that is no longer wanted if a check fails. Returns whether none did. */
+/** One attempt of `transact`, for work that is no longer wanted if a check fails, or that needs the commit's revision. */
 export async function tryTransact(
   store: Store,
   work: (tx: Transaction) => void | Promise<void>,
-): Promise<boolean> {
+  options?: RequestOptions,
+): Promise<CommitResult> {
   const tx = new Transaction(store);
   await work(tx);
-  return (await tx.commit())?.ok !== false;
+  return tx.commit(options);
+}
+
+/** Deletes rows of one partition without checks, in as many commits as it takes. It works in a full store. */
+export async function deleteRows(
+  store: Store,
+  rows: readonly ({ readonly key: Key } | KeyRange)[],
+): Promise<void> {
+  for (let at = 0; at < rows.length; at += limits.commitOperations) {
+    await tryTransact(store, (tx) => {
+      for (const row of rows.slice(at, at + limits.commitOperations)) tx.delete(row);
+      tx.useReserve();
+    });
+  }
 }

@@ -24,6 +24,6 @@ export const emojiTables = {
   emojiHead: defineTable({
     key: keyIn.service('emn'),
     record: defineRecord<object>('head of emoji', 1, {}),
-    changeEvent: 'emoji',
+    changeEvent: { list: 'emoji', everybody: true },
   }),
 };

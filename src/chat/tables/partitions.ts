@@ -51,12 +51,12 @@ function withId<Id extends [string]>(partition: PartitionKind): LayoutMaker<Id> 
 }
 
 function single(partition: PartitionKind, ...name: string[]): LayoutMaker<[]> {
-  return (...kind) => ({ partition, constant: [...name, ...kind], hasId: false });
+  return (kind) => ({ partition, constant: [...name, kind], hasId: false });
 }
 
 /** `kind`: a few letters that no other table of the partition has. `Rest`: the parts that follow it. */
 type LayoutMaker<Id extends string[]> = <Rest extends KeyPart[] = []>(
-  ...kind: [string, ...string[]]
+  kind: string,
 ) => KeyLayout<[...Id, ...Rest]>;
 
 /** `keyIn.user<[seq: number]>('xy')` stands for the keys `['u', accountId, 'xy', seq]`. */

@@ -3,6 +3,7 @@ import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Entry, Key, KeyRange, Revision } from '../../storage/kv/store.js';
 import type { Caller, EventBody } from '../context/types.js';
 import type { KeyLayout } from './partitions.js';
+import { partitions } from './partitions.js';
 import type { RecordType } from './record.js';
 
 /** Everything that the program knows about one kind of stored row (docs/development/features.md). */
@@ -26,11 +27,16 @@ export type ChangeEvent<K extends KeyPart[], T> = {
   readonly list: string;
   /** Also for streams that have not asked for personal events. */
   readonly always?: true;
-  /** The account that is told. Default: the owner of a user's partition, and otherwise everybody. */
+  /** Tells all accounts. Default: only the owner of the user's partition. */
+  readonly everybody?: true;
+  /** The one account that is told of a row outside the users' partitions. It needs `catchUp: false`. */
   recipient?(...parts: K): string;
   /** Default: every row concerns every session. */
   concerns?(caller: Caller, record: T): boolean;
-  /** Replaces the event for open streams with one that carries the change. Undefined: they get none. */
+  /**
+   * Open streams get this event, which carries the change, in place of the list's. Undefined: they get none. Its
+   * conversation decides which sessions it concerns.
+   */
   live?(row: Row<K, T>): { readonly conversationId: string; readonly body: EventBody } | undefined;
   /** false: a resuming stream does not read this table, because another one has the same list. */
   readonly catchUp?: false;
@@ -57,6 +63,8 @@ export class Table<K extends KeyPart[], T> implements RecordType<T> {
     this.name = partition.letter + (constant.at(-1) ?? '');
     this.sinceSchema = sinceSchema;
     this.changeEvent = typeof changeEvent === 'string' ? { list: changeEvent } : changeEvent;
+    if (this.changeEvent && !hasAudience(this.changeEvent, key))
+      throw new TypeError(`the change event of the table '${this.name}' does not say who is told`);
     this.start = encodeKey([partition.letter, ...(hasId ? [] : constant)]);
     this.afterId = encodeKey(hasId ? constant : []);
   }
@@ -103,9 +111,8 @@ export class Table<K extends KeyPart[], T> implements RecordType<T> {
     return parts as K;
   }
 
-  /** Throws CORRUPT. */
-  row({ key, value, revision }: Entry): Row<K, T> {
-    return new Row(this, key, this.decode(value), revision);
+  row(entry: Entry): Row<K, T> {
+    return new Row(this, entry);
   }
 
   encode(record: T, version?: number): Uint8Array {
@@ -151,13 +158,19 @@ export class RowRef<K extends KeyPart[], T> {
 
 /** A row as it was read. */
 export class Row<K extends KeyPart[], T> extends RowRef<K, T> {
-  constructor(
-    table: Table<K, T>,
-    key: Key,
-    readonly record: T,
-    readonly revision: Revision,
-  ) {
+  readonly value: Uint8Array;
+  readonly revision: Revision;
+  #record: T | undefined;
+
+  constructor(table: Table<K, T>, { key, value, revision }: Entry) {
     super(table, key);
+    this.value = value;
+    this.revision = revision;
+  }
+
+  /** Throws CORRUPT. It is decoded on demand, so a damaged row fails only the code that needs its record. */
+  get record(): T {
+    return (this.#record ??= this.table.decode(this.value));
   }
 }
 
@@ -190,6 +203,14 @@ export class RowRange<K extends KeyPart[], T> implements KeyRange {
   last(limit: number): RowRange<K, T> {
     return Object.assign(new RowRange(this.table, this), { limit, reverse: true });
   }
+}
+
+function hasAudience<K extends KeyPart[], T>(
+  event: ChangeEvent<K, T>,
+  { partition, hasId }: KeyLayout<K>,
+): boolean {
+  if (partition === partitions.user) return !event.everybody;
+  return 'recipient' in event ? event.catchUp === false : event.everybody === true && !hasId;
 }
 
 function hasAt(key: Key, at: number, bytes: Key): boolean {

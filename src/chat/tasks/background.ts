@@ -4,8 +4,8 @@ import type { ChangeBatch } from '../../storage/kv/store.js';
 export interface Background {
   /** The feed is running by then. */
   start?(): void | Promise<void>;
-  /** Called for each commit, after the subscribers; undefined: some were missed. Must not throw. */
-  take?(batch: ChangeBatch | undefined): void;
+  /** Called for each commit, after the subscribers; undefined: some were missed. */
+  readonly take?: (batch: ChangeBatch | undefined) => void;
   /** Idempotent, and also called if `start` never was. */
   close?(): void | Promise<void>;
 }

@@ -32,7 +32,7 @@ export type DurableTimersOptions<K extends TimerKey> = {
   readonly isMyTurn: () => boolean;
   /** Must be idempotent: any node can fire a timer again, also beside another node. */
   readonly fire: (...timer: K) => Promise<TimerOutcome>;
-  /** Fires one timer after the other. Default: a page of them at once. */
+  /** Fires one timer after the other, each at its time. Default: a page of them at once, up to 5 s late. */
   readonly inOrder?: boolean;
 };
 
@@ -53,7 +53,8 @@ export class DurableTimers<K extends TimerKey> implements Background {
       run: async (): Promise<JobResult> => {
         this.next = Infinity;
         if (!isMyTurn()) return 'skipped';
-        this.next = await this.round();
+        const next = await this.round();
+        if (options.inOrder) this.next = next;
       },
       // While the store does not answer, the requests of clients report it.
       onError: () => undefined,
@@ -82,7 +83,9 @@ export class DurableTimers<K extends TimerKey> implements Background {
       for (const timers of inOrder || due.length === 0 ? due.map((timer) => [timer]) : [due]) {
         // During an import, a timer's subject may still be missing.
         if (this.job.closed || (await importUnfinished(context.store))) return Infinity;
-        await Promise.all(timers.map(async (timer) => this.fire(timer)));
+        // Nothing may still run when the round has ended.
+        const results = await Promise.allSettled(timers.map(async (timer) => this.fire(timer)));
+        for (const result of results) if (result.status === 'rejected') throw result.reason;
       }
       const waiting = page[due.length];
       if (waiting) return waiting.parts[0];

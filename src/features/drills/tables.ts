@@ -42,7 +42,7 @@ export const drillTables = {
       },
       added,
     ),
-    changeEvent: { list: 'drill', live: () => undefined },
+    changeEvent: { list: 'drill', everybody: true, live: () => undefined },
   }),
   drillResult: defineTable({
     key: keyIn.service<[id: string, accountId: string]>('drp'),

@@ -87,7 +87,9 @@ export class WriterCoordinator {
   }
 
   /** Receives every batch of the feed. */
-  take({ revision, changes }: ChangeBatch): void {
+  take(batch: ChangeBatch | undefined): void {
+    if (!batch) return;
+    const { revision, changes } = batch;
     if (!this.options.remote) return;
     for (const change of changes) {
       if (change.type !== 'put') continue;

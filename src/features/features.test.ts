@@ -1,0 +1,17 @@
+import { readdirSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { PersonalChangedSchema } from '../api/holdfast/v1/message_pb.js';
+import { allTables, features } from './features.js';
+
+it('has a registered feature for each folder', () => {
+  const folders = readdirSync(import.meta.dirname, { withFileTypes: true }).filter((one) =>
+    one.isDirectory(),
+  );
+  expect(features).toHaveLength(folders.length);
+});
+
+it('announces exactly the lists that the API has a flag for', () => {
+  const lists = new Set(allTables.flatMap(({ changeEvent }) => changeEvent?.list ?? []));
+  const flags = PersonalChangedSchema.fields.filter(({ fieldKind }) => fieldKind === 'scalar');
+  expect([...lists].sort()).toEqual(['blocks', ...flags.map(({ localName }) => localName)].sort());
+});

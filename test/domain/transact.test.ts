@@ -1,0 +1,64 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { readRow } from '../../src/chat/store-access/read-rows.js';
+import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { transact } from '../../src/chat/store-access/transaction.js';
+import { keyIn } from '../../src/chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../src/chat/tables/record.js';
+import { defineTable } from '../../src/chat/tables/table.js';
+import { StoreError } from '../../src/storage/kv/store-error.js';
+import type { Store } from '../../src/storage/kv/store.js';
+import { LmdbStore } from '../../src/storage/lmdb/lmdb-store.js';
+import { temporaryFolder } from '../testkit/temporary-folder.js';
+
+const record = defineRecord<{ count: number }>('counter', 1, { count: kinds.number });
+const counters = defineTable({ key: keyIn.user<[name: string]>('x'), record });
+const counter = counters.at('ann', 'a');
+
+async function open() {
+  const store = await LmdbStore.open({ folder: await temporaryFolder() });
+  onTestFinished(async () => store.close());
+  return store;
+}
+
+async function increment(store: Store) {
+  await transact(store, async (tx) => {
+    tx.put(counter, { count: ((await tx.readRow(counter))?.record.count ?? 0) + 1 });
+  });
+}
+
+it('loses none of several concurrent changes, also while the row does not exist', async () => {
+  const store = await open();
+  await Promise.all(Array.from({ length: 8 }, async () => increment(store)));
+  expect((await readRow(store, counter))?.record).toEqual({ count: 8 });
+});
+
+it('never repeats a commit of unknown outcome', async () => {
+  const store = await open();
+  const lossy = {
+    read: store.read.bind(store),
+    async commit(commit) {
+      await store.commit(commit);
+      throw new StoreError('UNKNOWN_OUTCOME', 'the response is lost');
+    },
+  } as Store;
+  await expect(increment(lossy)).rejects.toMatchObject({ code: 'UNKNOWN_OUTCOME' });
+  expect((await readRow(store, counter))?.record).toEqual({ count: 1 });
+});
+
+it("writes no row before the store has its table's schema", async () => {
+  const store = await open();
+  const row = defineTable({ key: keyIn.user('y'), record, sinceSchema: 7 }).at('ann');
+  const write = async () => transact(store, (tx) => tx.put(row, { count: 1 }));
+  await expect(write()).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
+  expect(await readRow(store, row)).toBeUndefined();
+  await raiseSchema(store);
+  await write();
+  expect(await readRow(store, row)).toBeDefined();
+});
+
+it('does not take a limited range for the whole one', async () => {
+  const store = await open();
+  await increment(store);
+  await expect(transact(store, (tx) => tx.delete(counters.range('ann').first(1)))).rejects.toThrow('limit');
+  expect(await readRow(store, counter)).toBeDefined();
+});

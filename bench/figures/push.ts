@@ -155,8 +155,8 @@ async function subscribe(store: Store, callers: readonly Caller[], service: stri
   for (let at = 0; at < callers.length; at += 200) {
     const writes = callers.slice(at, at + 200).map(({ accountId, sessionId }) => {
       const device = { endpoint: service + sessionId, key, secret: randomBytes(16), withText: true };
-      const value = pushTables.pushSubscription.encode({ ...device, createTime: Date.now() });
-      return { type: 'put' as const, key: pushTables.pushSubscription.key(accountId, sessionId), value };
+      const value = pushTables.subscription.encode({ ...device, createTime: Date.now() });
+      return { type: 'put' as const, key: pushTables.subscription.key(accountId, sessionId), value };
     });
     await store.commit({ checks: [], writes });
   }

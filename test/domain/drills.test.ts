@@ -108,13 +108,13 @@ it('forgets old drills and deleted accounts', async () => {
     if (i === 0) await sender.round();
   }
   await sender.round();
-  expect(await store.count(drillTables.drillDelivery.range('d0'))).toBe(0);
+  expect(await store.count(drillTables.delivery.range('d0'))).toBe(0);
   expect(await store.count(drillTables.drill.range())).toBe(drillLimits.kept);
-  expect(await store.count(drillTables.drillResult.range('d0'))).toBe(0);
-  expect(await store.count(drillTables.drillDelivery.range('d1'))).toBe(1);
+  expect(await store.count(drillTables.result.range('d0'))).toBe(0);
+  expect(await store.count(drillTables.delivery.range('d1'))).toBe(1);
   await chat.accounts.delete(ben, { password });
-  await expect.poll(async () => store.count(drillTables.drillResult.range('d1'))).toBe(0);
-  expect(await store.count(drillTables.drillDelivery.range('d1'))).toBe(0);
+  await expect.poll(async () => store.count(drillTables.result.range('d1'))).toBe(0);
+  expect(await store.count(drillTables.delivery.range('d1'))).toBe(0);
 });
 
 it('warns twice, and an answer renews only a live login', async () => {

@@ -150,7 +150,7 @@ it('tells only the sender of a direct message, and no operator', async () => {
   await settle();
   await expire(sent);
   expect([await told('page-unreached'), await told('page-unanswered')]).toEqual(['ben', 'ben']);
-  expect(await store.count(noticeTables.noticeOutcome.range())).toBe(0);
+  expect(await store.count(noticeTables.outcome.range())).toBe(0);
   expect(await timeline(sent)).toEqual(expect.arrayContaining(['owners: senderTold', 'owners: expiryTold']));
   expect((await chat.urgent.acknowledge(cat, sent)).content).not.toHaveProperty('reachedNobody');
 });

@@ -16,7 +16,7 @@ async function start(count: number) {
   const store = new MemoryStore();
   for (let i = 0; i < count; i += 1) {
     const profile = tables.profile.encode({ username: `p${i}`, createTime: 1, state: 'active' });
-    const box = mailTables.mailBox.encode({
+    const box = mailTables.box.encode({
       ...{ address: `p${i}@example.org`, withText: true, language: 'en', secret: 's', isThere: false },
       ...{ awayTime: 1, toldTime: 0, failures: 0, retryTime: 0 },
     });
@@ -26,7 +26,7 @@ async function start(count: number) {
     });
     await store.commit({
       checks: [],
-      writes: [{ type: 'put', key: mailTables.mailBox.key(`p${i}`), value: box }],
+      writes: [{ type: 'put', key: mailTables.box.key(`p${i}`), value: box }],
     });
   }
   let time = 0;

@@ -3,8 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import { SmtpMail } from '../../src/adapters/smtp/smtp-mail.js';
 import type { Caller } from '../../src/chat/context/types.js';
 import type { Chat, ChatOptions } from '../../src/features/create-chat.js';
-import type { MailOptions } from '../../src/features/notifications/create-notifications.js';
-import type { Email } from '../../src/features/notifications/email/mail-service.js';
+import type { Email, MailOptions } from '../../src/features/notifications/email/mail-service.js';
 import { mailTables } from '../../src/features/notifications/email/mail-tables.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { password, say, startChat } from '../testkit/domain/test-chat.js';
@@ -156,7 +155,7 @@ it('tells of a mention that an edit adds to an unread message from before the ab
 it('tells somebody who is away, once, and again after the next absence', async () => {
   const { chat, store, server, ann, ben, pass } = await world();
   // Somebody whose record is damaged comes before her.
-  const damaged = { type: 'put', key: mailTables.mailBox.key('!'), value: Buffer.from('?') } as const;
+  const damaged = { type: 'put', key: mailTables.box.key('!'), value: Buffer.from('?') } as const;
   await store.commit({ checks: [], writes: [damaged] });
   await say(chat, ben, 'ann', 'the *pumps* have stopped\r\n.\r\nTo: eve@example.org');
   await pass(3 * hour);
@@ -299,7 +298,7 @@ it('keeps to the answers of the mail server', async () => {
   const file = await chat.accountFiles.own(ann, '');
   expect(file.text).toContain('{"type":"mail","address":"ann@example.org"}');
   await chat.accounts.delete(ann, { password });
-  const stored = async () => (await store.read([mailTables.mailBox.range()])).results[0]?.length;
+  const stored = async () => (await store.read([mailTables.box.range()])).results[0]?.length;
   await eventually('the address is gone', async () => (await stored()) === 0);
 });
 

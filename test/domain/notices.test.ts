@@ -85,7 +85,7 @@ it('sends a notice once by push and email, and lists it until it is dismissed', 
     expect(await chat.notices.dismiss(ann, [notice?.id ?? '', '-', 'x'])).toBe(count);
   await chat.notices.tell(owners, event);
   expect([await chat.notices.list(ann), conditions()]).toEqual([[], []]);
-  expect(await store.count(noticeTables.noticePointer.range())).toBe(0);
+  expect(await store.count(noticeTables.pointer.range())).toBe(0);
 });
 
 it('merges a storm into few notifications, and dismisses only what the person has seen', async () => {
@@ -118,7 +118,7 @@ it('bounds the list without dropping an urgent notice, and sends one notificatio
     steps.map((step) => chat.notices.tell([ann.accountId], { ...event, kind: 'step-emptied', step })),
   );
   await round();
-  expect(await store.count(noticeTables.personalNotice.range(ann.accountId))).toBe(maxNotices);
+  expect(await store.count(noticeTables.notice.range(ann.accountId))).toBe(maxNotices);
   expect(pushes.map(({ notice }) => notice?.kind)).toEqual(['page-unreached', 'step-emptied']);
   await chat.accounts.delete(ann, { password });
   await expect.poll(async () => store.count(partitions.user.of(ann.accountId))).toBe(0);
@@ -164,7 +164,7 @@ it('is stored on a full store, and sent by the next leader, whose push waits for
     accept('accepted');
   }
   await sending;
-  expect([emails.length, await store.count(noticeTables.noticePointer.range())]).toEqual([1, 0]);
+  expect([emails.length, await store.count(noticeTables.pointer.range())]).toEqual([1, 0]);
 });
 
 it('retries failing services, and raises a condition until one accepts the notice', async () => {
@@ -219,7 +219,7 @@ it('only sends notices while older nodes use the store', async () => {
   for (const id of ['a', 'b']) expect(await chat.notices.tell([ann.accountId], { ...event, id })).toBe(true);
   expect([pushes.length, emails.length, conditions()]).toEqual([1, 1, []]);
   expect([
-    await store.count(noticeTables.personalNotice.range(ann.accountId)),
-    await store.count(noticeTables.noticeOutcome.range()),
+    await store.count(noticeTables.notice.range(ann.accountId)),
+    await store.count(noticeTables.outcome.range()),
   ]).toEqual([0, 0]);
 });

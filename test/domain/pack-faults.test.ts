@@ -96,7 +96,7 @@ it.each([false, true])(
         const after = await rows();
         clock.now += day;
         await faulty
-          .commit({ checks: [], writes: [{ type: 'delete', key: pushTables.pushPosition.key() }] })
+          .commit({ checks: [], writes: [{ type: 'delete', key: pushTables.position.key() }] })
           .catch(() => undefined);
         expect([fate, step, await rows()]).toEqual([fate, step, after]);
         if (faulty.commits > step + Number(!fate.startsWith('killed'))) continue;

@@ -338,7 +338,7 @@ it('a server that has lost its history when it started tells what nobody was tol
   await post('first');
   await told(phone, 1);
   leads = false;
-  const position = async () => readRecord(store, pushTables.pushPosition.key(), pushTables.pushPosition);
+  const position = async () => readRecord(store, pushTables.position.key(), pushTables.position);
   await eventually('the node has handed over', async () => (await position())?.record.node === '');
   await post('second');
   await post('third');

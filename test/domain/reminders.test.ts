@@ -126,7 +126,7 @@ async function startWithDevice() {
     newKeyPair: () => ({ publicKey: bytes, privateKey: bytes }),
     send: async (_, { text }) => Promise.resolve(texts.push(text) === 1 ? 1_000 : 'accepted'),
   });
-  const value = pushTables.pushSubscription.encode({
+  const value = pushTables.subscription.encode({
     endpoint: 'https://push.example/1',
     key: bytes,
     secret: bytes,
@@ -135,7 +135,7 @@ async function startWithDevice() {
   });
   await store.commit({
     checks: [],
-    writes: [{ type: 'put', key: pushTables.pushSubscription.key(ann.accountId, ann.sessionId), value }],
+    writes: [{ type: 'put', key: pushTables.subscription.key(ann.accountId, ann.sessionId), value }],
   });
   return { chat, clock, ann, ben, request, texts };
 }

@@ -68,7 +68,7 @@ it('by default, ends what a thief could use, keeps all that pages people, and na
   const cy = await joinWithApp(world, 'cyrus');
   const { remembered: device } = await cy.signIn({ code: cy.code(), remember: true });
   const stopLink = async () =>
-    `${ann.accountId}.${(await readRecord(store, mailTables.mailBox.key(ann.accountId), mailTables.mailBox))?.record.secret}`;
+    `${ann.accountId}.${(await readRecord(store, mailTables.box.key(ann.accountId), mailTables.box))?.record.secret}`;
   const fingerprint = async () => {
     await provideBackupSecret(store);
     return (await readFingerprinter(store, []))('test', new Uint8Array());

@@ -146,7 +146,7 @@ it.each(['killedBefore', 'killedAfter', 'late'] as const)(
       if (await visit(8, faulty).catch(() => false)) return expect(step).toBeGreaterThan(6);
       await writeAll(node(), [remove(tables.annotation.key(id, 6))]);
       const lateCommit = async () =>
-        writeAll(faulty, [remove(pushTables.pushPosition.key())]).catch(() => undefined);
+        writeAll(faulty, [remove(pushTables.position.key())]).catch(() => undefined);
       for (const next of [visit, lateCommit, visit]) {
         expect(await partsIn(node(), tables.annotation.range(id), 3)).toEqual([1, 3, 4, 5, 7, 8]);
         expect(await partsIn(node(), tables.version.range(id), 3)).toEqual([1, 2, 4, 5, 6, 7, 8]);

@@ -86,7 +86,7 @@ export class FileLines {
       { key: tables.staff.key() },
       tables.session.range(accountId),
       tables.block.range(accountId),
-      { key: mailTables.mailBox.key(accountId) },
+      { key: mailTables.box.key(accountId) },
       { key: quietTables.quiet.key(accountId) },
       { key: tables.factors.key(accountId) },
       tables.link.range(accountId),
@@ -117,7 +117,7 @@ export class FileLines {
       const device = { device_name: deviceName, client, browser, system, address };
       lines.push({ type: 'session', ...device, ...times });
     }
-    const box = boxes?.[0] && mailTables.mailBox.decode(boxes[0].value);
+    const box = boxes?.[0] && mailTables.box.decode(boxes[0].value);
     if (box && box.address !== '') lines.push({ type: 'mail', address: box.address });
     if (quiets?.[0]) lines.push(await this.quietHours(quietTables.quiet.decode(quiets[0].value)));
     const { words } = await readKeywords(store, accountId);

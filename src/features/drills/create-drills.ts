@@ -1,11 +1,11 @@
 import { Job } from '../../platform/jobs/job.js';
 import type { JobOptions, JobResult } from '../../platform/jobs/job.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { MailOptions } from '../notifications/create-notifications.js';
 import type { Pager } from '../notifications/pager.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import type { PushServices } from '../notifications/push/push-service.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
 import { DrillAnswers } from './drill-answers.js';
 import { DrillChannels } from './drill-channels.js';
 import { DrillSender } from './drill-sender.js';

@@ -47,8 +47,8 @@ export class DrillAnswers {
     for (const { drill } of open)
       await updateRow(
         store,
-        drillTables.drillResult.key(drill.id, device.accountId),
-        drillTables.drillResult,
+        drillTables.result.key(drill.id, device.accountId),
+        drillTables.result,
         ({ answerTime }) => (answerTime === null ? { answerTime: now() } : undefined),
       );
     return open.length > 0;

@@ -67,8 +67,8 @@ export async function listAudience(store: Store, drill: DrillRecord): Promise<vo
       .filter(({ id }) => drill.everybody || named.has(id))
       .map(({ id, username }) => ({
         type: 'put' as const,
-        key: drillTables.drillResult.key(drill.id, id),
-        value: drillTables.drillResult.encode({
+        key: drillTables.result.key(drill.id, id),
+        value: drillTables.result.encode({
           accountId: id,
           username,
           reach: 'pending',

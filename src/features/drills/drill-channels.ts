@@ -4,7 +4,6 @@ import type { Drill, DrillReach } from '../../model/drill.js';
 import { acknowledgePath, drillTag } from '../../model/push-payload.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { MailOptions } from '../notifications/create-notifications.js';
 import { drillEmail } from '../notifications/email/email-templates.js';
 import type { PageResult, PageRound, Pager } from '../notifications/pager.js';
 import type { PushServices } from '../notifications/push/push-service.js';
@@ -14,6 +13,7 @@ import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
 import { drillKeys } from './drill-keys.js';
 import { drillTables } from './tables.js';
 import { DeliveryLog } from '../../chat/urgent/delivery-log.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
 import type { DrillAnswers } from './drill-answers.js';
 import { updateRow } from './drill-rows.js';
 
@@ -151,7 +151,7 @@ export class DrillChannels {
     const { store, now } = this.parts.context;
     const { accountId, method } = one;
     const result = isLast && one.result === 'failed' ? 'givenUp' : one.result;
-    const guard = drillTables.drillResult.key(drill.id, accountId);
+    const guard = drillTables.result.key(drill.id, accountId);
     const label = { attempt: number, stage: number === 1 ? 'send' : 'repeat', step: 0 } as const;
     if (await hasSchema(store, firstSchemaWith.drillDeliveries))
       await this.log.add({ prefix: drillKeys.deliveryPrefix(drill.id, accountId), guard }, [
@@ -159,7 +159,7 @@ export class DrillChannels {
       ]);
     const reach = method === 'push' ? reaches[result] : undefined;
     if (reach)
-      await updateRow(store, guard, drillTables.drillResult, (row) => {
+      await updateRow(store, guard, drillTables.result, (row) => {
         // A subscription that is gone has been removed by the next attempt.
         const stays = row.reach === 'pushed' || (row.reach === 'refused' && reach === 'noDevice');
         return stays || row.reach === reach ? undefined : { reach };

@@ -26,10 +26,10 @@ export async function drillsOf(
   if (drills.length === 0) return [];
   const rows = await readAll(
     store,
-    drills.map(({ id }) => ({ key: drillTables.drillResult.key(id, accountId) })),
+    drills.map(({ id }) => ({ key: drillTables.result.key(id, accountId) })),
   );
   return drills.flatMap((drill, i) =>
-    (rows[i] ?? []).map(({ value }) => ({ drill, result: drillTables.drillResult.decode(value) })),
+    (rows[i] ?? []).map(({ value }) => ({ drill, result: drillTables.result.decode(value) })),
   );
 }
 
@@ -54,7 +54,7 @@ export async function updateRow<T>(
 export async function forgetDrills(store: Store, accountId: string): Promise<void> {
   const without = ({ accountIds }: DrillAudience) =>
     accountIds.includes(accountId) ? { accountIds: accountIds.filter((id) => id !== accountId) } : undefined;
-  await updateRow(store, drillTables.drillSchedule.key(), drillTables.drillSchedule, without);
+  await updateRow(store, drillTables.schedule.key(), drillTables.schedule, without);
   for (const { drill } of await drillsOf(store, accountId)) await forgetResult(store, drill.id, accountId);
   for (const { key } of await readRange(store, drillTables.expiryWarning.range(accountId)))
     await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
@@ -65,8 +65,8 @@ export async function forgetResult(store: Store, id: string, accountId: string):
     reserve: true,
     checks: [],
     writes: [
-      { type: 'delete', key: drillTables.drillResult.key(id, accountId) },
-      { type: 'deleteRange', ...drillTables.drillDelivery.range(id, accountId) },
+      { type: 'delete', key: drillTables.result.key(id, accountId) },
+      { type: 'deleteRange', ...drillTables.delivery.range(id, accountId) },
     ],
   });
 }
@@ -80,8 +80,8 @@ export async function readDeliveries(
   const deliveries = new Map<string, DrillDelivery[]>();
   const [first, last] = [page[0], page.at(-1)];
   if (!first || !last) return deliveries;
-  const { start } = drillTables.drillDelivery.range(id, first.accountId);
-  const { end } = drillTables.drillDelivery.range(id, last.accountId);
+  const { start } = drillTables.delivery.range(id, first.accountId);
+  const { end } = drillTables.delivery.range(id, last.accountId);
   for (const { value } of await readRange(store, { start, end })) {
     const { recipient, method, result, count } = tables.timelineEntry.decode(value);
     const known = deliveries.get(String(recipient)) ?? [];

@@ -127,9 +127,9 @@ export class DrillRun {
   private async *rows(): AsyncGenerator<readonly DrillResultRecord[]> {
     for await (const { entries } of readPages(
       this.context.store,
-      drillTables.drillResult.range(this.drill.id),
+      drillTables.result.range(this.drill.id),
       pageSize,
     ))
-      yield entries.map(({ value }) => drillTables.drillResult.decode(value));
+      yield entries.map(({ value }) => drillTables.result.decode(value));
   }
 }

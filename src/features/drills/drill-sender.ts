@@ -41,8 +41,8 @@ export class DrillSender {
     if (open.length > 0 && (await importUnfinished(store))) return;
     for (const drill of open) await this.send(drill, isWanted);
     for (const { id } of drills.slice(drillLimits.kept)) {
-      await clearRange(store, drillTables.drillResult.range(id), () => undefined);
-      await clearRange(store, drillTables.drillDelivery.range(id), () => undefined);
+      await clearRange(store, drillTables.result.range(id), () => undefined);
+      await clearRange(store, drillTables.delivery.range(id), () => undefined);
       await store.commit({
         reserve: true,
         checks: [],
@@ -64,8 +64,8 @@ export class DrillSender {
   /** One commit starts the drill and moves the schedule past all missed times. */
   private async startScheduled(): Promise<void> {
     const { store } = this.context;
-    const key = drillTables.drillSchedule.key();
-    const stored = await readRecord(store, key, drillTables.drillSchedule);
+    const key = drillTables.schedule.key();
+    const stored = await readRecord(store, key, drillTables.schedule);
     const now = Math.floor(confirmedTime(this.context));
     if (!stored || now < stored.record.nextTime || (await importUnfinished(store))) return;
     const { nextTime, intervalDays, ...audience } = stored.record;
@@ -83,7 +83,7 @@ export class DrillSender {
           : {
               type: 'put',
               key,
-              value: drillTables.drillSchedule.encode({ ...stored.record, nextTime: following }),
+              value: drillTables.schedule.encode({ ...stored.record, nextTime: following }),
             },
       ],
     });

@@ -53,7 +53,7 @@ export class DrillStore {
   async setSchedule(actor: Actor, schedule: DrillSchedule | undefined): Promise<void> {
     await this.admit(actor);
     const value = schedule && (await this.encodeSchedule(schedule));
-    const key = drillTables.drillSchedule.key();
+    const key = drillTables.schedule.key();
     await this.service.change({
       reads: [key],
       apply: (draft) => {
@@ -70,8 +70,7 @@ export class DrillStore {
     const { store } = this.context;
     await this.admit(actor);
     const drills = (await readDrills(store)).slice(0, drillLimits.kept);
-    const stored = (await readRecord(store, drillTables.drillSchedule.key(), drillTables.drillSchedule))
-      ?.record;
+    const stored = (await readRecord(store, drillTables.schedule.key(), drillTables.schedule))?.record;
     const to = stored && (await audienceNames(store, stored));
     return {
       drills,
@@ -95,10 +94,10 @@ export class DrillStore {
     if (!idPattern.test(id) || !(await readRecord(store, drillTables.drill.key(id), drillTables.drill)))
       throw new ChatError(drillReasons.DRILL_NOT_FOUND);
     if (pageToken !== '' && !isId(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
-    const range = drillTables.drillResult.range(id);
-    const start = pageToken === '' ? range.start : keyAfter(drillTables.drillResult.key(id, pageToken));
+    const range = drillTables.result.range(id);
+    const start = pageToken === '' ? range.start : keyAfter(drillTables.result.key(id, pageToken));
     const [entries = []] = (await store.read([{ ...range, start, limit: pageSize }])).results;
-    const results = entries.map(({ value }) => drillTables.drillResult.decode(value));
+    const results = entries.map(({ value }) => drillTables.result.decode(value));
     const deliveries = await readDeliveries(store, id, results);
     return {
       results: results.map((one) => ({ ...one, deliveries: deliveries.get(one.accountId) ?? [] })),
@@ -110,7 +109,7 @@ export class DrillStore {
     const daysAhead = (nextTime - this.context.now()) / day;
     if (daysAhead <= 0 || daysAhead > drillLimits.intervalDays + 1 || intervalDays > drillLimits.intervalDays)
       throw new ChatError(drillReasons.DRILL_INVALID);
-    return drillTables.drillSchedule.encode({
+    return drillTables.schedule.encode({
       ...(await resolveAudience(this.context.store, to, email === true)),
       nextTime,
       intervalDays,

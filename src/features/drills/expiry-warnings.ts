@@ -1,7 +1,6 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
-import type { MailOptions } from '../notifications/create-notifications.js';
 import { expiryEmail } from '../notifications/email/email-templates.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
@@ -12,6 +11,7 @@ import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { readAll, readRange } from '../../chat/store-access/read-all.js';
 import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
 import { drillTables } from './tables.js';
 import { mailTables } from '../notifications/email/mail-tables.js';
 import type { DrillAnswers } from './drill-answers.js';
@@ -93,9 +93,8 @@ export class ExpiryWarnings {
   /** False if it has to be tried again. */
   private async email(login: Login, number: number): Promise<boolean> {
     if (!this.mail) return true;
-    const box = (
-      await readRecord(this.context.store, mailTables.mailBox.key(login.accountId), mailTables.mailBox)
-    )?.record;
+    const box = (await readRecord(this.context.store, mailTables.box.key(login.accountId), mailTables.box))
+      ?.record;
     if (!box || box.address === '') return true;
     const id = `${login.sessionId.slice(0, 16)}-${login.expireTime}-${number}`;
     const { result } = await this.mail.service.send(expiryEmail(login, { ...box, id }, this.mail.pages()));

@@ -42,9 +42,10 @@ export const drillTables = {
       },
       added,
     ),
+    sinceSchema: 6,
     changeEvent: { list: 'drill', everybody: true, live: () => undefined },
   }),
-  drillResult: defineTable({
+  result: defineTable({
     key: keyIn.service<[id: string, accountId: string]>('drp'),
     record: defineRecord<DrillResultRecord>('drill result', 1, {
       accountId: text,
@@ -52,9 +53,10 @@ export const drillTables = {
       reach: oneOf(...drillReaches),
       answerTime: maybe(number),
     }),
+    sinceSchema: 6,
     changeEvent: { list: 'drill', recipient: (_, accountId) => accountId, catchUp: false },
   }),
-  drillSchedule: defineTable({
+  schedule: defineTable({
     key: keyIn.service('drs'),
     record: defineRecord<Omit<DrillSchedule, 'to'> & DrillAudience>(
       'drill schedule',
@@ -66,6 +68,7 @@ export const drillTables = {
       },
       added,
     ),
+    sinceSchema: 6,
   }),
   expiryWarning: defineTable({
     key: keyIn.service<[accountId: string, sessionId: string]>('drw'),
@@ -74,10 +77,12 @@ export const drillTables = {
       pushed: number,
       mailed: number,
     }),
+    sinceSchema: 6,
     backup: false,
   }),
-  drillDelivery: defineTable({
+  delivery: defineTable({
     key: keyIn.service<[drillId: string, accountId: string, ...position: TimelinePosition]>('drt'),
     record: timelineEntry,
+    sinceSchema: 7,
   }),
 };

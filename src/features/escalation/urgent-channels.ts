@@ -7,7 +7,6 @@ import type { EscalationHooks, HookOutcome } from '../bots/outgoing-hooks/escala
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Message } from '../../chat/context/types.js';
 import { senderName } from '../notifications/content/sender-name.js';
-import type { MailOptions } from '../notifications/create-notifications.js';
 import { urgentEmail } from '../notifications/email/email-templates.js';
 import type { EmailContent, PageRound, Pager } from '../notifications/pager.js';
 import { pushContent } from '../notifications/push/push-content.js';
@@ -16,6 +15,7 @@ import type { ProfileStore } from '../../chat/people/profile-store.js';
 import { tables } from '../../chat/tables/tables.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import type { Attempt, Audience, Escalations } from '../../chat/urgent/escalations.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
 import type { AcknowledgeTokens } from './acknowledge-tokens.js';
 import type { Report } from './attempt-results.js';
 import type { Reachability } from './reachability.js';

@@ -22,7 +22,7 @@ const maxRetries = { unreached: 360, reached: 3 };
 /** Milliseconds between two notifications of one kind to one person, whatever their subjects. */
 const minGap = 10_000;
 
-const pointers = noticeTables.noticePointer.range();
+const pointers = noticeTables.pointer.range();
 
 /** `time`: of the monotonic clock. `partly`: the notices that some devices have already. */
 type Retry = { readonly failures: number; readonly time: number; readonly partly: SameKind | undefined };

@@ -24,12 +24,12 @@ export class NoticeOutcomes {
   async begin(about: NoticeSubject, canNotify: boolean): Promise<void> {
     const { store, now, logger } = this.context;
     const { kind, conversationId } = about;
-    const key = noticeTables.noticeOutcome.key(subjectOf(about));
+    const key = noticeTables.outcome.key(subjectOf(about));
     await optimistically(async () => {
-      const stored = await readRecord(store, key, noticeTables.noticeOutcome);
+      const stored = await readRecord(store, key, noticeTables.outcome);
       if (stored && this.ageOf(stored.record) < mergePeriod) return true;
       const state = canNotify && (stored?.record.state ?? 'reached') === 'reached' ? 'sending' : 'unreached';
-      const value = noticeTables.noticeOutcome.encode({ kind, state, time: now() });
+      const value = noticeTables.outcome.encode({ kind, state, time: now() });
       const checks = [{ key, revision: stored?.revision ?? null }];
       const result = await store.commit({ reserve: true, checks, writes: [{ type: 'put', key, value }] });
       if (result.ok && !canNotify) logger.warn({ kind, conversationId }, 'a notice has nobody to notify');
@@ -44,14 +44,14 @@ export class NoticeOutcomes {
       .filter(({ kind }) => isUrgentKind(kind))
       .map((row) => ({
         type: 'put' as const,
-        key: noticeTables.noticeOutcome.key(subjectOf(row)),
-        value: noticeTables.noticeOutcome.encode({ kind: row.kind, state: 'reached', time: now() }),
+        key: noticeTables.outcome.key(subjectOf(row)),
+        value: noticeTables.outcome.encode({ kind: row.kind, state: 'reached', time: now() }),
       }));
     if (writes.length > 0) await store.commit({ reserve: true, checks: [], writes });
   }
 
   async forget(about: NoticeSubject): Promise<void> {
-    const key = noticeTables.noticeOutcome.key(subjectOf(about));
+    const key = noticeTables.outcome.key(subjectOf(about));
     await this.context.store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
   }
 
@@ -59,8 +59,8 @@ export class NoticeOutcomes {
   async survey(): Promise<UnreachedKinds> {
     const { store } = this.context;
     const kinds = new Set<string>();
-    for (const { key, value, revision } of await readRange(store, noticeTables.noticeOutcome.range())) {
-      const row = noticeTables.noticeOutcome.decode(value);
+    for (const { key, value, revision } of await readRange(store, noticeTables.outcome.range())) {
+      const row = noticeTables.outcome.decode(value);
       const age = this.ageOf(row);
       if (age >= (row.state === 'reached' ? mergePeriod : reportPeriod))
         await store.commit({ reserve: true, checks: [{ key, revision }], writes: [{ type: 'delete', key }] });

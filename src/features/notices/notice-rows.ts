@@ -70,8 +70,8 @@ export class NoticeRows {
 
   /** The most important first, dismissed ones last. */
   async of(accountId: string): Promise<readonly NoticeRecord[]> {
-    const entries = await readRange(this.context.store, noticeTables.personalNotice.range(accountId));
-    return entries.map(({ value }) => noticeTables.personalNotice.decode(value)).sort(byImportance);
+    const entries = await readRange(this.context.store, noticeTables.notice.range(accountId));
+    return entries.map(({ value }) => noticeTables.notice.decode(value)).sort(byImportance);
   }
 
   /**
@@ -115,31 +115,29 @@ export class NoticeRows {
     isCaller = false,
   ): Promise<Rows | undefined> {
     const { store } = this.context;
-    const [profileKey, headKey] = [tables.profile.key(accountId), noticeTables.noticeHead.key(accountId)];
+    const [profileKey, headKey] = [tables.profile.key(accountId), noticeTables.head.key(accountId)];
     const { results } = await store.read([
       { key: profileKey },
       { key: headKey },
-      noticeTables.personalNotice.range(accountId),
+      noticeTables.notice.range(accountId),
     ]);
     const [[profile] = [], [head] = [], entries = []] = results;
     if (!profile || !activeProfile(profile)) {
       if (isCaller) throw new ChatError('SESSION_ENDED');
       return new Map();
     }
-    const stored = entries.map(({ value }) => noticeTables.personalNotice.decode(value));
+    const stored = entries.map(({ value }) => noticeTables.notice.decode(value));
     const before: Rows = new Map(stored.map((row) => [subjectOf(row), row]));
     const changed = new Map(before);
     for (const change of changes) change(changed);
     const after = new Map([...changed].sort(([, a], [, b]) => byImportance(a, b)).slice(0, maxNotices));
     const writes = [...changed.keys()].flatMap((subject): Write[] => {
-      const [key, row] = [noticeTables.personalNotice.key(accountId, subject), after.get(subject)];
+      const [key, row] = [noticeTables.notice.key(accountId, subject), after.get(subject)];
       if (row === before.get(subject)) return [];
-      return [
-        row ? { type: 'put', key, value: noticeTables.personalNotice.encode(row) } : { type: 'delete', key },
-      ];
+      return [row ? { type: 'put', key, value: noticeTables.notice.encode(row) } : { type: 'delete', key }];
     });
     if (writes.length === 0) return after;
-    writes.push({ type: 'put', key: headKey, value: noticeTables.noticeHead.encode({}) });
+    writes.push({ type: 'put', key: headKey, value: noticeTables.head.encode({}) });
     const checks = [
       { key: profileKey, revision: profile.revision },
       { key: headKey, revision: head?.revision ?? null },

@@ -6,7 +6,6 @@ import type { PushPayload } from '../../model/push-payload.js';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { oneLine } from '../notifications/content/one-line.js';
-import type { MailOptions } from '../notifications/create-notifications.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import { pushContent } from '../notifications/push/push-content.js';
 import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
@@ -14,6 +13,7 @@ import type { MailBoxRecord } from '../notifications/email/mail-tables.js';
 import type { NoticeRecord } from './tables.js';
 import { isSuspended } from '../../chat/service/suspension.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
 import { mailTables } from '../notifications/email/mail-tables.js';
 import { isUrgentKind } from './notice-rows.js';
 import { summaryOf } from './notice-views.js';
@@ -131,8 +131,7 @@ export class NoticeSender {
   private async boxOf(accountId: string): Promise<MailBoxRecord | undefined> {
     const { context, mail } = this.dependencies;
     const box =
-      mail &&
-      (await readRecord(context.store, mailTables.mailBox.key(accountId), mailTables.mailBox))?.record;
+      mail && (await readRecord(context.store, mailTables.box.key(accountId), mailTables.box))?.record;
     return box?.address ? box : undefined;
   }
 }

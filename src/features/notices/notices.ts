@@ -80,12 +80,12 @@ export class Notices {
     const unsent = told.filter(({ methods }) => methods.length > 0);
     if (!event.isPersonal && (told.length === 0 || (unsent.length > 0 && isUrgentKind(event.kind))))
       await this.outcomes.begin(event, canNotify);
-    const value = noticeTables.noticePointer.encode({});
+    const value = noticeTables.pointer.encode({});
     await Promise.all(
       unsent.map(async ({ id, methods }) => {
         const writes = methods.map((one) => ({
           type: 'put' as const,
-          key: noticeTables.noticePointer.key(id, one),
+          key: noticeTables.pointer.key(id, one),
           value,
         }));
         await store.commit({ reserve: true, checks: [], writes });

@@ -5,7 +5,7 @@ import { defineTable } from '../../chat/tables/table.js';
 
 const { text, number, flag, listOf, oneOf } = kinds;
 
-/** Partition user: the events of one subject. It has no name of a channel and nothing of a message's content. */
+/** The events of one subject. It has no name of a channel and nothing of a message's content. */
 export type NoticeRecord = {
   readonly kind: string;
   readonly conversationId: string;
@@ -25,18 +25,18 @@ export type NoticeRecord = {
   readonly emailTime: Time;
 };
 
-/** Partition service: whether the latest notices of a subject have reached anybody. */
+/** Whether the latest notices of a subject have reached anybody. */
 export type NoticeOutcomeRecord = {
   readonly kind: string;
   readonly state: 'sending' | 'unreached' | 'reached';
   readonly time: Time;
 };
 
-/** Partition service: who is warned that a step reaches nobody. `isTold`: all of them have their notice. */
+/** Who is warned that a step reaches nobody. `isTold`: all of them have their notice. */
 export type EmptyStepRecord = { readonly accountIds: readonly string[]; readonly isTold: boolean };
 
 export const noticeTables = {
-  personalNotice: defineTable({
+  notice: defineTable({
     key: keyIn.user<[subject: string]>('nt'),
     record: defineRecord<NoticeRecord>('notice to a person', 1, {
       kind: text,
@@ -52,25 +52,29 @@ export const noticeTables = {
       pushTime: number,
       emailTime: number,
     }),
+    sinceSchema: 7,
   }),
-  /** Partition user: written whenever the list changes, for checks and for the event streams. */
-  noticeHead: defineTable({
+  /** Written whenever the list changes, for checks and for the event streams. */
+  head: defineTable({
     key: keyIn.user('ntn'),
     record: defineRecord<object>('head of notices', 1, {}),
+    sinceSchema: 7,
     changeEvent: 'notices',
   }),
-  /** Partition service: the person may have notices to be sent by the method in the key. */
-  noticePointer: defineTable({
+  /** The person may have notices to be sent by the method in the key. */
+  pointer: defineTable({
     key: keyIn.service<[accountId: string, method: string]>('nt'),
     record: defineRecord<object>('pointer to notices', 1, {}),
+    sinceSchema: 7,
   }),
-  noticeOutcome: defineTable({
+  outcome: defineTable({
     key: keyIn.service<[subject: string]>('nto'),
     record: defineRecord<NoticeOutcomeRecord>('outcome of a notice', 1, {
       kind: text,
       state: oneOf('sending', 'unreached', 'reached'),
       time: number,
     }),
+    sinceSchema: 7,
   }),
   emptyStep: defineTable({
     key: keyIn.service<[groupId: string, step: number]>('nts'),
@@ -78,5 +82,6 @@ export const noticeTables = {
       accountIds: listOf(text),
       isTold: flag,
     }),
+    sinceSchema: 7,
   }),
 };

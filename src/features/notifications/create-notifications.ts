@@ -8,7 +8,7 @@ import type { ThreadReaders } from '../../chat/threads/thread-readers.js';
 import type { ThreadStore } from '../../chat/threads/thread-store.js';
 import { DigestMaker } from './email/digest-maker.js';
 import { MailJob } from './email/mail-job.js';
-import type { MailJobDependencies } from './email/mail-job.js';
+import type { MailOptions } from './email/mail-service.js';
 import { MailStore } from './email/mail-store.js';
 import type { Mail } from './email/mail.js';
 import { NewDeviceNotices } from './new-device-notices.js';
@@ -19,8 +19,6 @@ import type { PushKeyPair, PushServices } from './push/push-service.js';
 import { PushStore } from './push/push-store.js';
 import { QuietStore } from './quiet-hours/quiet-store.js';
 import type { Quiet } from './quiet-hours/quiet.js';
-
-export type MailOptions = Pick<MailJobDependencies, 'service' | 'pages' | 'patience' | 'interval'>;
 
 type NotificationsDependencies = {
   readonly context: ChatContext;

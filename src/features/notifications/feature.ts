@@ -1,6 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { createNotifications } from './create-notifications.js';
-import type { MailOptions } from './create-notifications.js';
+import type { MailOptions } from './email/mail-service.js';
 import { mailTables } from './email/mail-tables.js';
 import { mailRoutes } from './mail-routes.js';
 import { Pager } from './pager.js';

@@ -74,8 +74,7 @@ export class NewDeviceNotices {
     const { mail, context } = this.parts;
     if (!mail) return;
     await this.repeat(async () => {
-      const box = (await readRecord(context.store, mailTables.mailBox.key(accountId), mailTables.mailBox))
-        ?.record;
+      const box = (await readRecord(context.store, mailTables.box.key(accountId), mailTables.box))?.record;
       const session = box && box.address !== '' ? await this.read(accountId, sessionId) : undefined;
       if (!box || !session?.isNew) return true;
       const { result } = await mail.service.send(

@@ -18,7 +18,7 @@ const maxEmails = 3;
 /** Milliseconds before each retry of a method. After the last retry, the method is given up. */
 export const retryDelays: readonly number[] = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000, 120_000];
 
-export type MailBox = ReturnType<typeof mailTables.mailBox.decode>;
+export type MailBox = ReturnType<typeof mailTables.box.decode>;
 export type PageResult = {
   readonly accountId: string;
   readonly method: DeliveryMethod;
@@ -133,7 +133,7 @@ export class Pager {
       if (!mail) return 'noMailServer';
       if (!(await round.mayRing(accountId))) return 'quietHours';
       const readBox = async (): Promise<MailBox | undefined> =>
-        (await readRecord(context.store, mailTables.mailBox.key(accountId), mailTables.mailBox))?.record;
+        (await readRecord(context.store, mailTables.box.key(accountId), mailTables.box))?.record;
       if (!(await readBox())?.address) return 'noAddress';
       if (round.muted?.has(accountId)) return 'accepted';
       const name = `${round.id} ${accountId}`;

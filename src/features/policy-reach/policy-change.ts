@@ -30,7 +30,7 @@ export function policyChangeOf(change: Change): PolicyChange | undefined {
     case 'b h':
       return { topic: part(3), onlyAdds: isPut };
     case 'w m':
-      return { topic: part(3), onlyAdds: isPut && mailTables.mailBox.decode(change.value).address !== '' };
+      return { topic: part(3), onlyAdds: isPut && mailTables.box.decode(change.value).address !== '' };
     case 's tm':
       return { topic: `@${part(3)}` };
     // Roles in the workspace, and suspensions.

@@ -4,7 +4,6 @@ import type { HookState, StepReach } from '../../model/policy-reach.js';
 import type { HookOptions } from '../bots/create-bots.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { memberPages } from '../../chat/membership/member-pages.js';
-import type { MailOptions } from '../notifications/create-notifications.js';
 import type { DevicePush } from '../notifications/push/device-push.js';
 import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
 import { findProfile } from '../../chat/people/account-lookup.js';
@@ -17,6 +16,7 @@ import { readRecord } from '../../chat/store-access/optimistic.js';
 import { readAll } from '../../chat/store-access/read-all.js';
 import { mailTables } from '../notifications/email/mail-tables.js';
 import { activePeople, membersNamed } from '../../chat/urgent/recipients.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
 
 export type StepCheckerDependencies = {
   readonly context: ChatContext;
@@ -169,10 +169,10 @@ export class StepChecker {
     people: readonly T[],
   ): Promise<readonly T[]> {
     const { context, mail } = this.dependencies;
-    const requests = mail ? people.map(({ accountId }) => ({ key: mailTables.mailBox.key(accountId) })) : [];
+    const requests = mail ? people.map(({ accountId }) => ({ key: mailTables.box.key(accountId) })) : [];
     const boxes = await readAll(context.store, requests);
     return people.filter((_, i) =>
-      boxes[i]?.some(({ value }) => mailTables.mailBox.decode(value).address !== ''),
+      boxes[i]?.some(({ value }) => mailTables.box.decode(value).address !== ''),
     );
   }
 }

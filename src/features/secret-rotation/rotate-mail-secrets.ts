@@ -11,13 +11,13 @@ export async function rotateMailSecrets(
   signal: AbortSignal | undefined,
 ): Promise<number> {
   let count = 0;
-  for await (const { entries } of readPages(store, mailTables.mailBox.range(), pageSize)) {
+  for await (const { entries } of readPages(store, mailTables.box.range(), pageSize)) {
     signal?.throwIfAborted();
     count += await optimistically(async () => {
       const { results } = await store.read(entries.map(({ key }) => ({ key })));
       const boxes = results
         .flat()
-        .map((entry) => ({ ...entry, record: mailTables.mailBox.decode(entry.value) }))
+        .map((entry) => ({ ...entry, record: mailTables.box.decode(entry.value) }))
         .filter(({ record }) => record.secret !== '');
       if (boxes.length === 0) return 0;
       const result = await store.commit({
@@ -25,7 +25,7 @@ export async function rotateMailSecrets(
         checks: boxes.map(({ key, revision }) => ({ key, revision })),
         writes: boxes.map(({ key, record }) => {
           const secret = Buffer.from(random(16)).toString('base64url');
-          return { type: 'put', key, value: mailTables.mailBox.encode({ ...record, secret }), erase: true };
+          return { type: 'put', key, value: mailTables.box.encode({ ...record, secret }), erase: true };
         }),
       });
       return applied(result) && boxes.length;

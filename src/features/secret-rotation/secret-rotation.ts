@@ -64,7 +64,7 @@ export class SecretRotation {
     const addresses = await rotateMailSecrets(context, signal);
     // Subscriptions and refresh tokens are useless without their keys, so these go only together with the sessions.
     const replacesKeys = endSessions && !hasOlderNodes;
-    const devices = replacesKeys ? 0 : await store.count(pushTables.pushSubscription.range());
+    const devices = replacesKeys ? 0 : await store.count(pushTables.subscription.range());
     if (replacesKeys) {
       if (await this.removePushKey(signal)) replaced.push({ id: 'push_key' });
       if (await this.remove(tables.sealSecret.key())) replaced.push({ id: 'refresh_token_key' });
@@ -106,11 +106,11 @@ export class SecretRotation {
 
   /** The subscriptions go first: after an interruption, nobody must count as reachable on a device that refuses the key. */
   private async removePushKey(signal: AbortSignal | undefined): Promise<boolean> {
-    await this.forEach(pushTables.pushSubscription.range(), signal, async ({ key }) => {
+    await this.forEach(pushTables.subscription.range(), signal, async ({ key }) => {
       const [accountId = '', sessionId = ''] = decodeKey(key).slice(-2).map(String);
       await this.dependencies.push.unsubscribe({ accountId, sessionId });
     });
-    return this.remove(pushTables.pushKeys.key());
+    return this.remove(pushTables.keys.key());
   }
 
   private async rotateAccounts({ endSessions, resetTwoFactor, signal }: RotationOptions) {

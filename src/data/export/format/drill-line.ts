@@ -46,10 +46,7 @@ export function isDrillLine(line: { readonly type: string }): line is DrillLine 
 export async function hasEmailDrill(reader: MomentReader): Promise<boolean> {
   for await (const { value } of reader.entries(drillTables.drill.range()))
     if (drillTables.drill.decode(value).email) return true;
-  return (
-    (await readRecord(reader, drillTables.drillSchedule.key(), drillTables.drillSchedule))?.record.email ===
-    true
-  );
+  return (await readRecord(reader, drillTables.schedule.key(), drillTables.schedule))?.record.email === true;
 }
 
 /** The schedule comes first, then each drill by id, followed by its results by account. */
@@ -63,8 +60,7 @@ export function followsDrillLine(line: DrillLine, before: DrillLine | undefined)
 }
 
 export async function* exportDrills(reader: MomentReader): AsyncGenerator<DrillLine> {
-  const schedule = (await readRecord(reader, drillTables.drillSchedule.key(), drillTables.drillSchedule))
-    ?.record;
+  const schedule = (await readRecord(reader, drillTables.schedule.key(), drillTables.schedule))?.record;
   if (schedule)
     yield {
       type: 'drill_schedule',
@@ -80,8 +76,8 @@ export async function* exportDrills(reader: MomentReader): AsyncGenerator<DrillL
       create_time: isoTime(drill.createTime),
       ...describeAudience(drill),
     };
-    for await (const { value } of reader.entries(drillTables.drillResult.range(drill.id))) {
-      const result = drillTables.drillResult.decode(value);
+    for await (const { value } of reader.entries(drillTables.result.range(drill.id))) {
+      const result = drillTables.result.decode(value);
       yield {
         type: 'drill_result',
         drill_id: drill.id,
@@ -96,13 +92,13 @@ export async function* exportDrills(reader: MomentReader): AsyncGenerator<DrillL
 
 export function drillRow(line: DrillLine): NewEntry {
   if (line.type === 'drill_result') {
-    const value = drillTables.drillResult.encode({
+    const value = drillTables.result.encode({
       accountId: line.account_id,
       username: line.username,
       reach: line.reach,
       answerTime: line.answer_time === null ? null : Date.parse(line.answer_time),
     });
-    return { key: drillTables.drillResult.key(line.drill_id, line.account_id), value };
+    return { key: drillTables.result.key(line.drill_id, line.account_id), value };
   }
   const to = {
     everybody: line.everybody,
@@ -112,7 +108,7 @@ export function drillRow(line: DrillLine): NewEntry {
   };
   if (line.type === 'drill_schedule') {
     const schedule = { ...to, nextTime: Date.parse(line.next_time), intervalDays: line.interval_days };
-    return { key: drillTables.drillSchedule.key(), value: drillTables.drillSchedule.encode(schedule) };
+    return { key: drillTables.schedule.key(), value: drillTables.schedule.encode(schedule) };
   }
   const drill = { ...to, id: line.drill_id, createTime: Date.parse(line.create_time) };
   // An import notifies nobody.

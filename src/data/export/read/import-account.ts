@@ -60,11 +60,11 @@ export function accountRows(line: LineOf<'account'>): readonly NewEntry[] {
 /** The person counts as there, so that nothing is told of the time before the import. */
 function mailRow(accountId: string, mail: NonNullable<LineOf<'account'>['mail']>): NewEntry {
   const { address, with_text: withText, language, secret } = mail;
-  const value = mailTables.mailBox.encode({
+  const value = mailTables.box.encode({
     ...{ address, withText, language, secret },
     ...{ isThere: true, awayTime: 0, toldTime: 0, failures: 0, retryTime: 0 },
   });
-  return { key: mailTables.mailBox.key(accountId), value };
+  return { key: mailTables.box.key(accountId), value };
 }
 
 function linkRows(

@@ -48,7 +48,7 @@ export async function* exportAccounts(
           { key: tables.task.key(id) },
           { key: tables.profile.key(id) },
           { key: tables.blocking.key(id) },
-          { key: mailTables.mailBox.key(id) },
+          { key: mailTables.box.key(id) },
           { key: quietTables.quiet.key(id) },
           { key: tables.factors.key(id) },
           tables.link.range(id),
@@ -146,7 +146,7 @@ function linkOf({ value }: Entry): NonNullable<LineOf<'account'>['sign_ins']>[nu
 }
 
 function mailOf({ value }: Entry): Pick<LineOf<'account'>, 'mail'> {
-  const { address, withText, language, secret } = mailTables.mailBox.decode(value);
+  const { address, withText, language, secret } = mailTables.box.decode(value);
   return address === '' ? {} : { mail: { address, with_text: withText, language, secret } };
 }
 

@@ -33,7 +33,7 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   if (!(await exportDrills(reader).next()).done || (await hasVersion6Bot(reader))) return 6;
   if (await hasVersion6File(reader)) return 6;
   if ((await reader.read([{ key: tables.setup.key() }])).results[0]?.[0]) return 6;
-  const hasMail = (await reader.page(mailTables.mailBox.range(), 1)).entries.length > 0;
+  const hasMail = (await reader.page(mailTables.box.range(), 1)).entries.length > 0;
   const hasLinks = (await reader.page(tables.link.range(), 1)).entries.length > 0;
   let version: FormatVersion = hasMail || hasLinks || (await readServiceLine(reader)) ? 3 : 1;
   if ((await reader.page(importTables.importedPerson.range(), 1)).entries.length > 0) version = 4;

@@ -101,7 +101,7 @@ export class MailJob {
   async round(): Promise<void> {
     const { context, isMyTurn } = this.parts;
     this.thisRound = { attempts: 0, hasFailed: false };
-    for await (const { entries } of readPages(context.store, mailTables.mailBox.range(), together)) {
+    for await (const { entries } of readPages(context.store, mailTables.box.range(), together)) {
       if (await importUnfinished(context.store)) return;
       for (let at = 0; at < entries.length; at += atOnce) {
         if (this.job.closed || !isMyTurn()) return;
@@ -126,7 +126,7 @@ export class MailJob {
 
   private async look({ key, value, revision }: Entry): Promise<void> {
     const { context, isInUse, patience, interval = minute } = this.parts;
-    const [accountId, record] = [String(decodeKey(key)[3]), mailTables.mailBox.decode(value)];
+    const [accountId, record] = [String(decodeKey(key)[3]), mailTables.box.decode(value)];
     const box = { accountId, record, revision };
     const { awayTime, toldTime, retryTime } = record;
     if (record.address === '') return;
@@ -227,7 +227,7 @@ export class MailJob {
         : { failures, retryTime: now() + pause, toldTime };
     for (;;) {
       try {
-        const stored = await readRecord(store, mailTables.mailBox.key(accountId), mailTables.mailBox);
+        const stored = await readRecord(store, mailTables.box.key(accountId), mailTables.box);
         const known = stored && [told, toldTime].includes(stored.record.toldTime);
         // The person has changed the address, or another node has sent the letter.
         if (!known || stored.record.secret !== before.secret) return;
@@ -261,9 +261,9 @@ export class MailJob {
 
   /** Returns undefined if somebody else has changed the record. */
   private async put({ accountId, record, revision }: Box, change: Partial<MailBoxRecord>) {
-    const key = mailTables.mailBox.key(accountId);
+    const key = mailTables.box.key(accountId);
     const changed = { ...record, ...change };
-    const value = mailTables.mailBox.encode(changed);
+    const value = mailTables.box.encode(changed);
     const result = await this.parts.context.store.commit({
       reserve: true,
       checks: [{ key, revision }],
@@ -274,14 +274,14 @@ export class MailJob {
 
   /** The account was deleted while its person set the address. */
   private async remove({ accountId, revision }: Box): Promise<void> {
-    const key = mailTables.mailBox.key(accountId);
+    const key = mailTables.box.key(accountId);
     applied(
       await this.parts.context.store.commit({
         reserve: true,
         checks: [{ key, revision }],
         writes: [
           { type: 'delete', key },
-          { type: 'delete', key: mailTables.mailCode.key(accountId) },
+          { type: 'delete', key: mailTables.code.key(accountId) },
         ],
       }),
     );

@@ -6,7 +6,7 @@ import { mailTables } from './mail-tables.js';
 export const mailKeys = {
   /** Everything about one account. */
   of: (accountId: string): readonly KeyRange[] =>
-    [mailTables.mailBox.key(accountId), mailTables.mailCode.key(accountId)].map((start) => ({
+    [mailTables.box.key(accountId), mailTables.code.key(accountId)].map((start) => ({
       start,
       end: keyAfter(start),
     })),

@@ -34,3 +34,13 @@ export interface MailService {
   /** Ends what is being sent: at once, or within some seconds if the server has the text already. */
   close(): void;
 }
+
+export type MailOptions = {
+  readonly service: MailService;
+  /** URLs of the page on several servers, the best first; none: unknown. */
+  readonly pages: () => readonly string[];
+  /** Milliseconds after which somebody who does not use a client counts as away. */
+  readonly patience: number;
+  /** Milliseconds between two rounds of digests. Default: a minute. */
+  readonly interval?: number | undefined;
+};

@@ -52,8 +52,8 @@ export class MailStore implements Mail {
     const code = await optimistically(async () => {
       const { box, code: last } = await this.read(accountId);
       if (box?.record.address === address) {
-        const value = mailTables.mailBox.encode({ ...box.record, withText, language });
-        const key = mailTables.mailBox.key(accountId);
+        const value = mailTables.box.encode({ ...box.record, withText, language });
+        const key = mailTables.box.key(accountId);
         const checks = [{ key, revision: box.revision }];
         const result = await store.commit({ checks, writes: [{ type: 'put', key, value }] });
         return applied(result) && '';
@@ -92,8 +92,8 @@ export class MailStore implements Mail {
         return (await this.putCode(accountId, tried, revision)) && { right: false };
       }
       const { address, withText, language } = record;
-      const [key, codeKey] = [mailTables.mailBox.key(accountId), mailTables.mailCode.key(accountId)];
-      const value = mailTables.mailBox.encode({
+      const [key, codeKey] = [mailTables.box.key(accountId), mailTables.code.key(accountId)];
+      const value = mailTables.box.encode({
         ...{ address, withText, language, secret: Buffer.from(random(16)).toString('base64url') },
         ...{ isThere: true, awayTime: now(), toldTime: box?.record.toldTime ?? 0, failures: 0, retryTime: 0 },
       });
@@ -107,7 +107,7 @@ export class MailStore implements Mail {
           {
             type: 'put',
             key: codeKey,
-            value: mailTables.mailCode.encode({ ...record, address: '', code: '' }),
+            value: mailTables.code.encode({ ...record, address: '', code: '' }),
           },
         ],
       });
@@ -140,14 +140,11 @@ export class MailStore implements Mail {
   }
 
   private async read(accountId: string) {
-    const requests = [
-      { key: mailTables.mailBox.key(accountId) },
-      { key: mailTables.mailCode.key(accountId) },
-    ];
+    const requests = [{ key: mailTables.box.key(accountId) }, { key: mailTables.code.key(accountId) }];
     const { results } = await this.context.store.read(requests);
     return {
-      box: storedRecord(results[0]?.[0], mailTables.mailBox),
-      code: storedRecord(results[1]?.[0], mailTables.mailCode),
+      box: storedRecord(results[0]?.[0], mailTables.box),
+      code: storedRecord(results[1]?.[0], mailTables.code),
     };
   }
 
@@ -156,8 +153,8 @@ export class MailStore implements Mail {
   }
 
   private async putCode(accountId: string, record: MailCodeRecord, revision: number | undefined) {
-    const key = mailTables.mailCode.key(accountId);
-    const value = mailTables.mailCode.encode(record);
+    const key = mailTables.code.key(accountId);
+    const value = mailTables.code.encode(record);
     const checks = [{ key, revision: revision ?? null }];
     return applied(await this.context.store.commit({ checks, writes: [{ type: 'put', key, value }] }));
   }
@@ -165,11 +162,7 @@ export class MailStore implements Mail {
   /** The number of codes is kept. */
   private async forgetCode(accountId: string, code: string): Promise<void> {
     await optimistically(async () => {
-      const stored = await readRecord(
-        this.context.store,
-        mailTables.mailCode.key(accountId),
-        mailTables.mailCode,
-      );
+      const stored = await readRecord(this.context.store, mailTables.code.key(accountId), mailTables.code);
       if (stored?.record.code !== code) return true;
       return this.putCode(accountId, { ...stored.record, address: '', code: '' }, stored.revision);
     });
@@ -180,9 +173,9 @@ export class MailStore implements Mail {
     isMeant: (box: { readonly secret: string }) => boolean,
   ): Promise<boolean> {
     const { store } = this.context;
-    const key = mailTables.mailBox.key(accountId);
+    const key = mailTables.box.key(accountId);
     const removed = await optimistically(async () => {
-      const stored = await readRecord(store, key, mailTables.mailBox);
+      const stored = await readRecord(store, key, mailTables.box);
       if (!stored || !isMeant(stored.record)) return { removed: false };
       const checks = [{ key, revision: stored.revision }];
       const result = await store.commit({ reserve: true, checks, writes: [{ type: 'delete', key }] });

@@ -44,7 +44,7 @@ export type MailCodeRecord = {
 };
 
 export const mailTables = {
-  mailBox: defineTable({
+  box: defineTable({
     key: keyIn.push<[accountId: string]>('m'),
     record: defineRecord<MailBoxRecord>('mail address', 1, {
       address: text,
@@ -57,8 +57,9 @@ export const mailTables = {
       failures: number,
       retryTime: number,
     }),
+    sinceSchema: 3,
   }),
-  mailCode: defineTable({
+  code: defineTable({
     key: keyIn.push<[accountId: string]>('c'),
     record: defineRecord<MailCodeRecord>('code for a mail address', 1, {
       address: text,
@@ -70,5 +71,6 @@ export const mailTables = {
       count: number,
       countTime: number,
     }),
+    sinceSchema: 3,
   }),
 };

@@ -118,7 +118,7 @@ export class AlertMaker {
     const isGroup = isGroupId(id);
     const requests: ReadRequest[] = [
       { key: tables.session.key(accountId, sessionId) },
-      { key: pushTables.pushSubscription.key(accountId, sessionId) },
+      { key: pushTables.subscription.key(accountId, sessionId) },
       { key: pushTables.alert.key(accountId, sessionId, id) },
       tables.block.range(accountId),
       { key: isGroup ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id) },
@@ -134,7 +134,7 @@ export class AlertMaker {
     ];
     const { results } = await this.context.store.read(requests);
     const session = storedRecord(results[0]?.[0], tables.session);
-    const subscription = storedRecord(results[1]?.[0], pushTables.pushSubscription);
+    const subscription = storedRecord(results[1]?.[0], pushTables.subscription);
     if (!session || !subscription || session.record.expireTime <= this.context.now()) return undefined;
     return {
       subscription: subscription.record,

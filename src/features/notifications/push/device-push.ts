@@ -28,11 +28,11 @@ export class DevicePush {
     if (!this.services) return [];
     const { store, now } = this.context;
     const devices: PushDevice[] = [];
-    for (const { key, value } of await readRange(store, pushTables.pushSubscription.range(accountId))) {
+    for (const { key, value } of await readRange(store, pushTables.subscription.range(accountId))) {
       const sessionId = String(decodeKey(key).at(-1));
       const session = await readRecord(store, tables.session.key(accountId, sessionId), tables.session);
       if (session && session.record.expireTime > now())
-        devices.push({ ...pushTables.pushSubscription.decode(value), accountId, sessionId });
+        devices.push({ ...pushTables.subscription.decode(value), accountId, sessionId });
     }
     return devices.sort((a, b) => b.createTime - a.createTime).slice(0, maxDevices);
   }

@@ -185,7 +185,7 @@ export class PushJob {
   private async lastPosition() {
     const { store, alone = false } = this.parts.context;
     for (let waited = 0; ; waited += interval) {
-      const stored = await readRecord(store, pushTables.pushPosition.key(), pushTables.pushPosition);
+      const stored = await readRecord(store, pushTables.position.key(), pushTables.position);
       if (!stored || alone || stored.record.node === '' || waited >= handover) return stored;
       await this.job.sleep(interval);
     }
@@ -193,7 +193,7 @@ export class PushJob {
 
   /** Finds all devices, what they show, and what was left to tell them. */
   private async load() {
-    for await (const { key } of this.entries(pushTables.pushSubscription.range())) {
+    for await (const { key } of this.entries(pushTables.subscription.range())) {
       const [accountId, sessionId] = decodeKey(key).slice(3).map(String);
       this.audience.add({ accountId: accountId ?? '', sessionId: sessionId ?? '' });
     }

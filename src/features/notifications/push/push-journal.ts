@@ -95,11 +95,7 @@ export class PushJournal {
       if (this.isLost) throw new Error('another node notifies devices');
       try {
         if ((await this.commit(writes, this.position(), this.node)) !== undefined) return;
-        const stored = await readRecord(
-          this.context.store,
-          pushTables.pushPosition.key(),
-          pushTables.pushPosition,
-        );
+        const stored = await readRecord(this.context.store, pushTables.position.key(), pushTables.position);
         const isOthers = this.isOwn && stored?.record.node !== this.node;
         if (isOthers) this.isLost = true;
         else this.revision = stored?.revision ?? 0;
@@ -117,8 +113,8 @@ export class PushJournal {
     node: string,
     signal?: AbortSignal,
   ): Promise<number | undefined> {
-    const key = pushTables.pushPosition.key();
-    const value = pushTables.pushPosition.encode({ revision: position, node });
+    const key = pushTables.position.key();
+    const value = pushTables.position.encode({ revision: position, node });
     const commit = {
       reserve: true,
       checks: [{ key, revision: this.revision === 0 ? null : this.revision }],

@@ -27,8 +27,8 @@ export class PushStore implements Push {
   async state({ accountId, sessionId }: Caller): Promise<PushState> {
     if (!this.services) return { publicKey: undefined, subscription: undefined };
     const { publicKey } = await this.keys();
-    const key = pushTables.pushSubscription.key(accountId, sessionId);
-    const stored = await readRecord(this.context.store, key, pushTables.pushSubscription);
+    const key = pushTables.subscription.key(accountId, sessionId);
+    const stored = await readRecord(this.context.store, key, pushTables.subscription);
     return { publicKey, subscription: stored?.record };
   }
 
@@ -41,12 +41,12 @@ export class PushStore implements Push {
     if (!services) throw new ChatError(notificationReasons.PUSH_OFF);
     const { store } = this.context;
     await requireSchema(store, 3);
-    const key = pushTables.pushKeys.key();
+    const key = pushTables.keys.key();
     return optimistically(async () => {
-      const stored = await readRecord(store, key, pushTables.pushKeys);
+      const stored = await readRecord(store, key, pushTables.keys);
       if (stored) return stored.record;
       const made = services.newKeyPair();
-      const value = pushTables.pushKeys.encode(made);
+      const value = pushTables.keys.encode(made);
       const result = await store.commit({
         checks: [{ key, revision: null }],
         writes: [{ type: 'put', key, value }],
@@ -64,24 +64,24 @@ export class PushStore implements Push {
     const { store, now } = this.context;
     await requireSchema(store, 3);
     const { accountId, sessionId } = caller;
-    const own = pushTables.pushSubscription.key(accountId, sessionId);
-    const place = pushTables.pushEndpoint.key(hashOf(endpoint));
+    const own = pushTables.subscription.key(accountId, sessionId);
+    const place = pushTables.endpoint.key(hashOf(endpoint));
     await optimistically(async () => {
       const { results } = await store.read([{ key: own }, { key: place }]);
-      const before = storedRecord(results[0]?.[0], pushTables.pushSubscription);
-      const user = storedRecord(results[1]?.[0], pushTables.pushEndpoint);
+      const before = storedRecord(results[0]?.[0], pushTables.subscription);
+      const user = storedRecord(results[1]?.[0], pushTables.endpoint);
       const moved = before && before.record.endpoint !== endpoint;
       const isOthers = user && (user.record.accountId !== accountId || user.record.sessionId !== sessionId);
       const record = { endpoint, key, secret, withText, createTime: before?.record.createTime ?? now() };
       const writes: Write[] = [
-        { type: 'put', key: own, value: pushTables.pushSubscription.encode(record), erase: true },
-        { type: 'put', key: place, value: pushTables.pushEndpoint.encode({ accountId, sessionId }) },
+        { type: 'put', key: own, value: pushTables.subscription.encode(record), erase: true },
+        { type: 'put', key: place, value: pushTables.endpoint.encode({ accountId, sessionId }) },
       ];
       if (moved)
-        writes.push({ type: 'delete', key: pushTables.pushEndpoint.key(hashOf(before.record.endpoint)) });
+        writes.push({ type: 'delete', key: pushTables.endpoint.key(hashOf(before.record.endpoint)) });
       if (isOthers) {
         const other = [user.record.accountId, user.record.sessionId] as const;
-        writes.push({ type: 'delete', key: pushTables.pushSubscription.key(...other) });
+        writes.push({ type: 'delete', key: pushTables.subscription.key(...other) });
         writes.push({ type: 'deleteRange', ...pushTables.alert.range(...other) });
       }
       const checks = [
@@ -100,7 +100,7 @@ export class PushStore implements Push {
 
 /** Deletes the subscriptions of all sessions of an account, including those that ended while nobody sent notifications. */
 export async function endSubscriptions(store: Store, accountId: string): Promise<void> {
-  const [entries = []] = (await store.read([pushTables.pushSubscription.range(accountId)])).results;
+  const [entries = []] = (await store.read([pushTables.subscription.range(accountId)])).results;
   for (const { key } of entries)
     await endSubscription(store, { accountId, sessionId: String(decodeKey(key)[4]) });
 }
@@ -110,11 +110,11 @@ async function endSubscription(
   { accountId, sessionId }: Device,
   endpoint?: string,
 ): Promise<void> {
-  const key = pushTables.pushSubscription.key(accountId, sessionId);
+  const key = pushTables.subscription.key(accountId, sessionId);
   await optimistically(async () => {
-    const stored = await readRecord(store, key, pushTables.pushSubscription);
+    const stored = await readRecord(store, key, pushTables.subscription);
     if (!stored || (endpoint !== undefined && stored.record.endpoint !== endpoint)) return true;
-    const place = pushTables.pushEndpoint.key(hashOf(stored.record.endpoint));
+    const place = pushTables.endpoint.key(hashOf(stored.record.endpoint));
     return applied(
       await store.commit({
         reserve: true,

@@ -45,14 +45,15 @@ export type PushPositionRecord = {
 };
 
 export const pushTables = {
-  pushKeys: defineTable({
+  keys: defineTable({
     key: keyIn.push('k'),
     record: defineRecord<PushKeysRecord>('key pair for push services', 1, {
       publicKey: bytes,
       privateKey: bytes,
     }),
+    sinceSchema: 3,
   }),
-  pushSubscription: defineTable({
+  subscription: defineTable({
     key: keyIn.push<[accountId: string, sessionId: string]>('s'),
     record: defineRecord<PushSubscriptionRecord>('push subscription', 1, {
       endpoint: text,
@@ -61,18 +62,22 @@ export const pushTables = {
       withText: flag,
       createTime: number,
     }),
+    sinceSchema: 3,
   }),
   /** `hash`: of the endpoint. */
-  pushEndpoint: defineTable({
+  endpoint: defineTable({
     key: keyIn.push<[hash: string]>('e'),
     record: defineRecord<PushEndpointRecord>('push endpoint', 1, { accountId: text, sessionId: text }),
+    sinceSchema: 3,
   }),
   alert: defineTable({
     key: keyIn.push<[accountId: string, sessionId: string, conversationId: string]>('a'),
     record: defineRecord<AlertRecord>('alert', 1, { seq: number, editTime: number, waiting: number }),
+    sinceSchema: 3,
   }),
-  pushPosition: defineTable({
+  position: defineTable({
     key: keyIn.store('push'),
     record: defineRecord<PushPositionRecord>('position of push', 1, { revision: number, node: text }),
+    sinceSchema: 3,
   }),
 };

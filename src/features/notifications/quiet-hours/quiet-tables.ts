@@ -8,7 +8,7 @@ const { text, number, flag, listOf } = kinds;
 /** For each of the weekly hours: the days as bits from Monday on, and the minutes of start and end after midnight. */
 export type HoursRecord = readonly (readonly number[])[];
 
-/** Partition user: when the person wants to be told of nothing, and what comes through. There is one for each account. */
+/** When the person wants to be told of nothing, and what comes through. There is one for each account. */
 export type QuietRecord = {
   /** IANA name; '': there have never been weekly hours. */
   readonly timeZone: string;
@@ -54,6 +54,7 @@ export const quietTables = {
       },
       { urgent: { since: 2, before: undefined } },
     ),
+    sinceSchema: 3,
     changeEvent: 'quietHours',
   }),
 };

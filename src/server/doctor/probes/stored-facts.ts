@@ -39,7 +39,7 @@ async function readSingle(folder: string): Promise<StoredFacts> {
   try {
     const { results } = await moment.read([
       { key: tables.backup.key() },
-      pushTables.pushSubscription.range(),
+      pushTables.subscription.range(),
       { key: scheduleKey },
     ]);
     const facts = decode(results[0] ?? [], results[1] ?? [], results[2] ?? []);
@@ -61,7 +61,7 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
     const local = { serializable: true, limit: BigInt(limits.readEntries) };
     const [backup, subscriptions, schedule] = await Promise.all([
       client.range({ key: keyspace.toEtcd(tables.backup.key()), ...local }, { deadline }),
-      client.range({ ...keyspace.rangeToEtcd(pushTables.pushSubscription.range()), ...local }, { deadline }),
+      client.range({ ...keyspace.rangeToEtcd(pushTables.subscription.range()), ...local }, { deadline }),
       client.range({ key: keyspace.toEtcd(scheduleKey), ...local }, { deadline }),
       directory.refresh(),
     ]);
@@ -74,7 +74,7 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
 function decode([backup]: Values, subscriptions: Values, [schedule]: Values): Omit<StoredFacts, 'nodes'> {
   const counts = new Map<string, number>();
   for (const { value } of subscriptions) {
-    const { origin } = new URL(pushTables.pushSubscription.decode(value).endpoint);
+    const { origin } = new URL(pushTables.subscription.decode(value).endpoint);
     counts.set(origin, (counts.get(origin) ?? 0) + 1);
   }
   return {

@@ -10,9 +10,12 @@ import type { MemberLookup } from '../message-log/member-lookup.js';
 import { callerProfile } from '../people/account-lookup.js';
 import { mayBrowse } from '../people/restrictions.js';
 import type { Usernames } from '../people/usernames.js';
+import { readSnapshot } from '../store-access/read-rows.js';
+import type { Query, Results } from '../store-access/read-rows.js';
 import type { GroupHeadRecord, MemberRecord } from '../tables/group-tables.js';
 import { union } from '../tables/readable-ranges.js';
 import type { Readable } from '../tables/readable-ranges.js';
+import type { RefOf } from '../tables/table.js';
 import type { HeadRecord, InfoRecord, MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { readableBy } from './direct-heads.js';
@@ -55,6 +58,28 @@ export type GroupAccess = Access & { readonly kind: 'group' };
 /** `preview`: also admits a non-member to a group that allows it. Only for reads that leave nothing behind. */
 export type AccessOptions = { readonly preview?: boolean | undefined };
 
+/** The rows that prove a membership. Those of the other kind of conversation are undefined. */
+export type AccessQueries = readonly [
+  info: RefOf<typeof tables.info> | undefined,
+  head: RefOf<typeof tables.head> | undefined,
+  member: RefOf<typeof tables.member> | undefined,
+  groupHead: RefOf<typeof tables.groupHead> | undefined,
+  previewed: RefOf<typeof tables.group> | undefined,
+];
+
+/** Undefined when the account is not a member. Takes the results of `Accesses.queries`. */
+export function accessIn(
+  accountId: string,
+  id: string,
+  [info, head, member, groupHead, previewed]: Results<AccessQueries>,
+): Access | undefined {
+  if (!isGroupId(id)) return decodeDirectAccess(accountId, id, info, head);
+  return (
+    decodeGroupAccess(accountId, id, member, groupHead) ??
+    decodePreview(accountId, id, member, groupHead, previewed)
+  );
+}
+
 /** Guests and bots never get a preview. */
 export function previewFor(caller: Caller, isWanted = true): AccessOptions {
   return { preview: isWanted && mayBrowse(caller) };
@@ -70,6 +95,26 @@ export class Accesses {
     private readonly usernames: Usernames,
     private readonly people: GroupPeople,
   ) {}
+
+  /** Throws SESSION_ENDED when the account is gone. */
+  async queries(accountId: string, id: string, { preview }: AccessOptions = {}): Promise<AccessQueries> {
+    if (!isGroupId(id)) return [tables.info.at(id), tables.head.at(id), undefined, undefined, undefined];
+    const member = tables.member.at(id, await this.usernames.of(accountId));
+    return [undefined, undefined, member, tables.groupHead.at(id), preview ? tables.group.at(id) : undefined];
+  }
+
+  /** Undefined when the account is not a member. Also reads further `queries` from the same snapshot. */
+  async find<const Queries extends readonly Query[] = []>(
+    accountId: string,
+    id: string,
+    queries?: Queries,
+    options?: AccessOptions,
+  ): Promise<{ readonly access: Access | undefined; readonly rows: Results<Queries> }> {
+    const about = await this.queries(accountId, id, options);
+    const more = queries ?? [];
+    const [own, ...rows] = (await readSnapshot(this.store, [about, ...more])).rows;
+    return { access: accessIn(accountId, id, own), rows: rows as Results<Queries> };
+  }
 
   /** The read requests that `decode` needs: two, unless for a preview. Throws SESSION_ENDED when the account is gone. */
   async requests(accountId: string, id: string, { preview }: AccessOptions = {}): Promise<ReadRequest[]> {

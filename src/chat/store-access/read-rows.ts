@@ -1,43 +1,81 @@
 import type { KeyPart } from '../../storage/kv/key-codec.js';
-import type { KeyRange, ReadOptions, ReadRange, ReadRequest, Store } from '../../storage/kv/store.js';
-import { RowRef } from '../tables/table.js';
-import type { Row, RowRange } from '../tables/table.js';
+import type {
+  KeyRange,
+  ReadOptions,
+  ReadRange,
+  ReadRequest,
+  Revision,
+  Snapshot,
+  Store,
+} from '../../storage/kv/store.js';
+import { RowRange, RowRef } from '../tables/table.js';
+import type { Row } from '../tables/table.js';
 import { readAll, readRange } from './read-all.js';
 import { readPages } from './read-pages.js';
 
 type Reader = Pick<Store, 'read'>;
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the rows of every table can be assigned to it
-export type Query = RowRef<any, any> | RowRange<any, any>;
+type SingleQuery = RowRef<any, any> | RowRange<any, any>;
+type OrList<Q> = Q | undefined | readonly (Q | undefined)[];
+
+/** A row, a range, or a list of queries, whose result has the same shape. Undefined reads nothing. */
+export type Query = OrList<OrList<SingleQuery>>;
 
 type ResultOf<Q> =
   Q extends RowRange<infer K, infer T>
     ? readonly Row<K, T>[]
     : Q extends RowRef<infer K, infer T>
       ? Row<K, T> | undefined
-      : never;
+      : Q extends readonly unknown[]
+        ? Results<Q>
+        : undefined;
 
-export type Results<Queries extends readonly Query[]> = {
+export type Results<Queries extends readonly unknown[]> = {
   readonly [I in keyof Queries]: ResultOf<Queries[I]>;
 };
 
 /**
  * A row or undefined for each place, and at most `limits.readEntries` rows for each range. Up to `limits.readRequests`
- * queries share one snapshot.
+ * places and ranges share one snapshot. Without any, the store is not read.
  */
 export async function read<const Queries extends readonly Query[]>(
   store: Reader,
   queries: Queries,
   options?: ReadOptions,
 ): Promise<Results<Queries>> {
-  const requests = queries.map((query): ReadRequest =>
-    query instanceof RowRef ? { key: query.key } : query,
-  );
-  const results = await readAll(store, requests, options);
-  return queries.map((query, i) => {
-    const rows = (results[i] ?? []).map((entry) => query.table.row(entry));
+  return resultsOf(queries, await readAll(store, requestsOf(queries), options));
+}
+
+/** Like `read`, but always exactly one read of the store, whose revision it also returns. */
+export async function readSnapshot<const Queries extends readonly Query[]>(
+  store: Reader,
+  queries: Queries,
+  options?: ReadOptions,
+): Promise<{ readonly rows: Results<Queries>; readonly revision: Revision }> {
+  const { results, revision } = await store.read(requestsOf(queries), options);
+  return { rows: resultsOf(queries, results), revision };
+}
+
+export function requestsOf(queries: readonly Query[]): ReadRequest[] {
+  return queries.flatMap((query) => {
+    if (query instanceof RowRef) return { key: query.key };
+    return query instanceof RowRange ? query : requestsOf(query ?? []);
+  });
+}
+
+/** `results`: the store's response to `requestsOf(queries)`. */
+export function resultsOf<const Queries extends readonly Query[]>(
+  queries: Queries,
+  results: Snapshot['results'],
+): Results<Queries> {
+  let next = 0;
+  const take = (query: Query): unknown => {
+    if (!(query instanceof RowRef || query instanceof RowRange)) return query?.map(take);
+    const rows = (results[next++] ?? []).map((entry) => query.table.row(entry));
     return query instanceof RowRef ? rows[0] : rows;
-  }) as Results<Queries>;
+  };
+  return queries.map(take) as Results<Queries>;
 }
 
 export async function readRow<K extends KeyPart[], T>(

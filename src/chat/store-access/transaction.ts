@@ -11,10 +11,10 @@ import type {
   Store,
   Write,
 } from '../../storage/kv/store.js';
-import { RowRef } from '../tables/table.js';
-import type { Row } from '../tables/table.js';
+import type { Row, RowRef } from '../tables/table.js';
 import { optimistically } from './optimistic.js';
-import { read, whole } from './read-rows.js';
+import { readAll } from './read-all.js';
+import { requestsOf, resultsOf, whole } from './read-rows.js';
 import type { Query, Results } from './read-rows.js';
 import { requireSchema } from './schema.js';
 
@@ -39,10 +39,10 @@ export class Transaction {
    * a head row that each of its changes rewrites. For rows of other partitions, use `read` of the store.
    */
   async read<const Queries extends readonly Query[]>(queries: Queries): Promise<Results<Queries>> {
-    const results = await read(this.store, queries);
-    for (const [i, query] of queries.entries())
-      if (query instanceof RowRef) this.check(query, results[i] as Row<KeyPart[], unknown> | undefined);
-    return results;
+    const requests = requestsOf(queries);
+    const results = await readAll(this.store, requests);
+    for (const [i, request] of requests.entries()) if ('key' in request) this.check(request, results[i]?.[0]);
+    return resultsOf(queries, results);
   }
 
   /** Like `read`, for one row. */

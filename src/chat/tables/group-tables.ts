@@ -203,6 +203,12 @@ export const groupTables = {
         unreadFrom: { since: 5, before: undefined },
         markVersion: { since: 5, before: undefined },
       },
+      (entry) => {
+        if (entry.markVersion) return 5;
+        if (entry.sectionTime > 0) return 4;
+        if (entry.answersRead > 0 || entry.threadsChecked > 0) return 3;
+        return entry.marked === '' ? 1 : 2;
+      },
     ),
   }),
   group: defineTable({
@@ -241,6 +247,12 @@ export const groupTables = {
         preview: { since: 5, before: false },
         readOnly: { since: 5, before: false },
       },
+      (group) => {
+        if (group.preview || group.readOnly) return 5;
+        if (group.topics) return 4;
+        if (group.retentionDays > 0 || group.picture !== '') return 3;
+        return group.readersFrom > 0 ? 2 : 1;
+      },
     ),
   }),
   groupHead: defineTable({
@@ -268,6 +280,12 @@ export const groupTables = {
         threadTurn: { since: 3, before: 0 },
         epoch: { since: 4, before: 0 },
         hasTeams: { since: 5, before: undefined },
+      },
+      (head) => {
+        if (head.hasTeams) return 5;
+        if (head.epoch > 0) return 4;
+        if (head.threadTurn > 0) return 3;
+        return head.reports === 0 ? 1 : 2;
       },
     ),
   }),

@@ -38,7 +38,7 @@ function fromMarkSafe(value: unknown): unknown {
 
 /** Encodes and decodes records of one type as MessagePack: `[version, field, field, …]`. */
 export type RecordType<T> = {
-  /** `version`: an older version for programs that don't know the newest. Default: the newest whose added fields are defined. */
+  /** Default of `version`: the oldest that can hold the record, because older programs may read it. */
   encode(record: T, version?: number): Uint8Array;
   /** Reads all versions. Throws StoreError `CORRUPT` for invalid bytes. */
   decode(bytes: Uint8Array): T;
@@ -50,12 +50,16 @@ export type RecordType<T> = {
  */
 type Added<T> = { readonly [K in keyof T]?: { readonly since: number; readonly before: T[K] } };
 
-/** Fields are stored in this order. Add new fields at the end with a new version, and never reorder them. */
+/**
+ * Fields are stored in this order. Add new fields at the end with a new version, and never reorder them.
+ * `oldestVersion`: of those that can hold a record. Default: the newest whose added fields are defined.
+ */
 export function defineRecord<T extends object>(
   name: string,
   version: number,
   fields: { readonly [K in keyof T]-?: Kind<T[K]> },
   added: Added<T> = {},
+  oldestVersion?: (record: T) => number,
 ): RecordType<T> {
   const names = Object.keys(fields) as (keyof T)[];
   const checks = names.map((field) => fields[field]);
@@ -68,8 +72,10 @@ export function defineRecord<T extends object>(
   const optional = versions.map((_, i) =>
     names.find((field) => added[field]?.since === i + 1 && defaults[field] === undefined),
   );
-  const versionOf = (record: T): number =>
-    optional.findLastIndex((field) => field === undefined || record[field] !== undefined) + 1;
+  const versionOf =
+    oldestVersion ??
+    ((record: T) =>
+      optional.findLastIndex((field) => field === undefined || record[field] !== undefined) + 1);
   return {
     encode: (record, as = versionOf(record)) =>
       pack([as, ...(versions[as - 1] ?? names).map((field) => markSafe(record[field]))]),

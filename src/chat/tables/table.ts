@@ -1,4 +1,4 @@
-import { decodeKey, encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
+import { decodeKey, encodeKey, keyAfter, rangeOf } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Entry, Key, KeyRange, Revision } from '../../storage/kv/store.js';
 import type { Caller, EventBody } from '../context/types.js';
@@ -174,6 +174,7 @@ export class Row<K extends KeyPart[], T> extends RowRef<K, T> {
   }
 }
 
+export type RefOf<Of> = Of extends Table<infer K, infer T> ? RowRef<K, T> : never;
 export type RowOf<Of> = Of extends Table<infer K, infer T> ? Row<K, T> : never;
 
 /** Rows of one table, in the order of their keys. It can be used wherever the store takes a range. */
@@ -193,6 +194,11 @@ export class RowRange<K extends KeyPart[], T> implements KeyRange {
 
   get table(): Table<K, T> {
     return this.#table;
+  }
+
+  /** The part of this range after a row, with the same limit. Undefined: all of it. */
+  after(row: { readonly key: Key } | undefined): RowRange<K, T> {
+    return row ? Object.assign(new RowRange(this.table, this), this, { start: keyAfter(row.key) }) : this;
   }
 
   first(limit: number): RowRange<K, T> {

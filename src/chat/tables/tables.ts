@@ -69,6 +69,18 @@ export type AccountRecord = {
   readonly picture: string;
 };
 
+/** The fields of a new account that nobody has changed. */
+export const plainAccount = {
+  displayName: '',
+  status: '',
+  role: 'member',
+  silenced: false,
+  hidesPresence: false,
+  hidesTyping: false,
+  hidesReading: false,
+  picture: '',
+} as const;
+
 /**
  * Partition user. Commits that add to the partition check the revision of this record. So nothing is added to
  * a deleted account. A password change rewrites the record, and so stops concurrent logins with the old
@@ -254,6 +266,52 @@ export type ImportRecord = {
   readonly state: 'unfinished' | 'done';
 };
 
+const session = defineRecord<SessionRecord>(
+  'session',
+  8,
+  {
+    ...{ deviceName: text, createTime: number, expireTime: number, silenced: flag, guest: flag },
+    client: oneOf('', 'browser', 'command-line', 'terminal', 'program'),
+    ...{ browser: text, system: text, address: text, device: text, isNew: flag },
+    scope: oneOf('', ...botScopes),
+    breakGlass: flag,
+    urgentAlerts: flag,
+    reach: oneOf(...botReaches),
+    urgent: flag,
+  },
+  {
+    silenced: { since: 2, before: false },
+    guest: { since: 2, before: false },
+    client: { since: 3, before: '' },
+    browser: { since: 3, before: '' },
+    system: { since: 3, before: '' },
+    address: { since: 3, before: '' },
+    device: { since: 3, before: '' },
+    isNew: { since: 3, before: false },
+    scope: { since: 4, before: '' },
+    breakGlass: { since: 5, before: undefined },
+    urgentAlerts: { since: 6, before: undefined },
+    reach: { since: 7, before: undefined },
+    urgent: { since: 8, before: undefined },
+  },
+);
+
+/** Each version also needs the optional fields of those before it. */
+function encodeSession(record: SessionRecord): Uint8Array {
+  if (record.urgent)
+    return session.encode(
+      { ...record, breakGlass: false, urgentAlerts: true, reach: record.reach ?? 'home' },
+      8,
+    );
+  if (record.reach === 'all')
+    return session.encode({ ...record, breakGlass: false, urgentAlerts: record.urgentAlerts ?? false }, 7);
+  if (record.urgentAlerts) return session.encode({ ...record, breakGlass: false }, 6);
+  if (record.breakGlass) return session.encode({ ...record, scope: '' }, 5);
+  if (record.scope) return session.encode(record, 4);
+  const isKnown = record.client !== '' || record.address !== '';
+  return session.encode(record, isKnown ? 3 : record.silenced || record.guest ? 2 : 1);
+}
+
 export const tables = {
   ...groupTables,
   ...serviceTables,
@@ -304,6 +362,11 @@ export const tables = {
         hidesReading: { since: 3, before: false },
         picture: { since: 3, before: '' },
       },
+      (account) => {
+        const fields = Object.keys(plainAccount) as (keyof typeof plainAccount)[];
+        const isPlain = fields.every((field) => account[field] === plainAccount[field]);
+        return isPlain && (account.state === 'active' || account.state === 'deleting') ? 1 : 3;
+      },
     ),
   }),
   profile: defineTable({
@@ -342,39 +405,17 @@ export const tables = {
         unreadFrom: { since: 5, before: undefined },
         markVersion: { since: 5, before: undefined },
       },
+      (entry) => {
+        if (entry.markVersion) return 5;
+        if (entry.sectionTime > 0) return 4;
+        if (entry.marked !== '') return 3;
+        return entry.notifications === '' && entry.notificationsUntil === 0 ? 1 : 2;
+      },
     ),
   }),
   session: defineTable({
     key: keyIn.user<[sessionId: string]>('s'),
-    record: defineRecord<SessionRecord>(
-      'session',
-      8,
-      {
-        ...{ deviceName: text, createTime: number, expireTime: number, silenced: flag, guest: flag },
-        client: oneOf('', 'browser', 'command-line', 'terminal', 'program'),
-        ...{ browser: text, system: text, address: text, device: text, isNew: flag },
-        scope: oneOf('', ...botScopes),
-        breakGlass: flag,
-        urgentAlerts: flag,
-        reach: oneOf(...botReaches),
-        urgent: flag,
-      },
-      {
-        silenced: { since: 2, before: false },
-        guest: { since: 2, before: false },
-        client: { since: 3, before: '' },
-        browser: { since: 3, before: '' },
-        system: { since: 3, before: '' },
-        address: { since: 3, before: '' },
-        device: { since: 3, before: '' },
-        isNew: { since: 3, before: false },
-        scope: { since: 4, before: '' },
-        breakGlass: { since: 5, before: undefined },
-        urgentAlerts: { since: 6, before: undefined },
-        reach: { since: 7, before: undefined },
-        urgent: { since: 8, before: undefined },
-      },
-    ),
+    record: { ...session, encode: encodeSession },
     backup: 'last',
   }),
   devices: defineTable({
@@ -504,6 +545,7 @@ export const tables = {
         keepName: { since: 2, before: false },
         erase: { since: 2, before: false },
       },
+      ({ accountId, keepName, erase }) => (accountId === '' && !keepName && !erase ? 1 : 2),
     ),
   }),
   importMarker: defineTable({

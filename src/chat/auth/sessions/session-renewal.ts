@@ -16,24 +16,7 @@ export const noDevice = {
   isNew: false,
 } as const;
 
-/** Uses the version that older programs can read, unless a newer field is in use. */
-export function encodeSession(record: SessionRecord): Uint8Array {
-  if (record.urgent)
-    return tables.session.encode(
-      { ...record, breakGlass: false, urgentAlerts: true, reach: record.reach ?? 'home' },
-      8,
-    );
-  if (record.reach === 'all')
-    return tables.session.encode(
-      { ...record, breakGlass: false, urgentAlerts: record.urgentAlerts ?? false },
-      7,
-    );
-  if (record.urgentAlerts) return tables.session.encode({ ...record, breakGlass: false }, 6);
-  if (record.breakGlass) return tables.session.encode({ ...record, scope: '' }, 5);
-  if (record.scope) return tables.session.encode(record, 4);
-  const isKnown = record.client !== '' || record.address !== '';
-  return tables.session.encode(record, isKnown ? 3 : record.silenced || record.guest ? 2 : 1);
-}
+export const encodeSession = (record: SessionRecord): Uint8Array => tables.session.encode(record);
 
 const day = 24 * 60 * 60 * 1_000;
 /** Minimum time from the last use of a session to its end, in milliseconds. */

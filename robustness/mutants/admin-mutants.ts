@@ -25,7 +25,7 @@ export const adminMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'features/admin/admin-store.js',
-        find: 'if (runs || draft.staff.roleOf(id))',
+        find: 'if (runs || tx.staff.roleOf(id))',
         replace: 'if (runs)',
       },
     ],

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { AuditLog } from '../../src/features/admin/audit-log.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { serviceKeys } from '../../src/chat/tables/service-keys.js';
+import { tables } from '../../src/chat/tables/tables.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { actorOf, joinAs, operator, startService } from '../testkit/domain/admin.js';
 import { allPages, password, plainHasher, silentLogger } from '../testkit/domain/test-chat.js';
@@ -91,10 +91,10 @@ describe('the audit log', () => {
       });
     }
     await chat.close();
-    const count = await store.count(serviceKeys.logPart('sign-ins'));
+    const count = await store.count(tables.signInLog.range());
     expect(count).toBeGreaterThan(0);
     expect(count).toBeLessThan(520);
-    const acts = await store.count(serviceKeys.logPart('acts'));
+    const acts = await store.count(tables.log.range());
     expect(acts).toBe(1);
   });
 
@@ -111,7 +111,7 @@ describe('the audit log', () => {
       () => true,
     );
     await chat.administration.setRole(operator, { username: 'ann', role: 'owner' });
-    const acts = async () => store.count(serviceKeys.logPart('acts'));
+    const acts = async () => store.count(tables.log.range());
     clock.now += 366 * day;
     await log.prune();
     expect(await acts()).toBe(1);

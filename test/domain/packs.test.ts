@@ -8,7 +8,6 @@ import type { PacksOptions } from '../../src/chat/packs/packs.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import { serviceKeys } from '../../src/chat/tables/service-keys.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import {
@@ -140,10 +139,7 @@ it('packs whole packs of a busy conversation, and nearly all of it once it is ol
   expect(history.map(({ seq }) => seq)).toEqual(Array.from({ length: 4_800 }, (_, i) => i + 1));
 
   // These are written a moment after they have happened.
-  await eventually(
-    'the logins are logged',
-    async () => (await store.count(serviceKeys.logPart('sign-ins'))) > 0,
-  );
+  await eventually('the logins are logged', async () => (await store.count(tables.signInLog.range())) > 0);
   const { revision } = await store.read([]);
   await chat.packer.survey();
   expect((await store.read([])).revision).toBe(revision);

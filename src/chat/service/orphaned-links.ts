@@ -10,7 +10,7 @@ import type { Staff } from './staff.js';
 type Reader = Pick<Store, 'read'>;
 
 /**
- * The keys of the invitations and links for passwords that their makers could not create any more after a change of the
+ * The invitations and links for passwords that their makers could not create any more after a change of the
  * staff. Whoever has made a link knows it, and could come back with it, or take an account that has since got a role.
  */
 export async function orphanedLinks(
@@ -18,7 +18,7 @@ export async function orphanedLinks(
   before: Staff,
   after: Staff,
   now: Time,
-): Promise<readonly Key[]> {
+): Promise<readonly { readonly key: Key }[]> {
   const demoted = before.record.accountIds.filter(
     (id) => after.roleOf(id) !== 'owner' && after.roleOf(id) !== before.roleOf(id),
   );
@@ -41,7 +41,7 @@ export async function orphanedLinks(
     store,
     subjects.map(([subject]) => ({ key: tables.reset.key(subject) })),
   );
-  return [...invitations, ...resets.flat()].map(({ key }) => key);
+  return [...invitations, ...resets.flat()];
 }
 
 /** `maker` is empty for an operator. */

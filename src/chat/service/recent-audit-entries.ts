@@ -3,14 +3,13 @@ import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { Time } from '../context/types.js';
 import type { LogRecord } from '../tables/service-tables.js';
 import { serviceTables } from '../tables/service-tables.js';
-import { serviceKeys } from '../tables/service-keys.js';
 
 /** The entries of the audit log since a time, newest first, without sign-ins. */
 export async function* recentAuditEntries(
   store: Pick<Store, 'read'>,
   since: Time,
 ): AsyncGenerator<LogRecord> {
-  const { start, end: last } = serviceKeys.logPart('acts');
+  const { start, end: last } = serviceTables.log.range();
   for (let end = last; ;) {
     const [entries = []] = (await store.read([{ start, end, reverse: true, limit: 500 }])).results;
     for (const { value } of entries) {

@@ -78,28 +78,27 @@ export class SettingsStore {
       const value = given[name as keyof typeof ranges];
       if (value !== undefined && (value < least || value > most)) throw new ChatError('SETTING_INVALID');
     }
-    const key = tables.settings.key();
     return this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        const before = draft.read(key, serviceTables.settings) ?? defaultSettings;
+      reads: [tables.settings.at()],
+      apply: (tx, [stored]) => {
+        tx.staff.requireAdministrator(actor);
+        const before = stored?.record ?? defaultSettings;
         const wanted = Object.entries(given).filter(
           ([name, value]) => value !== undefined && value !== before[name as keyof ServiceSettings],
         );
         const changes = Object.fromEntries(wanted) as Partial<ServiceSettings>;
         // It concerns everybody's way in, the owners' too.
-        if (changes.secondFactor) draft.staff.requireOwner(actor);
+        if (changes.secondFactor) tx.staff.requireOwner(actor);
         const after = {
           ...before,
           ...changes,
-          ...(changes.secondFactor && { secondFactorTime: draft.now }),
+          ...(changes.secondFactor && { secondFactorTime: tx.now }),
         };
         for (const [name, value] of wanted) {
           const old = String(before[name as keyof ServiceSettings]);
-          draft.log(actor, { action: 'settings.change', subject: name, before: old, after: String(value) });
+          tx.log(actor, { action: 'settings.change', subject: name, before: old, after: String(value) });
         }
-        if (wanted.length > 0) draft.put(key, serviceTables.settings.encode(after));
+        if (wanted.length > 0) tx.put(tables.settings.at(), after);
         return after;
       },
     });

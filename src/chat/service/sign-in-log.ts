@@ -3,7 +3,9 @@ import { RateLimit } from '../concurrency/rate-limit.js';
 import type { Rate } from '../concurrency/rate-limit.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isRefusal } from '../errors/chat-error.js';
-import type { AuditNote, ServiceStore } from './service-store.js';
+import { tables } from '../tables/tables.js';
+import type { ServiceStore } from './service-store.js';
+import type { AuditNote } from './service-transaction.js';
 
 /** Milliseconds for which sign-ins are collected before they are written. */
 const gathered = 500;
@@ -86,8 +88,8 @@ export class SignInLog {
       // The commit checks what was read. etcd confirms one read at a time, so a quorum read would delay the next login.
       await withLocalReads(async () =>
         this.service.change({
-          apply: (draft) => {
-            for (const entry of entries) draft.log(undefined, entry, 'sign-ins');
+          apply: (tx) => {
+            for (const entry of entries) tx.log(undefined, entry, tables.signInLog);
           },
         }),
       );

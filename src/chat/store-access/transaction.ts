@@ -78,6 +78,10 @@ export class Transaction {
     this.reserve = true;
   }
 
+  protected get hasWrites(): boolean {
+    return this.writes.length > 0;
+  }
+
   /** Without writes, nothing is committed or checked, and the revision is 0. Throws UPGRADE_UNFINISHED. */
   async commit(options?: RequestOptions): Promise<CommitResult> {
     const { store, checks, writes, reserve, schema } = this;

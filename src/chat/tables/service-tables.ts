@@ -316,6 +316,7 @@ export const serviceTables = {
     record: log,
     backup: 'lasting',
   }),
+  /** Apart, so that many sign-ins can't displace other entries. Both tables share one sequence of numbers. */
   signInLog: defineTable({
     key: keyIn.service<[number: number]>('i'),
     record: log,

@@ -2,7 +2,6 @@ import { newAccountId } from '../../chat/context/ids.js';
 import type { RandomBytes } from '../../chat/context/ids.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
-import { serviceKeys } from '../../chat/tables/service-keys.js';
 import type { Store } from '../../storage/kv/store.js';
 import { IdempotentWriter } from './idempotent-writer.js';
 import { ImportMarker } from './import-marker.js';
@@ -90,11 +89,7 @@ export async function claimStore(
 
 /** Setting up a service leaves invitations, and audit entries with numbers that the backup uses too. */
 async function discardSetupEntries(store: Store, wait: Wait): Promise<void> {
-  const ranges = [
-    tables.serviceInvitation.range(),
-    serviceKeys.logPart('acts'),
-    serviceKeys.logPart('sign-ins'),
-  ];
+  const ranges = [tables.serviceInvitation.range(), tables.log.range(), tables.signInLog.range()];
   const reads = [
     { key: tables.importMarker.key() },
     { ...tables.account.range(), limit: 1 },

@@ -10,11 +10,9 @@ import { Paging } from '../../chat/paging/paging.js';
 import { callerProfile } from '../../chat/people/account-lookup.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
-import { serviceTables } from '../../chat/tables/service-tables.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { serviceKeys } from '../../chat/tables/service-keys.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { FileLines } from './account-file-lines.js';
 import type { FileSubject } from './account-file-lines.js';
 
@@ -74,23 +72,20 @@ export class AccountFileStore implements AccountFiles {
     { username, pageToken }: Parameters<AccountFiles['ofOther']>[1],
   ): Promise<FilePart> {
     validateUsername(username);
-    const key = tables.account.key(foldUsername(username));
     const { subject, entry } = await this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        const account = draft.read(key, tables.account);
+      reads: [tables.account.at(foldUsername(username))],
+      apply: (tx, [row]) => {
+        tx.staff.requireAdministrator(actor);
+        const account = row?.record;
         if (account?.state !== 'active' && account?.state !== 'disabled')
           throw new ChatError('ACCOUNT_NOT_FOUND');
         const { id, username: name } = account;
-        draft.staff.requirePower(actor, id);
+        tx.staff.requirePower(actor, id);
         return {
           subject: { accountId: id, username: name, isOwn: false },
           // Log each export once. The page token of the next part carries the number of this log entry.
           entry:
-            pageToken === ''
-              ? draft.log(actor, { action: 'account.export', subjectId: id, subject: name })
-              : 0,
+            pageToken === '' ? tx.log(actor, { action: 'account.export', subjectId: id, subject: name }) : 0,
         };
       },
     });
@@ -152,7 +147,7 @@ export class AccountFileStore implements AccountFiles {
 
   /** Page tokens can be forged, so the token must refer to a log entry about this export by this actor. */
   private async requireLogged(actor: Actor, accountId: string, entry: number): Promise<void> {
-    const found = await readRecord(this.context.store, serviceKeys.log('acts', entry), serviceTables.log);
+    const found = await readRow(this.context.store, tables.log.at(entry));
     const { action, subjectId, actorId, by } = found?.record ?? {};
     const isActor = actor.kind === 'operator' ? by === 'operator' : actorId === actor.accountId;
     if (action !== 'account.export' || subjectId !== accountId || !isActor)

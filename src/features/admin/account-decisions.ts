@@ -1,18 +1,18 @@
 import { isBot } from '../../model/bots.js';
-import type { Key } from '../../storage/kv/store.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { foldUsername, validateAnyName, validateUsername } from '../../chat/people/username.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { OrderRecord } from '../../chat/tables/service-tables.js';
-import { serviceTables } from '../../chat/tables/service-tables.js';
-import type { ServiceCommitBuilder, ServiceStore } from '../../chat/service/service-store.js';
+import type { Admission, OrderRecord } from '../../chat/tables/service-tables.js';
+import type { RowRefs, ServiceStore } from '../../chat/service/service-store.js';
+import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { orderFor, orderKey } from './account-orders.js';
+import type { Results } from '../../chat/store-access/read-rows.js';
+import { orderFor } from './account-orders.js';
 import type { AccountOrders } from './account-orders.js';
 
-type PlaceOptions = {
-  readonly reads?: readonly Key[];
+type PlaceOptions<Reads> = {
+  readonly reads?: Reads;
   readonly adds?: boolean;
   /** Whether a person begins to use the account, which then joins the default groups. Default: see `isArrival`. */
   readonly arrives?: boolean;
@@ -36,42 +36,46 @@ export class AccountDecisions {
   async about(
     actor: Actor,
     username: string,
-    apply: (draft: ServiceCommitBuilder, account: AccountRecord) => Partial<OrderRecord> | undefined,
+    apply: (tx: ServiceTransaction, account: AccountRecord) => Partial<OrderRecord> | undefined,
   ): Promise<void> {
-    await this.place(username, {}, (draft, account) => {
-      draft.staff.requireAdministrator(actor);
+    await this.place(username, {}, (tx, account) => {
+      tx.staff.requireAdministrator(actor);
       if (!account || account.state === 'reserved') throw new ChatError('ACCOUNT_NOT_FOUND');
-      draft.staff.requirePower(actor, account.id);
-      const order = apply(draft, account);
+      tx.staff.requirePower(actor, account.id);
+      const order = apply(tx, account);
       return order && orderFor(account, order);
     });
   }
 
   /**
    * Stores an order for a username and carries it out. Completes an earlier order first. `reads`: further
-   * keys that `apply` needs. `adds`: the order creates an account, which a full store refuses. Throws
+   * rows that `apply` needs. `adds`: the order creates an account, which a full store refuses. Throws
    * USERNAME_TAKEN if somebody else took the name of a new account first.
    */
-  async place(
+  async place<const Reads extends RowRefs = []>(
     username: string,
-    { reads = [], adds = false, arrives }: PlaceOptions,
-    apply: (draft: ServiceCommitBuilder, account: AccountRecord | undefined) => OrderRecord | undefined,
+    { reads, adds = false, arrives }: PlaceOptions<Reads>,
+    apply: (
+      tx: ServiceTransaction,
+      account: AccountRecord | undefined,
+      rows: Results<Reads>,
+    ) => OrderRecord | undefined,
   ): Promise<void> {
     if (adds) validateUsername(username);
     else validateAnyName(username);
     const folded = foldUsername(username);
-    const [key, accountKey] = [orderKey(username), tables.account.key(folded)];
+    const place = tables.order.at(folded);
     for (let placed = false; !placed;) {
       placed = await this.service.change({
-        reads: [key, accountKey, tables.setup.key(), ...reads],
+        reads: [place, tables.account.at(folded), tables.setup.at(), ...(reads ?? [])],
         adds,
-        apply: (draft) => {
-          if (draft.read(key, serviceTables.order)) return false;
-          const account = draft.read(accountKey, tables.account);
-          let order = apply(draft, account);
+        apply: (tx, [earlier, holder, setup, ...rows]) => {
+          if (earlier) return false;
+          const account = holder?.record;
+          let order = apply(tx, account, rows as Results<Reads>);
           if (order && (arrives ?? isArrival(order, account)))
-            order = withDefaultGroups(draft, order, account);
-          if (order) draft.put(key, serviceTables.order.encode(order));
+            order = withDefaultGroups(order, account, setup?.record.defaultGroups);
+          if (order) tx.put(place, order);
           return true;
         },
       });
@@ -89,11 +93,10 @@ function isArrival({ kind, passwordHash, role }: OrderRecord, account: AccountRe
 }
 
 function withDefaultGroups(
-  draft: ServiceCommitBuilder,
   order: OrderRecord,
   account: AccountRecord | undefined,
+  defaults: readonly Admission[] = [],
 ): OrderRecord {
-  const defaults = draft.read(tables.setup.key(), serviceTables.setup)?.defaultGroups ?? [];
   if (defaults.length === 0 || (order.role || account?.role) === 'guest' || isBot(order.username))
     return order;
   return { ...order, groups: [...defaults, ...(order.groups ?? [])] };

@@ -5,7 +5,6 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import type { GroupAdmissions } from '../../chat/groups/group-admissions.js';
 import type { GroupOwners } from '../../chat/groups/group-owners.js';
 import { encodeAccount } from '../../chat/people/account-lookup.js';
-import { foldUsername } from '../../chat/people/username.js';
 import { hasFactor, noFactors } from '../../chat/tables/factor-tables.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
@@ -125,21 +124,19 @@ export class AccountOrders {
    */
   private async takeBack(folded: string, { record, revision }: Order): Promise<void> {
     const { accountId, username, invitation: id } = record;
-    const [key, invitationKey] = [tables.order.key(folded), tables.serviceInvitation.key(id)];
     await this.service.change({
-      reads: [key, invitationKey],
-      apply: (draft) => {
+      reads: [tables.order.at(folded), tables.serviceInvitation.at(id)],
+      apply: (tx, [order, invitation]) => {
         // Another node has already done this.
-        if (draft.revisionOf(key) !== revision) return;
-        draft.delete(key);
-        const invitation = draft.read(invitationKey, serviceTables.serviceInvitation);
+        if (order?.revision !== revision) return;
+        tx.delete(order);
         if (invitation) {
-          const unused = { ...invitation, uses: Math.max(0, invitation.uses - 1) };
-          draft.put(invitationKey, serviceTables.serviceInvitation.encode(unused));
+          const unused = { ...invitation.record, uses: Math.max(0, invitation.record.uses - 1) };
+          tx.put(invitation, unused);
         }
-        if (draft.staff.roleOf(accountId)) draft.setStaff(draft.staff.without(accountId));
+        if (tx.staff.roleOf(accountId)) tx.setStaff(tx.staff.without(accountId));
         const after = 'not created: the name was taken';
-        draft.log(undefined, { action: 'account.create', subjectId: accountId, subject: username, after });
+        tx.log(undefined, { action: 'account.create', subjectId: accountId, subject: username, after });
       },
     });
   }
@@ -269,8 +266,4 @@ function changed(account: AccountRecord, order: OrderRecord): AccountRecord {
 /** Makes an order for an existing account. */
 export function orderFor({ id, username }: AccountRecord, order: Partial<OrderRecord>): OrderRecord {
   return { ...noOrder, accountId: id, username, ...order };
-}
-
-export function orderKey(username: string) {
-  return tables.order.key(foldUsername(username));
 }

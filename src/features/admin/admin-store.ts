@@ -59,15 +59,15 @@ export class AdminStore implements Administration {
   ): Promise<ManagedAccount> {
     if (!role) throw new ChatError(adminReasons.SERVICE_ROLE_MISSING);
     const runs = role === 'owner' || role === 'administrator';
-    await this.decisions.about(actor, username, (draft, account) => {
+    await this.decisions.about(actor, username, (tx, account) => {
       const { id, username: name, state } = account;
       if (state !== 'active')
         throw new ChatError(state === 'disabled' ? 'ACCOUNT_DISABLED' : 'ACCOUNT_NOT_FOUND');
-      const before = roleIn(draft.staff, account);
-      if (runs) draft.staff.requireOwner(actor);
+      const before = roleIn(tx.staff, account);
+      if (runs) tx.staff.requireOwner(actor);
       if (before === role) return undefined;
-      draft.log(actor, { action: 'account.role', subjectId: id, subject: name, before, after: role });
-      if (runs || draft.staff.roleOf(id)) draft.setStaff(draft.staff.with(id, name, role));
+      tx.log(actor, { action: 'account.role', subjectId: id, subject: name, before, after: role });
+      if (runs || tx.staff.roleOf(id)) tx.setStaff(tx.staff.with(id, name, role));
       return { role: role === 'guest' ? 'guest' : 'member' };
     });
     // If the account was deleted at the same time, its deletion may have missed the new role. Remove it
@@ -148,10 +148,10 @@ export class AdminStore implements Administration {
       ...{ kind: 'create', accountId: newAccountId(random), username, createTime: now(), passwordHash },
       role: role === 'guest' ? 'guest' : 'member',
     };
-    await this.decisions.place(username, { adds: true }, (draft, account) => {
-      draft.staff.requireAdministrator(actor);
+    await this.decisions.place(username, { adds: true }, (tx, account) => {
+      tx.staff.requireAdministrator(actor);
       if (account) throw new ChatError(adminReasons.USERNAME_TAKEN);
-      draft.log(actor, {
+      tx.log(actor, {
         ...{ action: 'account.create', subjectId: order.accountId, subject: username, after: order.role },
       });
       return order;
@@ -165,13 +165,13 @@ export class AdminStore implements Administration {
   }
 
   async disable(actor: Actor, { username }: Subject): Promise<ManagedAccount> {
-    await this.decisions.about(actor, username, (draft, account) => {
+    await this.decisions.about(actor, username, (tx, account) => {
       if (account.state === 'disabled') return undefined;
       const { id, username: subject } = account;
-      const role = roleIn(draft.staff, account);
+      const role = roleIn(tx.staff, account);
       // A person who can't log in can't administer the service.
-      if (draft.staff.roleOf(id)) draft.setStaff(draft.staff.with(id, subject, 'member'));
-      draft.log(actor, {
+      if (tx.staff.roleOf(id)) tx.setStaff(tx.staff.with(id, subject, 'member'));
+      tx.log(actor, {
         action: 'account.disable',
         subjectId: id,
         subject,
@@ -184,9 +184,9 @@ export class AdminStore implements Administration {
   }
 
   async enable(actor: Actor, { username }: Subject): Promise<ManagedAccount> {
-    await this.decisions.about(actor, username, (draft, { id, username: subject, state }) => {
+    await this.decisions.about(actor, username, (tx, { id, username: subject, state }) => {
       if (state === 'active') return undefined;
-      draft.log(actor, {
+      tx.log(actor, {
         ...{ action: 'account.enable', subjectId: id, subject, before: 'disabled', after: 'active' },
       });
       return { state: 'active' };
@@ -199,10 +199,10 @@ export class AdminStore implements Administration {
     actor: Actor,
     { username, silenced }: Parameters<Administration['silence']>[1],
   ): Promise<ManagedAccount> {
-    await this.decisions.about(actor, username, (draft, account) => {
+    await this.decisions.about(actor, username, (tx, account) => {
       if (account.silenced === silenced) return undefined;
       const { id, username: subject } = account;
-      draft.log(actor, {
+      tx.log(actor, {
         action: silenced ? 'account.silence' : 'account.unsilence',
         subjectId: id,
         subject,
@@ -213,16 +213,16 @@ export class AdminStore implements Administration {
   }
 
   async endSessions(actor: Actor, { username }: Subject): Promise<ManagedAccount> {
-    await this.decisions.about(actor, username, (draft, { id, username: subject }) => {
-      draft.log(actor, { action: 'account.end-sessions', subjectId: id, subject });
+    await this.decisions.about(actor, username, (tx, { id, username: subject }) => {
+      tx.log(actor, { action: 'account.end-sessions', subjectId: id, subject });
       return { endSessions: true };
     });
     return this.show(username);
   }
 
   async resetSecondFactor(actor: Actor, { username }: Subject): Promise<ManagedAccount> {
-    await this.decisions.about(actor, username, (draft, { id, username: subject }) => {
-      draft.log(actor, { action: 'account.second-factor-reset', subjectId: id, subject });
+    await this.decisions.about(actor, username, (tx, { id, username: subject }) => {
+      tx.log(actor, { action: 'account.second-factor-reset', subjectId: id, subject });
       return { resetFactors: true };
     });
     return this.show(username);
@@ -235,13 +235,13 @@ export class AdminStore implements Administration {
     validateAnyName(username);
     const known = await this.row(username);
     const isFree = !known || (await LegalHoldList.isFree(this.context.store, known.id));
-    await this.decisions.about(actor, username, (draft, account) => {
+    await this.decisions.about(actor, username, (tx, account) => {
       const { id, username: subject } = account;
       if (!isFree) throw new ChatError(adminReasons.HOLD_NOT_ENDED);
-      const before = roleIn(draft.staff, account);
-      if (draft.staff.roleOf(id)) draft.setStaff(draft.staff.with(id, subject, 'member'));
+      const before = roleIn(tx.staff, account);
+      if (tx.staff.roleOf(id)) tx.setStaff(tx.staff.with(id, subject, 'member'));
       const after = [freeName ? 'name free' : 'name reserved', erase ? 'messages erased' : ''];
-      draft.log(actor, {
+      tx.log(actor, {
         action: 'account.delete',
         subjectId: id,
         subject,
@@ -254,13 +254,13 @@ export class AdminStore implements Administration {
 
   async release(actor: Actor, { username }: Subject): Promise<void> {
     validateAnyName(username);
-    const teamKey = tables.team.key(foldUsername(username));
-    await this.decisions.place(username, { reads: [teamKey] }, (draft, account) => {
-      draft.staff.requireAdministrator(actor);
-      if (draft.read(teamKey, tables.team)) throw new ChatError('TEAM_NAME_TAKEN');
+    const reads = [tables.team.at(foldUsername(username))] as const;
+    await this.decisions.place(username, { reads }, (tx, account, [team]) => {
+      tx.staff.requireAdministrator(actor);
+      if (team) throw new ChatError('TEAM_NAME_TAKEN');
       if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
       if (account.state !== 'reserved') throw new ChatError(adminReasons.ACCOUNT_NOT_DELETED);
-      draft.log(actor, { action: 'username.release', subjectId: account.id, subject: account.username });
+      tx.log(actor, { action: 'username.release', subjectId: account.id, subject: account.username });
       return orderFor(account, { kind: 'release' });
     });
   }
@@ -273,21 +273,19 @@ export class AdminStore implements Administration {
     const { results } = await this.context.store.read([{ key: tables.staff.key() }]);
     if (!Staff.from(results[0]?.[0]).roleOf(accountId)) return false;
     return this.service.change({
-      apply: (draft) => {
-        const role = draft.staff.roleOf(accountId);
+      apply: (tx) => {
+        const role = tx.staff.roleOf(accountId);
         if (!role) return false;
-        const subject = draft.staff.nameOf(accountId);
+        const subject = tx.staff.nameOf(accountId);
         const actor: Actor = { kind: 'account', accountId, address: '' };
-        draft.log(actor, {
+        tx.log(actor, {
           action: 'account.role',
           subjectId: accountId,
           subject,
           before: role,
           after: 'member',
         });
-        draft.setStaff(
-          force ? draft.staff.without(accountId) : draft.staff.with(accountId, subject, 'member'),
-        );
+        tx.setStaff(force ? tx.staff.without(accountId) : tx.staff.with(accountId, subject, 'member'));
         return true;
       },
     });
@@ -296,19 +294,17 @@ export class AdminStore implements Administration {
   private async resume(actor: Actor, username: string): Promise<void> {
     const account = await this.row(username);
     if (!account) return;
-    const key = tables.suspension.key(account.id);
     await this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        const suspension = draft.read(key, tables.suspension);
+      reads: [tables.suspension.at(account.id)],
+      apply: (tx, [suspension]) => {
         if (!suspension) return;
-        draft.staff.requirePower(actor, account.id);
-        draft.delete(key);
-        draft.log(actor, {
+        tx.staff.requirePower(actor, account.id);
+        tx.delete(suspension);
+        tx.log(actor, {
           action: 'account.resume',
           subjectId: account.id,
           subject: account.username,
-          before: suspension.provider,
+          before: suspension.record.provider,
         });
       },
     });

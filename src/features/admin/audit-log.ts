@@ -1,6 +1,5 @@
 import { Job } from '../../platform/jobs/job.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { KeyRange } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
@@ -13,8 +12,6 @@ import type { LogRecord } from '../../chat/tables/service-tables.js';
 import { decodeSettings } from '../../chat/service/service-settings.js';
 import { Staff } from '../../chat/service/staff.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { serviceKeys } from '../../chat/tables/service-keys.js';
-import type { LogPart } from '../../chat/tables/service-keys.js';
 
 /** Log entries per read, and the maximum to examine for one page. */
 const together = 500;
@@ -71,7 +68,7 @@ export class AuditLog {
     const { username, actsOnly } = query;
     const folded = foldUsername(username);
     const paging = new Paging(['audit log', folded, actsOnly ? 1 : 0], query, ['number']);
-    const parts: LogPart[] = actsOnly ? ['acts'] : ['acts', 'sign-ins'];
+    const parts = actsOnly ? [tables.log] : [tables.log, tables.signInLog];
     const items: AuditEntry[] = [];
     const about = [{ key: tables.staff.key() }, { key: tables.logHead.key() }];
     let before = paging.position?.[0];
@@ -81,7 +78,7 @@ export class AuditLog {
         before = (head ? serviceTables.logHead.decode(head.value).last : 0) + 1;
       }
       const from = Math.max(1, before - together);
-      const ranges = parts.map((part) => rangeOf(part, from, before ?? 1));
+      const ranges = parts.map((part) => part.between([from], [before ?? 1]));
       const { results } = await store.read([...about, ...ranges]);
       Staff.from(results[0]?.[0]).requireAdministrator(actor);
       const found = results
@@ -109,11 +106,12 @@ export class AuditLog {
     const { store } = this.context;
     const { results } = await store.read([{ key: tables.settings.key() }]);
     const kept = decodeSettings(results[0]?.[0]).logDays * day;
-    for (const part of ['acts', 'sign-ins'] as const) {
+    for (const part of [tables.log, tables.signInLog]) {
       // Only the log knows who has made a link for a password that still works.
-      const oldest = confirmedTime(this.context) - (part === 'acts' ? Math.max(kept, resetLife.first) : kept);
-      const range = serviceKeys.logPart(part);
-      let surplus = part === 'acts' ? 0 : (await store.count(range)) - maxSignIns;
+      const oldest =
+        confirmedTime(this.context) - (part === tables.log ? Math.max(kept, resetLife.first) : kept);
+      const range = part.range();
+      let surplus = part === tables.log ? 0 : (await store.count(range)) - maxSignIns;
       while (!this.job.closed) {
         const [entries = []] = (await store.read([{ ...range, limit: 200 }])).results;
         const over = entries.filter(
@@ -127,11 +125,6 @@ export class AuditLog {
       }
     }
   }
-}
-
-/** Entries with from <= number < to. */
-function rangeOf(part: LogPart, from: number, to: number): KeyRange {
-  return { start: serviceKeys.log(part, from), end: serviceKeys.log(part, to) };
 }
 
 function concerns({ actor, subject }: LogRecord, folded: string): boolean {

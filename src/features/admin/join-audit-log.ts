@@ -21,16 +21,12 @@ export class JoinAuditLog {
     address: string,
   ): Promise<void> {
     const actor = operator === undefined ? undefined : ({ kind: 'operator', name: operator } as const);
-    await this.service.change({
-      apply: (draft) => draft.log(actor, { action, subject: tokenId, after: node, address }),
-    });
+    await this.service.log(actor, { action, subject: tokenId, after: node, address });
   }
 
   /** A rotation of the cluster's authority, which revokes all tokens. `strays`: the machines that have caused it. */
   async writeRotation(operator: string | undefined, strays: readonly string[] = []): Promise<void> {
     const actor = operator === undefined ? undefined : ({ kind: 'operator', name: operator } as const);
-    await this.service.change({
-      apply: (draft) => draft.log(actor, { action: 'authority.rotate', after: strays.join(', ') }),
-    });
+    await this.service.log(actor, { action: 'authority.rotate', after: strays.join(', ') });
   }
 }

@@ -22,17 +22,16 @@ export class LastBackup {
 
   /** Records a backup of the data as of `time`. Throws ADMINISTRATORS_ONLY. */
   async note(actor: Actor, time: Time): Promise<void> {
-    const key = tables.backup.key();
     await this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        const known = draft.read(key, serviceTables.backup)?.time ?? 0;
+      reads: [tables.backup.at()],
+      apply: (tx, [last]) => {
+        tx.staff.requireAdministrator(actor);
+        const known = last?.record.time ?? 0;
         // A time in the future would hide all backups until then.
-        const made = Math.min(time, draft.now);
-        if (made <= known && known <= draft.now) return;
-        draft.put(key, serviceTables.backup.encode({ time: made }));
-        draft.log(actor, { action: 'backup.create' });
+        const made = Math.min(time, tx.now);
+        if (made <= known && known <= tx.now) return;
+        tx.put(tables.backup.at(), { time: made });
+        tx.log(actor, { action: 'backup.create' });
       },
     });
   }

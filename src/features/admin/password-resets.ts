@@ -32,14 +32,14 @@ export class PasswordResets {
   async create(actor: Actor, username: string): Promise<ResetLink> {
     const { code, id } = newSecretCode(this.context.random);
     let link: ResetLink | undefined;
-    await this.decisions.about(actor, username, (draft, account) => {
+    await this.decisions.about(actor, username, (tx, account) => {
       const { id: accountId, username: name, state, passwordHash } = account;
       if (state !== 'active')
         throw new ChatError(state === 'disabled' ? 'ACCOUNT_DISABLED' : 'ACCOUNT_NOT_FOUND');
-      const expireTime = draft.now + (passwordHash === '' ? resetLife.first : resetLife.usual);
+      const expireTime = tx.now + (passwordHash === '' ? resetLife.first : resetLife.usual);
       const record = { secret: id, username: name, expireTime };
-      draft.put(tables.reset.key(accountId), serviceTables.reset.encode(record));
-      draft.log(actor, { action: 'account.reset-link', subjectId: accountId, subject: name });
+      tx.put(tables.reset.at(accountId), record);
+      tx.log(actor, { action: 'account.reset-link', subjectId: accountId, subject: name });
       link = { username: name, code: `${accountId}.${code}`, expireTime };
       return undefined;
     });
@@ -65,17 +65,17 @@ export class PasswordResets {
   async use(text: string, newPassword: string, address: string): Promise<string> {
     validateNewPassword(newPassword);
     // Check before the expensive hash.
-    const { accountId, id, key, record } = await this.find(text);
+    const { accountId, id, record } = await this.find(text);
     const { username } = record;
     const { hasher } = this.context;
     const passwordHash = await hasher.hash(newPassword);
-    await this.decisions.place(username, { reads: [key] }, (draft, account) => {
+    const place = tables.reset.at(accountId);
+    await this.decisions.place(username, { reads: [place] }, (tx, account, [reset]) => {
       const isThere = account?.id === accountId && account.state === 'active';
-      if (!isThere || !works(draft.read(key, serviceTables.reset), id, draft.now))
-        throw new ChatError(adminReasons.RESET_ENDED);
-      draft.delete(key);
+      if (!isThere || !works(reset?.record, id, tx.now)) throw new ChatError(adminReasons.RESET_ENDED);
+      tx.delete(place);
       const who = { actorId: accountId, actor: username, subjectId: accountId, subject: username };
-      draft.log(undefined, { action: 'account.reset', ...who, address });
+      tx.log(undefined, { action: 'account.reset', ...who, address });
       return orderFor(account, { passwordHash, endSessions: true });
     });
     return username;
@@ -91,7 +91,7 @@ export class PasswordResets {
     if (!found || !works(found.record, id, now())) throw new ChatError(adminReasons.RESET_ENDED);
     const maker = (await resetMakers(store, now() - resetLife.first)).get(accountId) ?? '';
     if (maker !== '' && (await isSuspended(store, maker))) throw new ChatError(adminReasons.RESET_ENDED);
-    return { accountId, id, key, record: found.record };
+    return { accountId, id, record: found.record };
   }
 }
 

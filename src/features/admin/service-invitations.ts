@@ -67,37 +67,35 @@ export class ServiceInvitations {
       ? await this.admissions.select(actor, request.groups, { forGuests: role === 'guest' })
       : undefined;
     const { code, id } = newSecretCode(random);
-    const key = tables.serviceInvitation.key(id);
-    const settingsKey = tables.settings.key();
     const known = await this.all();
     const record = await this.service.change({
-      reads: [settingsKey],
-      apply: (draft) => {
-        if (role === 'owner' || role === 'administrator') draft.staff.requireOwner(actor);
-        else draft.staff.requireAdministrator(actor);
-        const working = known.filter(([, one]) => works(one, draft.now));
+      reads: [tables.settings.at()],
+      apply: (tx, [stored]) => {
+        if (role === 'owner' || role === 'administrator') tx.staff.requireOwner(actor);
+        else tx.staff.requireAdministrator(actor);
+        const working = known.filter(([, one]) => works(one, tx.now));
         if (working.length >= maxInvitations) throw new ChatError(adminReasons.SERVICE_INVITATIONS_TOO_MANY);
         const over = known.filter(([, { expireTime: end }]) => end <= confirmedTime(this.context));
-        for (const [old] of over.slice(0, 100)) draft.delete(tables.serviceInvitation.key(old));
-        const settings = draft.read(settingsKey, serviceTables.settings) ?? defaultSettings;
+        for (const [old] of over.slice(0, 100)) tx.delete(tables.serviceInvitation.at(old));
+        const settings = stored?.record ?? defaultSettings;
         const most = settings.invitationUses || Number.MAX_SAFE_INTEGER;
         const created: ServiceInvitationRecord = {
-          creator: actor.kind === 'operator' ? actor.name : draft.staff.nameOf(actor.accountId),
-          createTime: draft.now,
-          expireTime: Math.min(expireTime, draft.now + settings.invitationDays * day),
+          creator: actor.kind === 'operator' ? actor.name : tx.staff.nameOf(actor.accountId),
+          createTime: tx.now,
+          expireTime: Math.min(expireTime, tx.now + settings.invitationDays * day),
           maxUses: Math.min(Math.max(maxUses, 1), most, 1_000_000),
           uses: 0,
           role,
           first: false,
           groups,
         };
-        draft.log(actor, {
+        tx.log(actor, {
           action: 'invitation.create',
           subject: shown(id),
           after: role,
           count: created.maxUses,
         });
-        draft.put(key, serviceTables.serviceInvitation.encode(created));
+        tx.put(tables.serviceInvitation.at(id), created);
         return created;
       },
     });
@@ -114,14 +112,13 @@ export class ServiceInvitations {
   /** Does nothing if the invitation has already ended. Throws ADMINISTRATORS_ONLY. */
   async revoke(actor: Actor, id: string): Promise<void> {
     if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
-    const key = tables.serviceInvitation.key(id);
     await this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        if (!draft.read(key, serviceTables.serviceInvitation)) return;
-        draft.log(actor, { action: 'invitation.revoke', subject: shown(id) });
-        draft.delete(key);
+      reads: [tables.serviceInvitation.at(id)],
+      apply: (tx, [invitation]) => {
+        tx.staff.requireAdministrator(actor);
+        if (!invitation) return;
+        tx.log(actor, { action: 'invitation.revoke', subject: shown(id) });
+        tx.delete(invitation);
       },
     });
   }
@@ -150,10 +147,10 @@ export class ServiceInvitations {
   ): Promise<Account> {
     const { store, hasher, random, now } = this.context;
     const id = idOfCode(parseSecretCode(text) ?? '');
-    const [key, settingsKey] = [tables.serviceInvitation.key(id), tables.settings.key()];
+    const place = tables.serviceInvitation.at(id);
     const accountKey = tables.account.key(foldUsername(username));
     // Check before the expensive hash. The commit below decides.
-    const [found, accounts] = (await store.read([{ key }, { key: accountKey }])).results;
+    const [found, accounts] = (await store.read([{ key: place.key }, { key: accountKey }])).results;
     if (!found?.[0]) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
     // Check the name first: a repeated call whose first answer was lost should report that the account
     // exists.
@@ -163,25 +160,26 @@ export class ServiceInvitations {
     const passwordHash = await hasher.hash(password);
     const accountId = newAccountId(random);
     const createTime = now();
-    await this.decisions.place(username, { reads: [key, settingsKey], adds: true }, (draft, account) => {
-      const invitation = draft.read(key, serviceTables.serviceInvitation);
+    const reads = [place, tables.settings.at()] as const;
+    await this.decisions.place(username, { reads, adds: true }, (tx, account, [row, stored]) => {
+      const invitation = row?.record;
       if (account && invitation) throw new ChatError(adminReasons.USERNAME_TAKEN);
-      if (!invitation || !works(invitation, draft.now))
+      if (!invitation || !works(invitation, tx.now))
         throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
       const { role, first } = invitation;
-      const settings = draft.read(settingsKey, serviceTables.settings) ?? defaultSettings;
+      const settings = stored?.record ?? defaultSettings;
       const runs = role === 'owner' || role === 'administrator';
       if (settings.registration === 'closed' && !runs) throw new ChatError(adminReasons.REGISTRATION_CLOSED);
       // The service has got another owner in the meantime.
-      if (first && draft.staff.record.roles.includes('owner'))
+      if (first && tx.staff.record.roles.includes('owner'))
         throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
       const used = { ...invitation, uses: invitation.uses + 1 };
-      draft.put(key, serviceTables.serviceInvitation.encode(used));
-      draft.log(undefined, {
+      tx.put(place, used);
+      tx.log(undefined, {
         ...{ action: 'account.join', actorId: accountId, actor: username, address },
         ...{ subjectId: accountId, subject: username, before: `invitation ${shown(id)}`, after: role },
       });
-      if (runs) draft.setStaff(draft.staff.with(accountId, username, role));
+      if (runs) tx.setStaff(tx.staff.with(accountId, username, role));
       const order = {
         kind: 'create' as const,
         accountId,
@@ -209,14 +207,14 @@ export class ServiceInvitations {
     const { code, id } = newSecretCode(this.context.random);
     const earlier = (await this.all()).filter(([, { first }]) => first).slice(0, 100);
     return this.service.change({
-      apply: (draft) => {
-        if (draft.staff.record.roles.includes('owner')) return undefined;
-        for (const [old] of earlier) draft.delete(tables.serviceInvitation.key(old));
+      apply: (tx) => {
+        if (tx.staff.record.roles.includes('owner')) return undefined;
+        for (const [old] of earlier) tx.delete(tables.serviceInvitation.at(old));
         const record: ServiceInvitationRecord = {
-          ...{ creator: '', createTime: draft.now, expireTime: draft.now + usualDays * day },
+          ...{ creator: '', createTime: tx.now, expireTime: tx.now + usualDays * day },
           ...{ maxUses: 1, uses: 0, role: 'owner', first: true },
         };
-        draft.put(tables.serviceInvitation.key(id), serviceTables.serviceInvitation.encode(record));
+        tx.put(tables.serviceInvitation.at(id), record);
         return code;
       },
     });
@@ -224,31 +222,30 @@ export class ServiceInvitations {
 
   /** Gives an existing account the role of an invitation. Throws SERVICE_INVITATION_ENDED. */
   async accept({ accountId }: Caller, text: string, address: string): Promise<ServiceRole> {
-    const key = tables.serviceInvitation.key(idOfCode(parseSecretCode(text) ?? ''));
+    const place = tables.serviceInvitation.at(idOfCode(parseSecretCode(text) ?? ''));
     const { record: profile } = await callerProfile(this.context.store, accountId);
     const { username } = profile;
     if (!(await this.look(text))) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
     let given: ServiceRole = 'member';
-    await this.decisions.place(username, { reads: [key] }, (draft, account) => {
-      const invitation = draft.read(key, serviceTables.serviceInvitation);
+    await this.decisions.place(username, { reads: [place] }, (tx, account, [row]) => {
+      const invitation = row?.record;
       const isThere = account?.id === accountId && account.state === 'active';
-      if (!isThere || !invitation || !works(invitation, draft.now))
+      if (!isThere || !invitation || !works(invitation, tx.now))
         throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
       const { role, first } = invitation;
-      if (first && draft.staff.record.roles.includes('owner'))
+      if (first && tx.staff.record.roles.includes('owner'))
         throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
-      const before = draft.staff.roleOf(accountId) ?? account.role;
+      const before = tx.staff.roleOf(accountId) ?? account.role;
       given = before;
       // An invitation never takes a higher role away.
       if (ranks.indexOf(role) >= ranks.indexOf(before)) return undefined;
       given = role;
-      draft.put(key, serviceTables.serviceInvitation.encode({ ...invitation, uses: invitation.uses + 1 }));
-      draft.log(undefined, {
+      tx.put(place, { ...invitation, uses: invitation.uses + 1 });
+      tx.log(undefined, {
         ...{ action: 'account.role', by: 'account', actorId: accountId, actor: username, address },
         ...{ subjectId: accountId, subject: username, before, after: role },
       });
-      if (role === 'owner' || role === 'administrator')
-        draft.setStaff(draft.staff.with(accountId, username, role));
+      if (role === 'owner' || role === 'administrator') tx.setStaff(tx.staff.with(accountId, username, role));
       return orderFor(account, { role: 'member', groups: invitation.groups });
     });
     return given;

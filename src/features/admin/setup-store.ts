@@ -40,7 +40,6 @@ export class SetupStore {
   async update(actor: Actor, change: SetupChange): Promise<ServiceSetup> {
     const { store } = this.context;
     const name = change.name === undefined ? undefined : cleanName(change.name);
-    const key = tables.setup.key();
     return optimistically(async () => {
       const { record: old, revision } = await readSetup(adminReader(store, actor));
       await requireSchema(store, firstSchemaWith.serviceSetup);
@@ -57,15 +56,15 @@ export class SetupStore {
         (field) => JSON.stringify(old[field]) !== JSON.stringify(record[field]),
       );
       return this.service.change({
-        reads: [key],
-        apply: (draft) => {
-          draft.staff.requireAdministrator(actor);
-          if (draft.revisionOf(key) !== revision) return undefined;
+        reads: [tables.setup.at()],
+        apply: (tx, [current]) => {
+          tx.staff.requireAdministrator(actor);
+          if (current?.revision !== revision) return undefined;
           for (const subject of changed) {
             const values = { before: logged(before, subject), after: logged(after, subject) };
-            draft.log(actor, { action: 'settings.change', subject, ...values });
+            tx.log(actor, { action: 'settings.change', subject, ...values });
           }
-          if (changed.length > 0) draft.put(key, serviceTables.setup.encode(record));
+          if (changed.length > 0) tx.put(tables.setup.at(), record);
           return after;
         },
       });

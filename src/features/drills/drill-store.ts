@@ -32,17 +32,16 @@ export class DrillStore {
     await this.admit(actor);
     if (!idPattern.test(id)) throw new ChatError(drillReasons.DRILL_INVALID);
     const audience = await resolveAudience(store, to, email);
-    const key = drillTables.drill.key(id);
+    const place = drillTables.drill.at(id);
     const drill = await this.service.change({
-      reads: [key],
+      reads: [place],
       adds: true,
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        const known = draft.read(key, drillTables.drill);
-        if (known) return known;
-        const created: DrillRecord = { ...audience, id, createTime: draft.now, state: 'listing' };
-        draft.put(key, drillTables.drill.encode(created));
-        draft.log(actor, { action: 'drill.start' });
+      apply: (tx, [known]) => {
+        tx.staff.requireAdministrator(actor);
+        if (known) return known.record;
+        const created: DrillRecord = { ...audience, id, createTime: tx.now, state: 'listing' };
+        tx.put(place, created);
+        tx.log(actor, { action: 'drill.start' });
         return created;
       },
     });
@@ -52,16 +51,16 @@ export class DrillStore {
   /** Undefined removes the schedule. */
   async setSchedule(actor: Actor, schedule: DrillSchedule | undefined): Promise<void> {
     await this.admit(actor);
-    const value = schedule && (await this.encodeSchedule(schedule));
-    const key = drillTables.schedule.key();
+    const record = schedule && (await this.scheduleRecord(schedule));
+    const place = drillTables.schedule.at();
     await this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        if (value) draft.put(key, value);
-        else if (draft.revisionOf(key) === undefined) return;
-        else draft.delete(key);
-        draft.log(actor, { action: 'drill.schedule' });
+      reads: [place],
+      apply: (tx, [stored]) => {
+        tx.staff.requireAdministrator(actor);
+        if (record) tx.put(place, record);
+        else if (stored) tx.delete(place);
+        else return;
+        tx.log(actor, { action: 'drill.schedule' });
       },
     });
   }
@@ -105,15 +104,15 @@ export class DrillStore {
     };
   }
 
-  private async encodeSchedule({ to, nextTime, intervalDays, email }: DrillSchedule): Promise<Uint8Array> {
+  private async scheduleRecord({ to, nextTime, intervalDays, email }: DrillSchedule) {
     const daysAhead = (nextTime - this.context.now()) / day;
     if (daysAhead <= 0 || daysAhead > drillLimits.intervalDays + 1 || intervalDays > drillLimits.intervalDays)
       throw new ChatError(drillReasons.DRILL_INVALID);
-    return drillTables.schedule.encode({
+    return {
       ...(await resolveAudience(this.context.store, to, email === true)),
       nextTime,
       intervalDays,
-    });
+    };
   }
 
   private async admit(actor: Actor): Promise<void> {

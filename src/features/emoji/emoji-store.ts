@@ -69,19 +69,17 @@ export class EmojiStore {
   /** False if there is no such emoji. Throws ADMINISTRATORS_ONLY for somebody else's. */
   async remove(actor: Actor, name: string): Promise<boolean> {
     if (!isEmojiName(name)) throw new ChatError(emojiReasons.EMOJI_NAME_INVALID);
-    const key = tables.emoji.key(name);
     return this.service.change({
-      reads: [key],
-      apply: (commit) => {
-        const emoji = commit.read(key, tables.emoji);
+      reads: [tables.emoji.at(name)],
+      apply: (tx, [emoji]) => {
         if (!emoji) return false;
-        if (actor.kind !== 'account' || actor.accountId !== emoji.creatorId) {
-          commit.staff.requireAdministrator(actor);
-          commit.log(actor, { action: 'emoji.remove', before: name });
+        if (actor.kind !== 'account' || actor.accountId !== emoji.record.creatorId) {
+          tx.staff.requireAdministrator(actor);
+          tx.log(actor, { action: 'emoji.remove', before: name });
         }
-        commit.delete(key);
-        commit.delete(tables.emojiFile.key(emoji.fileId, name));
-        commit.put(tables.emojiHead.key(), tables.emojiHead.encode({}));
+        tx.delete(emoji);
+        tx.delete(tables.emojiFile.at(emoji.record.fileId, name));
+        tx.put(tables.emojiHead.at(), {});
         return true;
       },
     });
@@ -103,16 +101,15 @@ export class EmojiStore {
     if ((await this.context.store.count(tables.emoji.range())) >= maxCustomEmoji)
       throw new ChatError(emojiReasons.EMOJI_TOO_MANY);
     await this.attachments.attach({ accountId: ownerId }, emojiUse, [fileId]);
-    const key = tables.emoji.key(name);
+    const place = tables.emoji.at(name);
     return this.service.change({
-      reads: [key],
+      reads: [place],
       adds: true,
-      apply: (commit) => {
-        const existing = commit.read(key, tables.emoji);
-        if (existing) return existing;
-        commit.put(key, tables.emoji.encode(emoji));
-        commit.put(tables.emojiFile.key(fileId, name), tables.emojiFile.encode({}));
-        commit.put(tables.emojiHead.key(), tables.emojiHead.encode({}));
+      apply: (tx, [existing]) => {
+        if (existing) return existing.record;
+        tx.put(place, emoji);
+        tx.put(tables.emojiFile.at(fileId, name), {});
+        tx.put(tables.emojiHead.at(), {});
         return undefined;
       },
     });

@@ -14,6 +14,8 @@ import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { readRange } from '../../chat/store-access/read-all.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import type { RowRef } from '../../chat/tables/table.js';
 import { adminReasons } from '../admin/reasons.js';
 import { importTables } from './tables.js';
 import { hashOfKey } from './import-checks.js';
@@ -25,7 +27,7 @@ type Wanted = {
   readonly actor: Actor;
   readonly source: string;
   readonly person: ImportedPerson;
-  readonly key: Uint8Array;
+  readonly place: RowRef<[string], ImportedPersonRecord>;
   readonly mark: string;
   readonly row: ImportedPersonRecord | undefined;
 };
@@ -52,11 +54,11 @@ export class ImportedPeople {
   ): Promise<PersonOutcome> {
     validateUsername(person.sameAs || person.username, true);
     cleanDisplayName(person.displayName);
-    const key = importTables.importedPerson.key(hashOfKey(source, person.key));
+    const place = importedPerson.at(hashOfKey(source, person.key));
     const mark = person.mark === '' ? '' : hashOfKey(source, person.mark);
     return optimistically(async () => {
-      const row = (await readRecord(this.context.store, key, importedPerson))?.record;
-      const wanted = { actor, source, person, key, mark, row };
+      const row = (await readRow(this.context.store, place))?.record;
+      const wanted = { actor, source, person, place, mark, row };
       const account = row && (await this.accountWithId(row.accountId));
       if (row && account) return this.known(wanted, row, account, validateOnly);
       if (row?.complete) return outcome('deleted', person.username);
@@ -109,41 +111,45 @@ export class ImportedPeople {
   }
 
   /** Returns false if another call has decided about the person meanwhile. */
-  private async store({ actor, source, key, mark, row }: Wanted, { id, username }: AccountRecord) {
+  private async store({ actor, source, place, mark, row }: Wanted, { id, username }: AccountRecord) {
     return this.service.change({
-      reads: [key],
+      reads: [place],
       adds: true,
-      apply: (draft) => {
-        draft.staff.requireOwner(actor);
-        if (draft.read(key, importedPerson)?.accountId !== row?.accountId) return false;
-        draft.put(key, importedPerson.encode({ accountId: id, mark, complete: true }));
-        draft.log(actor, { action: 'import.person', subjectId: id, subject: username, before: source });
+      apply: (tx, [current]) => {
+        tx.staff.requireOwner(actor);
+        if (current?.record.accountId !== row?.accountId) return false;
+        tx.put(place, { accountId: id, mark, complete: true });
+        tx.log(actor, { action: 'import.person', subjectId: id, subject: username, before: source });
         return true;
       },
     });
   }
 
   private async create(wanted: Wanted, validateOnly: boolean): Promise<PersonOutcome | undefined> {
-    const { actor, source, person, key, mark, row } = wanted;
+    const { actor, source, person, place, mark, row } = wanted;
     const { username, guest, inactive } = person;
     if (await this.accountCalled(username)) return outcome('taken', username);
     if (validateOnly) return { ...outcome('new', username), canOwn: !guest && !inactive };
     const accountId = newAccountId(this.context.random);
     const role = guest ? 'guest' : 'member';
     try {
-      await this.decisions.place(username, { reads: [key], adds: true, arrives: false }, (draft, account) => {
-        draft.staff.requireOwner(actor);
-        if (account || draft.read(key, importedPerson)?.accountId !== row?.accountId) return undefined;
-        draft.put(key, importedPerson.encode({ accountId, mark, complete: false }));
-        draft.log(actor, {
-          action: 'account.create',
-          subjectId: accountId,
-          subject: username,
-          before: source,
-          after: role,
-        });
-        return { ...noOrder, kind: 'create', accountId, username, createTime: draft.now, role };
-      });
+      await this.decisions.place(
+        username,
+        { reads: [place], adds: true, arrives: false },
+        (tx, account, [current]) => {
+          tx.staff.requireOwner(actor);
+          if (account || current?.record.accountId !== row?.accountId) return undefined;
+          tx.put(place, { accountId, mark, complete: false });
+          tx.log(actor, {
+            action: 'account.create',
+            subjectId: accountId,
+            subject: username,
+            before: source,
+            after: role,
+          });
+          return { ...noOrder, kind: 'create', accountId, username, createTime: tx.now, role };
+        },
+      );
     } catch (error) {
       if (!isRefusal(error, adminReasons.USERNAME_TAKEN)) throw error;
     }
@@ -153,20 +159,20 @@ export class ImportedPeople {
 
   /** Gives a new account its display name, and disables it if nobody is known to use it. */
   private async complete(
-    { actor, person, key, mark }: Wanted,
+    { actor, person, place, mark }: Wanted,
     created: AccountRecord,
   ): Promise<PersonOutcome> {
     const { id, username } = created;
     const { displayName, inactive } = person;
     if (displayName !== '' && created.displayName === '' && created.state === 'active')
       await this.profiles.set({ accountId: id }, { displayName });
-    await this.decisions.place(username, { reads: [key] }, (draft, account) => {
-      draft.staff.requireOwner(actor);
-      if (account?.id !== id || draft.read(key, importedPerson)?.complete) return undefined;
-      draft.put(key, importedPerson.encode({ accountId: id, mark, complete: true }));
+    await this.decisions.place(username, { reads: [place] }, (tx, account, [current]) => {
+      tx.staff.requireOwner(actor);
+      if (account?.id !== id || current?.record.complete) return undefined;
+      tx.put(place, { accountId: id, mark, complete: true });
       // Somebody may have claimed the account since an import that was cut off.
-      if (!inactive || account.passwordHash !== '' || draft.staff.roleOf(id)) return undefined;
-      draft.log(actor, {
+      if (!inactive || account.passwordHash !== '' || tx.staff.roleOf(id)) return undefined;
+      tx.log(actor, {
         action: 'account.disable',
         subjectId: id,
         subject: username,

@@ -31,12 +31,12 @@ export class Moderation {
     const authors = await readAuthors(store, conversationId, seqs);
     const after = await readGroupName(store, conversationId);
     await this.service.change({
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
+      apply: (tx) => {
+        tx.staff.requireAdministrator(actor);
         for (const author of authors) {
           const { accountId: subjectId, username: subject } = author;
           const before = `${conversationId} ${author.seqs.join(',')}`;
-          draft.log(actor, { action: 'message.delete', subjectId, subject, before, after });
+          tx.log(actor, { action: 'message.delete', subjectId, subject, before, after });
         }
       },
     });

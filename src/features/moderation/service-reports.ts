@@ -12,7 +12,8 @@ import { tables } from '../../chat/tables/tables.js';
 import type { ServiceReportRecord, ServiceReportedRecord } from '../../chat/tables/service-tables.js';
 import { serviceTables } from '../../chat/tables/service-tables.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
-import type { ServiceCommitBuilder, ServiceStore } from '../../chat/service/service-store.js';
+import type { ServiceStore } from '../../chat/service/service-store.js';
+import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { readAuthors } from './message-authors.js';
 import { isThere, readReported, readReporters, showReported } from './reported-messages.js';
@@ -74,34 +75,29 @@ export class ServiceReports {
     accountId: string,
     { conversationId, seq, reason }: Reported & { readonly reason: string },
   ): Promise<void> {
-    const key = tables.serviceReport.key(conversationId, seq);
+    const place = tables.serviceReport.at(conversationId, seq);
     await this.service.change({
-      reads: [key, tables.serviceReported.key()],
-      apply: (draft) => {
-        const before = draft.read(key, serviceTables.serviceReport);
-        const { reporterIds = [], reasons = [], times = [] } = before ?? {};
+      reads: [place, tables.serviceReported.at()],
+      apply: (tx, [reports, list]) => {
+        const { reporterIds = [], reasons = [], times = [] } = reports?.record ?? {};
         // Ignore a second report by the same account, and any beyond the maximum.
         if (reporterIds.includes(accountId) || reporterIds.length >= mostOfOne) return;
-        if (!before) {
-          const { numbers, conversationIds, seqs, firstIds } = listIn(draft);
+        if (!reports) {
+          const { numbers, conversationIds, seqs, firstIds } = list?.record ?? nothing;
           const own = firstIds.filter((id) => id === accountId).length;
           if (numbers.length >= mostMessages || own >= mostByOne) throw new ChatError('REPORTS_TOO_MANY');
-          putList(draft, {
+          tx.put(tables.serviceReported.at(), {
             numbers: [...numbers, (numbers.at(-1) ?? 0) + 1],
             conversationIds: [...conversationIds, conversationId],
             seqs: [...seqs, seq],
             firstIds: [...firstIds, accountId],
           });
         }
-        putReport(
-          draft,
-          { conversationId, seq },
-          {
-            reporterIds: [...reporterIds, accountId],
-            reasons: [...reasons, reason],
-            times: [...times, draft.now],
-          },
-        );
+        tx.put(place, {
+          reporterIds: [...reporterIds, accountId],
+          reasons: [...reasons, reason],
+          times: [...times, tx.now],
+        });
       },
     });
   }
@@ -151,19 +147,19 @@ export class ServiceReports {
   async dismiss(actor: Actor, reported: Reported): Promise<void> {
     const { conversationId, seq } = reported;
     checkConversationId(conversationId);
-    const key = tables.serviceReport.key(conversationId, seq);
+    const place = tables.serviceReport.at(conversationId, seq);
     const store = adminReader(this.context.store, actor);
     const [author] = await readAuthors(store, conversationId, [seq]);
     const { accountId: subjectId = '', username: subject = '' } = author ?? {};
     const after = await readGroupName(store, conversationId);
     await this.service.change({
-      reads: [key, tables.serviceReported.key()],
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        if (!draft.read(key, serviceTables.serviceReport)) return;
-        end(draft, [reported]);
+      reads: [place, tables.serviceReported.at()],
+      apply: (tx, [reports, list]) => {
+        tx.staff.requireAdministrator(actor);
+        if (!reports) return;
+        end(tx, list?.record, [reported]);
         const before = `${conversationId} ${seq}`;
-        draft.log(actor, { action: 'report.dismiss', subjectId, subject, before, after });
+        tx.log(actor, { action: 'report.dismiss', subjectId, subject, before, after });
       },
     });
   }
@@ -183,13 +179,13 @@ export class ServiceReports {
       const hasLeft = (id: string) => id !== '' && !reporters.has(id);
       const left = found.filter(({ reports }) => reports.reporterIds.some(hasLeft));
       if (gone.length > 0 || left.length > 0) {
-        const rows = left.map(({ conversationId, seq }) => tables.serviceReport.key(conversationId, seq));
+        const rows = left.map(({ conversationId, seq }) => tables.serviceReport.at(conversationId, seq));
         await this.service.change({
-          reads: [tables.serviceReported.key(), ...rows],
-          apply: (draft) => {
+          reads: [tables.serviceReported.at(), ...rows],
+          apply: (tx, [list, ...current]) => {
             const who = new Set(left.flatMap(({ reports }) => reports.reporterIds.filter(hasLeft)));
-            end(draft, gone, who);
-            for (const one of left) forgetReporters(draft, one, who);
+            end(tx, list?.record, gone, who);
+            for (const row of current) if (row) tx.put(row, withoutReporters(row.record, who));
           },
         });
       }
@@ -214,49 +210,33 @@ function decodeList(entry: Entry | undefined): ServiceReportedRecord {
   return entry ? serviceTables.serviceReported.decode(entry.value) : nothing;
 }
 
-function listIn(draft: ServiceCommitBuilder): ServiceReportedRecord {
-  return draft.read(tables.serviceReported.key(), serviceTables.serviceReported) ?? nothing;
-}
-
-function putList(draft: ServiceCommitBuilder, list: ServiceReportedRecord): void {
-  draft.put(tables.serviceReported.key(), serviceTables.serviceReported.encode(list));
-}
-
-function putReport(
-  draft: ServiceCommitBuilder,
-  { conversationId, seq }: Reported,
-  record: ServiceReportRecord,
-): void {
-  draft.put(tables.serviceReport.key(conversationId, seq), serviceTables.serviceReport.encode(record));
-}
-
 /** Removes the reports of the messages in `over`. `left`: deleted accounts, whose ids are removed. */
 function end(
-  draft: ServiceCommitBuilder,
+  tx: ServiceTransaction,
+  list: ServiceReportedRecord | undefined,
   over: readonly Reported[],
   left: ReadonlySet<string> = new Set(),
 ): void {
-  const { numbers, conversationIds, seqs, firstIds } = listIn(draft);
+  const { numbers, conversationIds, seqs, firstIds } = list ?? nothing;
   const isKept = (_: unknown, i: number) =>
     !over.some((one) => one.conversationId === conversationIds[i] && one.seq === seqs[i]);
-  putList(draft, {
+  tx.put(tables.serviceReported.at(), {
     numbers: numbers.filter(isKept),
     conversationIds: conversationIds.filter(isKept),
     seqs: seqs.filter(isKept),
     firstIds: firstIds.filter(isKept).map((id) => (left.has(id) ? '' : id)),
   });
-  for (const { conversationId, seq } of over) draft.delete(tables.serviceReport.key(conversationId, seq));
+  for (const { conversationId, seq } of over) tx.delete(tables.serviceReport.at(conversationId, seq));
 }
 
 /** Keeps the reports of deleted accounts, but removes their ids and reasons. */
-function forgetReporters(draft: ServiceCommitBuilder, one: Reported, left: ReadonlySet<string>): void {
-  const key = tables.serviceReport.key(one.conversationId, one.seq);
-  const record = draft.read(key, serviceTables.serviceReport);
-  if (!record) return;
-  const { reporterIds, reasons, times } = record;
-  putReport(draft, one, {
+function withoutReporters(
+  { reporterIds, reasons, times }: ServiceReportRecord,
+  left: ReadonlySet<string>,
+): ServiceReportRecord {
+  return {
     reporterIds: reporterIds.map((id) => (left.has(id) ? '' : id)),
     reasons: reasons.map((reason, i) => (left.has(reporterIds[i] ?? '') ? '' : reason)),
     times,
-  });
+  };
 }

@@ -1,4 +1,3 @@
-import type { Key } from '../../storage/kv/store.js';
 import { shownName } from '../admin/group-name.js';
 import type { GroupCommitBuilder } from '../../chat/commits/groups/group-commit-builder.js';
 import { eraseHeldCopies } from '../../chat/commits/messages/held-messages.js';
@@ -13,7 +12,6 @@ import { validateRetention } from '../../chat/groups/group-settings.js';
 import { readEntryPages } from '../../chat/membership/conversation-entries.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
-import { serviceTables } from '../../chat/tables/service-tables.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
 import { LegalHoldList } from '../../chat/service/legal-hold-list.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
@@ -96,14 +94,12 @@ export class LegalHolds {
             for (const one of page.ids) await this.release(one);
         }
       }
-      const key = tables.holds.key();
       await this.service.change({
-        reads: [key],
-        apply: (draft) => {
-          const holds = new LegalHoldList(draft.read(key, serviceTables.holds));
+        reads: [tables.holds.at()],
+        apply: (tx, [stored]) => {
+          const holds = new LegalHoldList(stored?.record);
           // A new hold may have begun in the meantime.
-          if (holds.record.ids.includes(id) && !holds.has(id))
-            draft.put(key, serviceTables.holds.encode(without(holds, id)));
+          if (holds.record.ids.includes(id) && !holds.has(id)) tx.put(tables.holds.at(), without(holds, id));
         },
       });
     }
@@ -119,10 +115,10 @@ export class LegalHolds {
     if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
     const before = (await readRecord(this.context.store, tables.group.key(id), tables.group))?.record;
     await this.service.change({
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
+      apply: (tx) => {
+        tx.staff.requireAdministrator(actor);
         const [from, after] = [String(before?.retentionDays ?? 0), String(days)];
-        draft.log(actor, { action: 'group.retention', subjectId: id, subject: name, before: from, after });
+        tx.log(actor, { action: 'group.retention', subjectId: id, subject: name, before: from, after });
       },
     });
     const change = {
@@ -145,18 +141,17 @@ export class LegalHolds {
     { id, name }: Subject,
     next: (holds: LegalHoldList, now: number) => LegalHoldList['record'] | undefined,
   ): Promise<boolean> {
-    const key: Key = tables.holds.key();
     return this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        if (isGroupId(id)) draft.staff.requireAdministrator(actor);
-        else draft.staff.requirePower(actor, id);
-        const holds = new LegalHoldList(draft.read(key, serviceTables.holds));
-        const record = next(holds, draft.now);
+      reads: [tables.holds.at()],
+      apply: (tx, [stored]) => {
+        if (isGroupId(id)) tx.staff.requireAdministrator(actor);
+        else tx.staff.requirePower(actor, id);
+        const holds = new LegalHoldList(stored?.record);
+        const record = next(holds, tx.now);
         if (!record) return false;
         const action = holds.has(id) ? 'hold.end' : 'hold.begin';
-        draft.log(actor, { action, subjectId: id, subject: name });
-        draft.put(key, serviceTables.holds.encode(record));
+        tx.log(actor, { action, subjectId: id, subject: name });
+        tx.put(tables.holds.at(), record);
         return true;
       },
     });

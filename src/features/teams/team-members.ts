@@ -3,21 +3,21 @@ import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { teamsOf } from '../../chat/people/team-lookup.js';
 import { foldUsername } from '../../chat/people/username.js';
+import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { StoredTeamMember, TeamRecord } from '../../chat/tables/team-tables.js';
-import type { ServiceCommitBuilder } from '../../chat/service/service-store.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { teamReasons } from './reasons.js';
 
 /** Throws TEAM_FULL. */
 export function putTeam(
-  draft: ServiceCommitBuilder,
+  tx: ServiceTransaction,
   name: string,
   unsorted: readonly StoredTeamMember[],
 ): TeamRecord {
   if (unsorted.length > maxTeamMembers) throw new ChatError(teamReasons.TEAM_FULL);
   const members = [...unsorted].sort(([, a], [, b]) => (foldUsername(a) < foldUsername(b) ? -1 : 1));
-  draft.put(tables.team.key(name), tables.team.encode({ name, members }));
+  tx.put(tables.team.at(name), { name, members });
   return { name, members };
 }
 

@@ -62,25 +62,17 @@ export class TeamStore {
     await requireWhole(store);
     if ((await store.count(tables.team.range())) >= maxTeams) throw new ChatError(teamReasons.TEAMS_TOO_MANY);
     const id = await this.reserve(name);
-    const [key, accountKey, orderKey] = [
-      tables.team.key(name),
-      tables.account.key(name),
-      tables.order.key(name),
-    ];
     const record = await this.service.change({
-      reads: [key, accountKey, orderKey],
+      reads: [tables.team.at(name), tables.account.at(name), tables.order.at(name)],
       adds: true,
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        const holder = draft.read(accountKey, tables.account);
-        if (draft.read(key, tables.team) || (holder && holder.id !== id))
-          throw new ChatError('TEAM_NAME_TAKEN');
+      apply: (tx, [team, holder, order]) => {
+        tx.staff.requireAdministrator(actor);
+        if (team || (holder && holder.record.id !== id)) throw new ChatError('TEAM_NAME_TAKEN');
         // An administrator may be releasing the name.
-        if (!holder || draft.read(orderKey, tables.order)) throw new ChatError('CONTENDED');
-        draft.log(actor, { action: 'team.create', subject: name });
-        if (members.length > 0)
-          draft.log(actor, { action: 'team.add', subject: name, after: namesOf(members) });
-        return putTeam(draft, name, members);
+        if (!holder || order) throw new ChatError('CONTENDED');
+        tx.log(actor, { action: 'team.create', subject: name });
+        if (members.length > 0) tx.log(actor, { action: 'team.add', subject: name, after: namesOf(members) });
+        return putTeam(tx, name, members);
       },
     });
     return afterCommit(async () => toTeam(store, record));
@@ -94,21 +86,20 @@ export class TeamStore {
     const given = await this.findPeople(actor, request.usernames);
     if (!change) throw new ChatError(teamReasons.TEAM_CHANGE_MISSING);
     const name = checkedTeamName(request.name);
-    const key = tables.team.key(name);
     const record = await this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        const team = draft.read(key, tables.team);
+      reads: [tables.team.at(name)],
+      apply: (tx, [row]) => {
+        tx.staff.requireAdministrator(actor);
+        const team = row?.record;
         if (!team) throw new ChatError('TEAM_NOT_FOUND');
         const others = withoutMembers(team.members, given);
         const added = change === 'remove' ? [] : withoutMembers(given, team.members);
         const removed = { add: [], remove: withoutMembers(team.members, others), set: others }[change];
         if (added.length + removed.length === 0) return team;
-        if (added.length > 0) draft.log(actor, { action: 'team.add', subject: name, after: namesOf(added) });
+        if (added.length > 0) tx.log(actor, { action: 'team.add', subject: name, after: namesOf(added) });
         if (removed.length > 0)
-          draft.log(actor, { action: 'team.remove', subject: name, before: namesOf(removed) });
-        return putTeam(draft, name, [...withoutMembers(team.members, removed), ...added]);
+          tx.log(actor, { action: 'team.remove', subject: name, before: namesOf(removed) });
+        return putTeam(tx, name, [...withoutMembers(team.members, removed), ...added]);
       },
     });
     return afterCommit(async () => toTeam(this.context.store, record));
@@ -116,14 +107,13 @@ export class TeamStore {
 
   async delete(actor: Actor, given: string): Promise<void> {
     const name = checkedTeamName(given);
-    const key = tables.team.key(name);
     await this.service.change({
-      reads: [key],
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        if (!draft.read(key, tables.team)) throw new ChatError('TEAM_NOT_FOUND');
-        draft.delete(key);
-        draft.log(actor, { action: 'team.delete', subject: name });
+      reads: [tables.team.at(name)],
+      apply: (tx, [team]) => {
+        tx.staff.requireAdministrator(actor);
+        if (!team) throw new ChatError('TEAM_NOT_FOUND');
+        tx.delete(team);
+        tx.log(actor, { action: 'team.delete', subject: name });
       },
     });
   }

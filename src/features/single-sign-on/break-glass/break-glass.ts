@@ -65,18 +65,18 @@ export class BreakGlass {
       ?.record;
     if (account?.state !== 'active' && account?.state !== 'disabled')
       throw new ChatError('ACCOUNT_NOT_FOUND');
-    const key = tables.breakGlassGrant.key(account.id);
+    const place = tables.breakGlassGrant.at(account.id);
     await service.change({
-      reads: [key],
-      apply: (draft) => {
-        draft.staff.requireOwner(actor);
-        const { withdrawn = true, sessionIds = [] } = draft.read(key, tables.breakGlassGrant) ?? {};
+      reads: [place],
+      apply: (tx, [row]) => {
+        tx.staff.requireOwner(actor);
+        const { withdrawn = true, sessionIds = [] } = row?.record ?? {};
         if (named !== withdrawn) return;
         if (named && grants.size >= breakGlassLimits.people)
           throw new ChatError(signOnReasons.BREAK_GLASS_TOO_MANY);
-        draft.put(key, tables.breakGlassGrant.encode({ withdrawn: !named, testedPasskey: '', sessionIds }));
+        tx.put(place, { withdrawn: !named, testedPasskey: '', sessionIds });
         const action = named ? 'break-glass.grant' : 'break-glass.withdraw';
-        draft.log(actor, { action, subjectId: account.id, subject: account.username });
+        tx.log(actor, { action, subjectId: account.id, subject: account.username });
       },
     });
     await afterCommit(async () => this.reconcile(account.id));
@@ -92,13 +92,13 @@ export class BreakGlass {
   async testPasskey(caller: Caller, answer: string): Promise<void> {
     const { accountId } = caller;
     const { id } = await this.verify(accountId, answer);
-    const key = tables.breakGlassGrant.key(accountId);
+    const place = tables.breakGlassGrant.at(accountId);
     await this.parts.service.change({
-      reads: [key],
-      apply: (draft) => {
-        const grant = draft.read(key, tables.breakGlassGrant);
+      reads: [place],
+      apply: (tx, [row]) => {
+        const grant = row?.record;
         if (!grant || grant.withdrawn) throw new ChatError(signOnReasons.BREAK_GLASS_REFUSED);
-        draft.put(key, tables.breakGlassGrant.encode({ ...grant, testedPasskey: id }));
+        tx.put(place, { ...grant, testedPasskey: id });
       },
     });
     // Uses up the answer, which could otherwise log in, and tells the person's devices.
@@ -115,17 +115,17 @@ export class BreakGlass {
     const opened = await open();
     const { username } = opened.account;
     const sessionId = parseSessionToken(opened.token)?.sessionId ?? '';
-    const key = tables.breakGlassGrant.key(accountId);
+    const place = tables.breakGlassGrant.at(accountId);
     try {
       // No token leaves without an audit entry. A concurrent withdrawal either fails this commit or finds the session.
       await service.change({
-        reads: [key],
-        apply: (draft) => {
-          const grant = draft.read(key, tables.breakGlassGrant);
+        reads: [place],
+        apply: (tx, [row]) => {
+          const grant = row?.record;
           if (!grant || grant.withdrawn) throw new ChatError(signOnReasons.BREAK_GLASS_REFUSED);
           const sessionIds = [...grant.sessionIds, sessionId];
-          draft.put(key, tables.breakGlassGrant.encode({ ...grant, sessionIds }));
-          draft.log(
+          tx.put(place, { ...grant, sessionIds });
+          tx.log(
             { kind: 'account', accountId, address },
             { action: 'break-glass.login', actor: username, subjectId: accountId, subject: username },
           );
@@ -161,18 +161,18 @@ export class BreakGlass {
 
   /** Logs each end once, whatever has caused it. A withdrawn grant goes with its last session. */
   private async auditEnds(accountId: string, username: string, ended: ReadonlySet<string>): Promise<void> {
-    const key = tables.breakGlassGrant.key(accountId);
+    const place = tables.breakGlassGrant.at(accountId);
     const who = { actorId: accountId, actor: username, subjectId: accountId, subject: username };
     await this.parts.service.change({
-      reads: [key],
-      apply: (draft) => {
-        const grant = draft.read(key, tables.breakGlassGrant);
+      reads: [place],
+      apply: (tx, [row]) => {
+        const grant = row?.record;
         if (!grant) return;
         const sessionIds = grant.sessionIds.filter((id) => !ended.has(id));
         const count = grant.sessionIds.length - sessionIds.length;
-        if (count > 0) draft.log(undefined, { action: 'break-glass.end', ...who, count });
-        if (grant.withdrawn && sessionIds.length === 0) draft.delete(key);
-        else if (count > 0) draft.put(key, tables.breakGlassGrant.encode({ ...grant, sessionIds }));
+        if (count > 0) tx.log(undefined, { action: 'break-glass.end', ...who, count });
+        if (grant.withdrawn && sessionIds.length === 0) tx.delete(place);
+        else if (count > 0) tx.put(place, { ...grant, sessionIds });
       },
     });
   }

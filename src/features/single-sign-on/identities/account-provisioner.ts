@@ -40,10 +40,10 @@ export class AccountProvisioner {
     validateUsername(username);
     const { accountId, isThere } = await this.begin(link, username);
     if (isThere) return accountId;
-    await this.decisions.place(username, { adds: true }, (draft, account) => {
+    await this.decisions.place(username, { adds: true }, (tx, account) => {
       if (account?.id === accountId) return undefined;
       if (account) throw new ChatError(adminReasons.USERNAME_TAKEN);
-      draft.log(undefined, {
+      tx.log(undefined, {
         ...{ action: 'account.newcomer', actorId: accountId, actor: username, address },
         ...{ subjectId: accountId, subject: username, before: sourceName, after: 'member' },
       });

@@ -10,8 +10,10 @@ import type { AccountRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { GrantRecord } from '../../../chat/tables/service-tables.js';
 import { serviceTables } from '../../../chat/tables/service-tables.js';
-import type { ServiceCommitBuilder, ServiceStore } from '../../../chat/service/service-store.js';
+import type { ServiceStore } from '../../../chat/service/service-store.js';
+import type { ServiceTransaction } from '../../../chat/service/service-transaction.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import type { TeamSync } from './team-sync.js';
 
 /**
@@ -39,6 +41,8 @@ export type ExternalMember = {
   /** The names of the person's groups there. Undefined: unknown, which changes nothing. */
   readonly groups: readonly string[] | undefined;
 };
+
+type GrantRef = ReturnType<typeof tables.grant.at>;
 
 const nothing: GrantRecord = { role: '', before: '', groupIds: [], pending: [] };
 const ranks: readonly ServiceRole[] = ['guest', 'member', 'administrator', 'owner'];
@@ -82,20 +86,20 @@ export class GroupSync {
     const { store, logger } = this.context;
     const profile = await findProfile(store, accountId);
     if (!profile) return;
-    const key = tables.grant.key(accountId, source);
+    const place = tables.grant.at(accountId, source);
     try {
-      await this.decisions.place(profile.record.username, { reads: [key] }, (draft, account) => {
+      await this.decisions.place(profile.record.username, { reads: [place] }, (tx, account, [grant]) => {
         if (account?.id !== accountId || account.state !== 'active') return undefined;
-        const known = draft.read(key, serviceTables.grant) ?? nothing;
-        const current = roleIn(draft, account);
+        const known = grant?.record ?? nothing;
+        const current = roleIn(tx, account);
         const next = nextRole(known, current, wanted);
         if (next.role !== known.role || next.before !== known.before)
-          put(draft, key, { ...known, role: next.role, before: next.before });
+          put(tx, place, { ...known, role: next.role, before: next.before });
         if (next.result === current) return undefined;
         const { username } = account;
-        draft.setStaff(draft.staff.with(accountId, username, next.result));
+        tx.setStaff(tx.staff.with(accountId, username, next.result));
         const subject = { subjectId: accountId, subject: username, before: current, after: next.result };
-        draft.log(undefined, { action: 'account.role', actor: sourceName, ...subject });
+        tx.log(undefined, { action: 'account.role', actor: sourceName, ...subject });
         return orderFor(account, { role: next.result === 'guest' ? 'guest' : 'member' });
       });
     } catch (error) {
@@ -107,8 +111,8 @@ export class GroupSync {
 
   private async setGroups(person: ExternalMember, wanted: readonly string[]): Promise<void> {
     const { accountId, source } = person;
-    const key = tables.grant.key(accountId, source);
-    const known = (await readRecord(this.context.store, key, serviceTables.grant))?.record ?? nothing;
+    const place = tables.grant.at(accountId, source);
+    const known = (await readRow(this.context.store, place))?.record ?? nothing;
     const lost = [...known.groupIds, ...known.pending].filter((id) => !wanted.includes(id));
     const fresh: string[] = [];
     for (const id of wanted) {
@@ -118,10 +122,10 @@ export class GroupSync {
     }
     if (lost.length === 0 && fresh.length === 0) return;
     // Noted first, so that everything that was given can be taken back.
-    await this.note(key, (grant) => ({ ...grant, pending: [...new Set([...grant.pending, ...fresh])] }));
+    await this.note(place, (grant) => ({ ...grant, pending: [...new Set([...grant.pending, ...fresh])] }));
     const added = await this.each(person, fresh, async (id) => this.members.add(accountId, id));
     const removed = await this.each(person, lost, async (id) => this.members.remove(accountId, id));
-    await this.note(key, (grant) => ({
+    await this.note(place, (grant) => ({
       ...grant,
       groupIds: [...new Set([...grant.groupIds, ...added])].filter((id) => !removed.includes(id)),
       pending: grant.pending.filter((id) => !fresh.includes(id) && !removed.includes(id)),
@@ -149,10 +153,10 @@ export class GroupSync {
     return done;
   }
 
-  private async note(key: Uint8Array, change: (grant: GrantRecord) => GrantRecord): Promise<void> {
+  private async note(place: GrantRef, change: (grant: GrantRecord) => GrantRecord): Promise<void> {
     await this.service.change({
-      reads: [key],
-      apply: (draft) => put(draft, key, change(draft.read(key, serviceTables.grant) ?? nothing)),
+      reads: [place],
+      apply: (tx, [grant]) => put(tx, place, change(grant?.record ?? nothing)),
     });
   }
 
@@ -188,14 +192,14 @@ export function nextRole(
   return { role: wanted, before: base, result: wanted };
 }
 
-function roleIn(draft: ServiceCommitBuilder, { id, role }: AccountRecord): ServiceRole {
-  return draft.staff.roleOf(id) ?? (role === 'guest' ? 'guest' : 'member');
+function roleIn(tx: ServiceTransaction, { id, role }: AccountRecord): ServiceRole {
+  return tx.staff.roleOf(id) ?? (role === 'guest' ? 'guest' : 'member');
 }
 
-function put(draft: ServiceCommitBuilder, key: Uint8Array, grant: GrantRecord): void {
+function put(tx: ServiceTransaction, place: GrantRef, grant: GrantRecord): void {
   const isEmpty = grant.role === '' && grant.groupIds.length === 0 && grant.pending.length === 0;
-  if (isEmpty) draft.delete(key);
-  else draft.put(key, serviceTables.grant.encode(grant));
+  if (isEmpty) tx.delete(place);
+  else tx.put(place, grant);
 }
 
 function isLimit({ reason }: ChatError): boolean {

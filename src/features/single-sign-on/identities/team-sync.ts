@@ -45,24 +45,22 @@ export class TeamSync {
 
   private async set(name: string, person: Person, belongs: boolean): Promise<void> {
     const { accountId, sourceName: actor } = person;
-    const [key, profileKey] = [tables.team.key(name), tables.profile.key(accountId)];
     await this.service.change({
-      reads: [key, profileKey],
-      apply: (draft) => {
-        const team = draft.read(key, tables.team);
-        const profile = draft.read(profileKey, tables.profile);
+      reads: [tables.team.at(name), tables.profile.at(accountId)],
+      apply: (tx, rows) => {
+        const [team, profile] = [rows[0]?.record, rows[1]?.record];
         if (!team || !profile || profile.state === 'deleting' || !needsChange(team, person, belongs)) return;
         const { username } = profile;
         if (!belongs) {
           putTeam(
-            draft,
+            tx,
             name,
             team.members.filter(([id]) => id !== accountId),
           );
-          draft.log(undefined, { action: 'team.remove', actor, subject: name, before: username });
+          tx.log(undefined, { action: 'team.remove', actor, subject: name, before: username });
         } else if (team.members.length < maxTeamMembers) {
-          putTeam(draft, name, [...team.members, [accountId, username, sourceHash(person)]]);
-          draft.log(undefined, { action: 'team.add', actor, subject: name, after: username });
+          putTeam(tx, name, [...team.members, [accountId, username, sourceHash(person)]]);
+          tx.log(undefined, { action: 'team.add', actor, subject: name, after: username });
         } else this.warn(name, 'a team is full, so people from a provider are missing in it');
       },
     });

@@ -61,16 +61,16 @@ export class DirectoryAccounts {
     const profile = await readRecord(context.store, tables.profile.key(accountId), tables.profile);
     if (!profile) return false;
     const isDone = { now: false };
-    await decisions.place(profile.record.username, {}, (draft, account) => {
+    await decisions.place(profile.record.username, {}, (tx, account) => {
       isDone.now =
         account?.id === accountId && account.state === (state === 'active' ? 'disabled' : 'active');
       if (!account || !isDone.now) return undefined;
       const { username: subject } = account;
-      const before = state === 'active' ? 'disabled' : (draft.staff.roleOf(accountId) ?? account.role);
-      if (state === 'disabled' && draft.staff.roleOf(accountId))
-        draft.setStaff(draft.staff.with(accountId, subject, 'member'));
+      const before = state === 'active' ? 'disabled' : (tx.staff.roleOf(accountId) ?? account.role);
+      if (state === 'disabled' && tx.staff.roleOf(accountId))
+        tx.setStaff(tx.staff.with(accountId, subject, 'member'));
       const action = state === 'active' ? 'account.enable' : 'account.disable';
-      draft.log(undefined, { action, actor, subjectId: accountId, subject, before, after: state });
+      tx.log(undefined, { action, actor, subjectId: accountId, subject, before, after: state });
       return orderFor(account, state === 'active' ? { state } : { state, endSessions: true });
     });
     return isDone.now;

@@ -79,7 +79,7 @@ export class DirectoryLogin implements DirectoryAuthenticator {
         before: '',
         after: directory.name,
       } as const;
-      await service.change({ apply: (draft) => draft.log(undefined, note) });
+      await service.log(undefined, note);
       await this.refresh(accountId, person);
     });
   }

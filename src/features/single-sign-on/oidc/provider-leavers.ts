@@ -45,17 +45,17 @@ export class ProviderLeavers {
       );
       return;
     }
-    const key = tables.suspension.key(accountId);
+    const place = tables.suspension.at(accountId);
     const withPassword = await this.ownersWithPassword();
     const isExempt = await service.change({
-      reads: [key],
-      apply: (draft) => {
-        if (draft.read(key, tables.suspension)) return false;
-        const owners = draft.staff.activeOwners;
+      reads: [place],
+      apply: (tx, [suspension]) => {
+        if (suspension) return false;
+        const owners = tx.staff.activeOwners;
         const isLastOf = (ids: readonly string[]): boolean => ids.length === 1 && ids[0] === accountId;
         if (isLastOf(owners) || isLastOf(owners.filter((id) => withPassword.has(id)))) return true;
-        draft.put(key, tables.suspension.encode({ provider: provider.id, cause, createTime: draft.now }));
-        draft.log(undefined, {
+        tx.put(place, { provider: provider.id, cause, createTime: tx.now });
+        tx.log(undefined, {
           action: 'account.suspend',
           actor: provider.name,
           subjectId: accountId,
@@ -84,19 +84,17 @@ export class ProviderLeavers {
     await noteVerdict(context.store, accountId, provider.id, 'accepted');
     if (!(await isSuspended(context.store, accountId))) return;
     const subject = (await findProfile(context.store, accountId))?.record.username ?? '';
-    const key = tables.suspension.key(accountId);
     await service.change({
-      reads: [key],
-      apply: (draft) => {
-        const suspension = draft.read(key, tables.suspension);
+      reads: [tables.suspension.at(accountId)],
+      apply: (tx, [suspension]) => {
         if (!suspension) return;
-        draft.delete(key);
-        draft.log(undefined, {
+        tx.delete(suspension);
+        tx.log(undefined, {
           action: 'account.resume',
           actor: provider.name,
           subjectId: accountId,
           subject,
-          before: suspension.provider,
+          before: suspension.record.provider,
         });
       },
     });

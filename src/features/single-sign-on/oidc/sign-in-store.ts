@@ -386,9 +386,7 @@ export class SignInStore implements SignIns {
   ) {
     const subject = (await findProfile(this.parts.context.store, accountId))?.record.username ?? '';
     const who = { actorId: accountId, actor: subject, subjectId: accountId, subject };
-    await service.change({
-      apply: (draft) => draft.log(undefined, { action, by: 'account', ...who, before, after }),
-    });
+    await service.log(undefined, { action, by: 'account', ...who, before, after });
   }
 }
 

@@ -22,7 +22,7 @@ export const urgentMutants: readonly Mutant[] = [
     does: 'does not load the open escalations when it becomes the leader',
     breaks: ['G14'],
     faults: ['crash', 'handover'],
-    edits: [{ file: 'chat/urgent/escalations.js', find: 'rows.flat()', replace: '[]' }],
+    edits: [{ file: 'features/escalation/escalations.js', find: 'rows.flat()', replace: '[]' }],
   },
   {
     name: 'attempt-without-id',
@@ -66,7 +66,9 @@ export const urgentMutants: readonly Mutant[] = [
     does: "tells only the sender and the channel's owners of a page that reached nobody",
     breaks: ['G16'],
     faults: ['restart'],
-    edits: [{ file: 'chat/urgent/escalations.js', find: 'await notices.workspaceOwners()', replace: '[]' }],
+    edits: [
+      { file: 'features/escalation/escalations.js', find: 'await notices.workspaceOwners()', replace: '[]' },
+    ],
   },
   {
     name: 'failed-push-delivered',

@@ -4,6 +4,7 @@ import type { AuthHooks } from './auth/create-auth.js';
 import { BlobReconciler } from './blob-replication/blob-reconciler.js';
 import type { BlobReconcilerOptions } from './blob-replication/blob-reconciler.js';
 import { ChunkFetcher } from './blob-replication/chunk-fetcher.js';
+import type { WithheldRows } from './blocking/block-store.js';
 import type { CoreChat } from './chat.js';
 import type { ChatContext } from './context/chat-context.js';
 import { Hooks } from './context/hooks.js';
@@ -30,11 +31,12 @@ export type HostOptions = CoreOptions & {
 };
 
 /** What a feature can do for the core. */
-export type FeatureHooks = Pick<AuthHooks, 'onNewDevice'> &
+export type FeatureHooks = Pick<AuthHooks, 'onNewDevice' | 'onBotRequest'> &
   Pick<DeliveryHooks, 'onConversation'> & {
     readonly loginRule: Required<AuthHooks['loginRule']>;
     readonly directoryLogin: ReturnType<AuthHooks['directoryLogin']>;
     readonly taskRunner: TaskRunner;
+    readonly withheldRows: WithheldRows;
   };
 
 /** What features are built on. */
@@ -110,6 +112,11 @@ export class ChatHost {
       onNewDevice(opened) {
         for (const hook of hooks.all('onNewDevice')) hook(opened);
       },
+      onBotRequest(botId) {
+        for (const hook of hooks.all('onBotRequest')) hook(botId);
+      },
+      withheldRows: async (...block) =>
+        (await Promise.all(hooks.all('withheldRows').map(async (hook) => hook(...block)))).flat(),
       taskRunner: {
         run: async (id, task) => hooks.one('taskRunner').run(id, task),
         stop: () => hooks.one('taskRunner').stop(),

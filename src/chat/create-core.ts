@@ -1,6 +1,7 @@
 import { Attachments } from './attachments/attachments.js';
 import { createAuth } from './auth/create-auth.js';
 import type { AuthHooks } from './auth/create-auth.js';
+import type { WithheldRows } from './blocking/block-store.js';
 import { createBlocking } from './blocking/create-blocking.js';
 import type { ChatContext } from './context/chat-context.js';
 import { createConversations } from './conversations/create-conversations.js';
@@ -50,7 +51,8 @@ export type CoreOptions = {
   readonly writers?: WriterOptions | undefined;
 };
 
-type CoreHooks = AuthHooks & DeliveryHooks & { readonly taskRunner: TaskRunner };
+type CoreHooks = AuthHooks &
+  DeliveryHooks & { readonly taskRunner: TaskRunner; readonly withheldRows: WithheldRows };
 
 /** Builds the core in the order of scripts/layers/chat.js. Each folder takes what it needs from those before it. */
 export function createCore(context: ChatContext, options: CoreOptions, hooks: CoreHooks) {
@@ -69,7 +71,7 @@ export function createCore(context: ChatContext, options: CoreOptions, hooks: Co
   const withAccess = { ...withPeople, ...createMembership(withPeople), ...createAuth(withPeople, hooks) };
   const withWriter = { ...withAccess, ...createWriter(withAccess, options.writers) };
   const { accesses, privacies } = withWriter;
-  const blocking = createBlocking(withWriter);
+  const blocking = createBlocking(withWriter, hooks.withheldRows);
   const views = new MessageViews(context.store, accesses, blocking.ignored);
   const withViews = { ...withWriter, ...blocking, views };
   const withThreads = { ...withViews, ...createThreads(withViews) };

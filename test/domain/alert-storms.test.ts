@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Message } from '../../src/chat/context/types.js';
-import { tables } from '../../src/chat/tables/tables.js';
+import { webhookTables } from '../../src/features/bots/incoming-webhooks/webhook-tables.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import { hour, minute, startBotWorld, titled } from '../testkit/domain/bots.js';
 import { allPages, startChat } from '../testkit/domain/test-chat.js';
@@ -155,7 +155,9 @@ it('the job pages by itself, and leaves nothing behind', async () => {
   await chat.bots.remove(ann, named);
   clock.now += hour;
   for (let i = 0; i < 2; i += 1) await chat.stormJob.advance();
-  expect((await store.read([tables.storm.range(), tables.merged.range()])).results.flat()).toEqual([]);
+  expect(
+    (await store.read([webhookTables.storm.range(), webhookTables.merged.range()])).results.flat(),
+  ).toEqual([]);
 });
 
 it.each([

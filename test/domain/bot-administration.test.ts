@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { tables } from '../../src/chat/tables/tables.js';
-import { botKeys } from '../../src/features/bots/bot-keys.js';
+import { botTables } from '../../src/features/bots/tables.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { startBotWorld } from '../testkit/domain/bots.js';
@@ -9,7 +8,7 @@ import { startChat } from '../testkit/domain/test-chat.js';
 it("revokes only a person's own tokens, and reports those without a known maker", async () => {
   const { chat, store, clock, addBot } = await startBotWorld();
   const old = await addBot('old');
-  const key = botKeys.maker(old.caller.accountId, old.tokenId, clock.now);
+  const key = botTables.maker.key(old.caller.accountId, old.tokenId, String(clock.now));
   await store.commit({ checks: [], writes: [{ type: 'delete', key }] });
   const recent = await addBot('recent');
   expect((await chat.botAdmin.revoke(operator, { username: 'ben' })).revoked).toEqual([]);
@@ -54,7 +53,7 @@ it('exports an older bot in version 4, even after its use', async () => {
   const { chat, store, clock, addBot } = await startBotWorld({ store: await openStore() });
   const { caller } = await addBot('cat');
   await expect.poll(async () => chat.botAdmin.list(operator)).toMatchObject([{ useTime: clock.now }]);
-  const rows = (await store.read([tables.botMaker.range(caller.accountId)])).results.flat();
+  const rows = (await store.read([botTables.maker.range(caller.accountId)])).results.flat();
   await store.commit({ checks: [], writes: rows.map(({ key }) => ({ type: 'delete', key })) });
   const text = await exportText(store);
   expect(text).toContain('"version":4');

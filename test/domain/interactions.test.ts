@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { HookPost } from '../../src/adapters/outgoing-hooks/hook-post.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
+import { interactionTables } from '../../src/features/bots/interactions/interaction-tables.js';
 import type { Button } from '../../src/model/content/content.js';
 import { interactionLimits } from '../../src/model/content/interactions.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -127,18 +127,18 @@ it('bounds presses and replies, and deletes them after a day', async () => {
   for (let i = 0; i <= interactionLimits.maxReplies; i += 1)
     await chat.ephemeral.post(bot, { ...post, text: `reply ${i}`, clientReplyId: `r${i}` });
   expect((await chat.ephemeral.list(ben))[0]?.text).toBe('reply 1');
-  const { results } = await store.read([partitions.user.all(), tables.interactionTimer.range()]);
+  const { results } = await store.read([partitions.user.all(), interactionTables.timer.range()]);
   for (const { key, value } of results.flat())
     expect(kindOf(key)?.table.decode(value), 'backups know the row').toBeDefined();
   clock.now += interactionLimits.lifetime + hour;
   await eventually(
     'the timers are gone',
-    async () => (await store.count(tables.interactionTimer.range())) === 0,
+    async () => (await store.count(interactionTables.timer.range())) === 0,
   );
   for (const range of [
-    tables.press.range(bot.accountId),
-    tables.ephemeral.range(ben.accountId),
-    tables.interactionTombstone.range(ben.accountId),
+    interactionTables.press.range(bot.accountId),
+    interactionTables.ephemeral.range(ben.accountId),
+    interactionTables.tombstone.range(ben.accountId),
   ])
     expect(await store.count(range)).toBe(0);
 });

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { BotMembers } from '../../src/features/bots/accounts/bot-members.js';
 import type { Caller, Target } from '../../src/chat/context/types.js';
-import { tables } from '../../src/chat/tables/tables.js';
+import { botTables } from '../../src/features/bots/tables.js';
 import { requireRequestInReach } from '../../src/server/auth/bot-reach.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -137,7 +137,7 @@ it('an export keeps groups and reach, also that of files', async () => {
 it("an older bot's direct conversation is not exported for programs that know no reach", async () => {
   const { chat, store, ben, addBot } = await startBotWorld({ store: await openStore() });
   const { accountId } = (await addBot('cat')).caller;
-  await store.commit({ checks: [], writes: [{ type: 'deleteRange', ...tables.botMaker.range(accountId) }] });
+  await store.commit({ checks: [], writes: [{ type: 'deleteRange', ...botTables.maker.range(accountId) }] });
   const target = { username: 'cat[bot]' };
   await chat.messages.send(ben, { target, text: 'a', clientMessageId: 'a', knownSeq: undefined });
   const text = await exportText(store);

@@ -11,6 +11,8 @@ export type AuthHooks = {
   readonly directoryLogin: () => DirectoryAuthenticator | undefined;
   /** Must not throw. */
   readonly onNewDevice: (opened: NewDevice) => void;
+  /** A bot has used one of its tokens. Must not throw. */
+  readonly onBotRequest: (botId: string) => void;
 };
 
 type AuthDependencies = {
@@ -25,9 +27,17 @@ export type AuthModule = {
 
 export function createAuth(
   { context, signInLog }: AuthDependencies,
-  { loginRule, directoryLogin, onNewDevice }: AuthHooks,
+  { loginRule, directoryLogin, onNewDevice, onBotRequest }: AuthHooks,
 ): AuthModule {
   const guard = new LoginGuard(context);
-  const sessions = new SessionStore(context, guard, signInLog, loginRule, directoryLogin, onNewDevice);
+  const sessions = new SessionStore(
+    context,
+    guard,
+    signInLog,
+    loginRule,
+    directoryLogin,
+    onNewDevice,
+    onBotRequest,
+  );
   return { guard, sessions };
 }

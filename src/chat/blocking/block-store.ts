@@ -1,5 +1,5 @@
 import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, Write } from '../../storage/kv/store.js';
+import type { Entry, Key, Revision, Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { directConversationId } from '../context/ids.js';
 import type { BlockedPerson, Caller, Page, PageRequest } from '../context/types.js';
@@ -13,13 +13,20 @@ import { isTeamReservation } from '../people/team-reservation.js';
 import { foldUsername, validateAnyName } from '../people/username.js';
 import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
-import { readAll, readRange } from '../store-access/read-all.js';
+import { readAll } from '../store-access/read-all.js';
 import { requireSchema } from '../store-access/schema.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import type { Blocks } from './blocks.js';
 
 /** The maximum number of entries that one read returns. */
 const mostBlocked = 1_000;
+
+/** The rows that a block has hidden in the blocker's partition since a revision. They are deleted when the block ends. */
+export type WithheldRows = (
+  accountId: string,
+  blockedId: string,
+  since: Revision,
+) => Promise<readonly { readonly key: Key }[]>;
 
 /**
  * A block is stored in two partitions. In the direct conversation, the head hides new messages from the
@@ -32,6 +39,7 @@ export class BlockStore implements Blocks {
     private readonly context: ChatContext,
     private readonly directory: DirectConversations,
     private readonly writers: ConversationWriters,
+    private readonly withheldRows: WithheldRows,
   ) {}
 
   async block(caller: Caller, username: string): Promise<void> {
@@ -140,28 +148,18 @@ export class BlockStore implements Blocks {
       const before = counted ? tables.blocking.decode(counted.value).count : 0;
       const count = tables.blocking.encode({ count: before + (blocks ? 1 : -1) });
       const row = tables.block.encode({ createTime: now() });
+      const withheld = known ? await this.withheldRows(accountId, blockedId, known.revision) : [];
       const result = await store.commit({
         reserve: true,
         checks: [profileCheck(accountId, profile), { key: countKey, revision: counted?.revision ?? null }],
         writes: [
           blocks ? { type: 'put', key, value: row } : { type: 'delete', key },
           { type: 'put', key: countKey, value: count },
-          ...(known ? await this.replyDeletions(accountId, blockedId, known) : []),
+          ...withheld.map((one): Write => ({ type: 'delete', key: one.key })),
         ],
       });
       return applied(result);
     });
-  }
-
-  /** Deletes the ephemeral replies that a bot has written during a block, so that they don't appear after it. */
-  private async replyDeletions(accountId: string, botId: string, block: Entry): Promise<readonly Write[]> {
-    const { store, now } = this.context;
-    return (await readRange(store, tables.ephemeral.range(accountId)))
-      .filter(({ value, revision }) => {
-        const reply = tables.ephemeral.decode(value);
-        return reply.botId === botId && revision > block.revision && reply.expireTime > now();
-      })
-      .map(({ key }) => ({ type: 'delete', key }));
   }
 }
 

@@ -3,6 +3,7 @@ import type { DirectConversations } from '../membership/direct-conversations.js'
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { BlockCache } from './block-cache.js';
 import { BlockStore } from './block-store.js';
+import type { WithheldRows } from './block-store.js';
 import type { Blocks } from './blocks.js';
 import { IgnoredReactions } from './ignored-reactions.js';
 
@@ -18,10 +19,13 @@ export type BlockingModule = {
   readonly ignored: IgnoredReactions;
 };
 
-export function createBlocking({ context, directs, writers }: BlockingDependencies): BlockingModule {
+export function createBlocking(
+  { context, directs, writers }: BlockingDependencies,
+  withheldRows: WithheldRows,
+): BlockingModule {
   const blockCache = new BlockCache(context.store);
   return {
-    blocks: new BlockStore(context, directs, writers),
+    blocks: new BlockStore(context, directs, writers, withheldRows),
     blockCache,
     ignored: new IgnoredReactions(context.store, blockCache),
   };

@@ -44,14 +44,6 @@ export const groupReasons = {
     'Only open groups can be read before joining: open the group first.',
   ],
   MEMBER_NOT_FOUND: ['NOT_FOUND', 'The group has no member with this username: check the spelling.'],
-  ESCALATION_POLICY_INVALID: [
-    'INVALID_ARGUMENT',
-    'Repeat every 30 to 3,600 seconds, and list up to 10 steps in order of time within a day, each with 1 to 100 names, email or a hook.',
-  ],
-  ESCALATION_TEAMS_DENIED: [
-    'PERMISSION_DENIED',
-    "Guests can't change an escalation policy that includes teams. Ask an owner who isn't a guest.",
-  ],
   MEMBER_BANNED: [
     'PERMISSION_DENIED',
     'This person was banned from the group: only a moderator can add them again.',

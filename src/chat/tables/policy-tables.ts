@@ -10,7 +10,7 @@ export type PolicyStep = Required<Omit<EscalationStep, 'people' | 'teamsWithheld
   readonly people: readonly number[];
 };
 
-/** Partition conversation. Its commit increases `changes` of the group's head. */
+/** Its commit increases `changes` of the group's head. */
 export type PolicyRecord = Omit<EscalationPolicy, 'steps'> & { readonly steps: readonly PolicyStep[] };
 
 export function isPolicyStep(value: unknown): value is PolicyStep {
@@ -27,5 +27,6 @@ export const policyTables = {
       repeatSeconds: number,
       steps: listOf(isPolicyStep),
     }),
+    sinceSchema: 6,
   }),
 };

@@ -27,7 +27,6 @@ import { policyTables } from './policy-tables.js';
 import { preferenceTables } from './preference-tables.js';
 import type { Readable } from './readable-ranges.js';
 import { defineRecord, kinds } from './record.js';
-import { interactionTables } from './interaction-tables.js';
 import { keyAs, keyIn, partitions } from './partitions.js';
 import { serviceTables } from './service-tables.js';
 import { signInTables } from './sign-in-tables.js';
@@ -327,7 +326,6 @@ export const tables = {
   ...breakGlassTables,
   ...stickerTables,
   ...emojiTables,
-  ...interactionTables,
   ...preferenceTables,
   ...teamTables,
   ...urgentTables,

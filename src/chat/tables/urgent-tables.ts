@@ -28,7 +28,7 @@ export type StoredAttempt = {
   readonly isJudged?: true;
 };
 
-/** Partition conversation: exists exactly while its urgent message is open. People are given by their numbers. */
+/** Exists exactly while its urgent message is open. People are given by their numbers. */
 export type EscalationRecord = {
   readonly startTime: Time;
   /** The group's steps at the time of the send. */
@@ -119,24 +119,28 @@ export const urgentTables = {
         fallback: { since: 2, before: undefined },
       },
     ),
+    sinceSchema: 6,
   }),
-  /** Partition conversation: those whom the send or one step has newly addressed. `step`: from 1; 0: the send. */
+  /** Those whom the send or one step has newly addressed. `step`: from 1; 0: the send. */
   urgentRecipients: defineTable({
     key: keyIn.conversation<[seq: number, step: number]>('ur'),
     record: defineRecord<{ readonly numbers: readonly number[] }>('list of recipients', 1, {
       numbers: listOf(number),
     }),
+    sinceSchema: 6,
   }),
   timelineEntry: defineTable({
     key: keyIn.conversation<[seq: number, ...position: TimelinePosition]>('ut'),
     record: timelineEntry,
+    sinceSchema: 7,
   }),
   /** `number`: the person's number in the conversation. */
   acknowledgement: defineTable({
     key: keyIn.conversation<[seq: number, number: number]>('ua'),
     record: defineRecord<{ readonly time: Time }>('acknowledgement', 1, { time: number }),
+    sinceSchema: 6,
   }),
-  /** Partition user: the recent urgent sends, each with a name by which its repetition is recognised. */
+  /** The recent urgent sends, each with a name by which its repetition is recognised. */
   urgentRate: defineTable({
     key: keyIn.user('ug'),
     record: defineRecord<{ readonly names: readonly string[]; readonly times: readonly Time[] }>(
@@ -144,17 +148,14 @@ export const urgentTables = {
       1,
       { names: listOf(text), times: listOf(number) },
     ),
+    sinceSchema: 6,
   }),
-  /** Partition service: the person's devices may show the message. The key says all. */
-  notifiedPerson: defineTable({
-    key: keyIn.service<[id: string, seq: number, accountId: string]>('un'),
-    record: defineRecord<object>('notified person', 1, {}),
-  }),
-  /** Partition service: the conversation may have escalations. `idleSince`: when it was seen without any, or 0. */
+  /** The conversation may have escalations. `idleSince`: when it was seen without any, or 0. */
   escalationPointer: defineTable({
     key: keyIn.service<[id: string]>('ug'),
     record: defineRecord<{ readonly idleSince: Time }>('pointer to escalations', 1, {
       idleSince: number,
     }),
+    sinceSchema: 6,
   }),
 };

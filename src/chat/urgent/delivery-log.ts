@@ -1,18 +1,25 @@
 import type { AttemptLabel, DeliveryMethod, DeliveryResult } from '../../model/content/urgent-timeline.js';
-import { encodeKey, rangeOf } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
-import type { Key, Store, Write } from '../../storage/kv/store.js';
+import type { Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
-import { tables } from '../tables/tables.js';
 import { timelinePosition } from '../tables/timeline-records.js';
-import type { TimelineRecord } from '../tables/timeline-records.js';
-import { applied, optimistically } from '../store-access/optimistic.js';
-import { readRange } from '../store-access/read-all.js';
+import type { TimelinePosition, TimelineRecord } from '../tables/timeline-records.js';
+import { optimistically } from '../store-access/optimistic.js';
+import { readRow, readRows } from '../store-access/read-rows.js';
+import { tryTransact } from '../store-access/transaction.js';
+import type { RowRef, Table } from '../tables/table.js';
 
 const rowsPerCommit = 400;
 
-/** `guard`: a row of the same partition that is deleted with the log, or before it. Without it nothing is written. */
-export type LogPlace = { readonly prefix: readonly KeyPart[]; readonly guard: Key };
+/**
+ * The log is the rows of `table` that begin with `prefix`. `guard`: a row of the same partition that is deleted with the log,
+ * or before it. Without it nothing is written.
+ */
+export type LogPlace<Prefix extends KeyPart[]> = {
+  readonly table: Table<[...Prefix, ...TimelinePosition], TimelineRecord>;
+  readonly prefix: Prefix;
+  readonly guard: RowRef<KeyPart[], unknown>;
+};
 
 export type LoggedDelivery = AttemptLabel & {
   readonly time: Time;
@@ -29,7 +36,10 @@ export class DeliveryLog {
   constructor(private readonly store: Store) {}
 
   /** Idempotent: an attempt counts once, however often it is tried. */
-  async add(place: LogPlace, deliveries: readonly LoggedDelivery[]): Promise<void> {
+  async add<Prefix extends KeyPart[]>(
+    place: LogPlace<Prefix>,
+    deliveries: readonly LoggedDelivery[],
+  ): Promise<void> {
     if (deliveries.length === 0) return;
     const name = place.prefix.join(' ');
     const write = async (): Promise<void> => {
@@ -44,24 +54,28 @@ export class DeliveryLog {
     }
   }
 
-  private async write({ prefix, guard }: LogPlace, deliveries: readonly LoggedDelivery[]) {
-    const [[guarding] = []] = (await this.store.read([{ key: guard }])).results;
+  /** Undefined if the guard has changed. */
+  private async write<Prefix extends KeyPart[]>(
+    { table, prefix, guard }: LogPlace<Prefix>,
+    deliveries: readonly LoggedDelivery[],
+  ): Promise<true | undefined> {
+    const guarding = await readRow(this.store, guard);
     if (!guarding) return true;
-    const stored = await readRange(this.store, rangeOf(prefix));
-    const known = new Map(
-      stored.map(({ value }) => tables.timelineEntry.decode(value)).map((row) => [foldName(row), row]),
-    );
-    const writes = deliveries.flatMap((one): Write[] => {
+    const stored = await readRows(this.store, table.startingWith(...prefix));
+    const known = new Map(stored.map(({ record }) => [foldName(record), record]));
+    const records = deliveries.flatMap((one) => {
       const first = known.get(foldName(one)) ?? { ...one, event: null, count: 0, lastAttempt: 0 };
       if (first.lastAttempt >= one.attempt) return [];
-      const row = { ...first, count: first.count + 1, lastAttempt: one.attempt, lastTime: one.time };
-      const key = encodeKey([...prefix, ...timelinePosition(row)]);
-      return [{ type: 'put', key, value: tables.timelineEntry.encode(row) }];
+      return { ...first, count: first.count + 1, lastAttempt: one.attempt, lastTime: one.time };
     });
-    const checks = [{ key: guard, revision: guarding.revision }];
-    for (let at = 0; at < writes.length; at += rowsPerCommit) {
-      const some = writes.slice(at, at + rowsPerCommit);
-      if (!applied(await this.store.commit({ reserve: true, checks, writes: some }))) return undefined;
+    for (let at = 0; at < records.length; at += rowsPerCommit) {
+      const { ok } = await tryTransact(this.store, (tx) => {
+        tx.check(guard, guarding);
+        for (const record of records.slice(at, at + rowsPerCommit))
+          tx.put(table.at(...prefix, ...timelinePosition(record)), record);
+        tx.useReserve();
+      });
+      if (!ok) return undefined;
     }
     return true;
   }

@@ -14,7 +14,6 @@ import type { MessageRecord } from '../tables/tables.js';
 import { tables } from '../tables/tables.js';
 import { timelinePosition } from '../tables/timeline-records.js';
 import type { TimelineRecord } from '../tables/timeline-records.js';
-import { urgentKeys } from '../tables/urgent-keys.js';
 
 type Dependencies = { readonly accesses: Accesses; readonly blockCache: BlockCache };
 type Shown = { readonly row: TimelineRecord; readonly entry: TimelineEntry };
@@ -45,7 +44,7 @@ export async function readTimeline(
   const paging = new Paging(['urgentTimeline', id, seq], request, ['number', 'number', 'number', 'number']);
   const { start, end } = tables.timelineEntry.range(id, seq);
   const shown: Shown[] = [];
-  let from = paging.position ? keyAfter(urgentKeys.timelineEntry(id, seq, paging.position)) : start;
+  let from = paging.position ? keyAfter(tables.timelineEntry.key(id, seq, ...paging.position)) : start;
   // Neither a token nor a short page may reveal a withheld row.
   for (let limit = paging.size + 1; ; limit = rowsPerRead) {
     const { access, results } = await dependencies.accesses.read(caller, id, [

@@ -6,7 +6,7 @@ import { threadTables } from '../../chat/tables/thread-tables.js';
 import { readAll } from '../../chat/store-access/read-all.js';
 import { mentionRange } from '../../chat/tables/key-ranges.js';
 import { threadKeys } from '../../chat/tables/thread-keys.js';
-import { urgentKeys } from '../../chat/tables/urgent-keys.js';
+import { tables } from '../../chat/tables/tables.js';
 import { followedThreads } from '../../chat/threads/thread-scans.js';
 import { isAmongRecipients } from './activity-reader.js';
 import type { ActivityReader, Examined } from './activity-reader.js';
@@ -190,7 +190,7 @@ function latest<T extends Bounded>(all: readonly T[], since: Time, count: number
 }
 
 function rangeOf({ type, id, of, from, to }: MessageCursor): KeyRange {
-  if (type === 'alerts') return urgentKeys.recipientsBetween(id, from, to);
+  if (type === 'alerts') return tables.urgentRecipients.between([id, from], [id, to]);
   return type === 'mentions' ? mentionRange(id, of, from, to) : threadKeys.answers(id, of, from, to);
 }
 

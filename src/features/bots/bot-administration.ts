@@ -12,6 +12,7 @@ import type { Actor } from '../../chat/service/staff.js';
 import { readRecord, applied, optimistically } from '../../chat/store-access/optimistic.js';
 import type { StoredHook } from './accounts/group-bots.js';
 import { readManagedBots, readMaker } from './accounts/managed-bots.js';
+import { botTables } from './tables.js';
 
 /** What administrators do with bots. All methods throw ADMINISTRATORS_ONLY. */
 export class BotAdministration {
@@ -60,9 +61,9 @@ export class BotAdministration {
   }
 
   private async deleteHook({ groupId, id, record }: StoredHook): Promise<void> {
-    const key = tables.hook.key(groupId, id);
+    const key = botTables.hook.key(groupId, id);
     await optimistically(async () => {
-      const current = await readRecord(this.store, key, tables.hook);
+      const current = await readRecord(this.store, key, botTables.hook);
       // Somebody else may have made the same command anew.
       if (current?.record.createTime !== record.createTime) return true;
       const checks = [{ key, revision: current.revision }];

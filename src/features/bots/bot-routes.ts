@@ -3,7 +3,7 @@ import type { Caller } from '../../chat/context/types.js';
 import type { BotOwner, Bots } from './accounts/bots.js';
 import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
 import { session } from '../../server/auth/policies.js';
-import { encodeBot, encodeHook, encodeToken } from '../../server/codec/encode-bots.js';
+import { encodeBot, encodeHook, encodeToken } from './encode-bots.js';
 import { linkOrigins } from '../../server/http/page-link.js';
 import { webhookPath } from '../../server/http/webhook-requests.js';
 import type { RequestContext } from '../../server/rpc/request-context.js';

@@ -12,7 +12,6 @@ import { authorize } from '../../chat/membership/group-permissions.js';
 import { findAccount, findProfile, profileCheck } from '../../chat/people/account-lookup.js';
 import { requireMember, assertNotSilenced } from '../../chat/people/restrictions.js';
 import { foldUsername } from '../../chat/people/username.js';
-import type { HookRecord } from '../../chat/tables/bot-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
@@ -28,6 +27,8 @@ import type { BotOwner, BotRequest, Bots, HookRequest } from './accounts/bots.js
 import { groupBots, hookView, storedHook } from './accounts/group-bots.js';
 import type { HookClient } from './outgoing-hooks/hook-client.js';
 import { botReasons } from './reasons.js';
+import { botTables } from './tables.js';
+import type { HookRecord } from './tables.js';
 
 export const maxTokens = 10;
 export const maxHooks = 50;
@@ -202,7 +203,7 @@ export class BotStore implements Bots {
     const wish = this.checked(request);
     if (wish.events.includes('buttons')) await requireSchema(store, firstSchemaWith.interactions);
     if (wish.events.includes('escalations')) await requireSchema(store, firstSchemaWith.urgent);
-    const [rows = []] = (await store.read([tables.hook.range(groupId)])).results;
+    const [rows = []] = (await store.read([botTables.hook.range(groupId)])).results;
     if (rows.length >= maxHooks) throw new ChatError(botReasons.HOOKS_TOO_MANY);
     // A command is the id of its hook, so the check of the commit keeps it unique.
     const id = wish.command === '' ? Buffer.from(random(6)).toString('hex') : `/${wish.command}`;
@@ -215,8 +216,8 @@ export class BotStore implements Bots {
       this.log.write(caller, 'hook', groupId, bot, hookName(wish)),
       noteMaker(store, bot.accountId, { id, createTime: record.createTime, makerId: caller.accountId }),
     ]);
-    const key = tables.hook.key(groupId, id);
-    const value = tables.hook.encode(record);
+    const key = botTables.hook.key(groupId, id);
+    const value = botTables.hook.encode(record);
     const result = await store.commit({
       checks: [{ key, revision: null }],
       writes: [{ type: 'put', key, value }],
@@ -239,9 +240,9 @@ export class BotStore implements Bots {
     const key = await this.hookKey(caller, request);
     await this.logHook(caller, 'hook-resume', request);
     await optimistically(async () => {
-      const hook = await readRecord(store, key, tables.hook);
+      const hook = await readRecord(store, key, botTables.hook);
       if (!hook) throw new ChatError(botReasons.HOOK_NOT_FOUND);
-      const value = tables.hook.encode({
+      const value = botTables.hook.encode({
         ...hook.record,
         stopped: false,
         failTime: 0,
@@ -279,13 +280,13 @@ export class BotStore implements Bots {
   private async hookKey(caller: Caller, { conversationId, hookId }: HookRequest) {
     await this.requireOwner(caller, conversationId);
     if (!/^\/?[\w-]{1,32}$/.test(hookId)) throw new ChatError(botReasons.HOOK_NOT_FOUND);
-    return tables.hook.key(conversationId, hookId);
+    return botTables.hook.key(conversationId, hookId);
   }
 
   /** Ends the hooks and tokens of a bot. */
   private async disconnect(groupId: string, accountId: string): Promise<void> {
     const { store } = this.context;
-    const [rows = []] = (await store.read([tables.hook.range(groupId)])).results;
+    const [rows = []] = (await store.read([botTables.hook.range(groupId)])).results;
     const own = rows.filter((row) => storedHook(row).record.accountId === accountId);
     const writes = own.map(({ key }) => ({ type: 'delete' as const, key }));
     if (writes.length > 0) await store.commit({ reserve: true, checks: [], writes });

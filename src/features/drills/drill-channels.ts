@@ -10,7 +10,6 @@ import type { PushServices } from '../notifications/push/push-service.js';
 import { mayRing } from '../notifications/quiet-hours/may-ring.js';
 import { isSuspended } from '../../chat/service/suspension.js';
 import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
-import { drillKeys } from './drill-keys.js';
 import { drillTables } from './tables.js';
 import { DeliveryLog } from '../../chat/urgent/delivery-log.js';
 import type { MailOptions } from '../notifications/email/mail-service.js';
@@ -154,9 +153,14 @@ export class DrillChannels {
     const guard = drillTables.result.key(drill.id, accountId);
     const label = { attempt: number, stage: number === 1 ? 'send' : 'repeat', step: 0 } as const;
     if (await hasSchema(store, firstSchemaWith.drillDeliveries))
-      await this.log.add({ prefix: drillKeys.deliveryPrefix(drill.id, accountId), guard }, [
-        { ...label, time: now(), recipient: accountId, method, result },
-      ]);
+      await this.log.add<[string, string]>(
+        {
+          table: drillTables.delivery,
+          prefix: [drill.id, accountId],
+          guard: drillTables.result.at(drill.id, accountId),
+        },
+        [{ ...label, time: now(), recipient: accountId, method, result }],
+      );
     const reach = method === 'push' ? reaches[result] : undefined;
     if (reach)
       await updateRow(store, guard, drillTables.result, (row) => {

@@ -1,5 +1,5 @@
-import { EscalationPolicies } from '../../chat/groups/escalation-policies.js';
-import { Escalations } from '../../chat/urgent/escalations.js';
+import { EscalationPolicies } from './escalation-policies.js';
+import { Escalations } from './escalations.js';
 import { botsFeature } from '../bots/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { noticesFeature } from '../notices/feature.js';
@@ -8,6 +8,7 @@ import { AcknowledgeTokens } from './acknowledge-tokens.js';
 import { EscalationJob } from './escalation-job.js';
 import { Reachability } from './reachability.js';
 import { escalationRoutes } from './routes.js';
+import { escalationTables } from './tables.js';
 import { UrgentChannels } from './urgent-channels.js';
 
 type EscalationFeatureOptions = {
@@ -17,6 +18,7 @@ type EscalationFeatureOptions = {
 
 export const escalationFeature = defineFeature({
   needs: [botsFeature, noticesFeature, notificationsFeature],
+  tables: escalationTables,
   routes: escalationRoutes,
   create(parts, options: EscalationFeatureOptions) {
     const { context, urgent, live, devicePush, mailOptions: mail } = parts;

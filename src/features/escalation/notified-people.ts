@@ -1,8 +1,8 @@
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store, Write } from '../../storage/kv/store.js';
-import { tables } from '../../chat/tables/tables.js';
 import { readRange } from '../../chat/store-access/read-all.js';
+import { escalationTables } from './tables.js';
 
 const rowsPerCommit = 50;
 
@@ -11,14 +11,14 @@ export class NotifiedPeople {
   constructor(private readonly store: Store) {}
 
   async targets(): Promise<readonly UrgentTarget[]> {
-    return (await readRange(this.store, tables.notifiedPerson.range())).map(({ key }) => {
+    return (await readRange(this.store, escalationTables.notified.range())).map(({ key }) => {
       const [id, seq] = decodeKey(key).slice(-3);
       return { conversationId: String(id), seq: Number(seq) };
     });
   }
 
   async of({ conversationId, seq }: UrgentTarget): Promise<readonly string[]> {
-    const rows = await readRange(this.store, tables.notifiedPerson.range(conversationId, seq));
+    const rows = await readRange(this.store, escalationTables.notified.range(conversationId, seq));
     return rows.map(({ key }) => String(decodeKey(key).at(-1)));
   }
 
@@ -29,15 +29,18 @@ export class NotifiedPeople {
         .filter((id) => !known.has(id))
         .map((id) => ({
           type: 'put',
-          key: tables.notifiedPerson.key(target.conversationId, target.seq, id),
-          value: tables.notifiedPerson.encode({}),
+          key: escalationTables.notified.key(target.conversationId, target.seq, id),
+          value: escalationTables.notified.encode({}),
         })),
     );
   }
 
   async remove({ conversationId, seq }: UrgentTarget, accountIds: readonly string[]): Promise<void> {
     await this.write(
-      accountIds.map((id) => ({ type: 'delete', key: tables.notifiedPerson.key(conversationId, seq, id) })),
+      accountIds.map((id) => ({
+        type: 'delete',
+        key: escalationTables.notified.key(conversationId, seq, id),
+      })),
     );
   }
 

@@ -8,6 +8,7 @@ import type { Accesses } from '../../chat/membership/access.js';
 import { authorize } from '../../chat/membership/group-permissions.js';
 import { readPolicy } from '../../chat/membership/read-policy.js';
 import { foldUsername } from '../../chat/people/username.js';
+import { escalationReasons } from '../escalation/reasons.js';
 import { StepChecker } from './step-checker.js';
 import type { NamedStep, StepCheckerDependencies } from './step-checker.js';
 
@@ -23,8 +24,8 @@ export class PolicyPreviews {
     const { context, accesses, mail } = this.dependencies;
     authorize((await accesses.requireGroup(caller, groupId)).member, 'own');
     if (caller.guest && unsaved?.some(({ teams }) => teams.length > 0))
-      throw new ChatError('ESCALATION_TEAMS_DENIED');
-    if (unsaved && !isBounded(unsaved)) throw new ChatError('ESCALATION_POLICY_INVALID');
+      throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
+    if (unsaved && !isBounded(unsaved)) throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);
     const checker = new StepChecker(this.dependencies, groupId);
     const named =
       unsaved?.map(toNamed) ??

@@ -1,12 +1,13 @@
 import { UrgentSenders, UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { EscalationPolicies } from '../../chat/groups/escalation-policies.js';
+import type { EscalationPolicies } from '../escalation/escalation-policies.js';
 import { encodePolicyReach } from '../../wire/policy-reach.js';
 import { decodePolicy, encodePolicy } from '../../wire/urgent.js';
 import { session } from '../../server/auth/policies.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
+import { escalationReasons } from '../escalation/reasons.js';
 import type { PolicyPreviews } from './policy-previews.js';
 
 type Services = { readonly escalationPolicies: EscalationPolicies; readonly policyPreviews: PolicyPreviews };
@@ -17,7 +18,8 @@ export const policyReachRoutes: Routes<Services> = [
   // Closed to break-glass sessions, because an escalation policy can have a hook.
   unary(method.setEscalationPolicy, 'change', session, async (call, request, caller) => {
     const { conversationId, policy } = request;
-    if (!policy || !(policy.senders in UrgentSenders)) throw new ChatError('ESCALATION_POLICY_INVALID');
+    if (!policy || !(policy.senders in UrgentSenders))
+      throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);
     call.limits.send(caller, 0);
     const stored = await call.chat.escalationPolicies.set(caller, conversationId, decodePolicy(policy));
     const reach = await afterCommit(async () => call.chat.policyPreviews.get(caller, conversationId));

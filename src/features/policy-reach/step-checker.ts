@@ -17,6 +17,7 @@ import { readAll } from '../../chat/store-access/read-all.js';
 import { mailTables } from '../notifications/email/mail-tables.js';
 import { activePeople, membersNamed } from '../../chat/urgent/recipients.js';
 import type { MailOptions } from '../notifications/email/mail-service.js';
+import { botTables } from '../bots/tables.js';
 
 export type StepCheckerDependencies = {
   readonly context: ChatContext;
@@ -132,7 +133,7 @@ export class StepChecker {
   private async hookOf({ hookId = '' }: NamedStep): Promise<HookState | undefined> {
     const { context, hooks } = this.dependencies;
     if (hookId === '') return undefined;
-    const hook = (await readRecord(context.store, tables.hook.key(this.groupId, hookId), tables.hook))
+    const hook = (await readRecord(context.store, botTables.hook.key(this.groupId, hookId), botTables.hook))
       ?.record;
     if (!hook || hooks?.caller.accepts(hook.url) !== true) return 'gone';
     this.accountIds.add(hook.accountId);

@@ -1,10 +1,11 @@
+import { botsFeature } from '../bots/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { secretRotationRoutes } from './routes.js';
 import { SecretRotation } from './secret-rotation.js';
 
 export const secretRotationFeature = defineFeature({
-  needs: [notificationsFeature],
+  needs: [botsFeature, notificationsFeature],
   routes: secretRotationRoutes,
   create: (parts) => ({ services: { secretRotation: new SecretRotation(parts) } }),
 });

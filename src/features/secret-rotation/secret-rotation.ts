@@ -12,6 +12,7 @@ import type { ServiceStore } from '../../chat/service/service-store.js';
 import { readPages } from '../../chat/store-access/read-pages.js';
 import { pushTables } from '../notifications/push/push-tables.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { botTables } from '../bots/tables.js';
 import { revokeGroupInvitations } from './revoke-group-invitations.js';
 import { rotateFactors } from './rotate-factors.js';
 import { rotateMailSecrets } from './rotate-mail-secrets.js';
@@ -89,7 +90,7 @@ export class SecretRotation {
           authenticator_apps: resetTwoFactor ? 0 : found.apps,
           passwords: found.passwords,
           push_key: devices,
-          hooks: await store.count(tables.hook.range()),
+          hooks: await store.count(botTables.hook.range()),
           bot_tokens: found.botTokens,
         }),
       ],

@@ -12,7 +12,6 @@ import { applied, optimistically, readRecord } from '../../store-access/optimist
 import type { Stored } from '../../store-access/optimistic.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SecondFactorStore } from '../second-factor/second-factor-store.js';
-import { BotUse } from './bot-use.js';
 import { KnownDevices } from './known-devices.js';
 import type { DirectoryAuthenticator, LocalLoginRule } from './login-sources.js';
 import { PasswordLogin } from './password-login.js';
@@ -50,7 +49,6 @@ export class SessionStore implements Sessions {
   private replicaTrustedUntil = -Infinity;
   private readonly reads: SessionReads;
   private readonly renewal: SessionRenewal;
-  private readonly botUse: BotUse;
   /** Opens sessions, however somebody has proven who they are. */
   readonly opening: SessionOpening;
   readonly secondFactor: SecondFactorStore;
@@ -67,6 +65,7 @@ export class SessionStore implements Sessions {
     directory: () => DirectoryAuthenticator | undefined = () => undefined,
     /** Must not throw. */
     onNewDevice: (opened: NewDevice) => void = () => undefined,
+    private readonly onBotRequest: (botId: string) => void = () => undefined,
   ) {
     this.devices = new KnownDevices(context);
     this.secondFactor = new SecondFactorStore(context, guard);
@@ -77,7 +76,6 @@ export class SessionStore implements Sessions {
     this.steps = new PasswordlessLogin(context, guard, this.opening, step, passkeys, passwordRule);
     this.reads = new SessionReads(context.store);
     this.renewal = new SessionRenewal(context);
-    this.botUse = new BotUse(context);
   }
 
   async login(request: LoginRequest) {
@@ -220,7 +218,7 @@ export class SessionStore implements Sessions {
   private requireLive(caller: Caller, session: Stored<SessionRecord> | undefined, address: string): Time {
     this.assertLive(session);
     this.renewal.use(caller, session, address);
-    if (session.record.scope) this.botUse.note(caller.accountId);
+    if (session.record.scope) this.onBotRequest(caller.accountId);
     return session.record.expireTime;
   }
 

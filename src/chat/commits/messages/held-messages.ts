@@ -8,7 +8,7 @@ import { tables } from '../../tables/tables.js';
 import { LegalHoldList } from '../../service/legal-hold-list.js';
 import { readAll } from '../../store-access/read-all.js';
 import { latestFirst } from '../../tables/key-ranges.js';
-import { urgentErasures } from '../../tables/urgent-keys.js';
+import { urgentErasures } from './urgent-erasures.js';
 
 // Messages under a legal hold are deleted like any others, but their texts are kept until the hold ends. The
 // last text is copied to a row of its own before the deletion. Earlier texts and acknowledgements stay where they are.

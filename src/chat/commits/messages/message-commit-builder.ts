@@ -8,7 +8,7 @@ import { fileErasures } from '../../tables/attached-file.js';
 import type { PinsRecord, AnnotationRecord, VersionRecord } from '../../tables/change-tables.js';
 import type { MessageRecord } from '../../tables/tables.js';
 import { tables } from '../../tables/tables.js';
-import { urgentErasures } from '../../tables/urgent-keys.js';
+import { urgentErasures } from './urgent-erasures.js';
 import { reactionName } from './referenced-messages.js';
 import type { ReferencedMessages } from './referenced-messages.js';
 

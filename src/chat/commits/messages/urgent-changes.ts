@@ -18,7 +18,6 @@ import {
   waitingIn,
 } from '../../tables/urgent-tables.js';
 import type { EscalationRecord, StoredAttempt } from '../../tables/urgent-tables.js';
-import { urgentKeys } from '../../tables/urgent-keys.js';
 import { dependsOn, fallThrough, isRepeat, reachAfter } from './fall-through.js';
 import type { MessageCommitBuilder } from './message-commit-builder.js';
 import type { Advance, AnswerUrgent, Escalate, NewEscalation, Verdict } from './message-operations.js';
@@ -271,7 +270,7 @@ export class UrgentChanges {
     event: UrgentEventKind,
   ): void {
     const record = eventRecord(labelOf(attempt), event, this.base.now);
-    const key = urgentKeys.timelineEntry(this.base.conversationId, seq, timelinePosition(record));
+    const key = tables.timelineEntry.key(this.base.conversationId, seq, ...timelinePosition(record));
     this.messages.put(key, tables.timelineEntry.encode(record));
   }
 

@@ -4,10 +4,10 @@ import { storedHook } from '../../../features/bots/accounts/group-bots.js';
 import { areValidCommands } from '../../../features/bots/interactions/slash-commands.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { encodeBotRecord } from '../../../chat/tables/bot-tables.js';
-import type { BotMakerRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { botKeys } from '../../../features/bots/bot-keys.js';
+import { interactionTables } from '../../../features/bots/interactions/interaction-tables.js';
+import { botTables, storedBot } from '../../../features/bots/tables.js';
+import type { BotMakerRecord } from '../../../features/bots/tables.js';
 import { botReaches, botScopes, commandPattern, hookEvents } from '../../../model/bots.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
@@ -104,13 +104,15 @@ export async function readBots(reader: MomentReader, withUse = false) {
     const bot = bots.get(accountId);
     if (!bot) return undefined;
     const [sessions, rows = []] = (
-      await reader.read([tables.session.range(accountId), tables.hook.range(bot.group_id)])
+      await reader.read([tables.session.range(accountId), botTables.hook.range(bot.group_id)])
     ).results;
-    const [[stored] = []] = (await reader.read([{ key: tables.botCommands.key(accountId) }])).results;
-    const lists = stored && tables.botCommands.decode(stored.value);
+    const [[stored] = []] = (await reader.read([{ key: interactionTables.commands.key(accountId) }])).results;
+    const lists = stored && interactionTables.commands.decode(stored.value);
     const commands = lists && { commands: [...lists.commands], shared_commands: [...lists.sharedCommands] };
     const makerOf = await readMakers(reader, accountId);
-    const [use] = withUse ? (await reader.read([{ key: tables.botUse.key(accountId) }])).results.flat() : [];
+    const [use] = withUse
+      ? (await reader.read([{ key: botTables.lastUse.key(accountId) }])).results.flat()
+      : [];
     const tokens = tokensIn(sessions).map(({ createTime, urgentAlerts, ...token }) => ({
       ...token,
       ...makerOf(token.id, createTime),
@@ -138,7 +140,7 @@ export async function readBots(reader: MomentReader, withUse = false) {
     return {
       ...bot,
       ...makerOf(accountId),
-      ...(use && { use_time: isoTime(tables.botUse.decode(use.value).time) }),
+      ...(use && { use_time: isoTime(botTables.lastUse.decode(use.value).time) }),
       ...(others && { other_group_ids: others }),
       ...commands,
       tokens,
@@ -150,8 +152,8 @@ export async function readBots(reader: MomentReader, withUse = false) {
 /** Returns a function that finds a maker. The time tells a command's hook from earlier ones with its id. */
 async function readMakers(reader: MomentReader, botId: string) {
   const rows: BotMakerRecord[] = [];
-  for await (const { value } of reader.entries(tables.botMaker.range(botId)))
-    rows.push(tables.botMaker.decode(value));
+  for await (const { value } of reader.entries(botTables.maker.range(botId)))
+    rows.push(botTables.maker.decode(value));
   return (id: string, createTime?: number): { maker_id?: string } => {
     const row = rows.find(
       (one) => one.id === id && (createTime === undefined || one.createTime === createTime),
@@ -164,8 +166,8 @@ function makerRows(botId: string, id: string, createTime: number, makerId: strin
   if (makerId === undefined) return [];
   return [
     {
-      key: botKeys.maker(botId, id, createTime),
-      value: tables.botMaker.encode({ id, createTime, makerId }),
+      key: botTables.maker.key(botId, id, String(createTime)),
+      value: botTables.maker.encode({ id, createTime, makerId }),
     },
   ];
 }
@@ -198,7 +200,12 @@ export function botRows(
     ),
     ...(useTime === undefined
       ? []
-      : [{ key: tables.botUse.key(accountId), value: tables.botUse.encode({ time: Date.parse(useTime) }) }]),
+      : [
+          {
+            key: botTables.lastUse.key(accountId),
+            value: botTables.lastUse.encode({ time: Date.parse(useTime) }),
+          },
+        ]),
     ...tokens.map(({ id, scope, reach, label, create_time, urgent_alerts: urgentAlerts, urgent }) => ({
       key: tables.session.key(accountId, id),
       value: encodeToken(
@@ -208,25 +215,27 @@ export function botRows(
     })),
     {
       key: tables.bot.key(groupId, foldUsername(username)),
-      value: encodeBotRecord({ accountId, username, createTime, resolves, available }),
+      value: tables.bot.encode(storedBot({ accountId, username, createTime, resolves, available })),
     },
     ...others
       .filter((id) => id !== groupId)
       .map((id) => ({
         key: tables.bot.key(id, foldUsername(username)),
-        value: encodeBotRecord({ accountId, username, createTime, resolves: false, external: true }),
+        value: tables.bot.encode(
+          storedBot({ accountId, username, createTime, resolves: false, external: true }),
+        ),
       })),
     ...(commands || sharedCommands.length > 0
       ? [
           {
-            key: tables.botCommands.key(accountId),
-            value: tables.botCommands.encode({ commands: commands ?? [], sharedCommands }),
+            key: interactionTables.commands.key(accountId),
+            value: interactionTables.commands.encode({ commands: commands ?? [], sharedCommands }),
           },
         ]
       : []),
     ...hooks.map(({ id, with_bots: withBots, secret, create_time, last_number: lastNumber, ...hook }) => ({
-      key: tables.hook.key(groupId, id),
-      value: tables.hook.encode({
+      key: botTables.hook.key(groupId, id),
+      value: botTables.hook.encode({
         ...{ ...hook, accountId, withBots, lastNumber, failTime: 0, retryTime: 0, botRun: 0, botTime: 0 },
         ...{ secret: Buffer.from(secret, 'base64url'), createTime: Date.parse(create_time) },
       }),

@@ -5,11 +5,11 @@ import { newAccountId } from '../../../chat/context/ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { encodeAccount } from '../../../chat/people/account-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { encodeBotRecord } from '../../../chat/tables/bot-tables.js';
 import type { BotRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
 import { botReasons } from '../reasons.js';
+import { storedBot } from '../tables.js';
 
 export const maxBots = 100;
 
@@ -55,7 +55,7 @@ export async function provideBot(
       const checks = [{ key, revision: row?.revision ?? null }];
       const noted = await store.commit({
         checks,
-        writes: [{ type: 'put', key, value: encodeBotRecord(made) }],
+        writes: [{ type: 'put', key, value: tables.bot.encode(storedBot(made)) }],
       });
       if (!noted.ok) return undefined;
       const value = tables.profile.encode({ username, createTime, state: 'active' });

@@ -5,8 +5,8 @@ import { onlyGroupOf } from '../../../chat/context/reach.js';
 import type { Caller } from '../../../chat/context/types.js';
 import type { Accesses } from '../../../chat/membership/access.js';
 import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
+import { botTables } from '../tables.js';
 
 /** Milliseconds between a node's writes for one bot and group. */
 const interval = 5 * 60_000;
@@ -35,8 +35,8 @@ export class BotReads {
       if (!(await hasSchema(store, firstSchemaWith.botReads))) return;
       if (groupId !== allGroups) await this.accesses.require(bot, groupId);
       const [key, value] = [
-        tables.botRead.key(bot.accountId, groupId),
-        tables.botUse.encode({ time: now() }),
+        botTables.lastRead.key(bot.accountId, groupId),
+        botTables.lastUse.encode({ time: now() }),
       ];
       const checks = [profileCheck(bot.accountId, await callerProfile(store, bot.accountId))];
       await store.commit({ checks, writes: [{ type: 'put', key, value }] });
@@ -67,8 +67,10 @@ export class BotReads {
     const { store, now } = this.context;
     if (!(await hasSchema(store, firstSchemaWith.botReads))) return undefined;
     const { results } = await store.read(
-      [groupId, allGroups].map((id) => ({ key: tables.botRead.key(botId, id) })),
+      [groupId, allGroups].map((id) => ({ key: botTables.lastRead.key(botId, id) })),
     );
-    return results.flat().some(({ value }) => now() - tables.botUse.decode(value).time < within + interval);
+    return results
+      .flat()
+      .some(({ value }) => now() - botTables.lastUse.decode(value).time < within + interval);
   }
 }

@@ -8,10 +8,10 @@ import { readOwnGroups } from '../../../chat/membership/own-groups.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { botHomes } from '../../../chat/people/bot-homes.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { encodeBotRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
 import { botReasons } from '../reasons.js';
+import { storedBot } from '../tables.js';
 import { maxBots } from './bot-accounts.js';
 import { groupBots } from './group-bots.js';
 
@@ -44,7 +44,7 @@ export class BotSharing {
     await optimistically(async () => {
       const row = await readRecord(store, key, tables.bot);
       if (!row) throw new ChatError(botReasons.BOT_NOT_FOUND);
-      const value = encodeBotRecord({ ...row.record, available });
+      const value = tables.bot.encode(storedBot({ ...row.record, available }));
       const checks = [{ key, revision: row.revision }];
       return applied(
         await store.commit({ reserve: !available, checks, writes: [{ type: 'put', key, value }] }),
@@ -63,7 +63,9 @@ export class BotSharing {
       const [[row] = [], all = []] = (await store.read([{ key }, tables.bot.range(groupId)])).results;
       if (row && tables.bot.decode(row.value).accountId === accountId) return true;
       if (!row && all.length >= maxBots) throw new ChatError(botReasons.BOTS_TOO_MANY);
-      const value = encodeBotRecord({ accountId, username, createTime, resolves: false, external: true });
+      const value = tables.bot.encode(
+        storedBot({ accountId, username, createTime, resolves: false, external: true }),
+      );
       const checks = [{ key, revision: row?.revision ?? null }];
       return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] }));
     });

@@ -3,9 +3,10 @@ import type { Bot, Hook } from '../../../model/bots.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry, Store } from '../../../storage/kv/store.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { HookRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { readAll } from '../../../chat/store-access/read-all.js';
+import { botTables } from '../tables.js';
+import type { HookRecord } from '../tables.js';
 import { tokensIn } from './bot-tokens.js';
 
 export type StoredHook = {
@@ -17,7 +18,7 @@ export type StoredHook = {
 
 export function storedHook({ key, value, revision }: Entry): StoredHook {
   const [groupId = '', id = ''] = decodeKey(key).slice(3).map(String);
-  return { groupId, id, record: tables.hook.decode(value), revision };
+  return { groupId, id, record: botTables.hook.decode(value), revision };
 }
 
 export function hookView({ id, record }: Pick<StoredHook, 'id' | 'record'>): Hook {
@@ -28,7 +29,7 @@ export function hookView({ id, record }: Pick<StoredHook, 'id' | 'record'>): Hoo
 /** The bots that are in a group, as its owners see them. */
 export async function groupBots(store: Pick<Store, 'read'>, groupId: string): Promise<readonly Bot[]> {
   const [rows = [], hookRows = []] = (
-    await store.read([tables.bot.range(groupId), tables.hook.range(groupId)])
+    await store.read([tables.bot.range(groupId), botTables.hook.range(groupId)])
   ).results;
   const bots = rows.map(({ value }) => tables.bot.decode(value));
   const allHooks = hookRows

@@ -8,6 +8,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
 import { readRange, readAll } from '../../../chat/store-access/read-all.js';
 import { botKeys } from '../bot-keys.js';
+import { botTables } from '../tables.js';
 import { tokenName, hookName } from './bot-audit-log.js';
 import { tokensIn } from './bot-tokens.js';
 import { storedHook } from './group-bots.js';
@@ -31,7 +32,7 @@ const batchSize = 20;
 export async function readManagedBots(store: Store): Promise<readonly StoredManagedBot[]> {
   const [rows, hookRows] = await Promise.all([
     readRange(store, tables.bot.range()),
-    readRange(store, tables.hook.range()),
+    readRange(store, botTables.hook.range()),
   ]);
   const hooks = hookRows.map(storedHook);
   const bots = rows.map(({ value }) => tables.bot.decode(value)).filter((bot) => !bot.external);
@@ -58,13 +59,13 @@ async function readBot(
     readAll(store, [
       { key: tables.profile.key(accountId) },
       tables.session.range(accountId),
-      { key: tables.botUse.key(accountId) },
+      { key: botTables.lastUse.key(accountId) },
     ]),
     groupNames(store, bot),
   ]);
   if (!profiles?.[0]) return undefined;
   const makerOf = async (id: string, createTime: number): Promise<{ maker?: BotMaker }> => {
-    const row = await readRecord(store, botKeys.maker(accountId, id, createTime), tables.botMaker);
+    const row = await readRecord(store, botKeys.maker(accountId, id, createTime), botTables.maker);
     return row ? { maker: await readMaker(store, row.record.makerId) } : {};
   };
   const [made, credentials] = await Promise.all([
@@ -93,7 +94,7 @@ async function readBot(
         })),
     ]),
   ]);
-  const useTime = storedRecord(uses?.[0], tables.botUse)?.record.time ?? null;
+  const useTime = storedRecord(uses?.[0], botTables.lastUse)?.record.time ?? null;
   return { accountId, username, ...made, groups, useTime, credentials };
 }
 

@@ -15,7 +15,7 @@ const eventTypes = [
   'press',
 ] as const;
 
-/** Refers to a message or a press, and keeps no text. As a row of partition user: a change that the queue has seen. */
+/** Refers to a message or a press, and keeps no text. As a row: a change that the queue has seen. */
 export type BotEventRecord = {
   readonly id: string;
   readonly type: (typeof eventTypes)[number];
@@ -28,7 +28,7 @@ export type BotEventRecord = {
   readonly time: number;
 };
 
-/** Partition user: an event that a connection has taken, and that the bot has not confirmed. */
+/** An event that a connection has taken, and that the bot has not confirmed. */
 export type QueuedEventRecord = BotEventRecord & {
   /** 0 for the first delivery. */
   readonly attempt: number;
@@ -40,7 +40,7 @@ export type QueuedEventRecord = BotEventRecord & {
   readonly givenUp: boolean;
 };
 
-/** Partition user: up to which message, and which entry of the change log, a conversation's events were queued. */
+/** Up to which message, and which entry of the change log, a conversation's events were queued. */
 export type EventCursorRecord = {
   readonly seq: number;
   readonly change: number;
@@ -61,14 +61,16 @@ const eventFields = {
   time: number,
 };
 
+/** The event queue of each token, in its bot's partition. */
 export const botEventTables = {
-  /** Partition user: the token has a cursor for each conversation that is older than its first connection. */
-  eventQueue: defineTable({
+  /** The token has a cursor for each conversation that is older than its first connection. */
+  queue: defineTable({
     key: keyIn.user<[sessionId: string]>('bq'),
     record: defineRecord<object>('event queue', 1, {}),
+    sinceSchema: 6,
     backup: false,
   }),
-  queuedEvent: defineTable({
+  event: defineTable({
     key: keyIn.user<[sessionId: string, id: string]>('bqe'),
     record: defineRecord<QueuedEventRecord>('queued event', 1, {
       ...eventFields,
@@ -77,16 +79,19 @@ export const botEventTables = {
       position: number,
       givenUp: flag,
     }),
+    sinceSchema: 6,
     backup: false,
   }),
+  /** `since`: that of the conversation's cursor. */
   seenChange: defineTable({
     key: keyIn.user<[sessionId: string, conversationId: string, since: number, seq: number, id: string]>(
       'bqk',
     ),
     record: defineRecord<BotEventRecord>('seen change', 1, eventFields),
+    sinceSchema: 6,
     backup: false,
   }),
-  eventCursor: defineTable({
+  cursor: defineTable({
     key: keyIn.user<[sessionId: string, conversationId: string]>('bqc'),
     record: defineRecord<EventCursorRecord>('event cursor', 1, {
       seq: number,
@@ -95,6 +100,7 @@ export const botEventTables = {
       startRevision: number,
       startTime: number,
     }),
+    sinceSchema: 6,
     backup: false,
   }),
 };

@@ -67,14 +67,14 @@ export class EventQueue {
   async start(): Promise<void> {
     const { context, accesses } = this.parts;
     const key = botEventKeys.queue(this.bot);
-    if (await readRecord(context.store, key, botEventTables.eventQueue)) return;
+    if (await readRecord(context.store, key, botEventTables.queue)) return;
     const startTime = context.now();
     const writes: Write[] = [];
     for (const id of await this.conversationIds()) {
       const access = await ifMember(accesses.require(this.bot, id));
       if (!access) continue;
       const { seq, deletions: change } = access.head;
-      const value = botEventTables.eventCursor.encode({
+      const value = botEventTables.cursor.encode({
         seq,
         change,
         since: sinceOf(access),
@@ -83,13 +83,13 @@ export class EventQueue {
       });
       writes.push({ type: 'put', key: botEventKeys.cursor(this.bot, id), value });
     }
-    writes.push({ type: 'put', key, value: botEventTables.eventQueue.encode({}) });
+    writes.push({ type: 'put', key, value: botEventTables.queue.encode({}) });
     while (writes.length > 0) {
       const part = writes.splice(0, 200);
       await optimistically<unknown>(
         async () =>
           (await this.commit([{ key, revision: null }], part)) ||
-          readRecord(context.store, key, botEventTables.eventQueue),
+          readRecord(context.store, key, botEventTables.queue),
       );
     }
   }
@@ -116,7 +116,7 @@ export class EventQueue {
   async take(): Promise<readonly QueuedEventRecord[] | undefined> {
     const { store, now } = this.parts.context;
     const rows = (await readRange(store, botEventKeys.events(this.bot)))
-      .map(({ key, value, revision }) => ({ key, revision, event: botEventTables.queuedEvent.decode(value) }))
+      .map(({ key, value, revision }) => ({ key, revision, event: botEventTables.event.decode(value) }))
       .sort((a, b) => a.revision - b.revision || a.event.position - b.event.position);
     const { held } = this;
     const open = rows.filter(({ event }) => !event.givenUp);
@@ -248,13 +248,13 @@ export class EventQueue {
 
   private async takeFrom(id: string, room: number): Promise<readonly QueuedEventRecord[] | undefined> {
     const key = botEventKeys.cursor(this.bot, id);
-    const stored = await readRecord(this.parts.context.store, key, botEventTables.eventCursor);
+    const stored = await readRecord(this.parts.context.store, key, botEventTables.cursor);
     const access = await this.parts.accesses.require(this.bot, id);
     const cursor =
       stored?.record.since === sinceOf(access) ? stored.record : await this.finder.cursorAtJoining(access);
     const found = await this.finder.next(access, cursor, room);
     if (!found) return undefined;
-    const moved: Write = { type: 'put', key, value: botEventTables.eventCursor.encode(found.cursor) };
+    const moved: Write = { type: 'put', key, value: botEventTables.cursor.encode(found.cursor) };
     return this.claim(found.events, [{ key, revision: stored?.revision ?? null }], [moved, ...found.writes]);
   }
 
@@ -286,7 +286,7 @@ export class EventQueue {
     const puts = queued.map((event): Write => ({
       type: 'put',
       key: botEventKeys.event(this.bot, event.id),
-      value: botEventTables.queuedEvent.encode(event),
+      value: botEventTables.event.encode(event),
     }));
     return (await this.commit(checks, [...writes, ...puts])) ? queued : [];
   }

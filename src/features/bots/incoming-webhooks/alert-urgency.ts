@@ -1,6 +1,6 @@
-import type { AlertUrgency } from '../../../chat/tables/bot-tables.js';
 import type { Alert } from './incoming-post.js';
 import { hashOf, mostKnown } from './post-steps.js';
+import type { AlertUrgency } from './webhook-tables.js';
 
 /** With these fields, any alert that fires is news. */
 export const unannounced = { urgentIds: [], urgentCount: 0 } as const;

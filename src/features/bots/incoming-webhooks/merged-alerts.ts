@@ -4,13 +4,13 @@ import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Message } from '../../../chat/context/types.js';
-import type { StormRecord } from '../../../chat/tables/bot-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically } from '../../../chat/store-access/optimistic.js';
 import { readAll, readRange } from '../../../chat/store-access/read-all.js';
 import { botKeys } from '../bot-keys.js';
 import type { StormId } from '../bot-keys.js';
 import { hashOf, hour } from './post-steps.js';
+import { webhookTables } from './webhook-tables.js';
+import type { StormRecord } from './webhook-tables.js';
 
 export type Storm = { readonly id: StormId; readonly record: StormRecord; readonly revision: number };
 
@@ -19,7 +19,7 @@ export const noPage = { knownSeq: 0, pageSeq: 0, lastSeq: 0, count: 0, firing: 0
 
 export function storedStorm({ key, value, revision }: Entry): Storm {
   const [groupId = '', botId = '', audience = ''] = decodeKey(key).slice(3).map(String);
-  return { id: [groupId, botId, audience], record: tables.storm.decode(value), revision };
+  return { id: [groupId, botId, audience], record: webhookTables.storm.decode(value), revision };
 }
 
 /**
@@ -41,12 +41,12 @@ export class MergedAlerts {
       const storm = storms.find((one) => one.id[2] === id[2]);
       const key = botKeys.storm(id);
       const writes: Write[] = [
-        { type: 'put', key: botKeys.merged(id, seq), value: tables.merged.encode({}) },
+        { type: 'put', key: botKeys.merged(id, seq), value: webhookTables.merged.encode({}) },
       ];
       // The job may be about to delete a storm that has been idle for days.
       if (!storm || now() - storm.record.time > 24 * hour) {
         const record = { ...noPage, pageTime: 0, expiredSeq: 0, ...storm?.record, time: now() };
-        writes.push({ type: 'put', key, value: tables.storm.encode(record) });
+        writes.push({ type: 'put', key, value: webhookTables.storm.encode(record) });
       }
       const checks = [{ key, revision: storm?.revision ?? null }];
       return applied(await store.commit({ checks, writes, reserve: true }));
@@ -67,7 +67,7 @@ export class MergedAlerts {
   }
 
   private async storms(groupId: string, botId: string): Promise<readonly Storm[]> {
-    return (await readRange(this.context.store, tables.storm.range(groupId, botId))).map(storedStorm);
+    return (await readRange(this.context.store, webhookTables.storm.range(groupId, botId))).map(storedStorm);
   }
 
   private async rows(storms: readonly Storm[], seq: number): Promise<readonly Entry[]> {

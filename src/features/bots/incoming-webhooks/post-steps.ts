@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Time } from '../../../chat/context/types.js';
-import type { PostRecord } from '../../../chat/tables/bot-tables.js';
 import type { Alert } from './incoming-post.js';
+import type { PostRecord } from './webhook-tables.js';
 
 // Decides what a request does to the message that earlier requests about its subject have posted. Edits notify nobody, so
 // news that people must not miss also gets a short reply.

@@ -3,17 +3,17 @@ import type { JobResult } from '../../../platform/jobs/job.js';
 import { isWithin } from '../../../storage/kv/key-codec.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { readRange } from '../../../chat/store-access/read-all.js';
 import { storedStorm } from './merged-alerts.js';
 import { hour } from './post-steps.js';
 import { StormPages } from './storm-pages.js';
 import type { StormDependencies } from './storm-pages.js';
+import { webhookTables } from './webhook-tables.js';
 
 /** Milliseconds between runs. */
 const interval = 1_000;
-const merged = tables.merged.range();
+const merged = webhookTables.merged.range();
 
 /** Advances the storms of all bots, on one node at a time. Between storms, it reads the store once an hour. */
 export class StormJob {
@@ -53,7 +53,7 @@ export class StormJob {
   /** Advances each storm once, even if another one fails. Returns false if all are idle. */
   async advance(): Promise<boolean> {
     const { store, prioritize = async (work) => work() } = this.parts.context;
-    const storms = (await readRange(store, tables.storm.range())).map(storedStorm);
+    const storms = (await readRange(store, webhookTables.storm.range())).map(storedStorm);
     if (storms.length > 0 && (await importUnfinished(store))) return true;
     const steps = storms.map(async (storm) => prioritize(async () => this.pages.advance(storm)));
     await Promise.allSettled(steps);

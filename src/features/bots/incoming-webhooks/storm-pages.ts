@@ -10,17 +10,17 @@ import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import type { Caller, Message } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { UnreadablePack, unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
-import type { StormRecord } from '../../../chat/tables/bot-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { botKeys } from '../bot-keys.js';
-import type { PageNotices } from '../../../chat/urgent/escalations.js';
 import { isUrgencyRefused } from '../../../chat/urgent/urgent-messages.js';
+import type { Notices } from '../../notices/notices.js';
 import { botCaller } from '../accounts/bot-caller.js';
 import { noPage } from './merged-alerts.js';
 import type { Storm } from './merged-alerts.js';
 import { postLifetime } from './post-steps.js';
 import type { WebhookDependencies } from './tracked-posts.js';
 import { isLimit, sendWarning } from './urgent-alerts.js';
+import { webhookTables } from './webhook-tables.js';
+import type { StormRecord } from './webhook-tables.js';
 
 /** Milliseconds between edits of a new page. The interval grows with the page's age, so that it never runs out of edits. */
 const editInterval = 2_000;
@@ -28,7 +28,7 @@ const editInterval = 2_000;
 const lockedOut = ['CONVERSATION_NOT_FOUND', 'CONVERSATION_CLOSED', 'GROUP_ARCHIVED', 'SILENCED'];
 
 export type StormDependencies = Omit<WebhookDependencies, 'guard' | 'threads'> & {
-  readonly notices: PageNotices;
+  readonly notices: Notices;
 };
 
 /** Pages for merged alerts. */
@@ -164,7 +164,7 @@ export class StormPages {
   ): Promise<Storm | undefined> {
     const { store, now } = this.parts.context;
     const [key, record] = [botKeys.storm(id), { ...before, ...change, time: now() }];
-    const writes = [{ type: 'put' as const, key, value: tables.storm.encode(record) }, ...more];
+    const writes = [{ type: 'put' as const, key, value: webhookTables.storm.encode(record) }, ...more];
     const result = await store.commit({ checks: [{ key, revision }], writes, reserve: true });
     return result.ok ? { id, record, revision: result.revision } : undefined;
   }

@@ -7,8 +7,6 @@ import type { Accesses } from '../../../chat/membership/access.js';
 import type { MessageChanges } from '../../../chat/messages/message-changes.js';
 import type { Messages } from '../../../chat/messages/messages.js';
 import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import type { PostRecord } from '../../../chat/tables/bot-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
 import { readRange } from '../../../chat/store-access/read-all.js';
 import type { Threads } from '../../../chat/threads/threads.js';
@@ -22,6 +20,8 @@ import { PostQueue } from './post-queue.js';
 import { hashOf, hour, isAbout, postLifetime, stepFor } from './post-steps.js';
 import type { Step, Tracking } from './post-steps.js';
 import { UrgentAlerts } from './urgent-alerts.js';
+import { webhookTables } from './webhook-tables.js';
+import type { PostRecord } from './webhook-tables.js';
 
 export type WebhookDependencies = {
   readonly context: ChatContext;
@@ -100,7 +100,7 @@ export class TrackedPosts {
       const profile = profileCheck(caller.accountId, await callerProfile(store, caller.accountId));
       const result = await store.commit({
         checks: [profile, { key, revision: row?.revision ?? null }],
-        writes: [{ type: 'put', key, value: tables.webhookPost.encode(record) }],
+        writes: [{ type: 'put', key, value: webhookTables.post.encode(record) }],
       });
       return result.ok ? this.finish(poster, { key, record, revision: result.revision }) : undefined;
     });
@@ -132,11 +132,11 @@ export class TrackedPosts {
     isPermanent = false,
   ): Promise<number> {
     const { store, now } = this.parts.context;
-    const key = tables.webhookPost.key(caller.accountId, hashOf(`done ${requestId}`), '');
-    const done = (await readRecord(store, key, tables.webhookPost))?.record;
+    const key = webhookTables.post.key(caller.accountId, hashOf(`done ${requestId}`), '');
+    const done = (await readRecord(store, key, webhookTables.post))?.record;
     if (done && now() - done.time <= requestLifetime) return done.seq;
     const seq = await work();
-    const value = tables.webhookPost.encode({
+    const value = webhookTables.post.encode({
       ...{ id: '', step: 0, seq, knownSeq: 0, thread: 0, text: '', reply: '', hash: '' },
       ...{ resolved: false, labels: [], count: 0, known: [], time: isPermanent ? never : now(), wakeTime: 0 },
     });
@@ -198,21 +198,21 @@ export class TrackedPosts {
   private async find({ caller: { accountId, homeId }, groupId }: Poster, tracking: Tracking) {
     const name = `${tracking.kind} ${tracking.kind === 'alert' ? tracking.alert.subject : tracking.subject}`;
     const subject = hashOf(groupId === homeId ? name : `${groupId} ${name}`);
-    const entries = await readRange(this.parts.context.store, tables.webhookPost.range(accountId, subject));
+    const entries = await readRange(this.parts.context.store, webhookTables.post.range(accountId, subject));
     const rows = entries.map(({ key, value, revision }) => ({
       key,
       revision,
-      record: tables.webhookPost.decode(value),
+      record: webhookTables.post.decode(value),
     }));
     if (tracking.kind !== 'alert')
-      return { row: rows[0], free: tables.webhookPost.key(accountId, subject, '') };
+      return { row: rows[0], free: webhookTables.post.key(accountId, subject, '') };
     const { alert } = tracking;
     rows.sort((one, other) => other.record.time - one.record.time);
     const exact = rows.find(({ record }) => isAbout(record, alert, true));
     const near = rows.find(({ record }) => isAbout(record, alert, false));
     const row = exact && (!exact.record.resolved || !near) ? exact : near;
     for (let i = 0; ; i += 1) {
-      const free = tables.webhookPost.key(accountId, subject, hashOf(`${i} ${alert.labels.join(' ')}`));
+      const free = webhookTables.post.key(accountId, subject, hashOf(`${i} ${alert.labels.join(' ')}`));
       if (!rows.some(({ key }) => Buffer.compare(key, free) === 0)) return { row, free };
     }
   }
@@ -250,7 +250,7 @@ export class TrackedPosts {
     let { seq } = record;
     if (text !== '' && !(seq > 0 && (await this.edit(poster, seq, text, id)))) seq = await send(text, id);
     else if (reply !== '') await send(reply, `${id}:reply`, seq);
-    const value = tables.webhookPost.encode({ ...record, ...urgency, seq, text: '', reply: '' });
+    const value = webhookTables.post.encode({ ...record, ...urgency, seq, text: '', reply: '' });
     await this.parts.context.store.commit({
       reserve: true,
       checks: [{ key, revision }],

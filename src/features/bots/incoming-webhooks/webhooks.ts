@@ -5,13 +5,13 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { encodeBotRecord } from '../../../chat/tables/bot-tables.js';
 import type { BotRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
 import type { Stored } from '../../../chat/store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import { tokensIn } from '../accounts/bot-tokens.js';
+import { storedBot } from '../tables.js';
 import { alertmanagerPost, isAlertmanagers } from './alertmanager-post.js';
 import { payloadOf } from './incoming-post.js';
 import type { Alert, IncomingPost } from './incoming-post.js';
@@ -181,7 +181,7 @@ export class Webhooks {
   ): Promise<Poster> {
     const { resolves } = bot.record;
     if (alert?.resolved && !resolves) {
-      const value = encodeBotRecord({ ...bot.record, resolves: true });
+      const value = tables.bot.encode(storedBot({ ...bot.record, resolves: true }));
       await this.parts.context.store.commit({
         checks: [{ key, revision: bot.revision }],
         writes: [{ type: 'put', key, value }],

@@ -6,7 +6,7 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireBotName } from '../../../chat/message-log/buttons.js';
 import { activeProfile } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
-import type { PressRecord } from '../../../chat/tables/interaction-tables.js';
+import type { PressRecord } from './interaction-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { readAll } from '../../../chat/store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
@@ -15,6 +15,7 @@ import type { EphemeralReplies } from './ephemeral-replies.js';
 import { ExpiringRows, rowId } from './expiring-rows.js';
 import { memberName, visibleRows } from './interaction-access.js';
 import type { InteractionDependencies } from './interaction-access.js';
+import { interactionTables } from './interaction-tables.js';
 
 /** Keeps each press for its bot, until the bot confirms it or it expires. */
 export class ButtonPresses {
@@ -24,11 +25,11 @@ export class ButtonPresses {
     private readonly parts: InteractionDependencies,
     private readonly ephemeral: EphemeralReplies,
   ) {
-    const key = tables.press.key.bind(tables.press);
-    const range = (id: string) => tables.press.range(id);
-    const head = (id: string) => tables.pressHead.key(id);
+    const key = interactionTables.press.key.bind(interactionTables.press);
+    const range = (id: string) => interactionTables.press.range(id);
+    const head = (id: string) => interactionTables.pressHead.key(id);
     this.rows = new ExpiringRows(parts.context, {
-      record: tables.press,
+      record: interactionTables.press,
       key,
       range,
       head,

@@ -13,24 +13,27 @@ import { checkedButtons, requireBotName } from '../../../chat/message-log/button
 import { checkText } from '../../../chat/message-log/message-text.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
-import type { EphemeralRecord } from '../../../chat/tables/interaction-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
+import { readRows } from '../../../chat/store-access/read-rows.js';
+import type { EphemeralRecord } from './interaction-tables.js';
 import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
+import type { RowOf } from '../../../chat/tables/table.js';
+import type { Revision } from '../../../storage/kv/store.js';
 import { botReasons } from '../reasons.js';
 import { ExpiringRows, rowId } from './expiring-rows.js';
 import { memberName, visibleRows } from './interaction-access.js';
 import type { InteractionDependencies } from './interaction-access.js';
+import { interactionTables } from './interaction-tables.js';
 
 /** Texts of bots that only one person sees. They never enter a conversation's log. */
 export class EphemeralReplies {
   private readonly rows: ExpiringRows<EphemeralRecord>;
 
   constructor(private readonly parts: InteractionDependencies) {
-    const key = tables.ephemeral.key.bind(tables.ephemeral);
-    const range = (id: string) => tables.ephemeral.range(id);
-    const head = (id: string) => tables.replyHead.key(id);
+    const key = interactionTables.ephemeral.key.bind(interactionTables.ephemeral);
+    const range = (id: string) => interactionTables.ephemeral.range(id);
+    const head = (id: string) => interactionTables.replyHead.key(id);
     this.rows = new ExpiringRows(parts.context, {
-      record: tables.ephemeral,
+      record: interactionTables.ephemeral,
       key,
       range,
       head,
@@ -93,6 +96,18 @@ export class EphemeralReplies {
     const row = await this.rows.get(accountId, id);
     if (!row || ![accountId, row.botId].includes(caller.accountId)) return;
     await this.rows.remove(accountId, await visibleRows(this.parts.accesses, caller, [row]));
+  }
+
+  /** The replies that a bot has written since a revision. Those from the time of a block must not appear after it. */
+  async writtenSince(
+    accountId: string,
+    botId: string,
+    since: Revision,
+  ): Promise<readonly RowOf<typeof interactionTables.ephemeral>[]> {
+    const { store, now } = this.parts.context;
+    return (await readRows(store, interactionTables.ephemeral.range(accountId))).filter(
+      ({ record, revision }) => record.botId === botId && revision > since && record.expireTime > now(),
+    );
   }
 
   /** 0 if the recipient cannot open the thread, so that the reply is seen anyway. */

@@ -7,13 +7,13 @@ import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import { isId } from '../../../chat/context/ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { findProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import type { Expiring } from '../../../chat/tables/interaction-tables.js';
+import type { Expiring } from './interaction-tables.js';
 import type { RecordType } from '../../../chat/tables/record.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
 import { readRange } from '../../../chat/store-access/read-all.js';
 import { readPages } from '../../../chat/store-access/read-pages.js';
 import { botReasons } from '../reasons.js';
+import { interactionTables } from './interaction-tables.js';
 
 const hour = 3_600_000;
 const rowsPerCommit = 50;
@@ -70,11 +70,11 @@ export class ExpiringRows<T extends Row> {
   async add(accountId: string, row: T, evicted: readonly T[] = []): Promise<boolean> {
     const { store } = this.context;
     // The timer comes first, so that no interruption leaves a row without one.
-    const timer = tables.interactionTimer.key(Math.ceil(row.expireTime / hour) * hour, accountId);
-    if (!(await readRecord(store, timer, tables.interactionTimer)))
+    const timer = interactionTables.timer.key(Math.ceil(row.expireTime / hour) * hour, accountId);
+    if (!(await readRecord(store, timer, interactionTables.timer)))
       await store.commit({
         checks: [],
-        writes: [{ type: 'put', key: timer, value: tables.interactionTimer.encode({}) }],
+        writes: [{ type: 'put', key: timer, value: interactionTables.timer.encode({}) }],
       });
     return optimistically(async () => {
       const profile = await findProfile(store, accountId);
@@ -128,7 +128,7 @@ export class ExpiringRows<T extends Row> {
   }
 
   private keysOf(accountId: string, id: string): Key[] {
-    return [this.kind.key(accountId, id), tables.interactionTombstone.key(accountId, id)];
+    return [this.kind.key(accountId, id), interactionTables.tombstone.key(accountId, id)];
   }
 
   private puts(accountId: string, row: T): Write[] {
@@ -148,27 +148,27 @@ export class ExpiringRows<T extends Row> {
       { type: 'delete', key: this.kind.key(accountId, id) },
       {
         type: 'put',
-        key: tables.interactionTombstone.key(accountId, id),
-        value: tables.interactionTombstone.encode({ expireTime }),
+        key: interactionTables.tombstone.key(accountId, id),
+        value: interactionTables.tombstone.encode({ expireTime }),
       },
     ]);
   }
 
   private headWrite(accountId: string): Write {
-    return { type: 'put', key: this.kind.head(accountId), value: tables.pressHead.encode({}) };
+    return { type: 'put', key: this.kind.head(accountId), value: interactionTables.pressHead.encode({}) };
   }
 }
 
 /** Deletes the expired presses, replies and tombstones of all accounts. */
 export async function sweepInteractions(context: ChatContext, signal: AbortSignal): Promise<void> {
   const { store } = context;
-  for await (const { entries } of readPages(store, tables.interactionTimer.range(), rowsPerCommit)) {
+  for await (const { entries } of readPages(store, interactionTables.timer.range(), rowsPerCommit)) {
     for (const { key } of entries) {
       const [, , , time, accountId = ''] = decodeKey(key).map(String);
       if (signal.aborted || Number(time) > confirmedTime(context)) return;
-      await deleteExpired(context, tables.press.range(accountId), tables.press);
-      await deleteExpired(context, tables.ephemeral.range(accountId), tables.ephemeral);
-      await deleteExpired(context, tables.interactionTombstone.range(accountId), tables.interactionTombstone);
+      await deleteExpired(context, interactionTables.press.range(accountId), interactionTables.press);
+      await deleteExpired(context, interactionTables.ephemeral.range(accountId), interactionTables.ephemeral);
+      await deleteExpired(context, interactionTables.tombstone.range(accountId), interactionTables.tombstone);
       await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
     }
   }

@@ -8,13 +8,13 @@ import type { Access } from '../../../chat/membership/access.js';
 import { isShortLine, requireBotName } from '../../../chat/message-log/buttons.js';
 import { callerProfile, findProfile, profileCheck } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
 import { readAll } from '../../../chat/store-access/read-all.js';
 import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import { groupBots } from '../accounts/group-bots.js';
 import { botReasons } from '../reasons.js';
 import type { InteractionDependencies } from './interaction-access.js';
+import { interactionTables } from './interaction-tables.js';
 
 /** The commands that clients suggest. Using one is an ordinary message. */
 export class SlashCommands {
@@ -31,14 +31,14 @@ export class SlashCommands {
       throw new ChatError(botReasons.HOOK_COMMAND_INVALID);
     if (!areValidCommands(commands)) throw new ChatError(botReasons.COMMANDS_INVALID);
     await requireSchema(store, firstSchemaWith.interactions);
-    const key = tables.botCommands.key(accountId);
+    const key = interactionTables.commands.key(accountId);
     await optimistically(async () => {
       const [profile, before] = await Promise.all([
         callerProfile(store, accountId),
-        readRecord(store, key, tables.botCommands),
+        readRecord(store, key, interactionTables.commands),
       ]);
       const sharedCommands = bot.reach === 'all' ? commands : (before?.record.sharedCommands ?? []);
-      const value = tables.botCommands.encode({ commands, sharedCommands });
+      const value = interactionTables.commands.encode({ commands, sharedCommands });
       const checks = [profileCheck(accountId, profile), { key, revision: before?.revision ?? null }];
       return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] }));
     });
@@ -49,11 +49,11 @@ export class SlashCommands {
     const bots = await this.botsIn(await this.parts.accesses.require(caller, conversationId));
     const rows = await readAll(
       this.parts.context.store,
-      bots.map(({ accountId }) => ({ key: tables.botCommands.key(accountId) })),
+      bots.map(({ accountId }) => ({ key: interactionTables.commands.key(accountId) })),
     );
     const all = bots.flatMap(({ accountId: botId, username: bot, commands: ofHooks, external }, i) => {
       const descriptions = new Map(ofHooks.map((name): [string, string] => [name, '']));
-      const lists = storedRecord(rows[i]?.[0], tables.botCommands)?.record;
+      const lists = storedRecord(rows[i]?.[0], interactionTables.commands)?.record;
       for (const { name, description } of (external ? lists?.sharedCommands : lists?.commands) ?? [])
         descriptions.set(name, description);
       return [...descriptions].map(([name, description]) => ({ name, description, botId, bot }));

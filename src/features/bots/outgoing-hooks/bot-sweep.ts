@@ -15,7 +15,9 @@ import { botEventTables } from '../event-queue/bot-event-tables.js';
 import type { UnfinishedTasks } from '../../../chat/tasks/unfinished-tasks.js';
 import { storedHook } from '../accounts/group-bots.js';
 import { postLifetime } from '../incoming-webhooks/post-steps.js';
+import { webhookTables } from '../incoming-webhooks/webhook-tables.js';
 import { sweepInteractions } from '../interactions/expiring-rows.js';
+import { botTables } from '../tables.js';
 
 /** Milliseconds after which a bot without an account is not being created any more. */
 const creationTime = 3_600_000;
@@ -74,7 +76,7 @@ export class BotSweep {
       return;
     // Also if only its profile was written.
     await this.tasks.delete(accountId, folded);
-    const [hooks = []] = (await store.read([tables.hook.range(groupId)])).results;
+    const [hooks = []] = (await store.read([botTables.hook.range(groupId)])).results;
     await this.delete(
       [row],
       hooks.filter((hook) => storedHook(hook).record.accountId === accountId),
@@ -83,9 +85,9 @@ export class BotSweep {
 
   private async forgetPosts(accountId: string): Promise<void> {
     const { store } = this.context;
-    for await (const { entries } of readPages(store, tables.webhookPost.range(accountId), 200)) {
+    for await (const { entries } of readPages(store, webhookTables.post.range(accountId), 200)) {
       const old = entries.filter(
-        ({ value }) => confirmedTime(this.context) - tables.webhookPost.decode(value).time > postLifetime,
+        ({ value }) => confirmedTime(this.context) - webhookTables.post.decode(value).time > postLifetime,
       );
       if (old.length > 0) await this.delete(old);
     }

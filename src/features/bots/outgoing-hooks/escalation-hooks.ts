@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import type { Message } from '../../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
 import { botCaller } from '../accounts/bot-caller.js';
 import type { StoredHook } from '../accounts/group-bots.js';
 import { botReasons } from '../reasons.js';
+import { botTables } from '../tables.js';
 import { messageJson, signedRequest } from './hook-events.js';
 import { asReader, problemOf, saveHook } from './hook-sender.js';
 import type { HookSenderDependencies } from './hook-sender.js';
@@ -65,7 +65,11 @@ export class EscalationHooks {
   /** Finds no slash commands, whose ids begin with a slash. */
   private async find(groupId: string, id: string): Promise<StoredHook | undefined> {
     if (!/^[\w-]{1,32}$/.test(id)) return undefined;
-    const stored = await readRecord(this.parts.context.store, tables.hook.key(groupId, id), tables.hook);
+    const stored = await readRecord(
+      this.parts.context.store,
+      botTables.hook.key(groupId, id),
+      botTables.hook,
+    );
     return stored && { groupId, id, ...stored };
   }
 

@@ -3,9 +3,9 @@ import { isBot } from '../../../model/bots.js';
 import type { ButtonPress } from '../../../model/content/interactions.js';
 import type { Button, Content } from '../../../model/content/content.js';
 import type { Message, Time } from '../../../chat/context/types.js';
-import type { HookRecord } from '../../../chat/tables/bot-tables.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
 import type { StoredHook } from '../accounts/group-bots.js';
+import type { HookRecord } from '../tables.js';
 import type { HookHttpRequest } from './hook-client.js';
 
 // Decides which messages a hook reports, and builds its requests (docs/api/bots.md).

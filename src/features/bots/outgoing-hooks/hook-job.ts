@@ -5,8 +5,9 @@ import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChangeBatch } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Time } from '../../../chat/context/types.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { readPages } from '../../../chat/store-access/read-pages.js';
+import { interactionTables } from '../interactions/interaction-tables.js';
+import { botTables } from '../tables.js';
 import type { BotSweep } from './bot-sweep.js';
 import type { HookSender } from './hook-sender.js';
 
@@ -88,7 +89,7 @@ export class HookJob {
       } else if (key[1] === partitions.users && this.hooks.size > 0) {
         if (change.type === 'put' && decodeKey(key)[2] === 'ip')
           this.hooks
-            .get(tables.press.decode(change.value).conversationId)
+            .get(interactionTables.press.decode(change.value).conversationId)
             ?.forEach((hook) => this.wake(hook));
       } else if (key[1] === partitions.conversations && this.parts.sweep.groups.size > 0) {
         const [, groupId, kind] = decodeKey(key);
@@ -111,7 +112,7 @@ export class HookJob {
       // From here on, the feed brings what is new.
       this.isFollowing = true;
       this.sweepTime = 0;
-      for await (const { entries } of readPages(context.store, tables.hook.range(), 200)) {
+      for await (const { entries } of readPages(context.store, botTables.hook.range(), 200)) {
         for (const { key } of entries) {
           const [groupId = '', id = ''] = decodeKey(key).slice(3).map(String);
           sweep.groups.add(groupId);

@@ -7,8 +7,6 @@ import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import type { Accesses } from '../../../chat/membership/access.js';
 import type { MessageChanges } from '../../../chat/messages/message-changes.js';
 import type { Messages } from '../../../chat/messages/messages.js';
-import type { HookRecord } from '../../../chat/tables/bot-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
 import { readRewind } from '../../../chat/store-access/rewind.js';
@@ -18,6 +16,8 @@ import { isEphemeralResponse, responseText } from '../incoming-webhooks/slack-po
 import type { ButtonPresses } from '../interactions/button-presses.js';
 import type { EphemeralReplies } from '../interactions/ephemeral-replies.js';
 import { botReasons } from '../reasons.js';
+import { botTables } from '../tables.js';
+import type { HookRecord } from '../tables.js';
 import type { HookResponse, HookClient } from './hook-client.js';
 import { argumentsIn, eventId, isReported, pressRequest, requestFor } from './hook-events.js';
 
@@ -57,7 +57,7 @@ export class HookSender {
   /** Does one step. Returns when the next one is due: 0 at once, Infinity when the group changes, undefined never. */
   async step(groupId: string, id: string, signal: AbortSignal): Promise<Time | undefined> {
     const { store, now } = this.parts.context;
-    const stored = await readRecord(store, tables.hook.key(groupId, id), tables.hook);
+    const stored = await readRecord(store, botTables.hook.key(groupId, id), botTables.hook);
     if (!stored) return undefined;
     const hook = { groupId, id, ...stored };
     const { stopped, retryTime, queue, accountId } = hook.record;
@@ -271,8 +271,8 @@ export async function saveHook(
   { groupId, id, record, revision }: StoredHook,
   change: Partial<HookRecord>,
 ): Promise<void> {
-  const key = tables.hook.key(groupId, id);
-  const value = tables.hook.encode({ ...record, ...change });
+  const key = botTables.hook.key(groupId, id);
+  const value = botTables.hook.encode({ ...record, ...change });
   await store.commit({
     reserve: true,
     checks: [{ key, revision }],

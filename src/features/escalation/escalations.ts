@@ -5,21 +5,21 @@ import { urgentLimits } from '../../model/content/urgent.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Change } from '../../storage/kv/store.js';
-import type { BlockCache } from '../blocking/block-cache.js';
-import type { Advance, Escalate, Verdict } from '../commits/messages/message-operations.js';
-import type { ChatContext } from '../context/chat-context.js';
-import { confirmedTime } from '../context/confirmed-time.js';
-import { isGroupId } from '../context/ids.js';
-import type { Member, Message, Time } from '../context/types.js';
-import { readableBy } from '../membership/direct-heads.js';
-import type { GroupPeople } from '../membership/group-people.js';
-import { directMembers } from '../message-log/member-lookup.js';
-import type { MemberLookup } from '../message-log/member-lookup.js';
-import { urgentIn } from '../message-log/message-content.js';
-import { toMessage } from '../message-log/to-message.js';
-import { isReadable } from '../tables/readable-ranges.js';
-import type { HeadRecord, MessageRecord } from '../tables/tables.js';
-import { tables } from '../tables/tables.js';
+import type { BlockCache } from '../../chat/blocking/block-cache.js';
+import type { Advance, Escalate, Verdict } from '../../chat/commits/messages/message-operations.js';
+import type { ChatContext } from '../../chat/context/chat-context.js';
+import { confirmedTime } from '../../chat/context/confirmed-time.js';
+import { isGroupId } from '../../chat/context/ids.js';
+import type { Member, Message, Time } from '../../chat/context/types.js';
+import { readableBy } from '../../chat/membership/direct-heads.js';
+import type { GroupPeople } from '../../chat/membership/group-people.js';
+import { directMembers } from '../../chat/message-log/member-lookup.js';
+import type { MemberLookup } from '../../chat/message-log/member-lookup.js';
+import { urgentIn } from '../../chat/message-log/message-content.js';
+import { toMessage } from '../../chat/message-log/to-message.js';
+import { isReadable } from '../../chat/tables/readable-ranges.js';
+import type { HeadRecord, MessageRecord } from '../../chat/tables/tables.js';
+import { tables } from '../../chat/tables/tables.js';
 import {
   dueTimeOf,
   isExhausted,
@@ -27,19 +27,19 @@ import {
   noticeStep,
   ownersStep,
   waitingIn,
-} from '../tables/urgent-tables.js';
-import type { EscalationRecord, StoredAttempt } from '../tables/urgent-tables.js';
-import { readSuspensions } from '../service/suspension.js';
-import { readRecord } from '../store-access/optimistic.js';
-import { readAll } from '../store-access/read-all.js';
-import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
-import { urgentKeys } from '../tables/urgent-keys.js';
-import type { ConversationWriters } from '../writer/conversation-writers.js';
-import { DeliveryLog } from './delivery-log.js';
-import type { LoggedDelivery } from './delivery-log.js';
-import { dropIdlePointers, readPointers } from './escalation-pointers.js';
-import { isOutdated } from './is-outdated.js';
-import { activePeople, departedAmong, membersNumbered, membersOfStep } from './recipients.js';
+} from '../../chat/tables/urgent-tables.js';
+import type { EscalationRecord, StoredAttempt } from '../../chat/tables/urgent-tables.js';
+import { readSuspensions } from '../../chat/service/suspension.js';
+import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readAll } from '../../chat/store-access/read-all.js';
+import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
+import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { DeliveryLog } from '../../chat/urgent/delivery-log.js';
+import type { LoggedDelivery } from '../../chat/urgent/delivery-log.js';
+import { dropIdlePointers, readPointers } from '../../chat/urgent/escalation-pointers.js';
+import { isOutdated } from '../../chat/urgent/is-outdated.js';
+import { activePeople, departedAmong, membersNumbered, membersOfStep } from '../../chat/urgent/recipients.js';
+import type { Notices } from '../notices/notices.js';
 
 export type Attempt = StoredAttempt & {
   /** The same on every node. It has the time of the send, because numbers of messages are used again after a rewind. */
@@ -84,17 +84,10 @@ type PageNotice = UrgentTarget & {
   readonly isPersonal: boolean;
 };
 
-/** The part of `Notices` that escalations need. */
-export interface PageNotices {
-  tell(accountIds: readonly string[], notice: PageNotice): Promise<unknown>;
-  channelOwners(conversationId: string): Promise<readonly string[]>;
-  workspaceOwners(): Promise<readonly string[]>;
-}
-
 type Dependencies = {
   readonly context: ChatContext;
   readonly blockCache: BlockCache;
-  readonly notices: PageNotices;
+  readonly notices: Notices;
   readonly people: GroupPeople;
   readonly writers: ConversationWriters;
 };
@@ -258,11 +251,11 @@ export class Escalations {
     { conversationId: id, seq }: UrgentTarget,
     deliveries: readonly LoggedDelivery[],
   ): Promise<void> {
-    const place = {
-      prefix: urgentKeys.timelinePrefix(id, seq),
-      guard: tables.urgentRecipients.key(id, seq, 0),
-    };
-    await this.log.add(place, deliveries);
+    const guard = tables.urgentRecipients.at(id, seq, 0);
+    await this.log.add<[string, number]>(
+      { table: tables.timelineEntry, prefix: [id, seq], guard },
+      deliveries,
+    );
   }
 
   /** Delivers and finishes an attempt of the kind 'notice'. False if the message has ended. */

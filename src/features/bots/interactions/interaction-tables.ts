@@ -1,21 +1,21 @@
-import type { ButtonPress, CommandInput, EphemeralReply } from '../../model/content/interactions.js';
-import { onlyGroupOf, reaches } from '../context/reach.js';
-import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import { fieldsOf, isButton } from './stored-content.js';
-import { defineTable } from './table.js';
+import type { ButtonPress, CommandInput, EphemeralReply } from '../../../model/content/interactions.js';
+import { onlyGroupOf, reaches } from '../../../chat/context/reach.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { fieldsOf, isButton } from '../../../chat/tables/stored-content.js';
+import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, number, listOf } = kinds;
 
 export type Expiring = { readonly expireTime: number };
 
-/** Partition user, of a bot. Optional fields are '' or 0. */
+/** In the bot's partition. Optional fields are '' or 0. */
 export type PressRecord = Required<Omit<ButtonPress, 'username'>> & Expiring;
 
-/** Partition user, of the recipient. `threadSeq` is 0 outside threads. */
+/** In the recipient's partition. `threadSeq` is 0 outside threads. */
 export type EphemeralRecord = Required<EphemeralReply>;
 
-/** Partition user, of a bot. `commands` are for its home group, `sharedCommands` for all other conversations. */
+/** `commands` are for its home group, `sharedCommands` for all other conversations. */
 export type CommandsRecord = Readonly<Record<'commands' | 'sharedCommands', readonly CommandInput[]>>;
 
 function isCommand(value: unknown): value is CommandInput {
@@ -23,7 +23,7 @@ function isCommand(value: unknown): value is CommandInput {
   return text(name) && text(description);
 }
 
-/** Partition user: written for the event streams. */
+/** Written for the event streams. */
 const interactionHead = defineRecord<object>('head of interactions', 1, {});
 
 export const interactionTables = {
@@ -40,6 +40,7 @@ export const interactionTables = {
       pressTime: number,
       expireTime: number,
     }),
+    sinceSchema: 6,
     backup: false,
     changeEvent: {
       list: 'presses',
@@ -59,37 +60,43 @@ export const interactionTables = {
       createTime: number,
       expireTime: number,
     }),
+    sinceSchema: 6,
     backup: false,
   }),
-  /** Partition user: keeps a retry from bringing back a confirmed press or a dismissed reply. */
-  interactionTombstone: defineTable({
+  /** Keeps a retry from bringing back a confirmed press or a dismissed reply. */
+  tombstone: defineTable({
     key: keyIn.user<[id: string]>('it'),
     record: defineRecord<Expiring>('tombstone of an interaction', 1, { expireTime: number }),
+    sinceSchema: 6,
     backup: false,
   }),
   pressHead: defineTable({
     key: keyIn.user('ipn'),
     record: interactionHead,
+    sinceSchema: 6,
     backup: false,
     changeEvent: { list: 'presses', concerns: (caller) => onlyGroupOf(caller) === undefined },
   }),
   replyHead: defineTable({
     key: keyIn.user('ien'),
     record: interactionHead,
+    sinceSchema: 6,
     backup: false,
     changeEvent: 'ephemeral',
   }),
-  /** Partition service: its key says when rows of which account have expired. */
-  interactionTimer: defineTable({
+  /** Some of the account's rows have expired by this time, which is a full hour. */
+  timer: defineTable({
     key: keyIn.service<[time: number, accountId: string]>('ix'),
     record: defineRecord<object>('timer of interactions', 1, {}),
+    sinceSchema: 6,
     backup: false,
   }),
-  botCommands: defineTable({
+  commands: defineTable({
     key: keyIn.user('ic'),
     record: defineRecord<CommandsRecord>('commands of a bot', 1, {
       commands: listOf(isCommand),
       sharedCommands: listOf(isCommand),
     }),
+    sinceSchema: 6,
   }),
 };

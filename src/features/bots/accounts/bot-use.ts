@@ -1,8 +1,8 @@
-import { lruCache } from '../../concurrency/lru-cache.js';
-import type { ChatContext } from '../../context/chat-context.js';
-import { findProfile, profileCheck } from '../../people/account-lookup.js';
-import { tables } from '../../tables/tables.js';
-import { firstSchemaWith, hasSchema } from '../../store-access/schema.js';
+import { lruCache } from '../../../chat/concurrency/lru-cache.js';
+import type { ChatContext } from '../../../chat/context/chat-context.js';
+import { findProfile, profileCheck } from '../../../chat/people/account-lookup.js';
+import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
+import { botTables } from '../tables.js';
 
 /** Milliseconds between a node's writes for one bot. */
 const interval = 3_600_000;
@@ -27,7 +27,9 @@ export class BotUse {
     if (!profile) return;
     await store.commit({
       checks: [profileCheck(botId, profile)],
-      writes: [{ type: 'put', key: tables.botUse.key(botId), value: tables.botUse.encode({ time: now() }) }],
+      writes: [
+        { type: 'put', key: botTables.lastUse.key(botId), value: botTables.lastUse.encode({ time: now() }) },
+      ],
     });
   }
 }

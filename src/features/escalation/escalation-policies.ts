@@ -1,19 +1,20 @@
 import { urgentLimits } from '../../model/content/urgent.js';
 import type { EscalationPolicy, EscalationStep } from '../../model/content/urgent.js';
 import type { Store } from '../../storage/kv/store.js';
-import type { Caller } from '../context/types.js';
-import { ChatError } from '../errors/chat-error.js';
-import type { Accesses, GroupAccess } from '../membership/access.js';
-import { authorize, requireWritable } from '../membership/group-permissions.js';
-import { readPolicy } from '../membership/read-policy.js';
-import { checkedTeamName, readTeams } from '../people/team-lookup.js';
-import { foldUsername, validateUsername } from '../people/username.js';
-import type { Usernames } from '../people/usernames.js';
-import type { PolicyRecord } from '../tables/policy-tables.js';
-import { tables } from '../tables/tables.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
-import { changeGroup } from '../writer/change-group.js';
-import type { ConversationWriters } from '../writer/conversation-writers.js';
+import type { Caller } from '../../chat/context/types.js';
+import { ChatError } from '../../chat/errors/chat-error.js';
+import type { Accesses, GroupAccess } from '../../chat/membership/access.js';
+import { authorize, requireWritable } from '../../chat/membership/group-permissions.js';
+import { readPolicy } from '../../chat/membership/read-policy.js';
+import { checkedTeamName, readTeams } from '../../chat/people/team-lookup.js';
+import { foldUsername, validateUsername } from '../../chat/people/username.js';
+import type { Usernames } from '../../chat/people/usernames.js';
+import type { PolicyRecord } from '../../chat/tables/policy-tables.js';
+import { tables } from '../../chat/tables/tables.js';
+import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { changeGroup } from '../../chat/writer/change-group.js';
+import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { escalationReasons } from './reasons.js';
 
 type EscalationPoliciesDependencies = {
   readonly store: Store;
@@ -40,14 +41,14 @@ export class EscalationPolicies {
     authorize(access.member, 'own');
     await requireSchema(store, firstSchemaWith.urgent);
     if (policy.steps.some(({ teamsWithheld }) => teamsWithheld) || (caller.guest && hasTeams(policy)))
-      throw new ChatError('ESCALATION_TEAMS_DENIED');
+      throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
     // Older clients send a step back without `teamsWithheld`, which would drop its teams.
     const keepTeams = async (): Promise<void> => {
       if (caller.guest && hasTeams(await readPolicy(store, groupId)))
-        throw new ChatError('ESCALATION_TEAMS_DENIED');
+        throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
     };
     await keepTeams();
-    if (!isValid(policy)) throw new ChatError('ESCALATION_POLICY_INVALID');
+    if (!isValid(policy)) throw new ChatError(escalationReasons.ESCALATION_POLICY_INVALID);
     const steps = policy.steps.map(normalized);
     await this.requireTeamsAndHooks(groupId, steps);
     const actor = await usernames.writer(caller);

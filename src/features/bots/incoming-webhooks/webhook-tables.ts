@@ -1,0 +1,121 @@
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
+import type { RowOf } from '../../../chat/tables/table.js';
+
+const { text, number, flag, listOf, oneOf } = kinds;
+
+/** Of a subject whose alerts are urgent. */
+export type AlertUrgency = {
+  /** What the record's step has yet to do: make its message or reply urgent, or resolve `urgentSeq`. */
+  readonly urgentAction: '' | 'ring' | 'resolve';
+  /** The latest urgent or merged message; 0: none. No earlier one is open. */
+  readonly urgentSeq: number;
+  /** The alerts that need not ring again: hashes of their ids or, if the sender has none, their number. */
+  readonly urgentIds: readonly string[];
+  readonly urgentCount: number;
+};
+
+/** A message of a bot's webhook that later requests can concern. */
+export type PostRecord = Partial<AlertUrgency> & {
+  /** Names the steps of this record in the ids of messages and edits. */
+  readonly id: string;
+  /** Increases with each step. */
+  readonly step: number;
+  /** Number of the message; 0: not sent yet. */
+  readonly seq: number;
+  /** The group's last message before this step. */
+  readonly knownSeq: number;
+  /** The first message of its thread; 0: none. */
+  readonly thread: number;
+  /** The text that this step has yet to send or to edit in, and a reply that it has yet to send; '': none. */
+  readonly text: string;
+  readonly reply: string;
+  /** Hash of the latest text. */
+  readonly hash: string;
+  readonly resolved: boolean;
+  /** See `Alert` in incoming-post.ts. */
+  readonly labels: readonly string[];
+  readonly count: number;
+  /** Of all alerts that the message has reported as firing. */
+  readonly known: readonly string[];
+  /** Time of the last request that was noted, and of the last message or reply. */
+  readonly time: Time;
+  readonly wakeTime: Time;
+};
+
+/** The page that a bot's merged alerts share. */
+export type StormRecord = {
+  /** The group's last message when the page was planned. */
+  readonly knownSeq: number;
+  /** Number of the page; 0: not sent yet. */
+  readonly pageSeq: number;
+  /** The page stands for the merged alerts up to this message; 0: no page is planned or open. */
+  readonly lastSeq: number;
+  /** The numbers that the page shows: all its alerts, and those that have not recovered. */
+  readonly count: number;
+  readonly firing: number;
+  /** The `lastSeq` of the latest page that nobody answered. */
+  readonly expiredSeq: number;
+  /** Time of the latest page, and of the last change to this record. */
+  readonly pageTime: Time;
+  readonly time: Time;
+};
+
+/** `audience`: a hash of the people whom the storm's alerts mention; '': nobody. */
+export type StormId = [groupId: string, botId: string, audience: string];
+
+export type PostRow = RowOf<typeof webhookTables.post>;
+
+export const webhookTables = {
+  /** `subject`, `id`: hashes (tracked-posts.ts). */
+  post: defineTable({
+    key: keyIn.user<[subject: string, id: string]>('wa'),
+    record: defineRecord<PostRecord>(
+      'post of a webhook',
+      2,
+      {
+        id: text,
+        step: number,
+        seq: number,
+        knownSeq: number,
+        thread: number,
+        text,
+        reply: text,
+        hash: text,
+        resolved: flag,
+        labels: listOf(text),
+        count: number,
+        known: listOf(text),
+        time: number,
+        wakeTime: number,
+        urgentAction: oneOf('', 'ring', 'resolve'),
+        urgentSeq: number,
+        urgentIds: listOf(text),
+        urgentCount: number,
+      },
+      {
+        urgentAction: { since: 2, before: undefined },
+        urgentSeq: { since: 2, before: undefined },
+        urgentIds: { since: 2, before: undefined },
+        urgentCount: { since: 2, before: undefined },
+      },
+    ),
+    sinceSchema: 4,
+  }),
+  storm: defineTable({
+    key: keyIn.bots<StormId>('s'),
+    record: defineRecord<StormRecord>('storm of alerts', 1, {
+      ...{ knownSeq: number, pageSeq: number, lastSeq: number, count: number, firing: number },
+      ...{ expiredSeq: number, pageTime: number, time: number },
+    }),
+    sinceSchema: 7,
+  }),
+  /** An alert that waits for a storm's page, or whose page is open. */
+  merged: defineTable({
+    key: keyIn.bots<[...StormId, seq: number]>('m'),
+    record: defineRecord<object>('merged alert', 1, {}),
+    sinceSchema: 7,
+  }),
+};

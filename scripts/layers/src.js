@@ -71,5 +71,5 @@ export const layers = {
   ],
   'src/data': [['store-io'], ['backup', 'export', 'importers'], ['repository']],
   'src/data/importers': [['source'], ['mattermost', 'slack'], ['.']],
-  'src/data/export': [['format'], ['read', 'write']],
+  'src/data/export': [['format'], ['parts'], ['read', 'write']],
 };

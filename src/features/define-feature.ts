@@ -1,6 +1,7 @@
 import type { Core, FeatureHooks } from '../chat/chat-host.js';
 import type { AnyTable } from '../chat/tables/table.js';
 import type { Background } from '../chat/tasks/background.js';
+import type { ExportPart } from '../data/export/format/export-part.js';
 import type { Route, Uses } from '../server/rpc/route.js';
 
 /** A feature on one node. */
@@ -18,6 +19,8 @@ export type Feature<Needs extends readonly AnyFeature[], Options, Services> = {
   readonly needs?: Needs;
   readonly tables?: Readonly<Record<string, AnyTable>>;
   readonly routes?: readonly Route[];
+  /** What it adds to an export. */
+  readonly exportLines?: readonly ExportPart[];
   /** Does no I/O. `options`: the feature's own among those of `createChat`. */
   create(parts: Core & ServicesOf<Needs[number]>, options: Options): Created<Services>;
 };

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { HookPost } from '../../src/adapters/outgoing-hooks/hook-post.js';
 import { operator } from '../testkit/domain/admin.js';
-import { exportLine } from '../../src/data/export/format/export-line.js';
+import { exportLine } from '../../src/data/export/parts/all-parts.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { hour, Receiver, startBotWorld } from '../testkit/domain/bots.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Caller, Message } from '../../src/chat/context/types.js';
-import type { ExportLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/data/export/format/export-line.js';
 import type { Chat } from '../../src/features/create-chat.js';
 import {
   answersOf,
@@ -87,7 +87,7 @@ it('an export has what has become of messages, and version 3 only then', async (
     .trim()
     .split('\n')
     .slice(0, -1)
-    .map((line) => JSON.parse(line) as ExportLine);
+    .map((line) => JSON.parse(line) as CoreLine);
   const changed = (type: string, change: object) =>
     sealed(lines.map((line) => (line.type === type ? { ...line, ...change } : line)));
   const without = (type: string) =>

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { ExportLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/data/export/format/export-line.js';
 import { checkExport } from '../../src/data/export/read/read-export.js';
 import type { TransferErrorCode } from '../../src/data/store-io/transfer-error.js';
 import { TransferError } from '../../src/data/store-io/transfer-error.js';
@@ -37,7 +37,7 @@ async function refusal(file: string | Uint8Array): Promise<TransferError> {
 
 /** With a last line that is right for the others, as someone who edits a file could write it. */
 function resealed(body: readonly string[]): string {
-  return sealed(body.map((line) => JSON.parse(line) as ExportLine));
+  return sealed(body.map((line) => JSON.parse(line) as CoreLine));
 }
 
 describe('a file is refused', () => {

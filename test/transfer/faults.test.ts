@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { tables } from '../../src/chat/tables/tables.js';
 import { importUnfinished } from '../../src/chat/store-access/import-state.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
-import type { ExportLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/data/export/format/export-line.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import type { Commit, Store } from '../../src/storage/kv/store.js';
@@ -57,7 +57,7 @@ beforeEach(async () => {
   const lines = (await exportText(store)).trim().split('\n').slice(0, -1);
   const eveId = goers[1]?.accountId ?? '';
   const change = whileDeleting(conversationId, eveId);
-  text = sealed(lines.map((line) => JSON.parse(line) as ExportLine).flatMap(change));
+  text = sealed(lines.map((line) => JSON.parse(line) as CoreLine).flatMap(change));
   const whole = await openStore();
   await importText(whole, text);
   imported = bodyOf(await exportText(whole));
@@ -67,7 +67,7 @@ beforeEach(async () => {
 
 /** The lines that stand for one of them when deletions happen meanwhile. */
 function whileDeleting(conversationId: string, eveId: string) {
-  return (line: ExportLine): ExportLine[] => {
+  return (line: CoreLine): CoreLine[] => {
     if (line.type === 'account' && line.username === 'dan') {
       return [{ ...line, password_hash: '', deleting: true }];
     }

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import type { ExportLine, LineOf } from '../../src/data/export/format/export-line.js';
+import type { CoreLine, LineOf } from '../../src/data/export/format/export-line.js';
 import { checkExport } from '../../src/data/export/read/read-export.js';
 import { TransferError } from '../../src/data/store-io/transfer-error.js';
 import { chunksOf, exportText, sealed } from '../testkit/data/transfer.js';
@@ -25,7 +25,7 @@ const steps: readonly GroupStep[] = [
   { type: 'create', who: 'eve', at: 2, whom: 'ann', open: false },
   { type: 'end', who: 'eve', at: 2 },
 ];
-let lines: readonly ExportLine[] = [];
+let lines: readonly CoreLine[] = [];
 
 beforeEach(async () => {
   // Made once.
@@ -38,12 +38,12 @@ beforeEach(async () => {
     .trim()
     .split('\n')
     .slice(0, -1)
-    .map((line) => JSON.parse(line) as ExportLine);
+    .map((line) => JSON.parse(line) as CoreLine);
   expect(await refusal(lines)).toBe('it is taken');
 });
 
 /** Why a file of these lines is refused, whose last line is right for them. */
-async function refusal(body: readonly ExportLine[]): Promise<string> {
+async function refusal(body: readonly CoreLine[]): Promise<string> {
   try {
     await checkExport(chunksOf(sealed(body)));
     return 'it is taken';
@@ -73,15 +73,15 @@ it('a file is refused when a line of a group is missing, is there twice, or stan
   }
 });
 
-function isFirstDeletion(line: ExportLine): boolean {
+function isFirstDeletion(line: CoreLine): boolean {
   return line.type === 'deletion' && line.number === 1;
 }
 
-type Change<T extends ExportLine['type']> = (line: LineOf<T>) => Partial<LineOf<T>>;
+type Change<T extends CoreLine['type']> = (line: LineOf<T>) => Partial<LineOf<T>>;
 
-function changed<T extends ExportLine['type']>(type: T, change: Change<T>): ExportLine[] {
+function changed<T extends CoreLine['type']>(type: T, change: Change<T>): CoreLine[] {
   const at = lines.findIndex((line) => line.type === type);
-  const line = { ...lines[at], ...change(lines[at] as LineOf<T>) } as ExportLine;
+  const line = { ...lines[at], ...change(lines[at] as LineOf<T>) } as CoreLine;
   return lines.map((one, i) => (i === at ? line : one));
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import type { ExportLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/data/export/format/export-line.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { groupOf, textsOf, write } from '../testkit/domain/group-requests.js';
@@ -68,7 +68,7 @@ it('legal holds move with what they keep, and end where that has come to', async
     .trim()
     .split('\n')
     .slice(0, -1)
-    .map((line) => JSON.parse(line) as ExportLine);
+    .map((line) => JSON.parse(line) as CoreLine);
   const at = lines.findIndex((line) => line.type === 'held_message' && line.text === 'better words');
   const changed = (change: object) => lines.map((line, i) => (i === at ? { ...line, ...change } : line));
   for (const damaged of [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ExportLine } from '../../src/data/export/format/export-line.js';
+import type { Line } from '../../src/data/export/format/export-line.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { login, say, startChat } from '../testkit/domain/test-chat.js';
@@ -36,7 +36,7 @@ it('drafts, saved messages and marks as unread move with their people', async ()
     .trim()
     .split('\n')
     .slice(0, -1)
-    .map((line) => JSON.parse(line) as ExportLine);
+    .map((line) => JSON.parse(line) as Line);
   const at = lines.findIndex(({ type }) => type === 'personal');
   const [personal, first] = lines.slice(at, at + 2);
   if (!personal || !first) throw new Error('the lines are missing');

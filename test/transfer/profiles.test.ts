@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Email } from '../../src/features/notifications/email/mail-service.js';
 import { IdentityLinks } from '../../src/features/single-sign-on/identities/identity-links.js';
-import type { ExportLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/data/export/format/export-line.js';
 import {
   newForms,
   bodyOf,
@@ -64,7 +64,7 @@ it('an export has names and statuses, and version 3 only then', async () => {
     .trim()
     .split('\n')
     .slice(0, -1)
-    .map((line) => JSON.parse(line) as ExportLine);
+    .map((line) => JSON.parse(line) as CoreLine);
   const changed = (type: string, change: object) =>
     sealed(lines.map((line) => (line.type === type ? { ...line, ...change } : line)));
   for (const text of [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ExportLine } from '../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../src/data/export/format/export-line.js';
 import { checkExport } from '../../src/data/export/read/read-export.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { bodyOf, chunksOf, exportText, openStore, sealed } from '../testkit/data/transfer.js';
@@ -39,7 +39,7 @@ it('an export whose threads do not agree with its messages is refused', async ()
   const lines = text.trim().split('\n').slice(0, -1);
   const refusal = async (change: (line: string) => string) => {
     const changed = lines.map(change).filter(Boolean);
-    const file = sealed(changed.map((line) => JSON.parse(line) as ExportLine));
+    const file = sealed(changed.map((line) => JSON.parse(line) as CoreLine));
     return checkExport(chunksOf(file)).then(
       () => 'taken',
       (error: unknown) => String(error).replace(/.*line \d+ /, ''),

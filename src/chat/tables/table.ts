@@ -175,6 +175,8 @@ export class Row<K extends KeyPart[], T> extends RowRef<K, T> {
 }
 
 export type RefOf<Of> = Of extends Table<infer K, infer T> ? RowRef<K, T> : never;
+export type AnyRow = Row<KeyPart[], unknown>;
+
 export type RowOf<Of> = Of extends Table<infer K, infer T> ? Row<K, T> : never;
 
 /** Rows of one table, in the order of their keys. It can be used wherever the store takes a range. */

@@ -1,3 +1,4 @@
+import { isoTime } from '../../chat/context/iso-time.js';
 import type { Time } from '../../chat/context/types.js';
 import { packTables } from '../../chat/packs/pack-tables.js';
 import { partitions } from '../../chat/tables/partitions.js';
@@ -7,7 +8,7 @@ import { readSchema } from '../../chat/store-access/schema.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
-import { MomentReader, corrupt, isoTime } from '../store-io/moment-reader.js';
+import { MomentReader, corrupt } from '../store-io/moment-reader.js';
 import { orPackMissing, packBlocks } from '../store-io/pack-content.js';
 import { requireLost } from '../store-io/require-lost.js';
 import type { Wait } from '../store-io/retry.js';

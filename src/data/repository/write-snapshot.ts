@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { isoTime } from '../../chat/context/iso-time.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
@@ -11,7 +12,7 @@ import type { Moment } from '../../storage/kv/moment.js';
 import { backupFormat, backupVersion } from '../backup/backup-line.js';
 import type { BackupHeader } from '../backup/backup-line.js';
 import { orHistoryLost } from '../store-io/history-lost.js';
-import { MomentReader, isoTime } from '../store-io/moment-reader.js';
+import { MomentReader } from '../store-io/moment-reader.js';
 import { orPackMissing } from '../store-io/pack-content.js';
 import { withRetries } from '../store-io/retry.js';
 import type { Wait } from '../store-io/retry.js';

@@ -1,7 +1,9 @@
-import type { Time } from '../../chat/context/types.js';
 import type { PackFiles } from '../../chat/packs/pack-files.js';
 import { PackedReader } from '../../chat/packs/packed-reader.js';
+import { read } from '../../chat/store-access/read-rows.js';
+import type { Row, RowRange } from '../../chat/tables/table.js';
 import { isWithin, keyAfter } from '../../storage/kv/key-codec.js';
+import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Entry, KeyRange, ReadRequest, Revision, Snapshot } from '../../storage/kv/store.js';
@@ -61,12 +63,21 @@ export class MomentReader {
     for await (const { entries } of this.pages({ start: last ? keyAfter(last.key) : start, end }))
       yield* entries;
   }
-}
 
-export function isoTime(time: Time): string {
-  const date = new Date(time);
-  if (Number.isNaN(date.getTime())) throw corrupt('a stored time is no date');
-  return date.toISOString();
+  /** Like `entries`, for the rows of one table. */
+  async *rows<K extends KeyPart[], T>(
+    range: RowRange<K, T>,
+    first?: readonly Row<K, T>[],
+  ): AsyncGenerator<Row<K, T>> {
+    if (first) yield* first;
+    const last = first?.at(-1);
+    if (first && (!last || first.length < this.pageSize)) return;
+    for await (const { entries } of this.pages({
+      start: last ? keyAfter(last.key) : range.start,
+      end: range.end,
+    }))
+      for (const entry of entries) yield range.table.row(entry);
+  }
 }
 
 export function corrupt(message: string): StoreError {

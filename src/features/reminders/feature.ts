@@ -1,5 +1,6 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
+import { reminderLines } from './export-lines.js';
 import { ReminderPush } from './reminder-push.js';
 import { Reminders } from './reminders.js';
 import { reminderRoutes } from './routes.js';
@@ -9,6 +10,7 @@ export const remindersFeature = defineFeature({
   needs: [notificationsFeature],
   tables: reminderTables,
   routes: reminderRoutes,
+  exportLines: [reminderLines],
   create(parts) {
     const push = parts.pushServices && new ReminderPush(parts.context, parts.devicePush);
     const reminders = new Reminders(parts, push);

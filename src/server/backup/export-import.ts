@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ExportLine, Trailer } from '../../data/export/format/export-line.js';
+import type { Line, Trailer } from '../../data/export/format/export-line.js';
+import { hasType } from '../../data/export/format/export-line.js';
 import { importStore } from '../../data/export/read/import-store.js';
 import type { ImportOutcome } from '../../data/export/read/import-store.js';
 import { checkExport } from '../../data/export/read/read-export.js';
@@ -100,14 +101,14 @@ export function exitStatusOf(error: unknown): 1 | 2 | undefined {
 }
 
 async function* counted(
-  lines: AsyncIterable<ExportLine>,
+  lines: AsyncIterable<Line>,
   total: number,
   { signal, onProgress, onUnreadable }: Parameters<typeof exportData>[0],
-): AsyncGenerator<ExportLine> {
+): AsyncGenerator<Line> {
   let count = 0;
   for await (const line of lines) {
     signal.throwIfAborted();
-    if (line.type === 'content' && line.data === null) onUnreadable?.();
+    if (hasType(line, 'content') && line.data === null) onUnreadable?.();
     count += 1;
     onProgress(Math.min(count / total, 1));
     yield line;

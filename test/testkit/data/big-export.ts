@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 import { directConversationId, directMembers } from '../../../src/chat/context/ids.js';
-import type { ExportLine } from '../../../src/data/export/format/export-line.js';
+import type { CoreLine } from '../../../src/data/export/format/export-line.js';
 import { writeExport } from '../../../src/data/export/write/write-export.js';
 
 const time = new Date(1_700_000_000_000).toISOString();
@@ -21,11 +21,7 @@ export async function writeBigExport(
 }
 
 // oxlint-disable-next-line typescript/require-await -- written as the real one is
-async function* bigExport(
-  messages: number,
-  length: number,
-  passwordHash: string,
-): AsyncGenerator<ExportLine> {
+async function* bigExport(messages: number, length: number, passwordHash: string): AsyncGenerator<CoreLine> {
   const ids = ['a', 'b'].map((letter) => letter.repeat(22));
   const [ann = '', ben = ''] = ids;
   const id = directConversationId(ann, ben);

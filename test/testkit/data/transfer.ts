@@ -6,7 +6,7 @@ import type { Caller, Conversation } from '../../../src/chat/context/types.js';
 import { partitions } from '../../../src/chat/tables/partitions.js';
 import { tables } from '../../../src/chat/tables/tables.js';
 import { raiseSchema } from '../../../src/chat/store-access/schema.js';
-import type { ExportLine } from '../../../src/data/export/format/export-line.js';
+import type { Line } from '../../../src/data/export/format/export-line.js';
 import { Tally } from '../../../src/data/export/format/tally.js';
 import { importStore } from '../../../src/data/export/read/import-store.js';
 import type { ImportOptions, ImportOutcome } from '../../../src/data/export/read/import-store.js';
@@ -85,7 +85,7 @@ export function bodyOf(text: string): string[] {
 }
 
 /** Lines with a last line that is right for them. */
-export function sealed(lines: readonly ExportLine[]): string {
+export function sealed(lines: readonly Line[]): string {
   const tally = new Tally();
   for (const line of lines) tally.add(line, `${JSON.stringify(line)}\n`);
   return [...lines, tally.trailer()].map((line) => `${JSON.stringify(line)}\n`).join('');

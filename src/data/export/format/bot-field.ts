@@ -3,6 +3,7 @@ import { encodeToken, tokensIn } from '../../../features/bots/accounts/bot-token
 import { storedHook } from '../../../features/bots/accounts/group-bots.js';
 import { areValidCommands } from '../../../features/bots/interactions/slash-commands.js';
 import { isGroupId } from '../../../chat/context/ids.js';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { interactionTables } from '../../../features/bots/interactions/interaction-tables.js';
@@ -11,7 +12,6 @@ import type { BotMakerRecord } from '../../../features/bots/tables.js';
 import { botReaches, botScopes, commandPattern, hookEvents } from '../../../model/bots.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { count, id as idField, time } from './line-fields.js';
 

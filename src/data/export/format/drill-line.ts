@@ -1,11 +1,11 @@
 import { z } from 'zod';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { isTeamName } from '../../../chat/people/team-lookup.js';
 import type { DrillAudience } from '../../../features/drills/tables.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
 import { drillTables } from '../../../features/drills/tables.js';
 import { drillLimits, drillReaches } from '../../../model/drill.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { count, id, time, username } from './line-fields.js';
 

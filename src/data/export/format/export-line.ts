@@ -32,7 +32,6 @@ import {
 } from './line-fields.js';
 import { personalLines } from './personal-line.js';
 import { quietField } from './quiet-field.js';
-import { reminderLine } from './reminder-line.js';
 import { scheduledLine } from './scheduled-line.js';
 import { serviceLine } from './service-line.js';
 import { stickerLines } from './sticker-line.js';
@@ -46,7 +45,12 @@ export const formatName = 'holdfast-export';
  * the data.
  */
 export const formatVersion = 7;
-export type FormatVersion = 1 | 2 | 3 | 4 | 5 | 6 | 7;
+export const formatVersions = [1, 2, 3, 4, 5, 6, formatVersion] as const;
+export type FormatVersion = (typeof formatVersions)[number];
+
+export function latest(...versions: readonly FormatVersion[]): FormatVersion {
+  return Math.max(1, ...versions) as FormatVersion;
+}
 
 const counts = z.strictObject({
   accounts: count,
@@ -77,65 +81,66 @@ function cleanText(clean: (given: string) => string) {
   });
 }
 
-/** The lines of an export, by `type`. docs/api/export-format.md describes them and their order. */
-export const exportLine = z.discriminatedUnion('type', [
+/** Without the declared fields. */
+export const accountLine = z.strictObject({
+  type: z.literal('account'),
+  id,
+  username,
+  create_time: time,
+  password_hash: z.string().max(1_024).refine(isAffordable),
+  /** The account's deletion has begun, and must be completed after the import. */
+  deleting: z.boolean(),
+  /** Since version 3. Missing if there is none. */
+  display_name: cleanText(cleanDisplayName).optional(),
+  status: cleanText(cleanStatus).optional(),
+  /** Since version 3: id of a file. */
+  picture: id.optional(),
+  /** Since version 6. */
+  layout: z.enum(['bubbles', 'team']).optional(),
+  hides: z
+    .array(z.enum(['presence', 'typing', 'reading']))
+    .min(1)
+    .optional(),
+  /**
+   * Since version 3. Missing: active. `reserved`: the account was deleted, but its name can't be used for a
+   * new one.
+   */
+  state: z.enum(['disabled', 'reserved']).optional(),
+  silenced: z.literal(true).optional(),
+  guest: z.literal(true).optional(),
+  /** Since version 3: where the person gets mail. `secret`: part of the links that stop it. */
+  mail: z
+    .strictObject({
+      address: z.string().refine((text) => mailAddress(text) === text),
+      with_text: z.boolean(),
+      language: z.enum(['en', 'de']),
+      secret: id,
+    })
+    .optional(),
+  /** Since version 3. */
+  quiet: quietField.optional(),
+  keywords: keywordsField.optional(),
+  second_factor: factorsField.optional(),
+  /** Since version 4. */
+  bot: botField.optional(),
+  /** Since version 6. */
+  suspension: suspensionField.optional(),
+  break_glass: breakGlassField.optional(),
+  team: teamField.optional(),
+  folders: foldersField.optional(),
+  /** Since version 3: who the person is at providers of sign-ins. */
+  sign_ins: z
+    .array(z.strictObject({ provider: text, issuer: text, subject: text, label: text, create_time: time }))
+    .min(1)
+    .optional(),
+});
+
+export const otherCoreLines = [
   z.strictObject({
     type: z.literal('header'),
     format: z.literal(formatName),
-    version: z.literal([1, 2, 3, 4, 5, 6, 7]),
+    version: z.literal(formatVersions),
     export_time: time,
-  }),
-  z.strictObject({
-    type: z.literal('account'),
-    id,
-    username,
-    create_time: time,
-    password_hash: z.string().max(1_024).refine(isAffordable),
-    /** The account's deletion has begun, and must be completed after the import. */
-    deleting: z.boolean(),
-    /** Since version 3. Missing if there is none. */
-    display_name: cleanText(cleanDisplayName).optional(),
-    status: cleanText(cleanStatus).optional(),
-    /** Since version 3: id of a file. */
-    picture: id.optional(),
-    /** Since version 6. */
-    layout: z.enum(['bubbles', 'team']).optional(),
-    hides: z
-      .array(z.enum(['presence', 'typing', 'reading']))
-      .min(1)
-      .optional(),
-    /**
-     * Since version 3. Missing: active. `reserved`: the account was deleted, but its name can't be used for a
-     * new one.
-     */
-    state: z.enum(['disabled', 'reserved']).optional(),
-    silenced: z.literal(true).optional(),
-    guest: z.literal(true).optional(),
-    /** Since version 3: where the person gets mail. `secret`: part of the links that stop it. */
-    mail: z
-      .strictObject({
-        address: z.string().refine((text) => mailAddress(text) === text),
-        with_text: z.boolean(),
-        language: z.enum(['en', 'de']),
-        secret: id,
-      })
-      .optional(),
-    /** Since version 3. */
-    quiet: quietField.optional(),
-    keywords: keywordsField.optional(),
-    second_factor: factorsField.optional(),
-    /** Since version 4. */
-    bot: botField.optional(),
-    /** Since version 6. */
-    suspension: suspensionField.optional(),
-    break_glass: breakGlassField.optional(),
-    team: teamField.optional(),
-    folders: foldersField.optional(),
-    /** Since version 3: who the person is at providers of sign-ins. */
-    sign_ins: z
-      .array(z.strictObject({ provider: text, issuer: text, subject: text, label: text, create_time: time }))
-      .min(1)
-      .optional(),
   }),
   z.strictObject({
     type: z.literal('entry'),
@@ -196,7 +201,6 @@ export const exportLine = z.discriminatedUnion('type', [
   ...personalLines,
   scheduledLine,
   ...stickerLines,
-  reminderLine,
   emojiLine,
   ...fileLines,
   importedPersonLine,
@@ -208,16 +212,17 @@ export const exportLine = z.discriminatedUnion('type', [
     counts,
     sha256: z.string().regex(/^[0-9a-f]{64}$/),
   }),
-]);
+] as const;
 
-export type ExportLine = z.infer<typeof exportLine>;
+/** Any line of an export. */
+export type Line = { readonly type: string; readonly [field: string]: unknown };
+/** A line that belongs to no declared part (export-part.ts). */
+export type CoreLine = z.infer<typeof accountLine | (typeof otherCoreLines)[number]>;
 /** Lines that only groups have. */
 export type GroupLine = z.infer<(typeof groupLines)[number]>;
-export type LineOf<Type extends ExportLine['type']> = Extract<ExportLine, { type: Type }>;
+export type LineOf<Type extends CoreLine['type']> = Extract<CoreLine, { type: Type }>;
 /** Changes to messages since they were sent. */
-export type ChangeLine = LineOf<
-  'changed_message' | 'held_message' | 'version' | 'reaction' | 'recipients' | 'acknowledgement'
->;
+export type ChangeLine = z.infer<(typeof changeLines)[number]>;
 /** Lines that follow an `account` line. */
 export type AccountPart = LineOf<
   | 'entry'
@@ -228,39 +233,46 @@ export type AccountPart = LineOf<
   | 'personal'
   | 'draft'
   | 'scheduled'
-  | 'reminder'
   | 'stickers'
   | 'sticker'
 >;
 /** Lines that follow the first line of a conversation or group. */
-export type ConversationPart = Exclude<Extract<ExportLine, { conversation_id: string }>, AccountPart>;
+export type ConversationPart = Exclude<Extract<CoreLine, { conversation_id: string }>, AccountPart>;
 export type Counts = z.infer<typeof counts>;
 export type Trailer = LineOf<'trailer'>;
 
-const blockTypes: ReadonlySet<string> = new Set(blockLines.map((line) => line.shape.type.value));
-const groupTypes: ReadonlySet<string> = new Set(groupLines.map((line) => line.shape.type.value));
-const changeTypes: ReadonlySet<string> = new Set([
-  'changed_message',
-  'held_message',
-  'version',
-  'reaction',
-  'recipients',
-  'acknowledgement',
-]);
+function typesOf(
+  schemas: readonly { readonly shape: { readonly type: { readonly value: string } } }[],
+): ReadonlySet<string> {
+  return new Set(schemas.map(({ shape }) => shape.type.value));
+}
 
-export function isChangeLine(line: { readonly type: string }): line is ChangeLine {
+const coreTypes = typesOf([accountLine, ...otherCoreLines]);
+const blockTypes = typesOf(blockLines);
+const groupTypes = typesOf(groupLines);
+const changeTypes = typesOf(changeLines);
+
+export function isCoreLine(line: Line): line is CoreLine {
+  return coreTypes.has(line.type);
+}
+
+export function hasType<Type extends CoreLine['type']>(line: Line, type: Type): line is LineOf<Type> {
+  return line.type === type;
+}
+
+export function isChangeLine(line: Line): line is ChangeLine {
   return changeTypes.has(line.type);
 }
 
-export function isGroupLine(line: ExportLine): line is GroupLine {
+export function isGroupLine(line: CoreLine): line is GroupLine {
   return groupTypes.has(line.type);
 }
 
 /** The oldest version of the format that has this line. */
-export function versionOf(line: ExportLine): FormatVersion {
+export function versionOfCoreLine(line: CoreLine): FormatVersion {
   if (line.type === 'account' && botNeedsVersion7(line.bot)) return 7;
   if ((line.type === 'drill' || line.type === 'drill_schedule') && line.email) return 7;
-  if (line.type === 'emoji' || line.type === 'reminder' || isDrillLine(line)) return 6;
+  if (line.type === 'emoji' || isDrillLine(line)) return 6;
   if (line.type === 'account' && (line.quiet?.urgent ?? botNeedsVersion6(line.bot))) return 6;
   if (line.type === 'account' && line.layout) return 6;
   if (line.type === 'account' && line.keywords) return 6;
@@ -304,7 +316,7 @@ export function versionOf(line: ExportLine): FormatVersion {
   return isGroupLine(line) || (line.type === 'entry' && line.notifications) ? 2 : 1;
 }
 
-function hasExtras(line: ExportLine): boolean {
+function hasExtras(line: CoreLine): boolean {
   return Object.keys(messageExtras).some((field) => field in line);
 }
 

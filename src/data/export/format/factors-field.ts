@@ -1,10 +1,10 @@
 import { z } from 'zod';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { cleanLabel } from '../../../chat/people/profile-text.js';
 import { hasFactor, noFactors } from '../../../chat/tables/factor-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import { count, time } from './line-fields.js';
 
 const bytes = z.string().regex(/^[A-Za-z0-9_-]{1,1400}$/);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { isTimeZone } from '../../../features/notifications/quiet-hours/local-time.js';
 import { quietTables } from '../../../features/notifications/quiet-hours/quiet-tables.js';
 import {
@@ -10,7 +11,6 @@ import {
 } from '../../../model/limits.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import { conversationId, count, id, time } from './line-fields.js';
 
 const minutes = count.max(1_439);

@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { scheduledKeys, scheduledTables } from '../../../features/scheduled-messages/tables.js';
 import { isScheduledId } from '../../../features/scheduled-messages/scheduled-id.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { conversationId, count, id, seq, text, time } from './line-fields.js';
 

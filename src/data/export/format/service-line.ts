@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import type { ServiceSettings } from '../../../chat/context/types.js';
 import { cleanLabel } from '../../../chat/people/profile-text.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -7,7 +8,6 @@ import { decodeSettings } from '../../../chat/service/service-settings.js';
 import { Staff } from '../../../chat/service/staff.js';
 import { maxSelectedGroups, maxServiceName } from '../../../model/limits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { conversationId, count, groupId, id, time, username } from './line-fields.js';
 import { readServiceReports, serviceReportRows, serviceReports } from './service-reports-field.js';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { reason } from './block-line.js';
 import { conversationId, id, seq, time } from './line-fields.js';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import type { Suspension } from '../../../chat/context/types.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import { text, time } from './line-fields.js';
 
 export const suspensionField = z.strictObject({

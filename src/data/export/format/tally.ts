@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { isTeamReservation } from '../../../chat/people/team-reservation.js';
-import type { Counts, ExportLine, Trailer } from './export-line.js';
+import type { CoreLine, Counts, Line, Trailer } from './export-line.js';
+import { isCoreLine } from './export-line.js';
 
-const messages: ReadonlySet<ExportLine['type']> = new Set(['message', 'group_message', 'group_event']);
+const messages: ReadonlySet<CoreLine['type']> = new Set(['message', 'group_message', 'group_event']);
 
 /** Computes the last line of an export, which describes the lines before it. */
 export class Tally {
@@ -18,9 +19,10 @@ export class Tally {
   };
 
   /** `bytes`: the line as in the file, including its line end. */
-  add(line: ExportLine, bytes: string | Uint8Array): void {
+  add(line: Line, bytes: string | Uint8Array): void {
     this.hash.update(bytes);
     this.lines += 1;
+    if (!isCoreLine(line)) return;
     if (line.type === 'account') this.counts.accounts += isTeamReservation(line) ? 0 : 1;
     else if (line.type === 'entry' || line.type === 'group_entry') this.counts.entries += 1;
     else if (line.type === 'hidden') this.counts.hidden += line.seqs.length;

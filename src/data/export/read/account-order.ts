@@ -1,14 +1,14 @@
 import { isGroupId } from '../../../chat/context/ids.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { AccountPart, LineOf } from '../format/export-line.js';
+import type { AccountPart, Line, LineOf } from '../format/export-line.js';
+import type { AccountLines } from '../format/export-part.js';
 import { ascends } from '../format/line-fields.js';
 import { PersonalOrder } from '../format/personal-line.js';
-import { followsReminder } from '../format/reminder-line.js';
-import type { ReminderLine } from '../format/reminder-line.js';
 import { followsScheduled } from '../format/scheduled-line.js';
 import type { ScheduledLine } from '../format/scheduled-line.js';
 import { stickerProblem } from '../format/sticker-line.js';
 import type { StickerLine } from '../format/sticker-line.js';
+import { PartLines } from './part-lines.js';
 
 /**
  * Checks the order of one account's lines: entries of direct conversations, then messages deleted there for
@@ -28,7 +28,7 @@ export class AccountOrder {
   private readonly personal = new PersonalOrder();
   private scheduled: ScheduledLine | undefined;
   private sticker: StickerLine | undefined;
-  private reminder: ReminderLine | undefined;
+  private readonly parts = new Map<AccountLines, PartLines<AccountLines>>();
 
   constructor({ id, username }: LineOf<'account'>) {
     this.id = id;
@@ -37,11 +37,6 @@ export class AccountOrder {
 
   /** Undefined if the line may come here. Otherwise a problem that completes "line 12 …". */
   accept(line: AccountPart): string | undefined {
-    if (line.type === 'reminder') {
-      const follows = followsReminder(this.reminder, line);
-      this.reminder = line;
-      return follows ? this.end() : 'is a reminder out of order';
-    }
     if (line.type === 'stickers' || line.type === 'sticker') {
       const problem = this.end() ?? stickerProblem(this.sticker, line);
       this.sticker = line;
@@ -80,6 +75,13 @@ export class AccountOrder {
       this.lastHidden = [line.conversation_id, 0];
     }
     return undefined;
+  }
+
+  /** Like `accept`, for a line of a declared part. */
+  acceptPart(part: AccountLines, line: Line): string | undefined {
+    const lines = this.parts.get(part) ?? new PartLines(part);
+    this.parts.set(part, lines);
+    return this.end() ?? lines.accept(line);
   }
 
   /** Returns a problem if the account's lines can't end here. */

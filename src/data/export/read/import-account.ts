@@ -14,7 +14,6 @@ import { folderRows } from '../format/folders-field.js';
 import { keywordsRow } from '../format/keywords-field.js';
 import { personalRows } from '../format/personal-line.js';
 import { quietRow } from '../format/quiet-field.js';
-import { reminderRows } from '../format/reminder-line.js';
 import { scheduledRows } from '../format/scheduled-line.js';
 import { stickerRow } from '../format/sticker-line.js';
 import { suspensionRow } from '../format/suspension-field.js';
@@ -87,7 +86,6 @@ export function accountPartRows(line: AccountPart): readonly NewEntry[] {
   if (line.type === 'thread_positions') return positionRows(line);
   if (line.type === 'stickers' || line.type === 'sticker') return [stickerRow(line)];
   if (line.type === 'scheduled') return scheduledRows(line);
-  if (line.type === 'reminder') return reminderRows(line);
   if (line.type === 'personal' || line.type === 'draft') return personalRows(line);
   const { conversation_id: conversationId } = line;
   if (line.type === 'hidden') {

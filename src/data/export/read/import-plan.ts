@@ -3,9 +3,11 @@ import { Commits } from '../../store-io/commits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { drillRow } from '../format/drill-line.js';
 import { emojiRows } from '../format/emoji-line.js';
-import type { ExportLine, LineOf } from '../format/export-line.js';
+import type { Line, LineOf } from '../format/export-line.js';
+import { hasType, isCoreLine } from '../format/export-line.js';
 import { importedPersonRow } from '../format/imported-person-line.js';
 import { serviceRows } from '../format/service-line.js';
+import { partOf } from '../parts/all-parts.js';
 import { accountPartRows, accountRows } from './import-account.js';
 import { ImportedConversation, unopenedRow } from './import-conversation.js';
 import { ImportedFiles } from './import-files.js';
@@ -42,22 +44,22 @@ export class ImportPlan {
   }
 
   /** Whether all waiting operations must finish before this line is added. */
-  needsAllBefore(line: ExportLine): boolean {
+  needsAllBefore(line: Line): boolean {
     // `deleted` needs the messages whose texts it deletes, and `ended` the accounts.
     return line.type === 'deleted' || line.type === 'ended';
   }
 
-  add(line: ExportLine, number: number): void {
+  add(line: Line, number: number): void {
     // Compute the rows even if the line is already stored, because later lines depend on it.
-    const content = line.type === 'content' ? this.files.add(line) : undefined;
+    const content = hasType(line, 'content') ? this.files.add(line) : undefined;
     const rows = content ? [content.row] : this.rowsOf(line);
     if (number <= this.done) return;
     this.line = number;
     for (const row of rows) this.commits.add(row);
     if (content) this.changes.push({ type: 'storePiece', ...content.piece });
-    if (line.type === 'ended') {
+    if (hasType(line, 'ended')) {
       for (const accountId of line.account_ids) this.changes.push({ type: 'endAccount', accountId });
-    } else if (line.type === 'deleted') {
+    } else if (hasType(line, 'deleted')) {
       const { conversation_id: conversationId, seqs } = line;
       this.changes.push({ type: 'deleteTexts', conversationId, seqs });
     }
@@ -77,7 +79,8 @@ export class ImportPlan {
     return [{ key: tables.ownFile.key(ownerId, id), value: tables.ownFile.encode({ size }) }];
   }
 
-  private rowsOf(line: ExportLine): readonly NewEntry[] {
+  private rowsOf(line: Line): readonly NewEntry[] {
+    if (!isCoreLine(line)) return partOf(line).toRows(line);
     switch (line.type) {
       case 'account':
         this.accounts.add(line.id);
@@ -92,7 +95,6 @@ export class ImportPlan {
       case 'personal':
       case 'draft':
       case 'scheduled':
-      case 'reminder':
       case 'stickers':
       case 'sticker':
         return accountPartRows(line);

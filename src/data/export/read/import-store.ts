@@ -11,6 +11,7 @@ import { inOrder } from '../../store-io/in-order.js';
 import { withRetries } from '../../store-io/retry.js';
 import type { Wait } from '../../store-io/retry.js';
 import { TransferError } from '../../store-io/transfer-error.js';
+import { hasType } from '../format/export-line.js';
 import { deletionTask } from './import-account.js';
 import { ImportPlan } from './import-plan.js';
 import type { Operation } from './import-plan.js';
@@ -78,7 +79,7 @@ async function writeLines(
     if (plan.needsAllBefore(line)) await flush();
     plan.add(line, number);
     if (plan.full) await flush();
-    if (line.type === 'trailer') end = line.sha256;
+    if (hasType(line, 'trailer')) end = line.sha256;
   }
   await flush();
   if (end !== checked.trailer.sha256) {

@@ -1,7 +1,8 @@
 import { followsDrillLine, isDrillLine } from '../format/drill-line.js';
 import type { DrillLine } from '../format/drill-line.js';
-import { versionOf } from '../format/export-line.js';
-import type { ExportLine, FormatVersion, LineOf } from '../format/export-line.js';
+import type { FormatVersion, Line, LineOf } from '../format/export-line.js';
+import { hasType, isCoreLine } from '../format/export-line.js';
+import { partOf, versionOf } from '../parts/all-parts.js';
 import { AccountOrder } from './account-order.js';
 import { ConversationOrder } from './conversation-order.js';
 import { GroupOrder } from './group-order.js';
@@ -27,8 +28,8 @@ export class LineOrder {
   private readonly handles = new Set<string>();
 
   /** Undefined if the line may come here. Otherwise a problem that completes "line 12 …". */
-  accept(line: ExportLine): string | undefined {
-    if (line.type === 'header') {
+  accept(line: Line): string | undefined {
+    if (hasType(line, 'header')) {
       if (this.version) return 'is a second header';
       this.version = line.version;
       return undefined;
@@ -36,6 +37,18 @@ export class LineOrder {
     if (!this.version) return 'is no header';
     if (versionOf(line) > this.version) return 'is not a line of this format';
     if (this.serviceDone && line.type !== 'trailer') return 'follows the line about the service';
+    if (!isCoreLine(line)) {
+      const part = partOf(line);
+      const own = !this.accountsDone && 'account_id' in line && this.account?.id === line.account_id;
+      if (this.drill) return 'follows the drills';
+      if (this.person !== '') return 'follows the people of other chats';
+      if (this.emoji !== '') return 'follows the emoji';
+      if (this.file) return 'follows the files';
+      return own && part.kind === 'accountLines'
+        ? this.account?.acceptPart(part, line)
+        : 'is of another account';
+    }
+    if (line.type === 'header') return 'is a second header';
     if (line.type === 'service') {
       this.serviceDone = true;
       return this.endConversation() ?? this.endFile();
@@ -71,7 +84,6 @@ export class LineOrder {
       line.type === 'personal' ||
       line.type === 'draft' ||
       line.type === 'scheduled' ||
-      line.type === 'reminder' ||
       line.type === 'stickers' ||
       line.type === 'sticker'
     ) {

@@ -1,12 +1,13 @@
 import { readLines, truncated } from '../../store-io/line-reader.js';
 import { TransferError, damaged } from '../../store-io/transfer-error.js';
-import { exportLine, formatName, formatVersion, lineBytes } from '../format/export-line.js';
-import type { ExportLine, FormatVersion, Trailer } from '../format/export-line.js';
+import { formatName, formatVersion, hasType, lineBytes } from '../format/export-line.js';
+import type { FormatVersion, Line, Trailer } from '../format/export-line.js';
 import { Tally } from '../format/tally.js';
+import { exportLine } from '../parts/all-parts.js';
 import { LineOrder } from './line-order.js';
 
 /** A line and its number, counted from 1. */
-export type NumberedLine = { readonly line: ExportLine; readonly number: number };
+export type NumberedLine = { readonly line: Line; readonly number: number };
 
 /** The version and the last line of a complete file. */
 export type CheckedExport = { readonly version: FormatVersion; readonly trailer: Trailer };
@@ -28,7 +29,7 @@ export async function* readExport(chunks: AsyncIterable<Uint8Array>): AsyncGener
     const line = parse(bytes, number);
     const wrong = order.accept(line);
     if (wrong !== undefined) throw damaged(number, wrong);
-    if (line.type === 'trailer') {
+    if (hasType(line, 'trailer')) {
       checkTrailer(line, tally.trailer());
       ended = true;
     } else {
@@ -42,16 +43,16 @@ export async function* readExport(chunks: AsyncIterable<Uint8Array>): AsyncGener
 /** Reads an export to its end. Throws TransferError if it is damaged or incomplete. */
 export async function checkExport(chunks: AsyncIterable<Uint8Array>): Promise<CheckedExport> {
   let version: FormatVersion = 1;
-  let last: ExportLine | undefined;
+  let last: Line | undefined;
   for await (const { line } of readExport(chunks)) {
-    if (line.type === 'header') ({ version } = line);
+    if (hasType(line, 'header')) ({ version } = line);
     last = line;
   }
-  if (last?.type !== 'trailer') throw truncated();
+  if (!last || !hasType(last, 'trailer')) throw truncated();
   return { version, trailer: last };
 }
 
-function parse(bytes: Uint8Array, number: number): ExportLine {
+function parse(bytes: Uint8Array, number: number): Line {
   let value: unknown;
   try {
     value = JSON.parse(utf8.decode(bytes));

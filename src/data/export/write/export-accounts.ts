@@ -1,29 +1,31 @@
 import { isGroupId } from '../../../chat/context/ids.js';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import type { Sectioned } from '../../../chat/membership/sections.js';
 import { readTeams } from '../../../chat/people/team-lookup.js';
 import { preferencesOf } from '../../../chat/tables/preference-tables.js';
 import type { AccountRecord, EntryRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { readSuspensions } from '../../../chat/service/suspension.js';
+import { read } from '../../../chat/store-access/read-rows.js';
 import { mailTables } from '../../../features/notifications/email/mail-tables.js';
 import { quietTables } from '../../../features/notifications/quiet-hours/quiet-tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
-import { corrupt, isoTime } from '../../store-io/moment-reader.js';
+import { corrupt } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { readBots } from '../format/bot-field.js';
 import { exportBreakGlass } from '../format/break-glass-field.js';
-import type { ExportLine, FormatVersion, LineOf } from '../format/export-line.js';
+import type { CoreLine, FormatVersion, Line, LineOf } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
 import { exportFolders } from '../format/folders-field.js';
 import { exportKeywords } from '../format/keywords-field.js';
 import { exportPersonal } from '../format/personal-line.js';
 import { exportQuiet } from '../format/quiet-field.js';
-import { exportReminders } from '../format/reminder-line.js';
 import { exportScheduled } from '../format/scheduled-line.js';
 import { exportStickers } from '../format/sticker-line.js';
 import { exportSuspension } from '../format/suspension-field.js';
 import { exportTeam } from '../format/team-field.js';
+import { AccountParts } from './account-parts.js';
 import { exportPositions } from './export-threads.js';
 
 /** Number of accounts per read. Each needs ten requests. */
@@ -32,10 +34,8 @@ const together = 45;
 const hiddenTogether = 1_000;
 
 /** Exports all accounts with their user partitions, in the order of their folded names. */
-export async function* exportAccounts(
-  reader: MomentReader,
-  version: FormatVersion,
-): AsyncGenerator<ExportLine> {
+export async function* exportAccounts(reader: MomentReader, version: FormatVersion): AsyncGenerator<Line> {
+  const parts = await AccountParts.open(reader, version);
   const limit = reader.pageSize;
   const breakGlass = version >= 6 ? await exportBreakGlass(reader) : undefined;
   const botOf = await readBots(reader, version >= 6);
@@ -62,6 +62,10 @@ export async function* exportAccounts(
         : [];
     const suspensions = await readSuspensions(reader, version >= 6 ? accounts.map(({ id }) => id) : []);
     const keywords = version >= 6 ? await exportKeywords(reader, accounts) : [];
+    const found = await read(
+      reader,
+      accounts.map((account) => parts.ranges(account)),
+    );
     for (const [i, account] of accounts.entries()) {
       const { id } = account;
       const [task, profile, blocking, mail, quiet, factors, links, ...lists] = results.slice(10 * i);
@@ -99,7 +103,7 @@ export async function* exportAccounts(
       if (version >= 3) yield* exportPersonal(reader, id);
       if (version >= 5) yield* exportScheduled(reader, id);
       if (version >= 6) yield* exportStickers(reader, id);
-      if (version >= 6) yield* exportReminders(reader, id);
+      yield* (await parts.convert(account, found[i] ?? [])).lines;
     }
   }
 }
@@ -211,7 +215,7 @@ async function* exportHiddenIn(
   reader: MomentReader,
   accountId: string,
   id: string,
-): AsyncGenerator<ExportLine> {
+): AsyncGenerator<CoreLine> {
   const start = tables.hidden.key(accountId, id, 0);
   const marks = reader.entries({ start, end: tables.hidden.key(accountId, id, Number.MAX_SAFE_INTEGER) });
   yield* hiddenLines(accountId, marks, true);

@@ -1,3 +1,4 @@
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { decodeMessage } from '../../../chat/message-log/message-log.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -6,7 +7,6 @@ import { latestFirst } from '../../../chat/tables/key-ranges.js';
 import { ownersStep } from '../../../chat/tables/urgent-tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { describeContent } from '../format/content-field.js';
 import type { ChangeLine } from '../format/export-line.js';

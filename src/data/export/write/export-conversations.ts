@@ -1,14 +1,15 @@
 import { isGroupId } from '../../../chat/context/ids.js';
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { decodeDirect } from '../../../chat/membership/direct-records.js';
 import { partitions } from '../../../chat/tables/partitions.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
-import { corrupt, isoTime } from '../../store-io/moment-reader.js';
+import { corrupt } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { blocksIn } from '../format/block-line.js';
-import type { ExportLine, FormatVersion } from '../format/export-line.js';
+import type { CoreLine, FormatVersion } from '../format/export-line.js';
 import { exportChanges, exportHeld, extrasOf } from './export-changes.js';
 import { exportGroup } from './export-group.js';
 import { deletionLines, messagesIn } from './export-log.js';
@@ -22,7 +23,7 @@ export async function* exportConversations(
   version: FormatVersion,
   ending: ReadonlySet<string>,
   holds: LegalHoldList,
-): AsyncGenerator<ExportLine> {
+): AsyncGenerator<CoreLine> {
   const { end, start: first } = partitions.conversation.all();
   for (let start = first; ;) {
     const { entries, revision } = await reader.page({ start, end });
@@ -57,7 +58,7 @@ async function* exportConversation(
   reader: MomentReader,
   id: string,
   holds: LegalHoldList,
-): AsyncGenerator<ExportLine> {
+): AsyncGenerator<CoreLine> {
   const { results } = await reader.read([{ key: tables.info.key(id) }, { key: tables.head.key(id) }]);
   const [info, stored] = [results[0]?.[0], results[1]?.[0]];
   const only = !info && stored && tables.head.decode(stored.value);

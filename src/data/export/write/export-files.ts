@@ -1,3 +1,4 @@
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { toAttached } from '../../../chat/tables/attached-file.js';
 import { partitions } from '../../../chat/tables/partitions.js';
 import { tables } from '../../../chat/tables/tables.js';
@@ -5,7 +6,6 @@ import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import { contentOf } from '../../../storage/blobs/read-content.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { requireLost } from '../../store-io/require-lost.js';
 import type { LineOf } from '../format/export-line.js';

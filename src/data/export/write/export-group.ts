@@ -1,12 +1,12 @@
+import { isoTime } from '../../../chat/context/iso-time.js';
 import type { StoredMessage } from '../../../chat/message-log/message-log.js';
 import type { MemberRecord } from '../../../chat/tables/group-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
-import type { ExportLine, LineOf } from '../format/export-line.js';
+import type { CoreLine, LineOf } from '../format/export-line.js';
 import { describePolicy } from '../format/policy-field.js';
 import { exportTeamMentions } from '../format/team-field.js';
 import { exportChanges, exportHeld, extrasOf } from './export-changes.js';
@@ -19,7 +19,7 @@ export async function* exportGroup(
   id: string,
   ending: boolean,
   holds: LegalHoldList,
-): AsyncGenerator<ExportLine> {
+): AsyncGenerator<CoreLine> {
   const { results } = await reader.read([
     { key: tables.group.key(id) },
     { key: tables.groupHead.key(id) },

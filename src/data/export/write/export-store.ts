@@ -1,3 +1,4 @@
+import { isoTime } from '../../../chat/context/iso-time.js';
 import type { Time } from '../../../chat/context/types.js';
 import { PackFiles } from '../../../chat/packs/pack-files.js';
 import { packTables } from '../../../chat/packs/pack-tables.js';
@@ -11,14 +12,14 @@ import { noBlobs } from '../../../storage/blobs/no-blobs.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Moment } from '../../../storage/kv/moment.js';
 import { orHistoryLost } from '../../store-io/history-lost.js';
-import { MomentReader, isoTime } from '../../store-io/moment-reader.js';
+import { MomentReader } from '../../store-io/moment-reader.js';
 import { orPackMissing } from '../../store-io/pack-content.js';
 import type { Wait } from '../../store-io/retry.js';
 import { TransferError } from '../../store-io/transfer-error.js';
 import { exportDrills } from '../format/drill-line.js';
 import { exportEmoji } from '../format/emoji-line.js';
 import { formatName } from '../format/export-line.js';
-import type { ExportLine } from '../format/export-line.js';
+import type { Line } from '../format/export-line.js';
 import { importedPersonLines } from '../format/imported-person-line.js';
 import { readServiceLine } from '../format/service-line.js';
 import { exportAccounts } from './export-accounts.js';
@@ -45,7 +46,7 @@ export type ExportOptions = {
 export async function* exportStore(
   moment: Pick<Moment, 'read'>,
   options: ExportOptions,
-): AsyncGenerator<ExportLine> {
+): AsyncGenerator<Line> {
   const packs = new PackFiles(options.contents ?? noBlobs);
   const reader = new MomentReader(moment, options.wait, options.pageSize ?? pageSize, packs);
   if (await importUnfinished(moment)) {

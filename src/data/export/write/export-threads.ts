@@ -1,10 +1,10 @@
+import { isoTime } from '../../../chat/context/iso-time.js';
 import { readAllPositions } from '../../../chat/message-log/thread-positions.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { threadTables } from '../../../chat/tables/thread-tables.js';
 import { threadKeys } from '../../../chat/tables/thread-keys.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
-import { isoTime } from '../../store-io/moment-reader.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { LineOf } from '../format/export-line.js';
 import { threadsTogether } from '../format/thread-line.js';

@@ -17,6 +17,7 @@ import { exportDrills, hasEmailDrill } from '../format/drill-line.js';
 import type { FormatVersion } from '../format/export-line.js';
 import { factorsOf } from '../format/factors-field.js';
 import { readServiceLine } from '../format/service-line.js';
+import { UserRowVersion, versionOutsideUsers } from './part-version.js';
 
 // An export uses the oldest version of the format that can represent the data, so that older programs can
 // read it. If you add something to the format, extend `versionOfEntry`, which returns the version that a
@@ -38,16 +39,20 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   let version: FormatVersion = hasMail || hasLinks || (await readServiceLine(reader)) ? 3 : 1;
   if ((await reader.page(importTables.importedPerson.range(), 1)).entries.length > 0) version = 4;
   const seen = new Set<string>();
+  const ofParts = new UserRowVersion();
+  version = later(version, await versionOutsideUsers(reader));
   for (const range of [tables.account.range(), partitions.user.all()]) {
     for await (const { entries } of reader.pages(range)) {
       for (const entry of entries) version = later(version, versionOfEntry(entry));
+      for (const entry of entries) ofParts.add(entry);
       if (version < 6) version = later(version, await versionOfChanges(reader, entries, seen));
       // No entry of these ranges needs more.
       if (version === 6) return version;
       version = later(version, await versionOfGroups(reader, entries));
     }
   }
-  return version;
+  ofParts.endAccount();
+  return later(version, ofParts.version);
 }
 
 function versionOfEntry({ key, value }: Entry): FormatVersion {
@@ -68,7 +73,7 @@ function versionOfEntry({ key, value }: Entry): FormatVersion {
   if (kind === 'pf') return preferencesOf({ value }).layout ? 6 : 1;
   if (kind === 'y') return factorsOf({ key, value, revision: 0 }) ? 3 : 1;
   if (kind === 'tp' || kind === 'tm') return 4;
-  if (kind === 'jn' || kind === 'rm' || kind === 'kw') return 6;
+  if (kind === 'jn' || kind === 'kw') return 6;
   if (kind === 'lf') return 6;
   if (kind === 'o') return isExtendedId(String(id)) ? 6 : 5;
   if (kind === 'g') {

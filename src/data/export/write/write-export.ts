@@ -1,4 +1,4 @@
-import type { ExportLine, Trailer } from '../format/export-line.js';
+import type { Line, Trailer } from '../format/export-line.js';
 import { Tally } from '../format/tally.js';
 
 /** Number of characters per chunk. */
@@ -6,7 +6,7 @@ const chunk = 65_536;
 
 /** Yields an export as text, including its last line. Keeps one chunk in memory. */
 export async function writeExport(
-  lines: AsyncIterable<ExportLine>,
+  lines: AsyncIterable<Line>,
   write: (text: string) => Promise<void>,
 ): Promise<Trailer> {
   const tally = new Tally();

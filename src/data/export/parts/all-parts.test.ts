@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { exportLine } from './export-line.js';
+import { exportLine } from './all-parts.js';
 
 const account = {
   type: 'account',

@@ -1,0 +1,79 @@
+import { foldUsername } from '../../../chat/people/username.js';
+import type { AnyRow, AnyTable, RowRange } from '../../../chat/tables/table.js';
+import type { AccountRecord } from '../../../chat/tables/tables.js';
+import type { KeyPart } from '../../../storage/kv/key-codec.js';
+import type { MomentReader } from '../../store-io/moment-reader.js';
+import { AccountRows } from '../format/account-rows.js';
+import type { FormatVersion, Line } from '../format/export-line.js';
+import type { AccountField, AccountLines } from '../format/export-part.js';
+import { accountFields, accountLineParts } from '../parts/all-parts.js';
+
+/** Rows of each table that are read for many accounts at once. Few, because a row can have 16 KiB of text. */
+const firstRows = 10;
+
+type AnyRange = RowRange<KeyPart[], unknown>;
+
+/** Converts accounts' rows into the declared fields and lines. */
+export class AccountParts {
+  private constructor(
+    private readonly reader: MomentReader,
+    private readonly fields: readonly AccountField[],
+    private readonly lineParts: readonly AccountLines[],
+    /** The values of the fields that have no tables, by account id. */
+    private readonly known: ReadonlyMap<AccountField, ReadonlyMap<string, unknown>>,
+  ) {}
+
+  /** Parts of later versions are not read: the store has nothing for them. */
+  static async open(reader: MomentReader, version: FormatVersion): Promise<AccountParts> {
+    const fields = accountFields.filter((field) => field.version <= version);
+    const lineParts = accountLineParts.filter((part) => part.version <= version);
+    const known = new Map<AccountField, ReadonlyMap<string, unknown>>();
+    for (const field of fields)
+      if ('readAll' in field) known.set(field, await field.readAll(reader, version));
+    return new AccountParts(reader, fields, lineParts, known);
+  }
+
+  /** What to read for `convert`. */
+  ranges({ id, username, state }: AccountRecord): readonly AnyRange[] {
+    const first = (some: readonly AnyTable[], owner: string): AnyRange[] =>
+      some.map((table) => table.startingWith(owner).first(firstRows));
+    const ofFields = this.fields.flatMap((field) => {
+      if ('readAll' in field) return [];
+      if (!field.ofReservedName) return first(field.tables, id);
+      return state === 'reserved' ? first(field.tables, foldUsername(username)) : [];
+    });
+    return [...ofFields, ...this.lineParts.flatMap((part) => first(part.tables, id))];
+  }
+
+  /** `firstPages`: the results for `ranges`. */
+  async convert(
+    account: AccountRecord,
+    firstPages: readonly (readonly AnyRow[])[],
+  ): Promise<{ readonly fields: object; readonly lines: readonly Line[] }> {
+    const rows = await this.allRows(account, firstPages);
+    const fields: Record<string, unknown> = {};
+    for (const field of this.fields) {
+      const value =
+        'readAll' in field
+          ? this.known.get(field)?.get(account.id)
+          : field.toField(new AccountRows(account.id, field.tables, rows));
+      if (value !== undefined) fields[field.name] = value;
+    }
+    return {
+      fields,
+      lines: this.lineParts.flatMap((part) => part.toLines(new AccountRows(account.id, part.tables, rows))),
+    };
+  }
+
+  private async allRows(
+    account: AccountRecord,
+    firstPages: readonly (readonly AnyRow[])[],
+  ): Promise<readonly AnyRow[]> {
+    const rows = firstPages.filter(({ length }) => length < firstRows).flat();
+    if (firstPages.every(({ length }) => length < firstRows)) return rows;
+    for (const [i, range] of this.ranges(account).entries())
+      if (firstPages[i]?.length === firstRows)
+        for await (const row of this.reader.rows(range)) rows.push(row);
+    return rows;
+  }
+}

@@ -1,5 +1,6 @@
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import { noBlobs } from '../storage/blobs/no-blobs.js';
+import type { FileKeeper } from './attachments/attachments.js';
 import type { AuthHooks } from './auth/create-auth.js';
 import { BlobReconciler } from './blob-replication/blob-reconciler.js';
 import type { BlobReconcilerOptions } from './blob-replication/blob-reconciler.js';
@@ -12,9 +13,12 @@ import { createCore } from './create-core.js';
 import type { CoreOptions } from './create-core.js';
 import type { DeliveryHooks } from './delivery/create-delivery.js';
 import { KeywordStore } from './keywords/keyword-store.js';
+import type { MemberRows } from './membership/group-entries.js';
+import type { ShortcodeCheck } from './messages/message-change-store.js';
 import { Packs } from './packs/packs.js';
 import type { PacksOptions } from './packs/packs.js';
 import { PreferenceStore } from './people/preference-store.js';
+import type { SignalEvent } from './presence/live-signals.js';
 import { RowMerger } from './row-merging/row-merger.js';
 import { readIncarnation } from './store-access/incarnation.js';
 import { RewindWatcher } from './store-access/rewind-watcher.js';
@@ -37,6 +41,10 @@ export type FeatureHooks = Pick<AuthHooks, 'onNewDevice' | 'onBotRequest'> &
     readonly directoryLogin: ReturnType<AuthHooks['directoryLogin']>;
     readonly taskRunner: TaskRunner;
     readonly withheldRows: WithheldRows;
+    readonly keepsFile: FileKeeper;
+    readonly memberRows: MemberRows;
+    readonly isShortcode: ShortcodeCheck;
+    readonly signalEvent: SignalEvent;
   };
 
 /** What features are built on. */
@@ -121,6 +129,10 @@ export class ChatHost {
         run: async (id, task) => hooks.one('taskRunner').run(id, task),
         stop: () => hooks.one('taskRunner').stop(),
       },
+      fileKeepers: () => hooks.all('keepsFile'),
+      memberRows: (accountId, groupId) => hooks.all('memberRows').flatMap((hook) => hook(accountId, groupId)),
+      isShortcode: async (name) => hooks.one('isShortcode')(name),
+      signalEvent: (signal) => hooks.one('signalEvent')(signal),
       incarnation,
       onConversation(id) {
         for (const hook of hooks.all('onConversation')) hook(id);

@@ -1,4 +1,5 @@
 import { Attachments } from './attachments/attachments.js';
+import type { FileKeeper } from './attachments/attachments.js';
 import { createAuth } from './auth/create-auth.js';
 import type { AuthHooks } from './auth/create-auth.js';
 import type { WithheldRows } from './blocking/block-store.js';
@@ -9,11 +10,13 @@ import { createDelivery } from './delivery/create-delivery.js';
 import type { DeliveryHooks } from './delivery/create-delivery.js';
 import { createGroups } from './groups/create-groups.js';
 import { createMembership } from './membership/create-membership.js';
+import type { MemberRows } from './membership/group-entries.js';
 import { MessageViews } from './message-views/message-views.js';
 import { createMessages } from './messages/create-messages.js';
+import type { ShortcodeCheck } from './messages/message-change-store.js';
 import { ScanLimiter } from './paging/scan-limiter.js';
 import { createPeople } from './people/create-people.js';
-import type { LiveShare } from './presence/live-signals.js';
+import type { LiveShare, SignalEvent } from './presence/live-signals.js';
 import { PresenceTracker } from './presence/presence-tracker.js';
 import { createService } from './service/create-service.js';
 import type { AnyTable } from './tables/table.js';
@@ -52,7 +55,14 @@ export type CoreOptions = {
 };
 
 type CoreHooks = AuthHooks &
-  DeliveryHooks & { readonly taskRunner: TaskRunner; readonly withheldRows: WithheldRows };
+  DeliveryHooks & {
+    readonly taskRunner: TaskRunner;
+    readonly withheldRows: WithheldRows;
+    readonly fileKeepers: () => readonly FileKeeper[];
+    readonly memberRows: MemberRows;
+    readonly isShortcode: ShortcodeCheck;
+    readonly signalEvent: SignalEvent;
+  };
 
 /** Builds the core in the order of scripts/layers/chat.js. Each folder takes what it needs from those before it. */
 export function createCore(context: ChatContext, options: CoreOptions, hooks: CoreHooks) {
@@ -64,7 +74,7 @@ export function createCore(context: ChatContext, options: CoreOptions, hooks: Co
     isMyTurn: options.isMyTurn ?? (() => true),
     allTables: options.allTables,
     scans: new ScanLimiter(),
-    attachments: new Attachments(context),
+    attachments: new Attachments(context, hooks.fileKeepers),
     tasks: new UnfinishedTasks(context, hooks.taskRunner, timing),
   };
   const withPeople = { ...base, ...createPeople(base), ...createService(context) };
@@ -78,12 +88,20 @@ export function createCore(context: ChatContext, options: CoreOptions, hooks: Co
   const withUnread = { ...withThreads, ...createUnread(withThreads) };
   const withConversations = { ...withUnread, ...createConversations(withUnread) };
   const { feed, delivery } = createDelivery(withConversations, hooks, options.heartbeat);
-  const live = new PresenceTracker(context, feed, accesses, privacies, blocking.blockCache, share);
+  const live = new PresenceTracker(
+    context,
+    feed,
+    accesses,
+    privacies,
+    blocking.blockCache,
+    share,
+    hooks.signalEvent,
+  );
   const withDelivery = { ...withConversations, feed, delivery, live };
   return {
     ...withDelivery,
-    ...createGroups(withDelivery),
-    ...createMessages(withDelivery),
+    ...createGroups(withDelivery, hooks.memberRows),
+    ...createMessages(withDelivery, hooks.isShortcode),
     urgent: new UrgentMessages(withDelivery),
   };
 }

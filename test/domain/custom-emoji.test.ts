@@ -1,11 +1,7 @@
-import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { emojiUse } from '../../src/chat/tables/emoji-tables.js';
-import { FileCollector } from '../../src/features/files/file-collector.js';
-import { FileQuota } from '../../src/features/files/file-quota.js';
-import { isPicture } from '../../src/features/files/shown-pictures.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
+import { emojiUse } from '../../src/features/files/tables.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { epoch, folderOf, mattermostExport, move, said, slackTeam, total } from '../testkit/data/imports.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -13,14 +9,7 @@ import { startWithKinds } from '../testkit/domain/file-kinds.js';
 import { operator } from '../testkit/domain/admin.js';
 import { bytesOf } from '../testkit/domain/files.js';
 import { MemoryContents } from '../testkit/domain/packs.js';
-import {
-  Subscriber,
-  login,
-  password,
-  plainHasher,
-  silentLogger,
-  startChat,
-} from '../testkit/domain/test-chat.js';
+import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
 import { setSchema } from '../testkit/store/set-schema.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
@@ -36,7 +25,7 @@ it('shares an emoji with everybody until it is removed, and then only lets react
   await chat.emoji.add(ann, emoji);
   await device.until(({ body }) => body.type === 'listChanged' && body.list === 'emoji');
   expect(await chat.files.get(ben, { fileId })).toMatchObject({ type: 'image/gif' });
-  expect(await isPicture(store, emojiUse, fileId)).toBe(true);
+  expect(await chat.emoji.keepsFile(emojiUse, fileId)).toBe(true);
   const { conversationId, seq } = await send(ann, 'ben', { text: 'hi' });
   const reaction = { conversationId, seq, emoji: ':our-logo:', remove: false };
   await chat.changes.react(ben, reaction);
@@ -50,7 +39,7 @@ it('shares an emoji with everybody until it is removed, and then only lets react
     reason: 'ADMINISTRATORS_ONLY',
   });
   expect(await chat.emoji.remove(operator, emoji.name)).toBe(true);
-  expect(await isPicture(store, emojiUse, fileId)).toBe(false);
+  expect(await chat.emoji.keepsFile(emojiUse, fileId)).toBe(false);
   await expect(chat.files.get(ben, { fileId })).rejects.toMatchObject({ reason: 'FILE_NOT_FOUND' });
   await expect(chat.changes.react(ann, reaction)).rejects.toMatchObject({ reason: 'EMOJI_INVALID' });
   await chat.changes.react(ben, { ...reaction, remove: true });
@@ -61,21 +50,10 @@ it('shares an emoji with everybody until it is removed, and then only lets react
 it('keeps a picture without its uploader, through collection, export and backup, until it is removed', async () => {
   const { store, folder } = await storeInFolder();
   const { chat, clock, files, ann, upload } = await startWithKinds({ store });
-  const now = () => clock.now;
-  const context = {
-    store,
-    now,
-    elapsed: now,
-    hasher: plainHasher,
-    random: randomBytes,
-    logger: silentLogger,
-    alone: false,
-  };
-  const collector = new FileCollector(context, files.contents, new FileQuota(store, Infinity));
   const collect = async () => {
-    await collector.collect();
+    await chat.collector.collect();
     clock.now += 7_200_000;
-    return collector.collect();
+    return chat.collector.collect();
   };
   const { id: fileId } = await upload(ann, 'a.png');
   await chat.emoji.add(ann, { name: 'logo', fileId });

@@ -7,8 +7,9 @@ import { FileQuota } from '../../src/features/files/file-quota.js';
 import { noPictures } from '../../src/features/files/pictures.js';
 import type { Pictures } from '../../src/features/files/pictures.js';
 import { tables } from '../../src/chat/tables/tables.js';
+import { quotaTables } from '../../src/features/files/tables.js';
 import { operator } from '../testkit/domain/admin.js';
-import { bytesOf, filesOnDisk, inChunks, uploadTo } from '../testkit/domain/files.js';
+import { bytesOf, filesOnDisk, inChunks, nothingKept, uploadTo } from '../testkit/domain/files.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { silentLogger, startChat } from '../testkit/domain/test-chat.js';
 
@@ -41,7 +42,7 @@ async function start(limits = { file: 1_000_000, person: 3_000_000 }, pictures: 
     ...{ ann, ben, send, stored, context, contents: files.contents },
     /** Finds what is unused, and deletes what is still so two hours later. */
     collect: async () => {
-      const collector = new FileCollector(context, files.contents, space);
+      const collector = new FileCollector(context, files.contents, space, nothingKept);
       expect(await collector.collect()).toBe(0);
       clock.now += 2 * hour;
       return collector.collect();
@@ -70,7 +71,7 @@ it('deletes what no message has any more and what was never sent, and gives the 
   expect(await chat.files.get(ann, { fileId: kept.id, message })).toMatchObject({ id: kept.id });
   // Nobody has to wait for the collector.
   expect(await upload()).toMatchObject({ complete: true });
-  expect(await store.count(tables.ownFile.range(ann.accountId))).toBe(2);
+  expect(await store.count(quotaTables.file.range(ann.accountId))).toBe(2);
   // Forwarding keeps it, also when the first message is gone.
   const forwarded = await chat.messages.send(ann, {
     ...{ target: { username: 'ben' }, text: '', clientMessageId: 'f', knownSeq: undefined },
@@ -123,7 +124,12 @@ it('deletes nothing that is being sent at the same moment', async () => {
     },
   };
   const space = new FileQuota(store, 1e9);
-  const collector = new FileCollector({ ...context, store: { ...store, ...racing } }, contents, space);
+  const collector = new FileCollector(
+    { ...context, store: { ...store, ...racing } },
+    contents,
+    space,
+    nothingKept,
+  );
   await collector.collect();
   clock.now += 2 * hour;
   expect([await collector.collect(), raced]).toEqual([0, true]);

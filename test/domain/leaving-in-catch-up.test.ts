@@ -47,7 +47,7 @@ it.each([
     await send('later');
     await chat.drafts.save(ben, { conversationId: notes, text: 'end', knownVersion: 0 });
     release();
-    if ((await next).body.type !== 'draft') await subscriber.until(({ body }) => body.type === 'draft');
+    if ((await next).body.type !== 'feature') await subscriber.until(({ body }) => body.type === 'feature');
     expect(subscriber.texts().filter(Boolean)).toEqual(returns ? ['later'] : []);
     expect(subscriber.events.filter(({ body }) => body.type === 'left')).toHaveLength(1);
     expect(subscriber.events.some(({ body }) => body.type === 'resync')).toBe(returns);

@@ -5,6 +5,7 @@ import type { LiveShare } from '../../src/chat/presence/live-signals.js';
 import type { PresenceTracker } from '../../src/chat/presence/presence-tracker.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
+import type { CallSignal } from '../../src/model/calls.js';
 import { decodeKey } from '../../src/storage/kv/key-codec.js';
 import type { Commit } from '../../src/storage/kv/store.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
@@ -62,6 +63,10 @@ async function startTwo() {
   };
 }
 
+function signalIn(body: EventBody): CallSignal | undefined {
+  return body.type === 'feature' && body.event.case === 'call' ? (body.event.value as CallSignal) : undefined;
+}
+
 /** What somebody is told from now on. */
 async function listen(chat: Chat, caller: Caller, live = true) {
   const told: EventBody[] = [];
@@ -79,7 +84,7 @@ async function listen(chat: Chat, caller: Caller, live = true) {
   return {
     told,
     typists: () => told.flatMap((body) => (body.type === 'typing' ? [body.typing.username] : [])),
-    signals: () => told.flatMap((body) => (body.type === 'call' ? [body.signal.content] : [])),
+    signals: () => told.flatMap((body) => signalIn(body)?.content ?? []),
     close: async () => {
       await stream.return();
       await following;
@@ -166,8 +171,9 @@ it('passes no signal of a call that waited while its receiver was removed', asyn
   const { conversationId: direct } = await say(one, ann, 'ben', 'hello');
   await one.calls.signal(ann, { conversationId: direct, toAccountId: '', content: 'open' });
   for await (const { body } of stream) {
-    if (body.type !== 'call') continue;
-    expect(body.signal.content).toBe('open');
+    const signal = signalIn(body);
+    if (!signal) continue;
+    expect(signal.content).toBe('open');
     break;
   }
   await witness.close();

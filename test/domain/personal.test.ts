@@ -1,10 +1,12 @@
+import { isDeepStrictEqual } from 'node:util';
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import { maxSaved } from '../../src/features/saved-messages/saved-store.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
+import { draftEvent } from '../../src/features/drafts/encode-draft.js';
+import { savedTables } from '../../src/features/saved-messages/tables.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { Subscriber, allPages, login, password, say, startChat } from '../testkit/domain/test-chat.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
@@ -138,9 +140,7 @@ it('keeps a draft for all devices, which none overwrites that has not seen it', 
   await others.caughtUp();
   const begun = await phone.save(ann, { conversationId, text: 'I think', knownVersion: 0 });
   expect(begun).toMatchObject({ saved: true, draft: { text: 'I think', version: 1 } });
-  expect((await device.until(({ body }) => body.type === 'draft')).body).toMatchObject({
-    draft: begun.draft,
-  });
+  expect((await device.until(({ body }) => body.type === 'feature')).body).toEqual(draftEvent(begun.draft));
   // The same again, as after a lost answer, changes nothing.
   expect(await phone.save(ann, { conversationId, text: 'I think', knownVersion: 0 })).toEqual(begun);
   const own = { conversationId, text: 'Something else', knownVersion: 0 };
@@ -155,7 +155,7 @@ it('keeps a draft for all devices, which none overwrites that has not seen it', 
   expect((await phone.save(ann, { ...cleared, knownVersion: begun.draft.version })).saved).toBe(false);
   const gone = await phone.save(ann, { ...cleared, knownVersion: taken.draft.version });
   expect(gone).toMatchObject({ saved: true, draft: { text: '', version: 4 } });
-  await device.until(({ body }) => body.type === 'draft' && body.draft.text === '');
+  await device.until(({ body }) => isDeepStrictEqual(body, draftEvent(gone.draft)));
   // A version never comes again.
   expect((await phone.save(ann, { ...own, knownVersion: taken.draft.version })).saved).toBe(false);
   const again = await phone.save(ann, own);
@@ -225,8 +225,11 @@ it('keeps at most 1,000 messages, and nothing of a deleted account', async () =>
   const ann = await join('ann');
   const { conversationId, seq } = await say(chat, ann, 'ann', 'a');
   const one = { conversationId, seq };
-  const value = tables.saving.encode({ count: maxSaved, lastOrder: maxSaved });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.saving.key(ann.accountId), value }] });
+  const value = savedTables.head.encode({ count: maxSaved, lastOrder: maxSaved });
+  await store.commit({
+    checks: [],
+    writes: [{ type: 'put', key: savedTables.head.key(ann.accountId), value }],
+  });
   await expect(chat.saved.save(ann, { ...one, remove: false })).rejects.toMatchObject({
     reason: 'SAVED_TOO_MANY',
   });

@@ -83,7 +83,7 @@ it('sends each message at its time, in order, also as the first of a conversatio
   clock.now += 60_000;
   await chat.scheduler.round();
   expect(await chat.scheduled.list(ann)).toEqual([]);
-  expect(await store.count(scheduledTables.reminder.range())).toBe(0);
+  expect(await store.count(scheduledTables.timer.range())).toBe(0);
 });
 
 it.each(['killedBefore', 'killedAfter', 'lost', 'applied', 'late'] as const)(
@@ -100,7 +100,7 @@ it.each(['killedBefore', 'killedAfter', 'lost', 'applied', 'late'] as const)(
       await chat.scheduler.round();
       expect(await texts(chat, ben)).toEqual(['text a']);
       expect(await chat.scheduled.list(ann)).toEqual([]);
-      expect(await store.count(scheduledTables.reminder.range())).toBe(0);
+      expect(await store.count(scheduledTables.timer.range())).toBe(0);
       if (!node.armed.met) break;
     }
     expect(at).toBeGreaterThanOrEqual(4);
@@ -240,7 +240,7 @@ it.each([
   async (delay, call) => {
     const { store, chat, clock, ann, ben, request } = await start();
     const soon = request('a', undefined, 1);
-    const key = scheduledTables.scheduled.key(ann.accountId, 'a');
+    const key = scheduledTables.message.key(ann.accountId, 'a');
     const slow = storeOver(store, {
       async commit(commit) {
         if (commit.writes.some((write) => write.type === 'put' && Buffer.compare(write.key, key) === 0)) {
@@ -328,7 +328,7 @@ it('sends nothing of a deleted account, and nothing to a new owner of a name', a
   expect(await chat.scheduled.list(ann)).toMatchObject([
     { username: '', refusal: { reason: 'SCHEDULED_PERSON_GONE' } },
   ]);
-  expect(await store.count(scheduledTables.reminder.range())).toBe(0);
+  expect(await store.count(scheduledTables.timer.range())).toBe(0);
 });
 
 it('refuses past times, bad ids and a message too many', async () => {

@@ -1,26 +1,17 @@
-import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
 import type { Caller, Message } from '../../src/chat/context/types.js';
-import { FileCollector } from '../../src/features/files/file-collector.js';
-import { FileQuota } from '../../src/features/files/file-quota.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { maxStickers } from '../../src/features/stickers/sticker-store.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
+import { stickerTables } from '../../src/features/stickers/tables.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { literalPictures, startWithKinds } from '../testkit/domain/file-kinds.js';
 import { bytesOf } from '../testkit/domain/files.js';
 import { MemoryContents, packedText, packing, sendMany } from '../testkit/domain/packs.js';
-import {
-  Subscriber,
-  login,
-  password,
-  plainHasher,
-  silentLogger,
-  startChat,
-} from '../testkit/domain/test-chat.js';
+import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
 import { FaultyStore } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
@@ -30,18 +21,7 @@ const notFound = { reason: 'FILE_NOT_FOUND' };
 
 async function start(options?: Parameters<typeof startWithKinds>[0]) {
   const world = await startWithKinds(options);
-  const { chat, store, clock, files, ann, upload, send } = world;
-  const now = () => clock.now;
-  const context = {
-    store,
-    now,
-    elapsed: now,
-    hasher: plainHasher,
-    random: randomBytes,
-    logger: silentLogger,
-    alone: false,
-  };
-  const collector = new FileCollector(context, files.contents, new FileQuota(store, Infinity));
+  const { chat, clock, ann, upload, send } = world;
   return {
     ...world,
     make: async (number: number) => (await upload(ann, '', { type: 'sticker', id: idOf(number) })).id,
@@ -51,9 +31,9 @@ async function start(options?: Parameters<typeof startWithKinds>[0]) {
     isDeleted: async ({ conversationId, seq }: Message) =>
       (await chat.changes.get(ann, { conversationId, seqs: [seq] }))[0]?.deleted,
     collect: async () => {
-      await collector.collect();
+      await chat.collector.collect();
       clock.now += 7_200_000;
-      return collector.collect();
+      return chat.collector.collect();
     },
   };
 }
@@ -104,7 +84,10 @@ it('holds the limit when two nodes add at once, but drops no sticker of 0.3', as
   await chat.stickers.add(ann, { fileId: await make(1) });
   for (let order = 2; order < maxStickers; order += 1) {
     const file = [idOf(order), `Sticker ${idOf(order)}.png`, 'image/png', 9, 0, 0, 0] as const;
-    const [key, value] = [tables.sticker.key(ann.accountId, file[0]), tables.sticker.encode({ file, order })];
+    const [key, value] = [
+      stickerTables.sticker.key(ann.accountId, file[0]),
+      stickerTables.sticker.encode({ file, order }),
+    ];
     await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   }
   const other = await startChat({ store, clock, files });
@@ -216,7 +199,7 @@ it('continues an interrupted takeover, and needs no commits for other notes', as
   const { clock, files, ann, note } = await start({ store: memory });
   const store = new FaultyStore(memory, (_, { checks }) => {
     const isTakeover = checks.some(
-      ({ key }) => Buffer.compare(key, tables.stickerHead.key(ann.accountId)) === 0,
+      ({ key }) => Buffer.compare(key, stickerTables.head.key(ann.accountId)) === 0,
     );
     return isTakeover && (commits += 1) === 2 ? 'unavailable' : 'done';
   });

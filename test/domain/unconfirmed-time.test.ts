@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { FileCollector } from '../../src/features/files/file-collector.js';
 import { FileQuota } from '../../src/features/files/file-quota.js';
 import { operator } from '../testkit/domain/admin.js';
-import { filesOnDisk, uploadTo } from '../testkit/domain/files.js';
+import { filesOnDisk, nothingKept, uploadTo } from '../testkit/domain/files.js';
 import { groupOf } from '../testkit/domain/group-requests.js';
 import { login, password, plainHasher, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 
@@ -86,7 +86,12 @@ it('keeps a file that waits for its message', async () => {
     hasher: plainHasher,
     random: (count: number) => randomBytes(count),
   };
-  const collector = new FileCollector(context, files.contents, new FileQuota(store, files.limits.person));
+  const collector = new FileCollector(
+    context,
+    files.contents,
+    new FileQuota(store, files.limits.person),
+    nothingKept,
+  );
   const collect = async () => {
     await collector.collect();
     clock.elapsed += 2 * hour;

@@ -23,7 +23,7 @@ import { backupText, restoreText } from '../testkit/data/backup.js';
 import { folderOf, move, said, slackTeam, total, ts } from '../testkit/data/imports.js';
 import { bodyOf, chunksOf, exportText, importText } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
-import { uploadTo } from '../testkit/domain/files.js';
+import { nothingKept, uploadTo } from '../testkit/domain/files.js';
 import { newGroup, packing, sendMany } from '../testkit/domain/packs.js';
 import { plainHasher, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
@@ -62,7 +62,7 @@ async function collect(data: Data, packs: Pick<BlobStore, 'read'> = data.content
     random: randomBytes,
     hasher: plainHasher,
   };
-  const collector = new FileCollector(context, data.contents, new FileQuota(store, Infinity));
+  const collector = new FileCollector(context, data.contents, new FileQuota(store, Infinity), nothingKept);
   await collector.collect();
   time += 7_200_000;
   return collector.collect();

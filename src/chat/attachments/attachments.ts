@@ -1,5 +1,4 @@
 import { maxFiles } from '../../model/file-name.js';
-import type { Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ownsFile } from '../context/reach.js';
 import type { Uploader } from '../context/reach.js';
@@ -12,28 +11,36 @@ import type { FileRecord } from '../tables/file-tables.js';
 import { tables } from '../tables/tables.js';
 import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 
-/** Stands for a person's picture and stickers where a file is said to be used. */
+/** Stands for a person's picture and other own files where a file is said to be used. */
 export function ownPicture(accountId: string): string {
   return `@${accountId}`;
 }
 
-/** Whether a file is one of a person's stickers. */
-export async function hasSticker(
-  store: Pick<Store, 'read'>,
-  accountId: string,
-  fileId: string,
-): Promise<boolean> {
-  return (await readRecord(store, tables.sticker.key(accountId, fileId), tables.sticker)) !== undefined;
+/** The reverse of `ownPicture`. Undefined for other uses. */
+export function accountOfUse(user: string): string | undefined {
+  return user.startsWith('@') ? user.slice(1) : undefined;
 }
+
+/** Whether a feature's row keeps a file outside of messages. `user`: as it was passed to `Attachments`. */
+export type FileKeeper = (user: string, fileId: string) => Promise<boolean>;
 
 /**
  * Connects files with conversations. This happens before the message is written, so that a file is never
  * deleted while a message has it.
  */
 export class Attachments {
-  constructor(private readonly context: Pick<ChatContext, 'store' | 'now'>) {}
+  constructor(
+    private readonly context: Pick<ChatContext, 'store' | 'now'>,
+    private readonly keepers: () => readonly FileKeeper[],
+  ) {}
 
-  /** For a person's own files and stickers. Throws FILES_TOO_MANY, FILE_NOT_FOUND or FILE_INCOMPLETE. */
+  /** Whether any feature keeps the file for this user. */
+  async isKept(user: string, fileId: string): Promise<boolean> {
+    for (const keeps of this.keepers()) if (await keeps(user, fileId)) return true;
+    return false;
+  }
+
+  /** For a person's own uploads, and files that are kept for the person. Throws FILES_TOO_MANY, FILE_NOT_FOUND or FILE_INCOMPLETE. */
   async attach(
     owner: Uploader,
     conversationId: string,
@@ -46,7 +53,7 @@ export class Attachments {
         this.use(
           id,
           conversationId,
-          async (file) => ownsFile(owner, file) || hasSticker(this.context.store, owner.accountId, id),
+          async (file) => ownsFile(owner, file) || this.isKept(ownPicture(owner.accountId), id),
         ),
       ),
     );
@@ -64,7 +71,7 @@ export class Attachments {
     });
   }
 
-  /** For somebody who can read these files, and forwards them or adds them as stickers. Throws FILE_NOT_FOUND. */
+  /** For somebody who can read these files, and forwards them or keeps them. Throws FILE_NOT_FOUND. */
   async share(conversationId: string, files: readonly FileInfo[]): Promise<readonly AttachedFile[]> {
     return Promise.all(files.map(async ({ id }) => this.use(id, conversationId, () => true)));
   }

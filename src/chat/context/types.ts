@@ -1,11 +1,9 @@
 import type { BotReach, BotScope } from '../../model/bots.js';
-import type { CallSignal } from '../../model/calls.js';
 import type { PollTally } from '../../model/content/content.js';
 import type { Thread, ThreadNews } from '../../model/threads.js';
 import type {
   Conversation,
   ConversationKind,
-  Draft,
   Mention,
   Message,
   Presence,
@@ -96,6 +94,14 @@ export type Kinds = readonly ConversationKind[];
  */
 export type PageRequest = { readonly pageSize: number; readonly pageToken: string };
 
+/** An event that a feature has built in the API's form (`featureEvent`). The core only passes it on. */
+export type FeatureEvent = {
+  readonly type: 'feature';
+  /** Decides which sessions the event concerns. */
+  readonly conversationId: string;
+  readonly event: { readonly case: string; readonly value: object };
+};
+
 /** An event without its resume token. */
 export type EventBody =
   /** `keywordHit`: somebody else has written one of the subscriber's keywords in a group. */
@@ -141,15 +147,13 @@ export type EventBody =
   | { readonly type: 'accountDeleted'; readonly conversationId: string; readonly accountId: string }
   /** The subscriber is no longer in this group. */
   | { readonly type: 'left'; readonly conversationId: string }
-  /** The current state of a draft. */
-  | { readonly type: 'draft'; readonly draft: Draft }
+  | FeatureEvent
   /** The client should read one of the subscriber's lists again. `list`: see `ChangeEvent`. */
   | { readonly type: 'listChanged'; readonly list: string }
   /** The client should read the conversation again; `conversationId` undefined: everything. */
   | { readonly type: 'resync'; readonly conversationId: string | undefined }
   /** A short-lived event, which is not repeated after a reconnect. */
   | { readonly type: 'typing'; readonly typing: Typing }
-  | { readonly type: 'call'; readonly signal: CallSignal }
   /** Short-lived too: people whom the subscriber watches have come or gone. `states`: one for each id. */
   | {
       readonly type: 'presence';

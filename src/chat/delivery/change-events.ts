@@ -25,8 +25,10 @@ export class ChangeEvents {
     const row = table.row({ ...change, revision });
     const to = event.recipient?.(...row.parts) ?? (event.everybody ? undefined : String(row.parts[0]));
     if (!event.live) return { to, change: { type: 'list', event, row } };
-    const live = event.live(row);
-    return live && { to, change: { type: 'personal', ...live, bytes: change.value.length } };
+    const body = event.live(row);
+    if (!body) return undefined;
+    const { conversationId } = body;
+    return { to, change: { type: 'personal', conversationId, body, bytes: change.value.length } };
   }
 
   /** The event for each of the subscriber's lists that has rows, with the revision of its last change. */

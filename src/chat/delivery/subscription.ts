@@ -1,5 +1,4 @@
 import { reaches } from '../context/reach.js';
-import type { CallSignal } from '../../model/calls.js';
 import { continueRequest, withLocalReads, withReadBarrier } from '../../storage/kv/read-barrier.js';
 import type { ScopeRunner } from '../../storage/kv/read-barrier.js';
 import type { SessionStore } from '../auth/sessions/session-store.js';
@@ -7,7 +6,7 @@ import type { IgnoredReactions } from '../blocking/ignored-reactions.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { isGroupId } from '../context/ids.js';
-import type { Caller, Event, EventBody, Time } from '../context/types.js';
+import type { Caller, Event, EventBody, FeatureEvent, Time } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
 import { noKeywords } from '../keywords/keyword-matcher.js';
 import { readKeywords } from '../keywords/keyword-store.js';
@@ -35,7 +34,7 @@ import type { Subscriber } from './subscriber.js';
  * again.
  */
 const queueLimit = 1_048_576;
-/** Maximum number of signals of calls that wait for a subscriber. The oldest are dropped. */
+/** Maximum number of signals that wait for a subscriber. The oldest are dropped. */
 const mostSignals = 16;
 
 export type SubscriptionDependencies = {
@@ -86,8 +85,8 @@ export class Subscription implements Subscriber, TakenStream<Event> {
   readonly liveAccount: string | undefined;
   readonly readersFor: string | undefined;
   private queue: FeedQueue | undefined;
-  /** Signals of calls come in bursts, and each lost one delays a call until it is repeated. */
-  private signals: CallSignal[] | undefined;
+  /** Signals come in bursts, and their receiver has to wait until a lost one is repeated. */
+  private signals: FeatureEvent[] | undefined;
   private behind = true;
   private ended: ChatError | undefined;
   private heartbeatDue = false;
@@ -170,12 +169,12 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     this.wake();
   }
 
-  /** Delivers a short-lived event only to an idle subscriber, except for signals of calls, which wait for the others. */
+  /** Delivers a short-lived event only to an idle subscriber, except for the signals of features, which wait for the others. */
   whisper(body: EventBody): void {
-    const about = body.type === 'call' ? body.signal : body.type === 'typing' ? body.typing : undefined;
+    const about = body.type === 'feature' ? body : body.type === 'typing' ? body.typing : undefined;
     if (about && !reaches(this.caller, about.conversationId)) return;
-    if (body.type === 'call') {
-      this.signals = [...(this.signals ?? []), body.signal].slice(-mostSignals);
+    if (body.type === 'feature') {
+      this.signals = [...(this.signals ?? []), body].slice(-mostSignals);
       this.wake();
       return;
     }
@@ -331,7 +330,7 @@ export class Subscription implements Subscriber, TakenStream<Event> {
     this.signals = rest.length > 0 ? rest : undefined;
     // The subscriber may have been removed from the group while the signal waited (G11).
     const isMember = signal && this.parts.feed.part(signal.conversationId, this) !== undefined;
-    if (isMember) yield { body: { type: 'call', signal }, resumeToken: '' };
+    if (isMember) yield { body: signal, resumeToken: '' };
   }
 
   private finish(): void {

@@ -3,6 +3,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import type { ConversationStore } from '../conversations/conversation-store.js';
 import type { GroupHandles } from '../conversations/group-handles.js';
 import type { Accesses } from '../membership/access.js';
+import type { MemberRows } from '../membership/group-entries.js';
 import type { GroupPeople } from '../membership/group-people.js';
 import type { ScanLimiter } from '../paging/scan-limiter.js';
 import type { Usernames } from '../people/usernames.js';
@@ -41,11 +42,11 @@ export type GroupsModule = {
   readonly groupDeletion: GroupDeletion;
 };
 
-export function createGroups(dependencies: GroupsDependencies): GroupsModule {
+export function createGroups(dependencies: GroupsDependencies, memberRows: MemberRows): GroupsModule {
   const { context, accesses, attachments, conversations, handles } = dependencies;
   const { people, scans, tasks, usernames, writers } = dependencies;
-  const members = new GroupMembers(context, writers, accesses, usernames, handles);
-  const deletion = new GroupDeletion(context, writers, handles);
+  const members = new GroupMembers(context, writers, accesses, usernames, handles, memberRows);
+  const deletion = new GroupDeletion(context, writers, handles, memberRows);
   const groups = new GroupStore({
     context,
     writers,

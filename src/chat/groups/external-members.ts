@@ -2,8 +2,6 @@ import { admit, dismiss, findHeir, heirOf, isLastPerson, promote } from '../comm
 import type { Heir } from '../commits/groups/group-roster.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
-import { ignoreUnavailable } from '../errors/ignore-unavailable.js';
-import { GroupEntries } from '../membership/group-entries.js';
 import { findProfile } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
 import type { MemberRecord } from '../tables/group-tables.js';
@@ -15,15 +13,11 @@ import type { GroupMembers } from './group-members.js';
 
 /** Adds and removes members because somebody outside of the service has decided it, such as a directory. */
 export class ExternalMembers {
-  private readonly entries: GroupEntries;
-
   constructor(
     private readonly context: Pick<ChatContext, 'store'>,
     private readonly writers: ConversationWriters,
-    private readonly members: Pick<GroupMembers, 'enter' | 'requireActive'>,
-  ) {
-    this.entries = new GroupEntries(context.store);
-  }
+    private readonly members: Pick<GroupMembers, 'enter' | 'requireActive' | 'noteLeft'>,
+  ) {}
 
   /**
    * Says what a person is in a group: 'no' also for former members, 'banned' also for those who may not come back.
@@ -71,7 +65,7 @@ export class ExternalMembers {
         return dismissed;
       },
     });
-    if (gone) await ignoreUnavailable(this.entries.markLeft(accountId, groupId, gone.turn));
+    if (gone) await this.members.noteLeft(gone, groupId);
   }
 
   private async row(accountId: string, groupId: string): Promise<MemberRecord | undefined> {

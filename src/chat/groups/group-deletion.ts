@@ -4,6 +4,7 @@ import type { GroupHandles } from '../conversations/group-handles.js';
 import { ChatError } from '../errors/chat-error.js';
 import { requireWritable } from '../membership/group-permissions.js';
 import { GroupEntries } from '../membership/group-entries.js';
+import type { MemberRows } from '../membership/group-entries.js';
 import type { Writer } from '../people/usernames.js';
 import { partitions } from '../tables/partitions.js';
 import { tables } from '../tables/tables.js';
@@ -25,6 +26,7 @@ export class GroupDeletion {
     private readonly context: ChatContext,
     private readonly writers: ConversationWriters,
     private readonly handles: GroupHandles,
+    private readonly memberRows: MemberRows,
   ) {
     this.entries = new GroupEntries(context.store);
   }
@@ -92,7 +94,7 @@ export class GroupDeletion {
       await Promise.all(
         entries.map(async ({ value }) => {
           const { accountId } = tables.member.decode(value);
-          await this.entries.markLeft(accountId, groupId, Number.MAX_SAFE_INTEGER);
+          await this.entries.markLeft(accountId, groupId, Number.MAX_SAFE_INTEGER, this.memberRows);
         }),
       );
       start = keyAfter(last.key);

@@ -8,7 +8,7 @@ import { ChatError } from '../errors/chat-error.js';
 import { ignoreUnavailable } from '../errors/ignore-unavailable.js';
 import type { Accesses } from '../membership/access.js';
 import { GroupEntries } from '../membership/group-entries.js';
-import type { Newcomer } from '../membership/group-entries.js';
+import type { MemberRows, Newcomer } from '../membership/group-entries.js';
 import { authorize, requireWritable } from '../membership/group-permissions.js';
 import { callerProfile, findAccount } from '../people/account-lookup.js';
 import { foldUsername, validateAnyName, validateUsername } from '../people/username.js';
@@ -33,6 +33,7 @@ export class GroupMembers {
     private readonly accesses: Accesses,
     private readonly usernames: Usernames,
     private readonly handles: GroupHandles,
+    private readonly memberRows: MemberRows,
   ) {
     this.entries = new GroupEntries(context.store);
   }
@@ -213,7 +214,7 @@ export class GroupMembers {
    * Marks the group as left in the member's own partition. This only saves later reads: the group's partition
    * decides, so a failure does no harm.
    */
-  private async noteLeft({ accountId, turn }: MemberRecord, groupId: string): Promise<void> {
-    await ignoreUnavailable(this.entries.markLeft(accountId, groupId, turn));
+  async noteLeft({ accountId, turn }: MemberRecord, groupId: string): Promise<void> {
+    await ignoreUnavailable(this.entries.markLeft(accountId, groupId, turn, this.memberRows));
   }
 }

@@ -1,4 +1,4 @@
-import type { Store } from '../../storage/kv/store.js';
+import type { Key, Store } from '../../storage/kv/store.js';
 import { ChatError } from '../errors/chat-error.js';
 import { findProfile, profileCheck } from '../people/account-lookup.js';
 import { foldUsername } from '../people/username.js';
@@ -23,6 +23,9 @@ export type Newcomer = {
   /** The read cursor of an earlier membership; 0: none. */
   readonly readSeq: number;
 };
+
+/** The rows of features in a user's partition that are deleted when the user leaves a group. */
+export type MemberRows = (accountId: string, groupId: string) => readonly { readonly key: Key }[];
 
 export const noGroupEntry: GroupEntryRecord = {
   readSeq: 0,
@@ -118,7 +121,7 @@ export class GroupEntries {
   /**
    * Marks a group as left, unless the user has begun to join again. `turn`: from the user's row in the group.
    */
-  async markLeft(accountId: string, groupId: string, turn: number): Promise<void> {
+  async markLeft(accountId: string, groupId: string, turn: number, memberRows: MemberRows): Promise<void> {
     const { store } = this;
     const key = tables.groupEntry.key(accountId, groupId);
     await optimistically(async () => {
@@ -141,8 +144,8 @@ export class GroupEntries {
       }
       const value = encodeGroupEntry({ ...found.record, ...movedTo('main', found.record, 0), joined: false });
       const checks = [{ key, revision: found.revision }];
-      const draft = { type: 'delete' as const, key: tables.draft.key(accountId, groupId) };
-      const writes = [{ type: 'put' as const, key, value }, draft, ...positions];
+      const ended = memberRows(accountId, groupId).map((row) => ({ type: 'delete' as const, key: row.key }));
+      const writes = [{ type: 'put' as const, key, value }, ...ended, ...positions];
       return applied(await store.commit({ reserve: true, checks, writes }));
     });
   }

@@ -12,6 +12,7 @@ import type { UnreadList } from '../unread/unread-list.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { MentionResolver } from './mention-resolver.js';
 import { MessageChangeStore } from './message-change-store.js';
+import type { ShortcodeCheck } from './message-change-store.js';
 import { MessageStore } from './message-store.js';
 import { SentMessages } from './sent-messages.js';
 
@@ -35,7 +36,10 @@ export type MessagesModule = {
   readonly sent: SentMessages;
 };
 
-export function createMessages(dependencies: MessagesDependencies): MessagesModule {
+export function createMessages(
+  dependencies: MessagesDependencies,
+  isShortcode: ShortcodeCheck,
+): MessagesModule {
   const { context, accesses, attachments, directs, ignored } = dependencies;
   const { live, threadedPages, unread, usernames, views, writers } = dependencies;
   const mentions = new MentionResolver(context.store, accesses, live, views);
@@ -53,7 +57,16 @@ export function createMessages(dependencies: MessagesDependencies): MessagesModu
       threadedPages,
       new UrgentSends(context, accesses),
     ),
-    changes: new MessageChangeStore(context, writers, accesses, usernames, views, mentions, ignored),
+    changes: new MessageChangeStore(
+      context,
+      writers,
+      accesses,
+      usernames,
+      views,
+      mentions,
+      ignored,
+      isShortcode,
+    ),
     sent: new SentMessages(context, writers),
   };
 }

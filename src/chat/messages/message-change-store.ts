@@ -45,6 +45,9 @@ const maxSeqs = 100;
 /** Approximate number of messages in one answer. */
 const listed = 200;
 
+/** Whether people can react with `:name:`. */
+export type ShortcodeCheck = (name: string) => Promise<boolean>;
+
 export class MessageChangeStore implements MessageChanges {
   private readonly pins: PinnedList;
 
@@ -56,6 +59,7 @@ export class MessageChangeStore implements MessageChanges {
     private readonly views: MessageViews,
     private readonly mentioned: MentionResolver,
     private readonly ignored: IgnoredReactions,
+    private readonly isShortcode: ShortcodeCheck,
   ) {
     this.pins = new PinnedList(accesses, async (caller, id, seqs) => this.read(caller, id, seqs));
   }
@@ -134,10 +138,8 @@ export class MessageChangeStore implements MessageChanges {
     const sender = await this.writerIn(caller, id);
     const name = nameInShortcode(emoji);
     // A reaction can be taken back after its emoji was removed.
-    if (name !== undefined && !remove) {
-      const { results } = await this.context.store.read([{ key: tables.emoji.key(name) }]);
-      if (!results[0]?.[0]) throw new ChatError('EMOJI_INVALID');
-    }
+    if (name !== undefined && !remove && !(await this.isShortcode(name)))
+      throw new ChatError('EMOJI_INVALID');
     const typed = isVoteKey(emoji) && (await this.storesContent());
     await this.writers.get(id).toggle({ type: 'react', sender, seq, emoji, remove, typed });
   }

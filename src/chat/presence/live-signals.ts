@@ -1,5 +1,5 @@
-import type { CallSignal } from '../../model/calls.js';
-import type { Caller, Presence, Privacy, Typing } from '../context/types.js';
+import type { Signal } from '../../model/signal.js';
+import type { Caller, FeatureEvent, Presence, Privacy, Typing } from '../context/types.js';
 
 /** A connected person. Both fields are milliseconds from now, because the clocks of nodes differ. */
 export type Present = {
@@ -12,8 +12,11 @@ export type Present = {
 export type LiveShare = {
   readonly present: readonly Present[];
   readonly typing: readonly Typing[];
-  readonly calls?: readonly CallSignal[];
+  readonly signals?: readonly Signal[];
 };
+
+/** The event that the members get for a signal. */
+export type SignalEvent = (signal: Signal) => FeatureEvent;
 
 /** Who is online and who is typing. Nothing of this is stored, and all of it expires by itself. */
 export interface LiveSignals {

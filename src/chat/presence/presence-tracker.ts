@@ -1,4 +1,4 @@
-import type { CallSignal } from '../../model/calls.js';
+import type { Signal } from '../../model/signal.js';
 import type { BlockCache } from '../blocking/block-cache.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import type { ChatContext } from '../context/chat-context.js';
@@ -12,7 +12,7 @@ import { maxPageSize } from '../paging/paging.js';
 import type { PrivacyStore } from '../people/privacy-store.js';
 import { tables } from '../tables/tables.js';
 import { readAll } from '../store-access/read-all.js';
-import type { LiveShare, LiveSignals, Present } from './live-signals.js';
+import type { LiveShare, LiveSignals, Present, SignalEvent } from './live-signals.js';
 import { PresenceWatches } from './presence-watches.js';
 
 /** Milliseconds for which a person counts as active after using a client. */
@@ -57,6 +57,7 @@ export class PresenceTracker implements LiveSignals {
     private readonly blocks: BlockCache,
     /** Sends signals to the other nodes. Never throws; signals may get lost. */
     private readonly share: (share: LiveShare) => void,
+    private readonly signalEvent: SignalEvent,
   ) {}
 
   start(): void {
@@ -84,10 +85,10 @@ export class PresenceTracker implements LiveSignals {
     await this.tell(typing);
   }
 
-  /** Delivers the signal of a call through all nodes. The caller has checked who may send it. */
-  async spread(signal: CallSignal): Promise<void> {
-    this.share({ present: [], typing: [], calls: [signal] });
-    await this.whisper(signal, { type: 'call', signal }, signal.toAccountId);
+  /** Delivers a signal through all nodes. The caller has checked who may send it. */
+  async spread(signal: Signal): Promise<void> {
+    this.share({ present: [], typing: [], signals: [signal] });
+    await this.whisper(signal, this.signalEvent(signal), signal.toAccountId);
   }
 
   active({ accountId }: Caller): void {
@@ -164,7 +165,7 @@ export class PresenceTracker implements LiveSignals {
     return this.privacies.set(caller, change);
   }
 
-  receive({ present, typing, calls = [] }: LiveShare): void {
+  receive({ present, typing, signals = [] }: LiveShare): void {
     const now = this.context.elapsed();
     for (const { accountId, ...one } of present) {
       this.note(accountId, {
@@ -173,9 +174,9 @@ export class PresenceTracker implements LiveSignals {
       });
     }
     // Signals may get lost.
-    this.tellEach(typing, calls.length > 0).catch(() => undefined);
-    for (const signal of calls)
-      this.whisper(signal, { type: 'call', signal }, signal.toAccountId).catch(() => undefined);
+    this.tellEach(typing, signals.length > 0).catch(() => undefined);
+    for (const signal of signals)
+      this.whisper(signal, this.signalEvent(signal), signal.toAccountId).catch(() => undefined);
   }
 
   /** Checks who is connected here, tells other nodes what is new to them, and removes expired information. */
@@ -228,9 +229,9 @@ export class PresenceTracker implements LiveSignals {
   }
 
   /** Only an idle subscriber gets typing, so signals that arrive together leave it a turn of the event loop each. */
-  private async tellEach(typing: readonly Typing[], afterCalls: boolean): Promise<void> {
+  private async tellEach(typing: readonly Typing[], afterSignals: boolean): Promise<void> {
     for (const [i, one] of typing.entries()) {
-      if (afterCalls || i > 0) await yieldToEventLoop();
+      if (afterSignals || i > 0) await yieldToEventLoop();
       await this.tell(one);
     }
   }

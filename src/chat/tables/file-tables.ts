@@ -48,11 +48,6 @@ export type ChunkRecord = {
  */
 export type FileUseRecord = { readonly time: Time };
 
-/** Partition user: the space of a file that the user has uploaded. */
-export type OwnFileRecord = { readonly size: number };
-/** Partition user: the sum of these. */
-export type FileSpaceRecord = { readonly files: number; readonly bytes: number };
-
 /** Partition conversation: the files of a message. The key counts down, so that the latest comes first. */
 export type FilesOfMessageRecord = { readonly fileIds: readonly string[] };
 /** Partition conversation: a message with the file. The key names both. */
@@ -105,15 +100,6 @@ export const fileTables = {
     key: keyIn.file<[conversationId: string]>('u'),
     record: defineRecord<FileUseRecord>('use of a file', 1, { time: number }),
     backup: 'lasting',
-  }),
-  ownFile: defineTable({
-    key: keyIn.user<[fileId: string]>('f'),
-    record: defineRecord<OwnFileRecord>('own file', 1, { size: number }),
-    backup: 'lasting',
-  }),
-  fileSpace: defineTable({
-    key: keyIn.user('fn'),
-    record: defineRecord<FileSpaceRecord>('space of files', 1, { files: number, bytes: number }),
   }),
   /** `order`: of `latestFirst`. */
   filesOfMessage: defineTable({

@@ -1,12 +1,18 @@
 import type { GroupPermission, MemberRole, NotificationLevel, Section, Time } from '../context/types.js';
 import { keyAs, keyIn, partitions } from './partitions.js';
-import type { UnreadMark } from './personal-tables.js';
 import type { Readable } from './readable-ranges.js';
 import { defineRecord, kinds } from './record.js';
 import type { Senders } from './sender-blocks.js';
 import { defineTable } from './table.js';
 
 const { text, number, bytes, flag, listOf, oneOf } = kinds;
+
+/**
+ * A user's mark of a conversation as unread. Reading the conversation changes it to 'ended', so that the
+ * user's other devices learn of it. Sending a message also ends it, but writes nothing, because that would
+ * need a second commit.
+ */
+export type UnreadMark = '' | 'unread' | 'ended';
 
 /**
  * Partition user: a group that the user is or was in. Only the group's partition decides whether the user is

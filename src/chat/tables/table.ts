@@ -1,7 +1,7 @@
 import { decodeKey, encodeKey, keyAfter, rangeOf } from '../../storage/kv/key-codec.js';
 import type { KeyPart } from '../../storage/kv/key-codec.js';
 import type { Entry, Key, KeyRange, Revision } from '../../storage/kv/store.js';
-import type { Caller, EventBody } from '../context/types.js';
+import type { Caller, FeatureEvent } from '../context/types.js';
 import type { KeyLayout } from './partitions.js';
 import { partitions } from './partitions.js';
 import type { RecordType } from './record.js';
@@ -33,11 +33,8 @@ export type ChangeEvent<K extends KeyPart[], T> = {
   recipient?(...parts: K): string;
   /** Default: every row concerns every session. */
   concerns?(caller: Caller, record: T): boolean;
-  /**
-   * Open streams get this event, which carries the change, in place of the list's. Undefined: they get none. Its
-   * conversation decides which sessions it concerns.
-   */
-  live?(row: Row<K, T>): { readonly conversationId: string; readonly body: EventBody } | undefined;
+  /** Open streams get this event, which carries the change, in place of the list's. Undefined: they get none. */
+  live?(row: Row<K, T>): FeatureEvent | undefined;
   /** false: a resuming stream does not read this table, because another one has the same list. */
   readonly catchUp?: false;
 };

@@ -16,13 +16,11 @@ import { blockTables } from './block-tables.js';
 import { botTables } from './bot-tables.js';
 import { breakGlassTables } from './break-glass-tables.js';
 import { changeTables } from './change-tables.js';
-import { emojiTables } from './emoji-tables.js';
 import { factorTables } from './factor-tables.js';
 import { fileTables } from './file-tables.js';
 import { groupTables } from './group-tables.js';
+import type { UnreadMark } from './group-tables.js';
 import { keywordTables } from './keyword-tables.js';
-import { personalTables } from './personal-tables.js';
-import type { UnreadMark } from './personal-tables.js';
 import { policyTables } from './policy-tables.js';
 import { preferenceTables } from './preference-tables.js';
 import type { Readable } from './readable-ranges.js';
@@ -30,7 +28,6 @@ import { defineRecord, kinds } from './record.js';
 import { keyAs, keyIn, partitions } from './partitions.js';
 import { serviceTables } from './service-tables.js';
 import { signInTables } from './sign-in-tables.js';
-import { stickerTables } from './sticker-tables.js';
 import { isStoredContent } from './stored-content.js';
 import type { StoredContent } from './stored-content.js';
 import { defineTable } from './table.js';
@@ -317,15 +314,12 @@ export const tables = {
   ...changeTables,
   ...fileTables,
   ...blockTables,
-  ...personalTables,
   ...signInTables,
   ...keywordTables,
   ...threadTables,
   ...factorTables,
   ...botTables,
   ...breakGlassTables,
-  ...stickerTables,
-  ...emojiTables,
   ...preferenceTables,
   ...teamTables,
   ...urgentTables,

@@ -33,10 +33,14 @@ import { Staff } from '../../chat/service/staff.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { readAll, readRange } from '../../chat/store-access/read-all.js';
 import { hiddenRange } from '../../chat/tables/key-ranges.js';
+import { draftTables } from '../drafts/tables.js';
+import { emojiTables } from '../emoji/tables.js';
 import { mailTables } from '../notifications/email/mail-tables.js';
 import { quietTables } from '../notifications/quiet-hours/quiet-tables.js';
 import { reminderTables } from '../reminders/tables.js';
+import { savedTables } from '../saved-messages/tables.js';
 import { scheduledTables } from '../scheduled-messages/tables.js';
+import { stickerTables } from '../stickers/tables.js';
 import { acknowledgementLines } from './acknowledgement-lines.js';
 import { threadLines } from './thread-lines.js';
 
@@ -90,7 +94,7 @@ export class FileLines {
       { key: quietTables.quiet.key(accountId) },
       { key: tables.factors.key(accountId) },
       tables.link.range(accountId),
-      scheduledTables.scheduled.range(accountId),
+      scheduledTables.message.range(accountId),
     ]);
     const [accounts, staff, sessions = [], blocks = [], boxes, quiets, factors, links = [], scheduled = []] =
       results;
@@ -137,11 +141,11 @@ export class FileLines {
     }
     // Like drafts, they are only for the person itself.
     for (const { value } of isOwn ? scheduled : []) {
-      const { conversationId, text, sendTime } = scheduledTables.scheduled.decode(value);
+      const { conversationId, text, sendTime } = scheduledTables.message.decode(value);
       lines.push({ type: 'scheduled', conversation_id: conversationId, text, send_time: iso(sendTime) });
     }
-    for (const { value } of await readRange(store, tables.sticker.range(accountId)))
-      lines.push({ type: 'sticker', files: [fileFields(toFile(tables.sticker.decode(value).file))] });
+    for (const { value } of await readRange(store, stickerTables.sticker.range(accountId)))
+      lines.push({ type: 'sticker', files: [fileFields(toFile(stickerTables.sticker.decode(value).file))] });
     for (const { value } of isOwn ? await readRange(store, reminderTables.reminder.range(accountId)) : []) {
       const { conversationId, seq, remindTime } = reminderTables.reminder.decode(value);
       lines.push({ type: 'reminder', conversation_id: conversationId, seq, remind_time: iso(remindTime) });
@@ -155,8 +159,8 @@ export class FileLines {
         create_time: iso(createTime),
       });
     }
-    for (const { value } of await readRange(store, tables.emoji.range())) {
-      const { name, creatorId } = tables.emoji.decode(value);
+    for (const { value } of await readRange(store, emojiTables.emoji.range())) {
+      const { name, creatorId } = emojiTables.emoji.decode(value);
       if (creatorId === accountId) lines.push({ type: 'emoji', name });
     }
     for (const { name, conversationIds } of (await readFolders(store, accountId)).folders)
@@ -191,14 +195,14 @@ export class FileLines {
     const { results } = await this.context.store.read([
       ...membership(subject, id),
       { key: isGroup ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id) },
-      { key: tables.draft.key(accountId, id) },
+      { key: draftTables.draft.key(accountId, id) },
       ...(isGroup ? [{ key: tables.group.key(id) }] : []),
     ]);
     const [about, , entries, drafts, groups] = results;
     const entry = entries?.[0];
     const access = this.accesses.decode(accountId, id, results);
     // Only the person itself gets its drafts.
-    const draft = isOwn && drafts?.[0] ? { draft: tables.draft.decode(drafts[0].value).text } : {};
+    const draft = isOwn && drafts?.[0] ? { draft: draftTables.draft.decode(drafts[0].value).text } : {};
     if (isGroup) {
       const record = entry && tables.groupEntry.decode(entry.value);
       const group = groups?.[0] && tables.group.decode(groups[0].value);
@@ -340,7 +344,7 @@ export class FileLines {
 
 /** The person's saved messages with from <= seq < to. */
 function savedRange(accountId: string, id: string, from: number, to: number): ReadRequest {
-  return { start: tables.saved.key(accountId, id, from), end: tables.saved.key(accountId, id, to) };
+  return { start: savedTables.saved.key(accountId, id, from), end: savedTables.saved.key(accountId, id, to) };
 }
 
 /** Texts of deleted messages with from <= seq < to that a legal hold keeps. */

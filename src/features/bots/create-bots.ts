@@ -75,7 +75,7 @@ export type BotsModule = {
 export function createBots(dependencies: BotsDependencies, hooks: HookOptions | undefined): BotsModule {
   const { context, accesses, messages, changes, threads, urgent, isMyTurn } = dependencies;
   const caller = hooks?.caller ?? noHookClient;
-  const members = new BotMembers(context, dependencies.writers, dependencies.usernames, dependencies.members);
+  const members = new BotMembers(dependencies.writers, dependencies.usernames, dependencies.members);
   const log = new BotAuditLog(context, dependencies.service);
   const botReads = new BotReads(context, accesses);
   const botGuard = new BotGuard({ ...dependencies, reads: botReads });

@@ -1,12 +1,11 @@
 import { createHmac } from 'node:crypto';
+import type { Core } from '../../chat/chat-host.js';
 import { maxSignalBytes, maxCallMembers } from '../../model/calls.js';
-import type { CallSettings, CallSignal, OwnCallSignal } from '../../model/calls.js';
+import type { CallSettings, OwnCallSignal } from '../../model/calls.js';
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Accesses } from '../../chat/membership/access.js';
 import { isBlocking } from '../../chat/membership/direct-heads.js';
 import { authorize } from '../../chat/membership/group-permissions.js';
 import { assertNotSilenced } from '../../chat/people/restrictions.js';
@@ -33,13 +32,10 @@ export class Calls {
   private readonly rate: RateLimit;
 
   constructor(
-    private readonly context: ChatContext,
-    private readonly accesses: Accesses,
-    /** Delivers a signal through all nodes. */
-    private readonly spread: (signal: CallSignal) => Promise<void>,
+    private readonly core: Pick<Core, 'context' | 'accesses' | 'live'>,
     private readonly options: CallOptions = { enabled: true, stun: [] },
   ) {
-    this.rate = new RateLimit(signalRate, context.elapsed);
+    this.rate = new RateLimit(signalRate, core.context.elapsed);
   }
 
   settings({ accountId }: Caller): CallSettings {
@@ -48,7 +44,7 @@ export class Calls {
     const iceServers = stun.length > 0 ? [{ urls: [...stun], username: '', credential: '' }] : [];
     if (turn) {
       // The form of "A REST API for Access to TURN Services", which coturn and others check.
-      const username = `${Math.floor(this.context.now() / 1_000) + credentialTime}:${accountId}`;
+      const username = `${Math.floor(this.core.context.now() / 1_000) + credentialTime}:${accountId}`;
       const credential = createHmac('sha1', turn.secret).update(username).digest('base64');
       iceServers.push({ urls: [...turn.urls], username, credential });
     }
@@ -66,18 +62,18 @@ export class Calls {
     if (retryDelay > 0) throw new ChatError('CALLS_TOO_MANY', { retryDelay });
     this.rate.take(accountId, Math.ceil(bytes / 1_024));
     const settings = isGroupId(conversationId) ? [{ key: tables.group.key(conversationId) }] : [];
-    const { access, results } = await this.accesses.read(caller, conversationId, settings);
+    const { access, results } = await this.core.accesses.read(caller, conversationId, settings);
     const signal = { conversationId, accountId, toAccountId, content };
     if (access.kind === 'direct') {
       // Somebody who is blocked must not notice it.
       if (access.head.readable.some(isBlocking)) return;
-      await this.spread({ ...signal, username: access.info.memberNames[access.self] ?? '' });
+      await this.core.live.spread({ ...signal, username: access.info.memberNames[access.self] ?? '' });
       return;
     }
     if (access.head.memberCount > maxCallMembers) throw new ChatError(callReasons.VOICE_GROUP_TOO_LARGE);
     const group = results[0]?.[0];
     if (!group) throw new ChatError('CONVERSATION_NOT_FOUND');
     authorize(access.member, 'post', tables.group.decode(group.value));
-    await this.spread({ ...signal, username: access.member.username });
+    await this.core.live.spread({ ...signal, username: access.member.username });
   }
 }

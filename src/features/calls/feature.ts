@@ -1,4 +1,5 @@
 import { defineFeature } from '../define-feature.js';
+import { featureEvent } from '../feature-event.js';
 import { Calls } from './calls.js';
 import type { CallOptions } from './calls.js';
 import { callRoutes } from './routes.js';
@@ -10,10 +11,8 @@ type CallsFeatureOptions = {
 
 export const callsFeature = defineFeature({
   routes: callRoutes,
-  create(parts, options: CallsFeatureOptions) {
-    const { context, accesses, live } = parts;
-    return {
-      services: { calls: new Calls(context, accesses, async (signal) => live.spread(signal), options.calls) },
-    };
-  },
+  create: (parts, options: CallsFeatureOptions) => ({
+    services: { calls: new Calls(parts, options.calls) },
+    hooks: { signalEvent: (signal) => featureEvent(signal.conversationId, { case: 'call', value: signal }) },
+  }),
 });

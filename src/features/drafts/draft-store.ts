@@ -12,6 +12,7 @@ import { tables } from '../../chat/tables/tables.js';
 import { optimistically } from '../../chat/store-access/optimistic.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import type { DraftPage, Drafts } from './drafts.js';
+import { draftTables } from './tables.js';
 
 export class DraftStore implements Drafts {
   constructor(
@@ -26,7 +27,7 @@ export class DraftStore implements Drafts {
     checkConversationId(id);
     if (text !== '') checkText(text);
     await requireSchema(store, 3);
-    const [key, draftingKey] = [tables.draft.key(accountId, id), tables.drafting.key(accountId)];
+    const [key, draftingKey] = [draftTables.draft.key(accountId, id), draftTables.head.key(accountId)];
     const entryKey = isGroupId(id) ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id);
     return optimistically(async () => {
       const profile = await callerProfile(store, accountId);
@@ -55,11 +56,11 @@ export class DraftStore implements Drafts {
         writes: [
           text === ''
             ? { type: 'delete', key }
-            : { type: 'put', key, value: tables.draft.encode(draft), erase: true },
+            : { type: 'put', key, value: draftTables.draft.encode(draft), erase: true },
           {
             type: 'put',
             key: draftingKey,
-            value: tables.drafting.encode({ lastVersion: version, removed }),
+            value: draftTables.head.encode({ lastVersion: version, removed }),
           },
         ],
       });
@@ -71,12 +72,15 @@ export class DraftStore implements Drafts {
     const { store } = this.context;
     const paging = new Paging(['drafts', accountId], request, ['text']);
     await callerProfile(store, accountId);
-    const { start, end } = tables.draft.range(accountId);
+    const { start, end } = draftTables.draft.range(accountId);
     const [last] = paging.position ?? [];
-    const range = { start: last === undefined ? start : keyAfter(tables.draft.key(accountId, last)), end };
+    const range = {
+      start: last === undefined ? start : keyAfter(draftTables.draft.key(accountId, last)),
+      end,
+    };
     const { results } = await store.read([
       { ...range, limit: paging.size + 1 },
-      { key: tables.drafting.key(accountId) },
+      { key: draftTables.head.key(accountId) },
     ]);
     const [entries = [], drafting = []] = results;
     const page = await paging.page(
@@ -91,9 +95,9 @@ export class DraftStore implements Drafts {
 const noDraft = { text: '', saveTime: 0 } as const;
 
 function lastVersionIn(drafting: Entry | undefined): number {
-  return drafting ? tables.drafting.decode(drafting.value).lastVersion : 0;
+  return drafting ? draftTables.head.decode(drafting.value).lastVersion : 0;
 }
 
 function toDraft({ key, value }: Pick<Entry, 'key' | 'value'>): Draft {
-  return { conversationId: String(decodeKey(key)[3]), ...tables.draft.decode(value) };
+  return { conversationId: String(decodeKey(key)[3]), ...draftTables.draft.decode(value) };
 }

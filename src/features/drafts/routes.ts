@@ -1,10 +1,10 @@
 import { PersonalService } from '../../api/holdfast/v1/personal_pb.js';
 import { session } from '../../server/auth/policies.js';
 import { decodeSeq } from '../../server/codec/decode.js';
-import { encodeDraft } from '../../server/codec/encode.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
 import type { Drafts } from './drafts.js';
+import { encodeDraft } from './encode-draft.js';
 
 const { method } = PersonalService;
 

@@ -15,14 +15,15 @@ import type { Caller, Page } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { readFile } from '../files/stored-file.js';
 import { assertNotSilenced, requireMember } from '../../chat/people/restrictions.js';
-import type { EmojiRecord } from '../../chat/tables/emoji-tables.js';
-import { tables } from '../../chat/tables/tables.js';
+import type { EmojiRecord } from './tables.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
-import { emojiUse } from '../../chat/tables/emoji-tables.js';
+import { emojiUse } from '../files/tables.js';
 import { emojiReasons } from './reasons.js';
+import { emojiTables } from './tables.js';
 
 const pageSize = 1_000;
 
@@ -54,13 +55,13 @@ export class EmojiStore {
   async list({ accountId }: Caller, pageToken = ''): Promise<Page<CustomEmoji>> {
     if (pageToken !== '' && !isEmojiName(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
     const range = {
-      start: keyAfter(tables.emoji.key(pageToken)),
-      end: tables.emoji.range().end,
+      start: keyAfter(emojiTables.emoji.key(pageToken)),
+      end: emojiTables.emoji.range().end,
       limit: pageSize,
     };
     const [entries = []] = (await this.context.store.read([range])).results;
     const items = entries.map(({ value }): CustomEmoji => {
-      const { name, fileId, creatorId } = tables.emoji.decode(value);
+      const { name, fileId, creatorId } = emojiTables.emoji.decode(value);
       return { name, fileId, own: creatorId === accountId };
     });
     return { items, nextPageToken: items[pageSize - 1]?.name ?? '' };
@@ -70,7 +71,7 @@ export class EmojiStore {
   async remove(actor: Actor, name: string): Promise<boolean> {
     if (!isEmojiName(name)) throw new ChatError(emojiReasons.EMOJI_NAME_INVALID);
     return this.service.change({
-      reads: [tables.emoji.at(name)],
+      reads: [emojiTables.emoji.at(name)],
       apply: (tx, [emoji]) => {
         if (!emoji) return false;
         if (actor.kind !== 'account' || actor.accountId !== emoji.record.creatorId) {
@@ -78,11 +79,21 @@ export class EmojiStore {
           tx.log(actor, { action: 'emoji.remove', before: name });
         }
         tx.delete(emoji);
-        tx.delete(tables.emojiFile.at(emoji.record.fileId, name));
-        tx.put(tables.emojiHead.at(), {});
+        tx.delete(emojiTables.byFile.at(emoji.record.fileId, name));
+        tx.put(emojiTables.head.at(), {});
         return true;
       },
     });
+  }
+
+  async has(name: string): Promise<boolean> {
+    return (await readRow(this.context.store, emojiTables.emoji.at(name))) !== undefined;
+  }
+
+  async keepsFile(user: string, fileId: string): Promise<boolean> {
+    if (user !== emojiUse) return false;
+    const [rows] = await read(this.context.store, [emojiTables.byFile.range(fileId).first(1)]);
+    return rows.length > 0;
   }
 
   /** Throws if no emoji can have this name. */
@@ -91,25 +102,25 @@ export class EmojiStore {
     if (!isEmojiName(name)) throw new ChatError(emojiReasons.EMOJI_NAME_INVALID);
     if ((await loadEmojiNames())(name) !== undefined) throw new ChatError(emojiReasons.EMOJI_NAME_TAKEN);
     await requireSchema(store, firstSchemaWith.customEmoji);
-    return (await readRecord(store, tables.emoji.key(name), tables.emoji))?.record;
+    return (await readRecord(store, emojiTables.emoji.key(name), emojiTables.emoji))?.record;
   }
 
   /** Returns the emoji that has taken the name meanwhile, if any. Concurrent additions can pass the limit by a few. */
   private async create(emoji: EmojiRecord, ownerId: string): Promise<EmojiRecord | undefined> {
     const { name, fileId } = emoji;
     await this.requirePicture(fileId, ownerId);
-    if ((await this.context.store.count(tables.emoji.range())) >= maxCustomEmoji)
+    if ((await this.context.store.count(emojiTables.emoji.range())) >= maxCustomEmoji)
       throw new ChatError(emojiReasons.EMOJI_TOO_MANY);
     await this.attachments.attach({ accountId: ownerId }, emojiUse, [fileId]);
-    const place = tables.emoji.at(name);
+    const place = emojiTables.emoji.at(name);
     return this.service.change({
       reads: [place],
       adds: true,
       apply: (tx, [existing]) => {
         if (existing) return existing.record;
         tx.put(place, emoji);
-        tx.put(tables.emojiFile.at(fileId, name), {});
-        tx.put(tables.emojiHead.at(), {});
+        tx.put(emojiTables.byFile.at(fileId, name), {});
+        tx.put(emojiTables.head.at(), {});
         return undefined;
       },
     });

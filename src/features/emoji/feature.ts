@@ -2,11 +2,15 @@ import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { EmojiStore } from './emoji-store.js';
 import { emojiRoutes } from './routes.js';
+import { emojiTables } from './tables.js';
 
 export const emojiFeature = defineFeature({
   needs: [filesFeature],
+  tables: emojiTables,
   routes: emojiRoutes,
-  create: (parts) => ({
-    services: { emoji: new EmojiStore(parts.context, parts.service, parts.attachments) },
-  }),
+  create(parts) {
+    const emoji = new EmojiStore(parts.context, parts.service, parts.attachments);
+    const hooks = { keepsFile: emoji.keepsFile.bind(emoji), isShortcode: emoji.has.bind(emoji) };
+    return { services: { emoji }, hooks };
+  },
 });

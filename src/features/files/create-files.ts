@@ -1,3 +1,4 @@
+import type { Attachments } from '../../chat/attachments/attachments.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../storage/blobs/no-blobs.js';
 import type { SessionStore } from '../../chat/auth/sessions/session-store.js';
@@ -29,6 +30,7 @@ type FilesDependencies = {
   readonly context: ChatContext;
   readonly accesses: Accesses;
   readonly sessions: SessionStore;
+  readonly attachments: Attachments;
   readonly views: MessageViews;
 };
 
@@ -41,10 +43,19 @@ export function createFiles(
   dependencies: FilesDependencies,
   { contents, pictures, limits }: FileOptions,
 ): FilesModule {
-  const { context, accesses, sessions, views } = dependencies;
+  const { context, accesses, sessions, views, attachments } = dependencies;
   const space = new FileQuota(context.store, limits.person);
   return {
-    files: new FileStore(context, { contents, pictures, limits, space, sessions, accesses, views }),
-    collector: new FileCollector(context, contents, space),
+    files: new FileStore(context, {
+      contents,
+      pictures,
+      limits,
+      space,
+      sessions,
+      accesses,
+      views,
+      attachments,
+    }),
+    collector: new FileCollector(context, contents, space, attachments),
   };
 }

@@ -2,6 +2,7 @@ import { defineFeature } from '../define-feature.js';
 import { createFiles, noFiles } from './create-files.js';
 import type { FileOptions } from './create-files.js';
 import { fileRoutes } from './routes.js';
+import { quotaTables } from './tables.js';
 
 type FilesFeatureOptions = {
   /** Default: there can be no files. */
@@ -9,6 +10,7 @@ type FilesFeatureOptions = {
 };
 
 export const filesFeature = defineFeature({
+  tables: quotaTables,
   routes: fileRoutes,
   create(parts, options: FilesFeatureOptions) {
     const services = createFiles(parts, options.files ?? noFiles);

@@ -1,3 +1,4 @@
+import type { Attachments } from '../../chat/attachments/attachments.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
@@ -39,6 +40,7 @@ export class FileCollector {
     private readonly context: ChatContext,
     private readonly contents: Pick<BlobStore, 'remove'>,
     private readonly space: Pick<FileQuota, 'free'>,
+    private readonly attachments: Pick<Attachments, 'isKept'>,
   ) {}
 
   /** Ends a running search soon. */
@@ -97,6 +99,7 @@ export class FileCollector {
       const user = String(decodeKey(key)[3]);
       const isConversation = isId(user) || isGroupId(user);
       if (isConversation && (await uses.mayHave(user, file.id))) return false;
+      if (await this.attachments.isKept(user, file.id)) return false;
       if (await isPicture(this.context.store, user, file.id)) return false;
     }
     return true;

@@ -5,6 +5,7 @@ import { callerProfile, profileCheck } from '../../chat/people/account-lookup.js
 import { tables } from '../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { readAll, readRange } from '../../chat/store-access/read-all.js';
+import { quotaTables } from './tables.js';
 
 const noFiles = { files: 0, bytes: 0 };
 
@@ -37,8 +38,8 @@ export class FileQuota {
       return this.commit(
         [profileCheck(accountId, profile), this.check(accountId, revision)],
         [
-          put(tables.ownFile.key(accountId, fileId), tables.ownFile.encode({ size })),
-          put(tables.fileSpace.key(accountId), tables.fileSpace.encode(sum)),
+          put(quotaTables.file.key(accountId, fileId), quotaTables.file.encode({ size })),
+          put(quotaTables.sum.key(accountId), quotaTables.sum.encode(sum)),
         ],
       );
     });
@@ -53,8 +54,8 @@ export class FileQuota {
       return this.commit(
         [this.check(accountId, revision)],
         [
-          { type: 'delete', key: tables.ownFile.key(accountId, fileId) },
-          put(tables.fileSpace.key(accountId), tables.fileSpace.encode(sum)),
+          { type: 'delete', key: quotaTables.file.key(accountId, fileId) },
+          put(quotaTables.sum.key(accountId), quotaTables.sum.encode(sum)),
         ],
       );
     });
@@ -62,18 +63,18 @@ export class FileQuota {
 
   /** The ids of all files that take space of a person. */
   async files(accountId: string): Promise<readonly string[]> {
-    const rows = await readRange(this.store, tables.ownFile.range(accountId));
+    const rows = await readRange(this.store, quotaTables.file.range(accountId));
     return rows.map(({ key }) => String(decodeKey(key)[3]));
   }
 
   private async read(accountId: string, fileId: string) {
-    const row = await readRecord(this.store, tables.ownFile.key(accountId, fileId), tables.ownFile);
-    const stored = await readRecord(this.store, tables.fileSpace.key(accountId), tables.fileSpace);
+    const row = await readRecord(this.store, quotaTables.file.key(accountId, fileId), quotaTables.file);
+    const stored = await readRecord(this.store, quotaTables.sum.key(accountId), quotaTables.sum);
     return { row, space: stored?.record ?? noFiles, revision: stored?.revision ?? null };
   }
 
   private check(accountId: string, revision: number | null): Check {
-    return { key: tables.fileSpace.key(accountId), revision };
+    return { key: quotaTables.sum.key(accountId), revision };
   }
 
   private async commit(checks: readonly Check[], writes: readonly Write[]): Promise<true | undefined> {

@@ -1,3 +1,5 @@
+import type { Attachments } from '../../chat/attachments/attachments.js';
+import { ownPicture } from '../../chat/attachments/attachments.js';
 import { ownsFile, reaches } from '../../chat/context/reach.js';
 import { fileSize } from '../../model/file-size.js';
 import { clientIdPattern } from '../../model/limits.js';
@@ -5,7 +7,6 @@ import type { BlobStore } from '../../storage/blobs/blob-store.js';
 import { contentOf } from '../../storage/blobs/read-content.js';
 import { decodeKey } from '../../storage/kv/key-codec.js';
 import { withReadBarrier } from '../../storage/kv/read-barrier.js';
-import { hasSticker } from '../../chat/attachments/attachments.js';
 import type { SessionStore } from '../../chat/auth/sessions/session-store.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
@@ -29,9 +30,10 @@ import type { FileQuota } from './file-quota.js';
 import type { FilePlace, Files, NewFileRequest, OpenedFile, PreviewPixels, UploadLink } from './files.js';
 import type { Pictures } from './pictures.js';
 import { fileReasons } from './reasons.js';
-import { isEmojiPicture, isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
+import { isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
 import { fileView, readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
+import { emojiUse } from './tables.js';
 import { Transfers } from './transfers.js';
 import { nameAndKind } from './upload-kind.js';
 import { Uploads } from './uploads.js';
@@ -50,6 +52,7 @@ export type FileStoreDependencies = {
   readonly space: FileQuota;
   readonly sessions: SessionStore;
   readonly accesses: Accesses;
+  readonly attachments: Attachments;
   readonly views: MessageViews;
 };
 
@@ -285,8 +288,8 @@ export class FileStore implements Files {
   private async isReadableById({ id, record }: StoredFile, caller: Caller): Promise<boolean> {
     return record.useTime === 0
       ? ownsFile(caller, record)
-      : (await isEmojiPicture(this.context.store, id)) ||
-          hasSticker(this.context.store, caller.accountId, id);
+      : (await this.parts.attachments.isKept(emojiUse, id)) ||
+          this.parts.attachments.isKept(ownPicture(caller.accountId), id);
   }
 
   /** The file, if the caller can read this message and it has the file. */

@@ -80,7 +80,7 @@ export class FolderStore {
       if (!folders.some(({ id }) => id === folderId)) return [];
       return [
         { type: 'delete', key: folderTables.folder.key(accountId, folderId) },
-        { type: 'deleteRange', ...folderTables.folderEntry.range(accountId, folderId) },
+        { type: 'deleteRange', ...folderTables.entry.range(accountId, folderId) },
       ];
     });
   }
@@ -98,7 +98,7 @@ export class FolderStore {
       const writes = folders.flatMap(({ id, conversationIds }) =>
         conversationIds
           .filter((one) => leaving.has(one))
-          .map((one): Write => ({ type: 'delete', key: folderTables.folderEntry.key(accountId, id, one) })),
+          .map((one): Write => ({ type: 'delete', key: folderTables.entry.key(accountId, id, one) })),
       );
       if (folderId === '') return writes;
       const count = folders.flatMap(({ conversationIds }) => conversationIds).length;
@@ -128,8 +128,8 @@ export class FolderStore {
       const { folders, revision } = await readFolders(store, accountId);
       const writes = await build(folders);
       if (writes.length === 0) return true;
-      const key = folderTables.folderHead.key(accountId);
-      const value = folderTables.folderHead.encode({ changeTime: this.context.now() });
+      const key = folderTables.head.key(accountId);
+      const value = folderTables.head.encode({ changeTime: this.context.now() });
       return applied(
         await store.commit({
           reserve: writes.every(({ type }) => type !== 'put'),

@@ -14,12 +14,12 @@ export async function readFolders(
   accountId: string,
 ): Promise<{ readonly folders: readonly StoredFolder[]; readonly revision: number | null }> {
   const { results } = await store.read([
-    { key: folderTables.folderHead.key(accountId) },
+    { key: folderTables.head.key(accountId) },
     folderTables.folder.range(accountId),
-    folderTables.folderEntry.range(accountId),
+    folderTables.entry.range(accountId),
   ]);
   const [[head] = [], rows = [], entryRows = []] = results;
-  const entries = entryRows.map(({ value }) => folderTables.folderEntry.decode(value));
+  const entries = entryRows.map(({ value }) => folderTables.entry.decode(value));
   const folders = rows.map(({ value }) => {
     const folder = folderTables.folder.decode(value);
     const own = entries.filter(({ folderId }) => folderId === folder.id);
@@ -37,8 +37,8 @@ export function folderRow(accountId: string, { id, name, collapsed, order }: Fol
 
 export function folderEntryRow(accountId: string, entry: FolderEntryRecord): Row {
   return {
-    key: folderTables.folderEntry.key(accountId, entry.folderId, entry.conversationId),
-    value: folderTables.folderEntry.encode(entry),
+    key: folderTables.entry.key(accountId, entry.folderId, entry.conversationId),
+    value: folderTables.entry.encode(entry),
   };
 }
 

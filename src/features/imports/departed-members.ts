@@ -4,8 +4,7 @@ import type { Heir } from '../../chat/commits/groups/group-roster.js';
 import { readGroup } from '../../chat/commits/groups/group-state.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { ignoreUnavailable } from '../../chat/errors/ignore-unavailable.js';
-import { GroupEntries } from '../../chat/membership/group-entries.js';
+import type { GroupMembers } from '../../chat/groups/group-members.js';
 import { memberPages } from '../../chat/membership/member-pages.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
 import { foldUsername } from '../../chat/people/username.js';
@@ -19,6 +18,7 @@ export class DepartedMembers {
   constructor(
     private readonly context: Pick<ChatContext, 'store'>,
     private readonly writers: ConversationWriters,
+    private readonly members: Pick<GroupMembers, 'noteLeft'>,
   ) {}
 
   /** `only`: account ids of the channel's members. Returns usernames. Throws CONVERSATION_NOT_FOUND or LAST_MEMBER. */
@@ -86,6 +86,6 @@ export class DepartedMembers {
         return dismissed;
       },
     });
-    if (gone) await ignoreUnavailable(new GroupEntries(store).markLeft(gone.accountId, groupId, gone.turn));
+    if (gone) await this.members.noteLeft(gone, groupId);
   }
 }

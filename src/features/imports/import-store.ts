@@ -7,6 +7,7 @@ import { lruCache } from '../../chat/concurrency/lru-cache.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isGroupId, isId } from '../../chat/context/ids.js';
 import type { GroupHandles } from '../../chat/conversations/group-handles.js';
+import type { GroupMembers } from '../../chat/groups/group-members.js';
 import type { EmojiStore } from '../emoji/emoji-store.js';
 import type { Uploads } from '../files/uploads.js';
 import type { ProfileStore } from '../../chat/people/profile-store.js';
@@ -42,6 +43,7 @@ export type ImportStoreDependencies = {
   readonly decisions: AccountDecisions;
   readonly profiles: ProfileStore;
   readonly writers: ConversationWriters;
+  readonly members: GroupMembers;
   readonly handles: GroupHandles;
   readonly attachments: Attachments;
   readonly uploads: Uploads;
@@ -67,7 +69,7 @@ export class ImportStore {
     const { context, writers } = parts;
     this.people = new ImportedPeople(context, parts.service, parts.decisions, parts.profiles);
     this.members = new ImportedMembers(context, writers);
-    this.departed = new DepartedMembers(context, writers);
+    this.departed = new DepartedMembers(context, writers, parts.members);
     this.groups = new ImportedGroups(context, writers, parts.handles, this.members);
     this.directs = new ImportedDirects(context);
     this.changes = new ImportedChanges(context, this.members, parts.attachments);

@@ -20,7 +20,7 @@ import { adminReasons } from '../admin/reasons.js';
 import { importTables } from './tables.js';
 import { hashOfKey } from './import-checks.js';
 
-const { importedPerson } = importTables;
+const { person: importedPerson } = importTables;
 
 /** One person of one call. `row`: what was stored about the person when the call looked. */
 type Wanted = {
@@ -74,7 +74,7 @@ export class ImportedPeople {
     if (marks.length === 0) return [];
     const byHash = new Map(marks.map((mark) => [hashOfKey(source, mark), mark]));
     const found: MarkedAccount[] = [];
-    for (const { value } of await readRange(this.context.store, importTables.importedPerson.range())) {
+    for (const { value } of await readRange(this.context.store, importTables.person.range())) {
       const { accountId, mark: hash, complete } = importedPerson.decode(value);
       const mark = byHash.get(hash);
       if (mark === undefined) continue;

@@ -3,7 +3,7 @@ import { defineRecord, kinds } from '../../chat/tables/record.js';
 import { defineTable } from '../../chat/tables/table.js';
 
 /**
- * Partition service: who a person of another chat is here. The key has a hash of what that chat calls the person. The
+ * Who a person of another chat is here. The key has a hash of what that chat calls the person. The
  * row stays when the account is deleted, so that a later import does not bring the person back.
  */
 export type ImportedPersonRecord = {
@@ -15,12 +15,13 @@ export type ImportedPersonRecord = {
 };
 
 export const importTables = {
-  importedPerson: defineTable({
+  person: defineTable({
     key: keyIn.service<[hash: string]>('m'),
     record: defineRecord<ImportedPersonRecord>('imported person', 1, {
       accountId: kinds.text,
       mark: kinds.text,
       complete: kinds.flag,
     }),
+    sinceSchema: 4,
   }),
 };

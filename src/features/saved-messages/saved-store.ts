@@ -15,11 +15,11 @@ import type { MessageViews } from '../../chat/message-views/message-views.js';
 import { requireMessage } from '../../chat/message-views/require-message.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { callerProfile, profileCheck } from '../../chat/people/account-lookup.js';
-import { tables } from '../../chat/tables/tables.js';
 import { applied, optimistically } from '../../chat/store-access/optimistic.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import { savedReasons } from './reasons.js';
 import type { SavedMessages } from './saved-messages.js';
+import { savedTables } from './tables.js';
 
 /** The maximum number of entries that one read returns. */
 export const maxSaved = 1_000;
@@ -43,13 +43,15 @@ export class SavedStore implements SavedMessages {
     checkConversationId(id);
     await requireSchema(store, 3);
     if (!remove) await requireMessage(store, this.views, accountId, request);
-    const [key, savingKey] = [tables.saved.key(accountId, id, seq), tables.saving.key(accountId)];
+    const [key, savingKey] = [savedTables.saved.key(accountId, id, seq), savedTables.head.key(accountId)];
     await optimistically(async () => {
       const profile = await callerProfile(store, accountId);
       const { results } = await store.read([{ key }, { key: savingKey }]);
       const [known, saving] = [results[0]?.[0], results[1]?.[0]];
       if ((known === undefined) === remove) return true;
-      const { count, lastOrder } = saving ? tables.saving.decode(saving.value) : { count: 0, lastOrder: 0 };
+      const { count, lastOrder } = saving
+        ? savedTables.head.decode(saving.value)
+        : { count: 0, lastOrder: 0 };
       if (!remove && count >= maxSaved) throw new ChatError(savedReasons.SAVED_TOO_MANY);
       const order = lastOrder + 1;
       const after = remove ? { count: count - 1, lastOrder } : { count: count + 1, lastOrder: order };
@@ -59,8 +61,8 @@ export class SavedStore implements SavedMessages {
         writes: [
           remove
             ? { type: 'delete', key }
-            : { type: 'put', key, value: tables.saved.encode({ order, saveTime: now() }) },
-          { type: 'put', key: savingKey, value: tables.saving.encode(after) },
+            : { type: 'put', key, value: savedTables.saved.encode({ order, saveTime: now() }) },
+          { type: 'put', key: savingKey, value: savedTables.head.encode(after) },
         ],
       });
       return applied(result);
@@ -71,7 +73,7 @@ export class SavedStore implements SavedMessages {
     const { store } = this.context;
     const paging = new Paging(['saved', accountId], request, ['number']);
     await callerProfile(store, accountId);
-    const [entries = []] = (await store.read([tables.saved.range(accountId)])).results;
+    const [entries = []] = (await store.read([savedTables.saved.range(accountId)])).results;
     const [before = Infinity] = paging.position ?? [];
     const rest = entries
       .map(toRow)
@@ -101,5 +103,5 @@ export class SavedStore implements SavedMessages {
 
 function toRow({ key, value }: Entry): SavedRow {
   const [, , , conversationId, seq] = decodeKey(key);
-  return { conversationId: String(conversationId), seq: Number(seq), ...tables.saved.decode(value) };
+  return { conversationId: String(conversationId), seq: Number(seq), ...savedTables.saved.decode(value) };
 }

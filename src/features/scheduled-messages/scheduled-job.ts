@@ -86,7 +86,7 @@ export class ScheduledJob {
   async round(): Promise<Time> {
     const { store, now, logger } = this.parts.context;
     let hasFailed = false;
-    for await (const { entries } of readPages(store, scheduledTables.reminder.range(), pageSize)) {
+    for await (const { entries } of readPages(store, scheduledTables.timer.range(), pageSize)) {
       for (const entry of entries) {
         const time = Number(decodeKey(entry.key)[3]);
         // Everything that came due before the start has been looked at.

@@ -25,14 +25,14 @@ export class ScheduledRows {
   static async read(store: Store, accountId: string, id: string, startTime = 0): Promise<ScheduledRows> {
     const wanted = [
       tables.profile.key(accountId),
-      scheduledTables.scheduled.key(accountId, id),
-      scheduledTables.scheduling.key(accountId),
+      scheduledTables.message.key(accountId, id),
+      scheduledTables.head.key(accountId),
     ];
     const { results } = await store.read(
       [...wanted, tables.rewind.key(), scheduledTables.reopening.key()].map((key) => ({ key })),
     );
     const [profile, message, count, rewound, reopening] = results.map((entries) => entries[0]);
-    const stored = storedRecord(message, scheduledTables.scheduled);
+    const stored = storedRecord(message, scheduledTables.message);
     const rewind = storedRecord(rewound, tables.rewind);
     // By revision, so that the author's later decision counts even if the restoring machine's clock was ahead.
     const isRestored = stored !== undefined && rewind !== undefined && stored.revision < rewind.revision;
@@ -40,7 +40,7 @@ export class ScheduledRows {
       ...([store, accountId, id] as const),
       storedRecord(profile, tables.profile)?.record,
       stored?.record,
-      storedRecord(count, scheduledTables.scheduling)?.record.count ?? 0,
+      storedRecord(count, scheduledTables.head)?.record.count ?? 0,
       isRestored && stored.record.sendTime <= Math.max(rewind.record.reopenedAt, reopening ? startTime : 0),
       wanted.map((key, i) => ({ key, revision: results[i]?.[0]?.revision ?? null })),
     );
@@ -49,16 +49,16 @@ export class ScheduledRows {
   /** Replaces the message, or removes it. Returns undefined if anything has changed since it was read. */
   async commit(record: ScheduledRecord | undefined): Promise<true | undefined> {
     const { accountId, id, checks } = this;
-    const key = scheduledTables.scheduled.key(accountId, id);
+    const key = scheduledTables.message.key(accountId, id);
     const count = this.count + Number(record !== undefined) - Number(this.record !== undefined);
     const writes: Write[] = [
       record
-        ? { type: 'put', key, value: scheduledTables.scheduled.encode(record), erase: true }
+        ? { type: 'put', key, value: scheduledTables.message.encode(record), erase: true }
         : { type: 'delete', key },
       {
         type: 'put',
-        key: scheduledTables.scheduling.key(accountId),
-        value: scheduledTables.scheduling.encode({ count }),
+        key: scheduledTables.head.key(accountId),
+        value: scheduledTables.head.encode({ count }),
       },
     ];
     // Cancelling and giving up must work on a full disk too.

@@ -12,7 +12,7 @@ import { checkText } from '../../chat/message-log/message-text.js';
 import { callerProfile } from '../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../chat/people/restrictions.js';
 import { tables } from '../../chat/tables/tables.js';
-import { scheduledKeys, scheduledTables } from './tables.js';
+import { scheduledTables, timerOf } from './tables.js';
 import type { ScheduledRecord } from './tables.js';
 import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
@@ -113,11 +113,11 @@ export class ScheduledStore {
   }
 
   private async stored(accountId: string): Promise<{ id: string; record: ScheduledRecord }[]> {
-    const [entries = []] = (await this.context.store.read([scheduledTables.scheduled.range(accountId)]))
+    const [entries = []] = (await this.context.store.read([scheduledTables.message.range(accountId)]))
       .results;
     return entries.map(({ key, value }) => ({
       id: String(decodeKey(key)[3]),
-      record: scheduledTables.scheduled.decode(value),
+      record: scheduledTables.message.decode(value),
     }));
   }
 
@@ -150,14 +150,16 @@ export class ScheduledStore {
   }
 
   private async remind({ accountId }: Caller, id: string, record: ScheduledRecord): Promise<void> {
-    const key = scheduledKeys.reminder(accountId, id, record);
-    const value = scheduledTables.reminder.encode({});
+    const key = scheduledTables.timer.key(...timerOf(accountId, id, record));
+    const value = scheduledTables.timer.encode({});
     await this.context.store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   }
 
   /** If this fails, the reminder is removed when it comes due. */
   private async forget({ accountId }: Caller, id: string, record: ScheduledRecord): Promise<void> {
-    const writes = [{ type: 'delete' as const, key: scheduledKeys.reminder(accountId, id, record) }];
+    const writes = [
+      { type: 'delete' as const, key: scheduledTables.timer.key(...timerOf(accountId, id, record)) },
+    ];
     await this.context.store.commit({ reserve: true, checks: [], writes }).catch(() => undefined);
   }
 

@@ -1,5 +1,3 @@
-import { encodeKey } from '../../storage/kv/key-codec.js';
-import type { Key } from '../../storage/kv/store.js';
 import type { Time } from '../../chat/context/types.js';
 import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
@@ -7,7 +5,8 @@ import { defineTable } from '../../chat/tables/table.js';
 
 const { text, number, flag, maybe, oneOf } = kinds;
 
-/** Partition user: a message that is to be sent later. The key has its id. */
+export type TimerKey = [time: Time, accountId: string, id: string, ticket: string];
+
 export type ScheduledRecord = {
   readonly conversationId: string;
   /** Account id of the other person, if the conversation may have no message yet; otherwise ''. */
@@ -24,15 +23,12 @@ export type ScheduledRecord = {
   readonly refusal: string;
   /** The last message of the conversation before the first attempt (G3); null: there was no attempt. */
   readonly knownSeq: number | null;
-  /** New for each change by the user. It tells the record's own reminder from outdated ones. */
+  /** New for each change by the user. It tells the record's own timer from outdated ones. */
   readonly ticket: string;
 };
 
-/** Partition user: written with every change to the scheduled messages. It stays when there are none. */
-export type SchedulingRecord = { readonly count: number };
-
 export const scheduledTables = {
-  scheduled: defineTable({
+  message: defineTable({
     key: keyIn.user<[id: string]>('o'),
     record: defineRecord<ScheduledRecord>('scheduled message', 1, {
       ...{ conversationId: text, peerId: text, text, sendTime: number },
@@ -40,16 +36,19 @@ export const scheduledTables = {
       state: oneOf('waiting', 'sending', 'refused'),
       ...{ refusal: text, knownSeq: maybe(number), ticket: text },
     }),
+    sinceSchema: 5,
   }),
-  scheduling: defineTable({
+  /** Written with every change to the scheduled messages. It stays when there are none. */
+  head: defineTable({
     key: keyIn.user('on'),
-    record: defineRecord<SchedulingRecord>('count of scheduled messages', 1, { count: number }),
+    record: defineRecord<{ readonly count: number }>('count of scheduled messages', 1, { count: number }),
+    sinceSchema: 5,
     changeEvent: 'scheduled',
   }),
-  /** Partition service: its key says when to look at which scheduled message. */
-  reminder: defineTable({
-    key: keyIn.service<[time: number, accountId: string, id: string, ticket: string]>('e'),
-    record: defineRecord<object>('reminder of a scheduled message', 1, {}),
+  timer: defineTable({
+    key: keyIn.service<TimerKey>('e'),
+    record: defineRecord<object>('timer of a scheduled message', 1, {}),
+    sinceSchema: 5,
   }),
   /** Exists from a rewind until the messages are held that came due before the service started again. */
   reopening: defineTable({
@@ -58,9 +57,10 @@ export const scheduledTables = {
   }),
 };
 
-type Due = Pick<ScheduledRecord, 'sendTime' | 'ticket'>;
-
-export const scheduledKeys = {
-  reminder: (accountId: string, id: string, { sendTime, ticket }: Due): Key =>
-    encodeKey(['s', 'service', 'e', sendTime, accountId, id, ticket]),
-};
+export function timerOf(
+  accountId: string,
+  id: string,
+  record: Pick<ScheduledRecord, 'sendTime' | 'ticket'>,
+): TimerKey {
+  return [record.sendTime, accountId, id, record.ticket];
+}

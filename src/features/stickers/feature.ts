@@ -2,9 +2,14 @@ import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { stickerRoutes } from './routes.js';
 import { StickerStore } from './sticker-store.js';
+import { stickerTables } from './tables.js';
 
 export const stickersFeature = defineFeature({
   needs: [filesFeature],
+  tables: stickerTables,
   routes: stickerRoutes,
-  create: (parts) => ({ services: { stickers: new StickerStore(parts.context, parts) } }),
+  create(parts) {
+    const stickers = new StickerStore(parts.context, parts);
+    return { services: { stickers }, hooks: { keepsFile: stickers.keepsFile.bind(stickers) } };
+  },
 });

@@ -1,5 +1,5 @@
 import type { Check, Write } from '../../storage/kv/store.js';
-import { ownPicture } from '../../chat/attachments/attachments.js';
+import { accountOfUse, ownPicture } from '../../chat/attachments/attachments.js';
 import type { Attachments } from '../../chat/attachments/attachments.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isId } from '../../chat/context/ids.js';
@@ -10,15 +10,16 @@ import { fileView, readFile } from '../files/stored-file.js';
 import type { MessageViews } from '../../chat/message-views/message-views.js';
 import { callerProfile, profileCheck } from '../../chat/people/account-lookup.js';
 import { toFile } from '../../chat/tables/attached-file.js';
-import { tables } from '../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { readRange } from '../../chat/store-access/read-all.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { firstSchemaWith, hasSchema, requireSchema } from '../../chat/store-access/schema.js';
 import { fileReasons } from '../files/reasons.js';
 import { stickerReasons } from './reasons.js';
 import { StickerNotes } from './sticker-notes.js';
 import type { StickerNote } from './sticker-notes.js';
 import type { AddedSticker, Stickers } from './stickers.js';
+import { stickerTables } from './tables.js';
 
 /** Stickers that are taken over from notes can exceed this. */
 export const maxStickers = 500;
@@ -75,9 +76,15 @@ export class StickerStore implements Stickers {
       const collection = await this.current(accountId);
       const file = collection.files.find((one) => stickerIdOf(one) === stickerId);
       return file
-        ? this.commit(collection, [{ type: 'delete', key: tables.sticker.key(accountId, file.id) }])
+        ? this.commit(collection, [{ type: 'delete', key: stickerTables.sticker.key(accountId, file.id) }])
         : true;
     });
+  }
+
+  async keepsFile(user: string, fileId: string): Promise<boolean> {
+    const accountId = accountOfUse(user);
+    if (accountId === undefined) return false;
+    return (await readRow(this.context.store, stickerTables.sticker.at(accountId, fileId))) !== undefined;
   }
 
   /** For retention: takes over the stickers in a person's notes, and returns the notes that have to stay for now. */
@@ -90,7 +97,7 @@ export class StickerStore implements Stickers {
         logger.warn({ err, accountId }, 'the stickers in the notes of a person could not be taken over yet');
       });
     }
-    const head = await readRecord(store, tables.stickerHead.key(accountId), tables.stickerHead);
+    const head = await readRecord(store, stickerTables.head.key(accountId), stickerTables.head);
     const seqs = await this.notes.candidates(accountId, head?.record.notesSeq ?? 0);
     return (await this.notes.among(accountId, seqs)).map(({ seq }) => seq);
   }
@@ -134,11 +141,13 @@ export class StickerStore implements Stickers {
 
   private async read(accountId: string): Promise<Collection> {
     const { store } = this.context;
-    const headKey = tables.stickerHead.key(accountId);
+    const headKey = stickerTables.head.key(accountId);
     const profile = await callerProfile(store, accountId);
-    const head = await readRecord(store, headKey, tables.stickerHead);
-    const rows = head ? await readRange(store, tables.sticker.range(accountId)) : [];
-    const stickers = rows.map(({ value }) => tables.sticker.decode(value)).sort((a, b) => b.order - a.order);
+    const head = await readRecord(store, headKey, stickerTables.head);
+    const rows = head ? await readRange(store, stickerTables.sticker.range(accountId)) : [];
+    const stickers = rows
+      .map(({ value }) => stickerTables.sticker.decode(value))
+      .sort((a, b) => b.order - a.order);
     return {
       accountId,
       files: stickers.map(({ file }) => toFile(file)),
@@ -153,8 +162,8 @@ export class StickerStore implements Stickers {
     const attached = await this.dependencies.attachments.share(ownPicture(accountId), files);
     const writes = attached.map((file, i): Write => ({
       type: 'put',
-      key: tables.sticker.key(accountId, file[0]),
-      value: tables.sticker.encode({ file, order: lastOrder + i + 1 }),
+      key: stickerTables.sticker.key(accountId, file[0]),
+      value: stickerTables.sticker.encode({ file, order: lastOrder + i + 1 }),
     }));
     return this.commit(collection, writes);
   }
@@ -165,8 +174,8 @@ export class StickerStore implements Stickers {
   ): Promise<true | undefined> {
     const head: Write = {
       type: 'put',
-      key: tables.stickerHead.key(accountId),
-      value: tables.stickerHead.encode({ notesSeq }),
+      key: stickerTables.head.key(accountId),
+      value: stickerTables.head.encode({ notesSeq }),
     };
     const reserve = writes.every(({ type }) => type === 'delete');
     return applied(await this.context.store.commit({ reserve, checks, writes: [...writes, head] }));

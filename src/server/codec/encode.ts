@@ -3,13 +3,12 @@ import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import type { AccountSchema } from '../../api/holdfast/v1/account_pb.js';
 import { ConversationKind } from '../../api/holdfast/v1/conversation_pb.js';
 import type { ConversationSchema, MessageSchema } from '../../api/holdfast/v1/conversation_pb.js';
-import type { DraftSchema, SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
+import type { SubscribeResponseSchema } from '../../api/holdfast/v1/message_pb.js';
 import type { ProfileSchema } from '../../api/holdfast/v1/people_pb.js';
 import type { SessionSchema } from '../../api/holdfast/v1/session_pb.js';
 import type {
   Account,
   Conversation,
-  Draft,
   Event,
   EventBody,
   Message,
@@ -106,12 +105,6 @@ export function encodeConversation(conversation: Conversation): MessageInitShape
   };
 }
 
-export function encodeDraft(draft: Draft): MessageInitShape<typeof DraftSchema> {
-  const { conversationId, text, version, saveTime } = draft;
-  const time = saveTime > 0 && { saveTime: timestampFromMs(saveTime) };
-  return { conversationId, text, version: BigInt(version), ...time };
-}
-
 type SubscribeReply = MessageInitShape<typeof SubscribeResponseSchema>;
 
 export function encodeEvent({ body, resumeToken }: Event): SubscribeReply {
@@ -163,8 +156,8 @@ function encodeBody(body: EventBody) {
       };
     case 'left':
       return { case: 'conversationLeft', value: { conversationId: body.conversationId } };
-    case 'draft':
-      return { case: 'personal', value: { draft: encodeDraft(body.draft) } };
+    case 'feature':
+      return body.event;
     case 'listChanged':
       // Blocks had an event of their own before there were personal events.
       if (body.list === 'blocks') return { case: 'blocksChanged', value: {} };
@@ -177,8 +170,6 @@ function encodeBody(body: EventBody) {
     }
     case 'typing':
       return { case: 'typing', value: encodeTyping(body.typing) };
-    case 'call':
-      return { case: 'call', value: { ...body.signal } };
     case 'presence': {
       const states = body.states.map((state) => presences.valueOf(state));
       return { case: 'presenceChanged', value: { accountIds: [...body.accountIds], states } };

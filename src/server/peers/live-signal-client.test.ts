@@ -14,7 +14,7 @@ test('the first signal leaves at once, later ones share a request, and a call en
     await vi.advanceTimersByTimeAsync(110);
   }
   expect(sizes()).toEqual([1, 4]);
-  client.share({ present: [], typing: [], calls: [{} as CallSignal] });
+  client.share({ present: [], typing: [], signals: [{} as CallSignal] });
   await vi.advanceTimersByTimeAsync(0);
   expect(sizes()).toEqual([1, 4, 2]);
 });

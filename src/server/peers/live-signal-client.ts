@@ -41,7 +41,7 @@ export class LiveSignalClient {
       const waiting = busy ?? { present: new Map<string, Present>(), typing: [], calls: [] };
       for (const one of share.present) waiting.present.set(one.accountId, one);
       waiting.typing = [...waiting.typing, ...share.typing].slice(-mostTyping);
-      if (share.calls) waiting.calls = [...waiting.calls, ...share.calls].slice(-mostCalls);
+      if (share.signals) waiting.calls = [...waiting.calls, ...share.signals].slice(-mostCalls);
       if (waiting.calls.length > 0) waiting.endPause?.();
       if (busy) continue;
       this.waiting.set(id, waiting);

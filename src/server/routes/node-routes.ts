@@ -58,10 +58,10 @@ export const coreNodeRoutes: readonly Route[] = [
       ...{ conversationId, accountId, username },
       ...(threadSeq > 0n && { threadSeq: Number(threadSeq) }),
     }));
-    const calls = request.calls.map(({ conversationId, accountId, username, toAccountId, content }) => ({
+    const signals = request.calls.map(({ conversationId, accountId, username, toAccountId, content }) => ({
       ...{ conversationId, accountId, username, toAccountId, content },
     }));
-    call.chat.live.receive({ present: request.present, typing, calls });
+    call.chat.live.receive({ present: request.present, typing, signals });
     return {};
   }),
 

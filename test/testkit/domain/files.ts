@@ -35,3 +35,6 @@ export async function bytesOf(chunks: AsyncIterable<Uint8Array, unknown>): Promi
   for await (const chunk of chunks) all.push(Buffer.from(chunk));
   return Buffer.concat(all);
 }
+
+/** For a `FileCollector` in a store without stickers and custom emoji. */
+export const nothingKept = { isKept: async () => Promise.resolve(false) };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { tables } from '../../../chat/tables/tables.js';
+import { emojiTables } from '../../../features/emoji/tables.js';
 import { isEmojiName } from '../../../model/custom-emoji.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -16,8 +16,8 @@ export const emojiLine = z.strictObject({
 type EmojiLine = z.infer<typeof emojiLine>;
 
 export async function* exportEmoji(reader: MomentReader): AsyncGenerator<EmojiLine> {
-  for await (const { value } of reader.entries(tables.emoji.range())) {
-    const { name, fileId, creatorId } = tables.emoji.decode(value);
+  for await (const { value } of reader.entries(emojiTables.emoji.range())) {
+    const { name, fileId, creatorId } = emojiTables.emoji.decode(value);
     yield { type: 'emoji', name, file_id: fileId, ...(creatorId !== '' && { creator_id: creatorId }) };
   }
 }
@@ -28,7 +28,7 @@ export function emojiRows({
   creator_id: creatorId = '',
 }: EmojiLine): readonly NewEntry[] {
   return [
-    { key: tables.emoji.key(name), value: tables.emoji.encode({ name, fileId, creatorId }) },
-    { key: tables.emojiFile.key(fileId, name), value: tables.emojiFile.encode({}) },
+    { key: emojiTables.emoji.key(name), value: emojiTables.emoji.encode({ name, fileId, creatorId }) },
+    { key: emojiTables.byFile.key(fileId, name), value: emojiTables.byFile.encode({}) },
   ];
 }

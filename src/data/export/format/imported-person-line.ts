@@ -18,15 +18,15 @@ export const importedPersonLine = z.strictObject({
 type Line = z.infer<typeof importedPersonLine>;
 
 export async function* importedPersonLines(reader: MomentReader): AsyncGenerator<Line> {
-  for await (const { key, value } of reader.entries(importTables.importedPerson.range())) {
-    const { accountId, mark, complete } = importTables.importedPerson.decode(value);
+  for await (const { key, value } of reader.entries(importTables.person.range())) {
+    const { accountId, mark, complete } = importTables.person.decode(value);
     yield { type: 'imported_person', hash: String(decodeKey(key)[3]), account_id: accountId, mark, complete };
   }
 }
 
 export function importedPersonRow({ hash, account_id: accountId, mark, complete }: Line): NewEntry {
   return {
-    key: importTables.importedPerson.key(hash),
-    value: importTables.importedPerson.encode({ accountId, mark, complete }),
+    key: importTables.person.key(hash),
+    value: importTables.person.encode({ accountId, mark, complete }),
   };
 }

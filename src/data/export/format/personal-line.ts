@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { isoTime } from '../../../chat/context/iso-time.js';
-import { tables } from '../../../chat/tables/tables.js';
+import { draftTables } from '../../../features/drafts/tables.js';
+import { savedTables } from '../../../features/saved-messages/tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -33,26 +34,26 @@ export type PersonalLine = z.infer<(typeof personalLines)[number]>;
 /** Exports an account's drafts and saved messages, if it has or had any. */
 export async function* exportPersonal(reader: MomentReader, accountId: string): AsyncGenerator<PersonalLine> {
   const { results } = await reader.read([
-    { key: tables.drafting.key(accountId) },
-    { key: tables.saving.key(accountId) },
+    { key: draftTables.head.key(accountId) },
+    { key: savedTables.head.key(accountId) },
   ]);
   const [drafting, saving] = [results[0]?.[0], results[1]?.[0]];
   if (!drafting && !saving) return;
   const all: (z.infer<typeof saved> & { readonly order: number })[] = [];
-  for await (const { key, value } of reader.entries(tables.saved.range(accountId))) {
+  for await (const { key, value } of reader.entries(savedTables.saved.range(accountId))) {
     const [, , , id, number] = decodeKey(key);
-    const { order, saveTime } = tables.saved.decode(value);
+    const { order, saveTime } = savedTables.saved.decode(value);
     all.push({ conversation_id: String(id), seq: Number(number), time: isoTime(saveTime), order });
   }
   all.sort((a, b) => a.order - b.order);
   yield {
     type: 'personal',
     account_id: accountId,
-    last_draft: drafting ? tables.drafting.decode(drafting.value).lastVersion : 0,
+    last_draft: drafting ? draftTables.head.decode(drafting.value).lastVersion : 0,
     saved: all.map(({ conversation_id, seq, time }) => ({ conversation_id, seq, time })),
   };
-  for await (const { key, value } of reader.entries(tables.draft.range(accountId))) {
-    const draft = tables.draft.decode(value);
+  for await (const { key, value } of reader.entries(draftTables.draft.range(accountId))) {
+    const draft = draftTables.draft.decode(value);
     yield {
       type: 'draft',
       account_id: accountId,
@@ -68,21 +69,31 @@ export function personalRows(line: PersonalLine): readonly NewEntry[] {
   const { account_id: accountId } = line;
   if (line.type === 'draft') {
     const { text, version, save_time } = line;
-    const value = tables.draft.encode({ text, version, saveTime: Date.parse(save_time) });
-    return [{ key: tables.draft.key(accountId, line.conversation_id), value }];
+    const value = draftTables.draft.encode({ text, version, saveTime: Date.parse(save_time) });
+    return [{ key: draftTables.draft.key(accountId, line.conversation_id), value }];
   }
   const { last_draft: lastVersion, saved } = line;
   const { length: count } = saved;
   return [
     ...(lastVersion > 0
-      ? [{ key: tables.drafting.key(accountId), value: tables.drafting.encode({ lastVersion, removed: '' }) }]
+      ? [
+          {
+            key: draftTables.head.key(accountId),
+            value: draftTables.head.encode({ lastVersion, removed: '' }),
+          },
+        ]
       : []),
     ...(count > 0
-      ? [{ key: tables.saving.key(accountId), value: tables.saving.encode({ count, lastOrder: count }) }]
+      ? [
+          {
+            key: savedTables.head.key(accountId),
+            value: savedTables.head.encode({ count, lastOrder: count }),
+          },
+        ]
       : []),
     ...saved.map(({ conversation_id, seq, time }, i) => ({
-      key: tables.saved.key(accountId, conversation_id, seq),
-      value: tables.saved.encode({ order: i + 1, saveTime: Date.parse(time) }),
+      key: savedTables.saved.key(accountId, conversation_id, seq),
+      value: savedTables.saved.encode({ order: i + 1, saveTime: Date.parse(time) }),
     })),
   ];
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isoTime } from '../../../chat/context/iso-time.js';
-import { scheduledKeys, scheduledTables } from '../../../features/scheduled-messages/tables.js';
+import { scheduledTables, timerOf } from '../../../features/scheduled-messages/tables.js';
 import { isScheduledId } from '../../../features/scheduled-messages/scheduled-id.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
@@ -34,9 +34,9 @@ export async function* exportScheduled(
   reader: MomentReader,
   accountId: string,
 ): AsyncGenerator<ScheduledLine> {
-  const [entries = []] = (await reader.read([scheduledTables.scheduled.range(accountId)])).results;
+  const [entries = []] = (await reader.read([scheduledTables.message.range(accountId)])).results;
   for (const [i, { key, value }] of entries.entries()) {
-    const record = scheduledTables.scheduled.decode(value);
+    const record = scheduledTables.message.decode(value);
     const { peerId, text, title, state, refusal } = record;
     yield {
       ...{ type: 'scheduled', account_id: accountId, id: String(decodeKey(key)[3]) },
@@ -56,13 +56,16 @@ export function scheduledRows(line: ScheduledLine): readonly NewEntry[] {
     ...{ alsoToGroup: line.also_to_group, knownSeq: line.known_seq, ticket: '' },
   };
   const counted = {
-    key: scheduledTables.scheduling.key(accountId),
-    value: scheduledTables.scheduling.encode({ count: line.number }),
+    key: scheduledTables.head.key(accountId),
+    value: scheduledTables.head.encode({ count: line.number }),
   };
   return [
-    { key: scheduledTables.scheduled.key(accountId, id), value: scheduledTables.scheduled.encode(record) },
+    { key: scheduledTables.message.key(accountId, id), value: scheduledTables.message.encode(record) },
     ...(line.last ? [counted] : []),
-    { key: scheduledKeys.reminder(accountId, id, record), value: scheduledTables.reminder.encode({}) },
+    {
+      key: scheduledTables.timer.key(...timerOf(accountId, id, record)),
+      value: scheduledTables.timer.encode({}),
+    },
   ];
 }
 

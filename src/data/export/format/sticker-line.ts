@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { toFile } from '../../../chat/tables/attached-file.js';
-import { tables } from '../../../chat/tables/tables.js';
+import { stickerTables } from '../../../features/stickers/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { attachedFile, describeFile, describedFile } from './file-line.js';
@@ -15,15 +15,15 @@ export const stickerLines = [
 export type StickerLine = z.infer<(typeof stickerLines)[number]>;
 
 export async function* exportStickers(reader: MomentReader, accountId: string): AsyncGenerator<StickerLine> {
-  const [[head] = []] = (await reader.read([{ key: tables.stickerHead.key(accountId) }])).results;
+  const [[head] = []] = (await reader.read([{ key: stickerTables.head.key(accountId) }])).results;
   if (!head) return;
   yield {
     type: 'stickers',
     account_id: accountId,
-    notes_seq: tables.stickerHead.decode(head.value).notesSeq,
+    notes_seq: stickerTables.head.decode(head.value).notesSeq,
   };
-  for await (const { value } of reader.entries(tables.sticker.range(accountId))) {
-    const { file, order } = tables.sticker.decode(value);
+  for await (const { value } of reader.entries(stickerTables.sticker.range(accountId))) {
+    const { file, order } = stickerTables.sticker.decode(value);
     yield { type: 'sticker', account_id: accountId, order, file: describeFile(file) };
   }
 }
@@ -31,11 +31,11 @@ export async function* exportStickers(reader: MomentReader, accountId: string): 
 export function stickerRow(line: StickerLine): NewEntry {
   if (line.type === 'stickers')
     return {
-      key: tables.stickerHead.key(line.account_id),
-      value: tables.stickerHead.encode({ notesSeq: line.notes_seq }),
+      key: stickerTables.head.key(line.account_id),
+      value: stickerTables.head.encode({ notesSeq: line.notes_seq }),
     };
-  const value = tables.sticker.encode({ file: attachedFile(line.file), order: line.order });
-  return { key: tables.sticker.key(line.account_id, line.file.id), value };
+  const value = stickerTables.sticker.encode({ file: attachedFile(line.file), order: line.order });
+  return { key: stickerTables.sticker.key(line.account_id, line.file.id), value };
 }
 
 /** Undefined if `line` may follow `before`, the account's last line of these types. */

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { tables } from '../../../chat/tables/tables.js';
+import { quotaTables } from '../../../features/files/tables.js';
 import { blockBytes, hashOf, chunkBytes } from '../../../storage/blobs/blob-store.js';
 import type { Chunk } from '../../../storage/blobs/blob-store.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
@@ -65,9 +66,7 @@ export class ImportedFiles {
   /** What the files of each owner take. Call this at the end. `hasAccount`: whether the export has the account. */
   end(hasAccount: (accountId: string) => boolean): readonly NewEntry[] {
     return [...this.space].flatMap(([ownerId, sum]) =>
-      hasAccount(ownerId)
-        ? [{ key: tables.fileSpace.key(ownerId), value: tables.fileSpace.encode(sum) }]
-        : [],
+      hasAccount(ownerId) ? [{ key: quotaTables.sum.key(ownerId), value: quotaTables.sum.encode(sum) }] : [],
     );
   }
 }

@@ -1,4 +1,4 @@
-import { tables } from '../../../chat/tables/tables.js';
+import { quotaTables } from '../../../features/files/tables.js';
 import { Commits } from '../../store-io/commits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { drillRow } from '../format/drill-line.js';
@@ -76,7 +76,7 @@ export class ImportPlan {
 
   private ownFile({ id, owner_id: ownerId, size }: LineOf<'file'>): readonly NewEntry[] {
     if (!this.accounts.has(ownerId)) return [];
-    return [{ key: tables.ownFile.key(ownerId, id), value: tables.ownFile.encode({ size }) }];
+    return [{ key: quotaTables.file.key(ownerId, id), value: quotaTables.file.encode({ size }) }];
   }
 
   private rowsOf(line: Line): readonly NewEntry[] {

@@ -1,8 +1,8 @@
 import { isTeamReservation } from '../../../chat/people/team-reservation.js';
-import { emojiUse } from '../../../chat/tables/emoji-tables.js';
 import { partitions } from '../../../chat/tables/partitions.js';
 import { preferencesOf } from '../../../chat/tables/preference-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
+import { emojiUse } from '../../../features/files/tables.js';
 import { isExtendedId } from '../../../features/scheduled-messages/scheduled-id.js';
 import { importTables } from '../../../features/imports/tables.js';
 import { mailTables } from '../../../features/notifications/email/mail-tables.js';
@@ -37,7 +37,7 @@ export async function versionFor(reader: MomentReader): Promise<FormatVersion> {
   const hasMail = (await reader.page(mailTables.box.range(), 1)).entries.length > 0;
   const hasLinks = (await reader.page(tables.link.range(), 1)).entries.length > 0;
   let version: FormatVersion = hasMail || hasLinks || (await readServiceLine(reader)) ? 3 : 1;
-  if ((await reader.page(importTables.importedPerson.range(), 1)).entries.length > 0) version = 4;
+  if ((await reader.page(importTables.person.range(), 1)).entries.length > 0) version = 4;
   const seen = new Set<string>();
   const ofParts = new UserRowVersion();
   version = later(version, await versionOutsideUsers(reader));

@@ -1,10 +1,7 @@
 import type { Bot } from '../../../model/bots.js';
 import { admit, dismiss } from '../../../chat/commits/groups/group-roster.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller } from '../../../chat/context/types.js';
-import { ignoreUnavailable } from '../../../chat/errors/ignore-unavailable.js';
 import type { GroupMembers } from '../../../chat/groups/group-members.js';
-import { GroupEntries } from '../../../chat/membership/group-entries.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import type { Usernames } from '../../../chat/people/usernames.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
@@ -13,10 +10,9 @@ import type { ConversationWriters } from '../../../chat/writer/conversation-writ
 /** Adds bots to their groups and removes them. The members see both, as they do with people. */
 export class BotMembers {
   constructor(
-    private readonly context: Pick<ChatContext, 'store'>,
     private readonly writers: ConversationWriters,
     private readonly usernames: Usernames,
-    private readonly members: Pick<GroupMembers, 'enter' | 'requireActive'>,
+    private readonly members: Pick<GroupMembers, 'enter' | 'requireActive' | 'noteLeft'>,
   ) {}
 
   /** The bot can read the older messages that every newcomer can. */
@@ -49,7 +45,6 @@ export class BotMembers {
         return dismissed;
       },
     });
-    if (gone)
-      await ignoreUnavailable(new GroupEntries(this.context.store).markLeft(accountId, groupId, gone.turn));
+    if (gone) await this.members.noteLeft(gone, groupId);
   }
 }

@@ -1,29 +1,29 @@
-import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import { defineTable } from './table.js';
+import { keyIn } from '../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../chat/tables/record.js';
+import { defineTable } from '../../chat/tables/table.js';
 
-/** Partition service: one of its own emoji. `creatorId` is '' for an imported one. */
+/** `creatorId` is '' for an imported emoji. */
 export type EmojiRecord = { readonly name: string; readonly fileId: string; readonly creatorId: string };
 
 const { text } = kinds;
-
-/** Stands for the service's emoji where a file is said to be used. */
-export const emojiUse = 'emoji';
 
 export const emojiTables = {
   emoji: defineTable({
     key: keyIn.service<[name: string]>('em'),
     record: defineRecord<EmojiRecord>('emoji', 1, { name: text, fileId: text, creatorId: text }),
+    sinceSchema: 6,
   }),
   /** The index by picture, for downloads and the collector. */
-  emojiFile: defineTable({
+  byFile: defineTable({
     key: keyIn.service<[fileId: string, name: string]>('emf'),
     record: defineRecord<object>('picture of an emoji', 1, {}),
+    sinceSchema: 6,
   }),
   /** Written with every change, for the event streams. */
-  emojiHead: defineTable({
+  head: defineTable({
     key: keyIn.service('emn'),
     record: defineRecord<object>('head of emoji', 1, {}),
+    sinceSchema: 6,
     changeEvent: { list: 'emoji', everybody: true },
   }),
 };

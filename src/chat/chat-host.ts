@@ -40,6 +40,11 @@ export type FeatureHooks = Pick<AuthHooks, 'onNewDevice' | 'onBotRequest'> &
     readonly loginRule: Required<AuthHooks['loginRule']>;
     readonly directoryLogin: ReturnType<AuthHooks['directoryLogin']>;
     readonly taskRunner: TaskRunner;
+    /**
+     * Removes what a feature has about an account that is being deleted. Must be idempotent. Rows in the user's
+     * partition need no hook: they are deleted afterwards.
+     */
+    readonly forgetAccount: (accountId: string) => Promise<void>;
     readonly withheldRows: WithheldRows;
     readonly keepsFile: FileKeeper;
     readonly memberRows: MemberRows;
@@ -114,6 +119,7 @@ export class ChatHost {
     const core = createCore(context, options, {
       loginRule: {
         require: async (accountId) => hooks.one('loginRule').require(accountId),
+        hasProvider: async (accountId) => hooks.one('loginRule').hasProvider(accountId),
         breakGlass: async (attempt) => hooks.one('loginRule').breakGlass(attempt),
       },
       directoryLogin: () => hooks.all('directoryLogin')[0],

@@ -3,6 +3,7 @@ import { eventually } from '../../harness/deadline.js';
 import type { ServiceRole } from '../../src/chat/context/types.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import type { Actor } from '../../src/chat/service/staff.js';
+import { adminTables } from '../../src/features/admin/tables.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { Subscriber, allPages, login, password, say, startChat } from '../testkit/domain/test-chat.js';
@@ -289,7 +290,7 @@ describe('disabling an account', () => {
       outcome = await reasonOf(dying.chat.administration.disable(operator, { username: 'ben' }));
       const begun = commits > 0;
       await eventually('it is done or was never begun', async () => {
-        const [orders = []] = (await store.read([tables.order.range()])).results;
+        const [orders = []] = (await store.read([adminTables.order.range()])).results;
         return orders.length === 0;
       });
       const [{ state } = { state: '' }] = (await first.chat.administration.list(operator, everybody)).items;

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import type { Caller } from '../../src/chat/context/types.js';
-import { tables } from '../../src/chat/tables/tables.js';
 import { voteLifetime } from '../../src/features/single-sign-on/break-glass/outage-votes.js';
 import type { Directory } from '../../src/features/single-sign-on/identities/directory.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import type { Chat } from '../../src/features/create-chat.js';
+import { breakGlassTables } from '../../src/features/single-sign-on/break-glass/break-glass-tables.js';
 import { breakGlassLimits } from '../../src/model/break-glass.js';
 import { backupText, restoreText } from '../testkit/data/backup.js';
 import { bodyOf, exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -198,7 +198,7 @@ it.each(['return', 'logout', 'expiry', 'withdrawal', 'disabling'])(
     if (cause === 'disabling') await chat.administration.disable(operator, { username: 'ann' });
     await Promise.all([downFor('a', 'b', 'c'), downFor('a', 'b', 'c')]);
     expect(await auditedSessions(chat)).toEqual(['break-glass.login ann 1', 'break-glass.end ann 1']);
-    expect(await store.count(tables.breakGlassGrant.range())).toBe(cause === 'withdrawal' ? 0 : 1);
+    expect(await store.count(breakGlassTables.grant.range())).toBe(cause === 'withdrawal' ? 0 : 1);
   },
 );
 
@@ -206,7 +206,7 @@ it('remembers an absence from the directory from before the person was named', a
   const { chat, store, listed, downFor, login } = await startCluster();
   await chat.breakGlass.set(operator, { ...named, named: false });
   listed.clear();
-  await eventually('ann is missed', async () => (await store.count(tables.providerRefusal.range())) === 1);
+  await eventually('ann is missed', async () => (await store.count(breakGlassTables.refusal.range())) === 1);
   await chat.breakGlass.set(operator, named);
   await downFor('a', 'b', 'c');
   expect(await reasonOf(login())).toBe('BREAK_GLASS_REFUSED');
@@ -244,8 +244,8 @@ it.each([
 it('exports and backups carry refusals and grants, and deleting the account removes them', async () => {
   const { one, store, identity, enter } = await start({ suspends: false });
   const rowsIn = async (copy: Pick<typeof store, 'count'>) => [
-    await copy.count(tables.providerRefusal.range()),
-    await copy.count(tables.breakGlassGrant.range()),
+    await copy.count(breakGlassTables.refusal.range()),
+    await copy.count(breakGlassTables.grant.range()),
   ];
   await enter('ann');
   await one.signIns.notice('work', await identity.notice({ sub: 'ann' }));

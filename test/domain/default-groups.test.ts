@@ -4,6 +4,7 @@ import { noOrder } from '../../src/features/admin/account-orders.js';
 import { tables } from '../../src/chat/tables/tables.js';
 import { readRecord } from '../../src/chat/store-access/optimistic.js';
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
+import { adminTables } from '../../src/features/admin/tables.js';
 import type { Store } from '../../src/storage/kv/store.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';
@@ -28,7 +29,7 @@ async function start(store: Store = new MemoryStore()) {
   const members = async (id: string) =>
     (await membersOf(chat, ann, id)).map((one) => one.split(' ')[0]).join(' ');
   const settled = async () =>
-    eventually('no order is left', async () => (await store.count(tables.order.range())) === 0);
+    eventually('no order is left', async () => (await store.count(adminTables.order.range())) === 0);
   return { store, chat, join, ann, ben, general, secret, members, settled };
 }
 
@@ -94,7 +95,7 @@ it('skips a full group, and joins the next one', async () => {
   await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
   await join('cat');
   expect([await members(general), await members(secret)]).toEqual(['ann', 'ann cat']);
-  expect(await store.count(tables.order.range())).toBe(0);
+  expect(await store.count(adminTables.order.range())).toBe(0);
 });
 
 it('skips a group while it is archived, and refuses to select it', async () => {
@@ -176,14 +177,14 @@ it.each(['leave', 'ban'])('does not undo a %s when an order runs again', async (
   if (how === 'leave') await chat.groups.leave(cat, general);
   else await chat.groups.removeMember(ann, { conversationId: general, username: 'cat', ban: true });
   const groups = [{ groupId: general, sponsorId: '' }];
-  const value = tables.order.encode({
+  const value = adminTables.order.encode({
     ...noOrder,
     kind: 'create',
     accountId: cat.accountId,
     username: 'cat',
     groups,
   });
-  await store.commit({ checks: [], writes: [{ type: 'put', key: tables.order.key('cat'), value }] });
+  await store.commit({ checks: [], writes: [{ type: 'put', key: adminTables.order.key('cat'), value }] });
   await settled();
   expect(await members(general)).toBe('ann');
 });
@@ -209,7 +210,7 @@ it('stores nothing new before schema 6', async () => {
   expect(await reasonOf(chat.invitations.create(operator, { ...invite, groups: ['#ops'] }))).toBe(
     'UPGRADE_UNFINISHED',
   );
-  expect(tables.order.encode(noOrder)).toEqual(tables.order.encode(noOrder, 2));
+  expect(adminTables.order.encode(noOrder)).toEqual(adminTables.order.encode(noOrder, 2));
 });
 
 it('keeps the setup in an export and a backup', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
-import { tables } from '../../src/chat/tables/tables.js';
+import { adminTables } from '../../src/features/admin/tables.js';
 import { actorOf, joinAs, operator, reasonOf, startService } from '../testkit/domain/admin.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';
@@ -96,7 +96,7 @@ describe('an invitation to the service', () => {
       const dying = await startChat({ store: dyingAfter(store, commits) });
       outcome = await reasonOf(dying.chat.accounts.create(account('ann', code)));
       await eventually('nothing is half done', async () => {
-        const [orders = []] = (await store.read([tables.order.range()])).results;
+        const [orders = []] = (await store.read([adminTables.order.range()])).results;
         return orders.length === 0;
       });
       const isThere = (await reasonOf(login(first.chat, 'ann'))) === 'none';

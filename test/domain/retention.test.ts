@@ -9,6 +9,7 @@ import type { RetentionOptions } from '../../src/features/retention/retention.js
 import { raiseSchema } from '../../src/chat/store-access/schema.js';
 import { ConversationWriters } from '../../src/chat/writer/conversation-writers.js';
 import type { Chat } from '../../src/features/create-chat.js';
+import { retentionTables } from '../../src/features/retention/tables.js';
 import { ServiceClock } from '../../src/server/clock/service-clock.js';
 import { EtcdStore } from '../../src/storage/etcd/etcd-store.js';
 import { isWithin } from '../../src/storage/kv/key-codec.js';
@@ -186,7 +187,7 @@ it('goes on past a conversation whose last member is gone, and leaves nothing of
   const [gone, ...others] = people.sort((a, b) => (a.id < b.id ? -1 : 1));
   if (!gone) throw new Error('nobody');
   const few = await startChat({ store, clock, ...often({ maxMessages: 3 }) });
-  const retained = async () => (await store.read([{ key: tables.retained.key(gone.id) }])).results[0];
+  const retained = async () => (await store.read([{ key: retentionTables.cursor.key(gone.id) }])).results[0];
   await eventually('the look has been noted', async () => (await retained())?.length === 1);
   await few.chat.close();
   await before.chat.accounts.delete(gone.caller, { password });
@@ -300,7 +301,8 @@ describe('in a group', () => {
     const ann = await join('ann');
     const { id } = await chat.groups.create(ann, groupOf());
     for (let i = 0; i < 9; i += 1) await write(chat, ann, id, `${i}`);
-    const noted = async () => (await store.read([{ key: tables.retained.key(id) }])).results[0]?.length;
+    const noted = async () =>
+      (await store.read([{ key: retentionTables.cursor.key(id) }])).results[0]?.length;
     await eventually('the look has been noted', async () => (await noted()) === 1);
     await chat.groups.delete(ann, id);
     await eventually('nothing is noted any more', async () => (await noted()) === 0);

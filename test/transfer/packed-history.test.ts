@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { eventually } from '../../harness/deadline.js';
 import { packSize } from '../../src/chat/packs/pack-keys.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { tables } from '../../src/chat/tables/tables.js';
+import { retentionTables } from '../../src/features/retention/tables.js';
 import { operator } from '../testkit/domain/admin.js';
 import { PackTwins, restoredCopy } from '../testkit/models/pack-twins.js';
 import { howOften } from '../testkit/runner/how-often.js';
@@ -32,7 +32,7 @@ it.each(seeds)(
     for (const { store } of [twins.plain, twins.packed])
       await eventually('retention has run', async () => {
         const { results } = await store.read(
-          history.rooms.map(({ id }) => ({ key: tables.retained.key(id) })),
+          history.rooms.map(({ id }) => ({ key: retentionTables.cursor.key(id) })),
         );
         return results.flat().length === history.rooms.length;
       });

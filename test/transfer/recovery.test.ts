@@ -6,6 +6,7 @@ import { tables } from '../../src/chat/tables/tables.js';
 import { TokenCipher } from '../../src/features/single-sign-on/oidc/token-cipher.js';
 import { exportStore } from '../../src/data/export/write/export-store.js';
 import { writeExport } from '../../src/data/export/write/write-export.js';
+import { signInTables } from '../../src/features/single-sign-on/tables.js';
 import { acmeKeys } from '../../src/server/acme/acme-records.js';
 import { carryOver } from '../../src/server/recovery/carry-over.js';
 import { takeInventory } from '../../src/server/recovery/inventory.js';
@@ -87,16 +88,16 @@ it("a recovery keeps public certificates and providers' tokens, but no secret of
   const cipherOf = (of: Store) => new TokenCipher({ store: of, random: randomBytes });
   const secrets = [acmeKeys.certificate('chat.example'), acmeKeys.account('ca'), tables.linkSecret.key()];
   for (const key of secrets) await put(key, Buffer.from('old'));
-  const key = tables.outsideSession.key('a'.repeat(22), 's');
+  const key = signInTables.session.key('a'.repeat(22), 's');
   const session = { provider: 'work', issuer: 'i', subject: 'ann', sid: '', refreshExpireTime: 0 };
   await put(
     key,
-    tables.outsideSession.encode({ ...session, refreshToken: await cipherOf(old).close('token') }),
+    signInTables.session.encode({ ...session, refreshToken: await cipherOf(old).close('token') }),
   );
 
   await carryOver(old, store, 'new');
   expect((await Promise.all(secrets.map(get))).map(({ length }) => length)).toEqual([3, 0, 0]);
-  const { refreshToken } = tables.outsideSession.decode(await get(key));
+  const { refreshToken } = signInTables.session.decode(await get(key));
   expect(await cipherOf(store).open(refreshToken)).toBe('token');
   expect(await cipherOf(old).open(refreshToken)).toBeUndefined();
 });

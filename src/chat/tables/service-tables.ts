@@ -1,10 +1,9 @@
-import type { Layout } from '../../model/layout.js';
 import type { ServiceRole, ServiceSettings, Suspension, Time } from '../context/types.js';
 import { keyIn } from './partitions.js';
 import { defineRecord, kinds } from './record.js';
 import { defineTable } from './table.js';
 
-const { text, number, flag, maybe, listOf, oneOf } = kinds;
+const { text, number, flag, listOf, oneOf } = kinds;
 
 /**
  * The owners and administrators of the service, as parallel lists. All other accounts are members or guests,
@@ -23,47 +22,10 @@ export type Admission = {
   readonly sponsorId: string;
 };
 
-function isAdmission(value: unknown): value is Admission {
+export function isAdmission(value: unknown): value is Admission {
   if (typeof value !== 'object' || value === null) return false;
   return 'groupId' in value && text(value.groupId) && 'sponsorId' in value && text(value.sponsorId);
 }
-
-/** Since schema 6. */
-export type SetupRecord = {
-  /** '': none. */
-  readonly name: string;
-  readonly defaultLayout: Layout;
-  readonly defaultGroups: readonly Admission[];
-};
-
-/**
- * A decision about an account that is being carried out. The key has the folded username. The commit that
- * makes the decision stores the order, and the node that completes it removes it.
- */
-export type OrderRecord = {
-  readonly kind: 'create' | 'change' | 'delete' | 'release';
-  readonly accountId: string;
-  readonly username: string;
-  /** For a new account. */
-  readonly createTime: Time;
-  /** '': keeps the password; a new account gets none yet. */
-  readonly passwordHash: string;
-  readonly state: '' | 'active' | 'disabled';
-  readonly role: '' | 'member' | 'guest';
-  /** null: unchanged. */
-  readonly silenced: boolean | null;
-  readonly endSessions: boolean;
-  /** For a deletion: reserves the username until an administrator releases it. */
-  readonly keepName: boolean;
-  /** For a deletion: also deletes the account's messages for everyone. */
-  readonly erase: boolean;
-  /** For a new account: id of the invitation. Its use is released if the username was taken. */
-  readonly invitation: string;
-  /** Removes the account's second factors. */
-  readonly resetFactors: boolean;
-  /** Groups that the account joins. Since schema 6. */
-  readonly groups?: readonly Admission[] | undefined;
-};
 
 /** An invitation to the service. The key has the hash of its code. */
 export type ServiceInvitationRecord = {
@@ -77,12 +39,6 @@ export type ServiceInvitationRecord = {
   readonly first: boolean;
   /** Since schema 6. */
   readonly groups?: readonly Admission[] | undefined;
-};
-
-/** The last known backup. */
-export type BackupRecord = {
-  /** The backup has the data as of this time. */
-  readonly time: Time;
 };
 
 /** Legal holds on accounts and groups, as parallel lists. */
@@ -103,18 +59,6 @@ export type ResetRecord = {
   readonly secret: string;
   readonly username: string;
   readonly expireTime: Time;
-};
-
-/** What a person has in the service only because of its groups at a provider. */
-export type GrantRecord = {
-  /** The role that the person was given; '': none. */
-  readonly role: '' | 'owner' | 'administrator';
-  /** The role that the person had before. */
-  readonly before: '' | ServiceRole;
-  /** Groups that the person was added to. */
-  readonly groupIds: readonly string[];
-  /** Groups that the person is being added to. */
-  readonly pending: readonly string[];
 };
 
 /** The head of the audit log. */
@@ -141,24 +85,6 @@ export type LogRecord = {
   readonly after: string;
   /** How many times it happened, if one entry stands for several events. */
   readonly count: number;
-};
-
-/** The open reports of a message, as parallel lists. */
-export type ServiceReportRecord = {
-  /** Account ids; '': the account was deleted, and its reason is removed. */
-  readonly reporterIds: readonly string[];
-  readonly reasons: readonly string[];
-  readonly times: readonly Time[];
-};
-
-/** The messages with open reports, in the order of their first reports, as parallel lists. */
-export type ServiceReportedRecord = {
-  /** Increasing numbers, used as page positions. */
-  readonly numbers: readonly number[];
-  readonly conversationIds: readonly string[];
-  readonly seqs: readonly number[];
-  /** Account id of the person who reported each message first. */
-  readonly firstIds: readonly string[];
 };
 
 const log = defineRecord<LogRecord>('entry of the audit log', 1, {
@@ -191,35 +117,7 @@ export const serviceTables = {
       cause: oneOf('token_refused', 'logout', 'not_admitted'),
       createTime: number,
     }),
-  }),
-  order: defineTable({
-    key: keyIn.service<[folded: string]>('o'),
-    record: defineRecord<OrderRecord>(
-      'order',
-      3,
-      {
-        kind: oneOf('create', 'change', 'delete', 'release'),
-        accountId: text,
-        username: text,
-        createTime: number,
-        passwordHash: text,
-        state: oneOf('', 'active', 'disabled'),
-        role: oneOf('', 'member', 'guest'),
-        silenced: maybe(flag),
-        endSessions: flag,
-        keepName: flag,
-        erase: flag,
-        invitation: text,
-        resetFactors: flag,
-        groups: listOf(isAdmission),
-      },
-      { resetFactors: { since: 2, before: false }, groups: { since: 3, before: undefined } },
-    ),
-  }),
-  /** Time of the last backup. */
-  backup: defineTable({
-    key: keyIn.service('b'),
-    record: defineRecord<BackupRecord>('last backup', 1, { time: number }),
+    sinceSchema: 6,
   }),
   holds: defineTable({
     key: keyIn.service('l'),
@@ -264,47 +162,12 @@ export const serviceTables = {
       { groups: { since: 2, before: undefined } },
     ),
   }),
-  setup: defineTable({
-    key: keyIn.service('ps'),
-    record: defineRecord<SetupRecord>('setup of the service', 1, {
-      name: text,
-      defaultLayout: oneOf('bubbles', 'team'),
-      defaultGroups: listOf(isAdmission),
-    }),
-  }),
   reset: defineTable({
     key: keyIn.service<[accountId: string]>('w'),
     record: defineRecord<ResetRecord>('reset of a password', 1, {
       secret: text,
       username: text,
       expireTime: number,
-    }),
-  }),
-  serviceReport: defineTable({
-    key: keyIn.service<[conversationId: string, seq: number]>('q'),
-    record: defineRecord<ServiceReportRecord>('report to administrators', 1, {
-      reporterIds: listOf(text),
-      reasons: listOf(text),
-      times: listOf(number),
-    }),
-  }),
-  serviceReported: defineTable({
-    key: keyIn.service('qn'),
-    record: defineRecord<ServiceReportedRecord>('list of reports to administrators', 1, {
-      numbers: listOf(number),
-      conversationIds: listOf(text),
-      seqs: listOf(number),
-      firstIds: listOf(text),
-    }),
-  }),
-  /** What a person has through its groups at a provider (src/features/single-sign-on/identities/group-sync.ts). */
-  grant: defineTable({
-    key: keyIn.service<[accountId: string, source: string]>('g'),
-    record: defineRecord<GrantRecord>('grant of a provider', 1, {
-      role: oneOf('', 'owner', 'administrator'),
-      before: oneOf('', 'owner', 'administrator', 'member', 'guest'),
-      groupIds: listOf(text),
-      pending: listOf(text),
     }),
   }),
   logHead: defineTable({

@@ -14,7 +14,6 @@ import { isAttachedFile } from './attached-file.js';
 import type { AttachedFile } from './attached-file.js';
 import { blockTables } from './block-tables.js';
 import { botTables } from './bot-tables.js';
-import { breakGlassTables } from './break-glass-tables.js';
 import { changeTables } from './change-tables.js';
 import { factorTables } from './factor-tables.js';
 import { fileTables } from './file-tables.js';
@@ -27,7 +26,6 @@ import type { Readable } from './readable-ranges.js';
 import { defineRecord, kinds } from './record.js';
 import { keyAs, keyIn, partitions } from './partitions.js';
 import { serviceTables } from './service-tables.js';
-import { signInTables } from './sign-in-tables.js';
 import { isStoredContent } from './stored-content.js';
 import type { StoredContent } from './stored-content.js';
 import { defineTable } from './table.js';
@@ -314,12 +312,10 @@ export const tables = {
   ...changeTables,
   ...fileTables,
   ...blockTables,
-  ...signInTables,
   ...keywordTables,
   ...threadTables,
   ...factorTables,
   ...botTables,
-  ...breakGlassTables,
   ...preferenceTables,
   ...teamTables,
   ...urgentTables,
@@ -549,11 +545,6 @@ export const tables = {
       state: oneOf('unfinished', 'done'),
     }),
   }),
-  /** How far retention has deleted texts in a conversation. `seq`: number of the last such message. */
-  retained: defineTable({
-    key: keyIn.store<[conversationId: string]>('retained'),
-    record: defineRecord<{ readonly seq: number }>('retention cursor', 1, { seq: number }),
-  }),
   /** `GroupOwners.catchUp` is done. */
   ownersProvided: defineTable({
     key: keyIn.store('owners'),
@@ -571,11 +562,6 @@ export const tables = {
       publicKey: kinds.bytes,
       expireTime: number,
     }),
-  }),
-  /** Seals what others have entrusted to the service (src/features/single-sign-on/oidc/token-cipher.ts). */
-  sealSecret: defineTable({
-    key: keyIn.store('seal'),
-    record: defineRecord<{ readonly secret: Uint8Array }>('secret of seals', 1, { secret: kinds.bytes }),
   }),
   backupSecret: defineTable({
     key: keyIn.store('fingerprints'),

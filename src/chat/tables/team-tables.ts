@@ -7,7 +7,7 @@ const { text, number, listOf } = kinds;
 /** `source`: hash of the directory or provider that has added the person; '': an administrator. */
 export type StoredTeamMember = readonly [accountId: string, username: string, source: string];
 
-/** Partition service. The members are a bounded list, because one commit could not replace a row for each. */
+/** The members are a bounded list, because one commit could not replace a row for each. */
 export type TeamRecord = { readonly name: string; readonly members: readonly StoredTeamMember[] };
 
 /** A `TeamMention` in a message's record, with the numbers of the group's members. */
@@ -31,5 +31,6 @@ export const teamTables = {
   team: defineTable({
     key: keyIn.service<[name: string]>('tm'),
     record: defineRecord<TeamRecord>('team', 1, { name: text, members: listOf(isMember) }),
+    sinceSchema: 6,
   }),
 };

@@ -1,5 +1,6 @@
 import { putMessage, readMessages } from '../../chat/message-log/message-log.js';
 import { tables } from '../../chat/tables/tables.js';
+import { adminTables } from '../../features/admin/tables.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { Check, Entry, Key, Store, Write } from '../../storage/kv/store.js';
 import { withRetries } from './retry.js';
@@ -95,7 +96,7 @@ export class IdempotentWriter {
       if (!there) missing.push(entry);
       else if (Buffer.compare(there.value, entry.value) !== 0) {
         // A new service has settings before it has data, so that nobody signs up. Those of the file replace them.
-        const settings = [tables.settings.key(), tables.setup.key()];
+        const settings = [tables.settings.key(), adminTables.setup.key()];
         if (settings.every((key) => Buffer.compare(entry.key, key) !== 0)) throw conflict();
         await this.discard(there);
         missing.push(entry);

@@ -28,7 +28,7 @@ import type { QuietRecord } from '../notifications/quiet-hours/quiet-tables.js';
 import { isReadable, readableFrom } from '../../chat/tables/readable-ranges.js';
 import type { EntryRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { findGrant } from '../../chat/service/break-glass-grants.js';
+import { findGrant } from '../single-sign-on/break-glass/break-glass-grants.js';
 import { Staff } from '../../chat/service/staff.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { readAll, readRange } from '../../chat/store-access/read-all.js';
@@ -41,6 +41,7 @@ import { reminderTables } from '../reminders/tables.js';
 import { savedTables } from '../saved-messages/tables.js';
 import { scheduledTables } from '../scheduled-messages/tables.js';
 import { stickerTables } from '../stickers/tables.js';
+import { signInTables } from '../single-sign-on/tables.js';
 import { acknowledgementLines } from './acknowledgement-lines.js';
 import { threadLines } from './thread-lines.js';
 
@@ -93,7 +94,7 @@ export class FileLines {
       { key: mailTables.box.key(accountId) },
       { key: quietTables.quiet.key(accountId) },
       { key: tables.factors.key(accountId) },
-      tables.link.range(accountId),
+      signInTables.link.range(accountId),
       scheduledTables.message.range(accountId),
     ]);
     const [accounts, staff, sessions = [], blocks = [], boxes, quiets, factors, links = [], scheduled = []] =
@@ -136,7 +137,7 @@ export class FileLines {
     if (await findGrant(store, accountId)) lines.push({ type: 'break_glass' });
     if (factors?.[0]) lines.push(...factorLines(tables.factors.decode(factors[0].value)));
     for (const { value } of links) {
-      const { provider, issuer, label, createTime } = tables.link.decode(value);
+      const { provider, issuer, label, createTime } = signInTables.link.decode(value);
       lines.push({ type: 'sign_in', provider, issuer, label, create_time: iso(createTime) });
     }
     // Like drafts, they are only for the person itself.

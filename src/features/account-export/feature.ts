@@ -9,11 +9,13 @@ import { remindersFeature } from '../reminders/feature.js';
 import { savedMessagesFeature } from '../saved-messages/feature.js';
 import { scheduledMessagesFeature } from '../scheduled-messages/feature.js';
 import { stickersFeature } from '../stickers/feature.js';
+import { singleSignOnFeature } from '../single-sign-on/feature.js';
 import { AccountFileStore } from './account-file.js';
 import { accountExportRoutes } from './routes.js';
 
 export const accountExportFeature = defineFeature({
   needs: [
+    singleSignOnFeature,
     botsFeature,
     draftsFeature,
     drillsFeature,

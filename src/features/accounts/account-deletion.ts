@@ -14,12 +14,13 @@ import { encodeAccount } from '../../chat/people/account-lookup.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import type { AccountRecord, InfoRecord, TaskRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { forgetBreakGlass } from '../../chat/service/break-glass-grants.js';
+import { forgetBreakGlass } from '../single-sign-on/break-glass/break-glass-grants.js';
 import { forgetSuspension } from '../../chat/service/suspension.js';
 import { forgetIdentities } from '../single-sign-on/identities/identity-links.js';
 import { clearRange } from '../../chat/store-access/clear-range.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import { mailKeys } from '../notifications/email/mail-keys.js';
+import { signInTables } from '../single-sign-on/tables.js';
 import { leaveTeams } from '../teams/team-members.js';
 
 /** Deletes an account, which spans partitions, in idempotent steps. */
@@ -70,7 +71,8 @@ export class AccountDeletion {
       }
     }
     await endSubscriptions(this.context.store, accountId);
-    for (const range of [...mailKeys.of(accountId), tables.grant.range(accountId)]) await this.clear(range);
+    for (const range of [...mailKeys.of(accountId), signInTables.given.range(accountId)])
+      await this.clear(range);
     await forgetIdentities(this.context.store, accountId);
     await leaveTeams(this.context.store, accountId);
     await forgetDrills(this.context.store, accountId);

@@ -27,6 +27,7 @@ import { importedSince, requireWhole, unfinished } from '../../chat/store-access
 import { accountRange } from '../../chat/tables/key-ranges.js';
 import type { UnfinishedTasks } from '../../chat/tasks/unfinished-tasks.js';
 import { adminReasons } from '../admin/reasons.js';
+import { adminTables } from '../admin/tables.js';
 import type { Accounts } from './accounts.js';
 import { accountReasons } from './reasons.js';
 import type { TaskSteps } from './task-steps.js';
@@ -57,7 +58,7 @@ export class AccountStore implements Accounts {
       return this.invitations.join(invitation, { username, password, address });
     }
     // Check before the expensive hash. The commit below decides.
-    const reads = [{ key }, { key: tables.settings.key() }, { key: tables.setup.key() }];
+    const reads = [{ key }, { key: tables.settings.key() }, { key: adminTables.setup.key() }];
     const [accounts, settings, setup] = (await store.read(reads)).results;
     requireOpen(settings?.[0]);
     if (accounts?.[0]) throw new ChatError(adminReasons.USERNAME_TAKEN);
@@ -65,7 +66,7 @@ export class AccountStore implements Accounts {
     // a name is taken.
     validateNewPassword(password);
     const passwordHash = await hasher.hash(password);
-    if (setup?.[0] && tables.setup.decode(setup[0].value).defaultGroups.length > 0)
+    if (setup?.[0] && adminTables.setup.decode(setup[0].value).defaultGroups.length > 0)
       return this.createByOrder(username, passwordHash);
     const imported = await requireWhole(store);
     const account = {

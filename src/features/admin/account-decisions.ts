@@ -3,13 +3,15 @@ import { ChatError } from '../../chat/errors/chat-error.js';
 import { foldUsername, validateAnyName, validateUsername } from '../../chat/people/username.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { Admission, OrderRecord } from '../../chat/tables/service-tables.js';
+import type { Admission } from '../../chat/tables/service-tables.js';
 import type { RowRefs, ServiceStore } from '../../chat/service/service-store.js';
 import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import type { Actor } from '../../chat/service/staff.js';
 import type { Results } from '../../chat/store-access/read-rows.js';
 import { orderFor } from './account-orders.js';
 import type { AccountOrders } from './account-orders.js';
+import { adminTables } from './tables.js';
+import type { OrderRecord } from './tables.js';
 
 type PlaceOptions<Reads> = {
   readonly reads?: Reads;
@@ -64,10 +66,10 @@ export class AccountDecisions {
     if (adds) validateUsername(username);
     else validateAnyName(username);
     const folded = foldUsername(username);
-    const place = tables.order.at(folded);
+    const place = adminTables.order.at(folded);
     for (let placed = false; !placed;) {
       placed = await this.service.change({
-        reads: [place, tables.account.at(folded), tables.setup.at(), ...(reads ?? [])],
+        reads: [place, tables.account.at(folded), adminTables.setup.at(), ...(reads ?? [])],
         adds,
         apply: (tx, [earlier, holder, setup, ...rows]) => {
           if (earlier) return false;

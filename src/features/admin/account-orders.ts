@@ -8,8 +8,6 @@ import { encodeAccount } from '../../chat/people/account-lookup.js';
 import { hasFactor, noFactors } from '../../chat/tables/factor-tables.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { OrderRecord } from '../../chat/tables/service-tables.js';
-import { serviceTables } from '../../chat/tables/service-tables.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
 import type { Stored } from '../../chat/store-access/optimistic.js';
@@ -17,6 +15,8 @@ import type { UnfinishedTasks } from '../../chat/tasks/unfinished-tasks.js';
 import { WorkReconciler } from '../../chat/tasks/work-reconciler.js';
 import type { WorkReconcilerOptions } from '../../chat/tasks/work-reconciler.js';
 import { adminReasons } from './reasons.js';
+import { adminTables } from './tables.js';
+import type { OrderRecord } from './tables.js';
 
 type Order = Stored<OrderRecord>;
 
@@ -55,7 +55,7 @@ export class AccountOrders {
   ) {
     const kind = {
       name: 'admin_orders',
-      range: tables.order.range(),
+      range: adminTables.order.range(),
       // An order that fails blocks neither other orders nor the start.
       complete: async (folded: string) => this.finish(folded).catch(() => undefined),
       resume: async (folded: string) => this.finish(folded),
@@ -80,7 +80,7 @@ export class AccountOrders {
   async finish(folded: string, { isOwn = false } = {}): Promise<void> {
     let done = true;
     try {
-      const order = await readRecord(this.context.store, tables.order.key(folded), serviceTables.order);
+      const order = await readRecord(this.context.store, adminTables.order.key(folded), adminTables.order);
       // Another node may have just carried out the order and ended sessions. Forget them here too.
       if (!order) this.sessions.forget();
       else done = await this.run(folded, order, isOwn);
@@ -113,7 +113,7 @@ export class AccountOrders {
   }
 
   private async remove(folded: string, { revision }: Order): Promise<void> {
-    const key = tables.order.key(folded);
+    const key = adminTables.order.key(folded);
     const checks = [{ key, revision }];
     await this.context.store.commit({ reserve: true, checks, writes: [{ type: 'delete', key }] });
   }
@@ -125,7 +125,7 @@ export class AccountOrders {
   private async takeBack(folded: string, { record, revision }: Order): Promise<void> {
     const { accountId, username, invitation: id } = record;
     await this.service.change({
-      reads: [tables.order.at(folded), tables.serviceInvitation.at(id)],
+      reads: [adminTables.order.at(folded), tables.serviceInvitation.at(id)],
       apply: (tx, [order, invitation]) => {
         // Another node has already done this.
         if (order?.revision !== revision) return;
@@ -248,7 +248,7 @@ export class AccountOrders {
   }
 
   private async isThere(folded: string, { revision }: Order): Promise<boolean> {
-    const order = await readRecord(this.context.store, tables.order.key(folded), serviceTables.order);
+    const order = await readRecord(this.context.store, adminTables.order.key(folded), adminTables.order);
     return order?.revision === revision;
   }
 }

@@ -18,7 +18,6 @@ import { foldUsername, validateAnyName, validateUsername } from '../../chat/peop
 import { hasFactor } from '../../chat/tables/factor-tables.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { OrderRecord } from '../../chat/tables/service-tables.js';
 import { LegalHoldList } from '../../chat/service/legal-hold-list.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import { Staff } from '../../chat/service/staff.js';
@@ -31,6 +30,7 @@ import type { AccountDecisions } from './account-decisions.js';
 import { noOrder, orderFor } from './account-orders.js';
 import type { Administration, NewAccount } from './administration.js';
 import { adminReasons } from './reasons.js';
+import type { OrderRecord } from './tables.js';
 
 type Subject = { readonly username: string };
 

@@ -4,8 +4,10 @@ import { createAdmin } from './create-admin.js';
 import { adminGroupRoutes } from './group-routes.js';
 import { adminInvitationRoutes } from './invitation-routes.js';
 import { adminSettingsRoutes } from './settings-routes.js';
+import { adminTables } from './tables.js';
 
 export const adminFeature = defineFeature({
+  tables: adminTables,
   routes: [...adminAccountRoutes, ...adminGroupRoutes, ...adminInvitationRoutes, ...adminSettingsRoutes],
   create(parts) {
     const services = createAdmin(parts);

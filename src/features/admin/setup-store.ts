@@ -5,16 +5,15 @@ import type { ChatContext } from '../../chat/context/chat-context.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { GroupAdmissions } from '../../chat/groups/group-admissions.js';
 import { cleanLabel } from '../../chat/people/profile-text.js';
-import { tables } from '../../chat/tables/tables.js';
-import type { SetupRecord } from '../../chat/tables/service-tables.js';
-import { serviceTables } from '../../chat/tables/service-tables.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
 import { shownName } from './group-name.js';
 import { adminReasons } from './reasons.js';
+import { adminTables } from './tables.js';
+import type { SetupRecord } from './tables.js';
 
 const noSetup: SetupRecord = { name: '', defaultLayout: 'bubbles', defaultGroups: [] };
 
@@ -42,7 +41,7 @@ export class SetupStore {
     const name = change.name === undefined ? undefined : cleanName(change.name);
     return optimistically(async () => {
       const { record: old, revision } = await readSetup(adminReader(store, actor));
-      await requireSchema(store, firstSchemaWith.serviceSetup);
+      await requireSchema(store, adminTables.setup.sinceSchema);
       const kept = old.defaultGroups;
       const record: SetupRecord = {
         name: name ?? old.name,
@@ -56,7 +55,7 @@ export class SetupStore {
         (field) => JSON.stringify(old[field]) !== JSON.stringify(record[field]),
       );
       return this.service.change({
-        reads: [tables.setup.at()],
+        reads: [adminTables.setup.at()],
         apply: (tx, [current]) => {
           tx.staff.requireAdministrator(actor);
           if (current?.revision !== revision) return undefined;
@@ -64,7 +63,7 @@ export class SetupStore {
             const values = { before: logged(before, subject), after: logged(after, subject) };
             tx.log(actor, { action: 'settings.change', subject, ...values });
           }
-          if (changed.length > 0) tx.put(tables.setup.at(), record);
+          if (changed.length > 0) tx.put(adminTables.setup.at(), record);
           return after;
         },
       });
@@ -85,7 +84,7 @@ export class SetupStore {
 }
 
 async function readSetup(store: Pick<Store, 'read'>) {
-  const stored = await readRecord(store, tables.setup.key(), serviceTables.setup);
+  const stored = await readRecord(store, adminTables.setup.key(), adminTables.setup);
   return { record: stored?.record ?? noSetup, revision: stored?.revision };
 }
 

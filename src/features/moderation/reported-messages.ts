@@ -7,8 +7,9 @@ import { readMessages } from '../../chat/message-log/message-log.js';
 import { foldUsername } from '../../chat/people/username.js';
 import type { MessageRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { ServiceReportRecord } from '../../chat/tables/service-tables.js';
 import { readAll } from '../../chat/store-access/read-all.js';
+import { moderationTables } from './tables.js';
+import type { ServiceReportRecord } from './tables.js';
 
 export type Reported = { readonly conversationId: string; readonly seq: number };
 
@@ -43,7 +44,7 @@ export async function readReported(
       const about = isGroupId(id)
         ? [tables.group.key(id), tables.groupHead.key(id)]
         : [tables.info.key(id), tables.head.key(id)];
-      return [tables.serviceReport.key(id, seq), ...about].map((key) => ({ key }));
+      return [moderationTables.report.key(id, seq), ...about].map((key) => ({ key }));
     }),
   );
   const found = reported.map(({ conversationId, seq }, i) => {
@@ -51,7 +52,7 @@ export async function readReported(
     const record = messages[i]?.[0]?.record;
     if (!record || record.text === null || !about || !head) return 'gone';
     if (!row) return 'dismissed';
-    const whole = { conversationId, seq, record, reports: tables.serviceReport.decode(row.value) };
+    const whole = { conversationId, seq, record, reports: moderationTables.report.decode(row.value) };
     if (!isGroupId(conversationId)) {
       const sender = directMembers(tables.info.decode(about.value))(record.sender);
       return { ...whole, groupTitle: undefined, sender };

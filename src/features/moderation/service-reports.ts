@@ -8,9 +8,6 @@ import type { Page, PageRequest, ServiceReport } from '../../chat/context/types.
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { GroupPeople } from '../../chat/membership/group-people.js';
 import { Paging } from '../../chat/paging/paging.js';
-import { tables } from '../../chat/tables/tables.js';
-import type { ServiceReportRecord, ServiceReportedRecord } from '../../chat/tables/service-tables.js';
-import { serviceTables } from '../../chat/tables/service-tables.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
@@ -18,6 +15,8 @@ import type { Actor } from '../../chat/service/staff.js';
 import { readAuthors } from './message-authors.js';
 import { isThere, readReported, readReporters, showReported } from './reported-messages.js';
 import type { Reported } from './reported-messages.js';
+import { moderationTables } from './tables.js';
+import type { ServiceReportRecord, ServiceReportedRecord } from './tables.js';
 
 /** Maximum number of messages with open reports. */
 const mostMessages = 500;
@@ -75,9 +74,9 @@ export class ServiceReports {
     accountId: string,
     { conversationId, seq, reason }: Reported & { readonly reason: string },
   ): Promise<void> {
-    const place = tables.serviceReport.at(conversationId, seq);
+    const place = moderationTables.report.at(conversationId, seq);
     await this.service.change({
-      reads: [place, tables.serviceReported.at()],
+      reads: [place, moderationTables.list.at()],
       apply: (tx, [reports, list]) => {
         const { reporterIds = [], reasons = [], times = [] } = reports?.record ?? {};
         // Ignore a second report by the same account, and any beyond the maximum.
@@ -86,7 +85,7 @@ export class ServiceReports {
           const { numbers, conversationIds, seqs, firstIds } = list?.record ?? nothing;
           const own = firstIds.filter((id) => id === accountId).length;
           if (numbers.length >= mostMessages || own >= mostByOne) throw new ChatError('REPORTS_TOO_MANY');
-          tx.put(tables.serviceReported.at(), {
+          tx.put(moderationTables.list.at(), {
             numbers: [...numbers, (numbers.at(-1) ?? 0) + 1],
             conversationIds: [...conversationIds, conversationId],
             seqs: [...seqs, seq],
@@ -147,13 +146,13 @@ export class ServiceReports {
   async dismiss(actor: Actor, reported: Reported): Promise<void> {
     const { conversationId, seq } = reported;
     checkConversationId(conversationId);
-    const place = tables.serviceReport.at(conversationId, seq);
+    const place = moderationTables.report.at(conversationId, seq);
     const store = adminReader(this.context.store, actor);
     const [author] = await readAuthors(store, conversationId, [seq]);
     const { accountId: subjectId = '', username: subject = '' } = author ?? {};
     const after = await readGroupName(store, conversationId);
     await this.service.change({
-      reads: [place, tables.serviceReported.at()],
+      reads: [place, moderationTables.list.at()],
       apply: (tx, [reports, list]) => {
         tx.staff.requireAdministrator(actor);
         if (!reports) return;
@@ -179,9 +178,9 @@ export class ServiceReports {
       const hasLeft = (id: string) => id !== '' && !reporters.has(id);
       const left = found.filter(({ reports }) => reports.reporterIds.some(hasLeft));
       if (gone.length > 0 || left.length > 0) {
-        const rows = left.map(({ conversationId, seq }) => tables.serviceReport.at(conversationId, seq));
+        const rows = left.map(({ conversationId, seq }) => moderationTables.report.at(conversationId, seq));
         await this.service.change({
-          reads: [tables.serviceReported.at(), ...rows],
+          reads: [moderationTables.list.at(), ...rows],
           apply: (tx, [list, ...current]) => {
             const who = new Set(left.flatMap(({ reports }) => reports.reporterIds.filter(hasLeft)));
             end(tx, list?.record, gone, who);
@@ -197,7 +196,7 @@ export class ServiceReports {
 async function readOpen(
   store: Pick<Store, 'read'>,
 ): Promise<readonly (Reported & { readonly number: number })[]> {
-  const [[entry] = []] = (await store.read([{ key: tables.serviceReported.key() }])).results;
+  const [[entry] = []] = (await store.read([{ key: moderationTables.list.key() }])).results;
   const { numbers, conversationIds, seqs } = decodeList(entry);
   return numbers.map((number, i) => ({
     number,
@@ -207,7 +206,7 @@ async function readOpen(
 }
 
 function decodeList(entry: Entry | undefined): ServiceReportedRecord {
-  return entry ? serviceTables.serviceReported.decode(entry.value) : nothing;
+  return entry ? moderationTables.list.decode(entry.value) : nothing;
 }
 
 /** Removes the reports of the messages in `over`. `left`: deleted accounts, whose ids are removed. */
@@ -220,13 +219,13 @@ function end(
   const { numbers, conversationIds, seqs, firstIds } = list ?? nothing;
   const isKept = (_: unknown, i: number) =>
     !over.some((one) => one.conversationId === conversationIds[i] && one.seq === seqs[i]);
-  tx.put(tables.serviceReported.at(), {
+  tx.put(moderationTables.list.at(), {
     numbers: numbers.filter(isKept),
     conversationIds: conversationIds.filter(isKept),
     seqs: seqs.filter(isKept),
     firstIds: firstIds.filter(isKept).map((id) => (left.has(id) ? '' : id)),
   });
-  for (const { conversationId, seq } of over) tx.delete(tables.serviceReport.at(conversationId, seq));
+  for (const { conversationId, seq } of over) tx.delete(moderationTables.report.at(conversationId, seq));
 }
 
 /** Keeps the reports of deleted accounts, but removes their ids and reasons. */

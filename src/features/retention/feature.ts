@@ -5,6 +5,7 @@ import { stickersFeature } from '../stickers/feature.js';
 import { createRetention } from './create-retention.js';
 import type { RetentionOptions } from './retention.js';
 import { retentionRoutes } from './routes.js';
+import { retentionTables } from './tables.js';
 
 type RetentionFeatureOptions = {
   /** How long messages are kept. Default: for ever. */
@@ -13,6 +14,7 @@ type RetentionFeatureOptions = {
 
 export const retentionFeature = defineFeature({
   needs: [adminFeature, filesFeature, stickersFeature],
+  tables: retentionTables,
   routes: retentionRoutes,
   create(parts, options: RetentionFeatureOptions) {
     const { holds, retention } = createRetention(parts, options.retention);

@@ -16,6 +16,7 @@ import { conversationIds } from '../../chat/store-access/conversation-ids.js';
 import { saysUnfinished } from '../../chat/store-access/import-state.js';
 import { groupRange } from '../../chat/tables/key-ranges.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { retentionTables } from './tables.js';
 
 /** Limits for messages. A missing limit does not apply. */
 export type RetentionLimits = {
@@ -100,7 +101,7 @@ export class Retention {
 
   private async trim(id: string): Promise<void> {
     const { store } = this.context;
-    const { results } = await store.read([...logEndRequests(id), { key: tables.retained.key(id) }]);
+    const { results } = await store.read([...logEndRequests(id), { key: retentionTables.cursor.key(id) }]);
     const [about, stored, cursor] = results.map(([entry]) => entry);
     const end = decodeLogEnd(id, about, stored);
     if (!end) return;
@@ -113,7 +114,7 @@ export class Retention {
     const { maxAge = Infinity, maxMessages } = this.limitsOf(id, about);
     const oldest = confirmedTime(this.context) - maxAge;
     const last = await this.lastOver(id, end.head, oldest, maxMessages);
-    let done = cursor ? tables.retained.decode(cursor.value).seq : 0;
+    let done = cursor ? retentionTables.cursor.decode(cursor.value).seq : 0;
     const fromSeq = done + 1;
     const spared = done < last ? await this.sparedIn(id, about) : [];
     let messages = 0;
@@ -130,7 +131,11 @@ export class Retention {
             reserve: true,
             checks: [],
             writes: [
-              { type: 'put', key: tables.retained.key(id), value: tables.retained.encode({ seq: done }) },
+              {
+                type: 'put',
+                key: retentionTables.cursor.key(id),
+                value: retentionTables.cursor.encode({ seq: done }),
+              },
             ],
           });
         await yieldToEventLoop();

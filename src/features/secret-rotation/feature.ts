@@ -1,11 +1,12 @@
 import { botsFeature } from '../bots/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
+import { singleSignOnFeature } from '../single-sign-on/feature.js';
 import { secretRotationRoutes } from './routes.js';
 import { SecretRotation } from './secret-rotation.js';
 
 export const secretRotationFeature = defineFeature({
-  needs: [botsFeature, notificationsFeature],
+  needs: [singleSignOnFeature, botsFeature, notificationsFeature],
   routes: secretRotationRoutes,
   create: (parts) => ({ services: { secretRotation: new SecretRotation(parts) } }),
 });

@@ -13,6 +13,7 @@ import { readPages } from '../../chat/store-access/read-pages.js';
 import { pushTables } from '../notifications/push/push-tables.js';
 import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
 import { botTables } from '../bots/tables.js';
+import { signInTables } from '../single-sign-on/tables.js';
 import { revokeGroupInvitations } from './revoke-group-invitations.js';
 import { rotateFactors } from './rotate-factors.js';
 import { rotateMailSecrets } from './rotate-mail-secrets.js';
@@ -68,7 +69,7 @@ export class SecretRotation {
     const devices = replacesKeys ? 0 : await store.count(pushTables.subscription.range());
     if (replacesKeys) {
       if (await this.removePushKey(signal)) replaced.push({ id: 'push_key' });
-      if (await this.remove(tables.sealSecret.key())) replaced.push({ id: 'refresh_token_key' });
+      if (await this.remove(signInTables.sealSecret.key())) replaced.push({ id: 'refresh_token_key' });
     }
     const found = await this.rotateAccounts(options);
     // Last, so that no session that has ended can have made another one.

@@ -2,6 +2,7 @@ import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { teamsFeature } from '../teams/feature.js';
 import { breakGlassRoutes } from './break-glass-routes.js';
+import { breakGlassTables } from './break-glass/break-glass-tables.js';
 import type { OutageOptions } from './break-glass/outage-monitor.js';
 import { createSingleSignOn } from './create-single-sign-on.js';
 import type { SignInOptions } from './create-single-sign-on.js';
@@ -9,6 +10,7 @@ import { PasswordRule } from './identities/password-rule.js';
 import { passwordsOnly } from './identities/sign-in-provider.js';
 import type { DirectoryOptions } from './ldap/create-directory.js';
 import { signInRoutes } from './sign-in-routes.js';
+import { signInTables } from './tables.js';
 
 type SingleSignOnFeatureOptions = {
   /** Default: people sign in with passwords only. */
@@ -21,6 +23,7 @@ type SingleSignOnFeatureOptions = {
 
 export const singleSignOnFeature = defineFeature({
   needs: [adminFeature, teamsFeature],
+  tables: { ...signInTables, ...breakGlassTables },
   routes: [...breakGlassRoutes, ...signInRoutes],
   create(parts, options: SingleSignOnFeatureOptions) {
     const { signIn = passwordsOnly, directory, outages } = options;
@@ -38,6 +41,7 @@ export const singleSignOnFeature = defineFeature({
         directoryLogin,
         loginRule: {
           require: async (accountId) => passwordRule.require(accountId),
+          hasProvider: async (accountId) => passwordRule.hasProvider(accountId),
           breakGlass: async (attempt) => services.breakGlass.login(attempt),
         },
       },

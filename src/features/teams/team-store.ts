@@ -24,7 +24,8 @@ import { adminReader } from '../../chat/service/admin-reader.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { requireWhole } from '../../chat/store-access/import-state.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
+import { adminTables } from '../admin/tables.js';
 import { teamReasons } from './reasons.js';
 import { putTeam, withoutMembers } from './team-members.js';
 
@@ -58,12 +59,12 @@ export class TeamStore {
     const { store } = this.context;
     const members = await this.findPeople(actor, request.usernames);
     const name = checkedTeamName(request.name);
-    await requireSchema(store, firstSchemaWith.teams);
+    await requireSchema(store, tables.team.sinceSchema);
     await requireWhole(store);
     if ((await store.count(tables.team.range())) >= maxTeams) throw new ChatError(teamReasons.TEAMS_TOO_MANY);
     const id = await this.reserve(name);
     const record = await this.service.change({
-      reads: [tables.team.at(name), tables.account.at(name), tables.order.at(name)],
+      reads: [tables.team.at(name), tables.account.at(name), adminTables.order.at(name)],
       adds: true,
       apply: (tx, [team, holder, order]) => {
         tx.staff.requireAdministrator(actor);

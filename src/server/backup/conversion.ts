@@ -17,6 +17,7 @@ import { checkBackup } from '../../data/backup/read-backup.js';
 import { writeBackup } from '../../data/backup/write-backup.js';
 import { IdempotentWriter } from '../../data/store-io/idempotent-writer.js';
 import { copyRewind } from '../../data/store-io/record-rewind.js';
+import { signInTables } from '../../features/single-sign-on/tables.js';
 import { FolderError } from '../../platform/folder/folder-error.js';
 import { giveToOwner } from '../../platform/folder/give-to-owner.js';
 import { makeFolder } from '../../platform/folder/make-folder.js';
@@ -229,7 +230,7 @@ async function copyOwnRecords(folder: string, store: Store): Promise<void> {
     const { results } = await moment.read([
       { key: tables.linkSecret.key() },
       tables.signingKey.range(),
-      { key: tables.sealSecret.key() },
+      { key: signInTables.sealSecret.key() },
       acmeKeys.accounts(),
       acmeKeys.certificates(),
     ]);

@@ -3,6 +3,7 @@ import { tables } from '../../chat/tables/tables.js';
 import { TokenCipher } from '../../features/single-sign-on/oidc/token-cipher.js';
 import { readRecord } from '../../chat/store-access/optimistic.js';
 import { MomentReader } from '../../data/store-io/moment-reader.js';
+import { signInTables } from '../../features/single-sign-on/tables.js';
 import type { Moment } from '../../storage/kv/moment.js';
 import type { Key, Store } from '../../storage/kv/store.js';
 import { acmeKeys } from '../acme/acme-records.js';
@@ -20,14 +21,14 @@ export async function carryOver(old: Moment, store: Store, incarnation: string):
   for await (const { key, value } of reader.entries(acmeKeys.certificates())) await put(key, value);
 
   // A login through a provider ends once its refresh token cannot be read.
-  const secret = await readRecord(old, tables.sealSecret.key(), tables.sealSecret);
+  const secret = await readRecord(old, signInTables.sealSecret.key(), signInTables.sealSecret);
   if (!secret) return;
   const context = { store, random: randomBytes };
   const [oldCipher, cipher] = [new TokenCipher(context, secret.record.secret), new TokenCipher(context)];
-  for await (const { key, value } of reader.entries(tables.outsideSession.range())) {
-    const session = tables.outsideSession.decode(value);
+  for await (const { key, value } of reader.entries(signInTables.session.range())) {
+    const session = signInTables.session.decode(value);
     const token = session.refreshToken.length > 0 ? await oldCipher.open(session.refreshToken) : undefined;
     if (token !== undefined)
-      await put(key, tables.outsideSession.encode({ ...session, refreshToken: await cipher.close(token) }));
+      await put(key, signInTables.session.encode({ ...session, refreshToken: await cipher.close(token) }));
   }
 }

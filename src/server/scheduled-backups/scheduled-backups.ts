@@ -1,7 +1,6 @@
 import type { Logger } from 'pino';
-import { tables } from '../../chat/tables/tables.js';
-import { serviceTables } from '../../chat/tables/service-tables.js';
 import { storedRecord } from '../../chat/store-access/optimistic.js';
+import { adminTables } from '../../features/admin/tables.js';
 import type { BackupSchedule, Time } from '../../model/types.js';
 import type { JobObserver } from '../../platform/jobs/job.js';
 import type { BlobStore } from '../../storage/blobs/blob-store.js';
@@ -58,8 +57,8 @@ export class ScheduledBackups implements BackupScheduler {
     if (this.job || !this.store) return this.schedule?.lastSuccess?.time;
     try {
       const local = { atLeast: 0, signal: AbortSignal.timeout(readTimeout) };
-      const { results } = await this.store.read([{ key: tables.backup.key() }], local);
-      this.manualTime = storedRecord(results[0]?.[0], serviceTables.backup)?.record.time;
+      const { results } = await this.store.read([{ key: adminTables.lastBackup.key() }], local);
+      this.manualTime = storedRecord(results[0]?.[0], adminTables.lastBackup)?.record.time;
     } catch (err) {
       this.options.logger.debug({ err }, 'the time of the last backup cannot be read now');
     }

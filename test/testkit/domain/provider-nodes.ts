@@ -3,12 +3,12 @@ import { boundedFetch } from '../../../src/adapters/oidc/bounded-fetch.js';
 import { OidcProvider } from '../../../src/adapters/oidc/oidc-provider.js';
 import type { OidcSettings } from '../../../src/adapters/oidc/oidc-settings.js';
 import type { Caller } from '../../../src/chat/context/types.js';
-import { tables } from '../../../src/chat/tables/tables.js';
 import type { SignInProvider } from '../../../src/features/single-sign-on/identities/sign-in-provider.js';
 import { returnPath } from '../../../src/features/single-sign-on/oidc/sign-in-store.js';
 import type { Finished } from '../../../src/features/single-sign-on/oidc/sign-ins.js';
 import { newestSchema } from '../../../src/chat/store-access/schema.js';
 import type { Chat } from '../../../src/features/create-chat.js';
+import { signInTables } from '../../../src/features/single-sign-on/tables.js';
 import { IdentityProvider, clientId, clientSecret } from '../external/identity-provider.js';
 import { MemoryStore, outOfDate } from '../store/memory-store.js';
 import { setSchema } from '../store/set-schema.js';
@@ -95,7 +95,7 @@ export async function start({
     const before = identity.people[who] ?? {};
     identity.people[who] = { disabled: true };
     await eventually(`${who} is out`, async () => {
-      const { results } = await store.read([tables.outsideSession.range(caller.accountId)]);
+      const { results } = await store.read([signInTables.session.range(caller.accountId)]);
       return results[0]?.length === 0;
     });
     identity.people[who] = before;

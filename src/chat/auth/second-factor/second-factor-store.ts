@@ -10,6 +10,7 @@ import { applied, optimistically, readRecord, storedRecord } from '../../store-a
 import { requireSchema } from '../../store-access/schema.js';
 import type { LoginGuard } from '../passwords/login-guard.js';
 import { SharedSecret } from '../secrets/shared-secret.js';
+import type { LocalLoginRule } from '../sessions/login-sources.js';
 import { FactorChecks } from './factor-checks.js';
 import { policyReads, requirementFor } from './factor-policy.js';
 import { FactorSetup } from './factor-setup.js';
@@ -34,6 +35,7 @@ export class SecondFactorStore implements SecondFactors {
   constructor(
     private readonly context: ChatContext,
     guard: LoginGuard,
+    private readonly loginRule: Pick<LocalLoginRule, 'hasProvider'>,
   ) {
     const secret = new SharedSecret(context);
     this.passkeys = new Passkeys(context, secret);
@@ -132,8 +134,8 @@ export class SecondFactorStore implements SecondFactors {
   async removePasskey(caller: Caller, id: string): Promise<void> {
     const { store } = this.context;
     const { account } = await callerAccount(store, caller.accountId);
-    const [links = []] = (await store.read([tables.link.range(caller.accountId)])).results;
-    const hasOtherWay = account.record.passwordHash !== '' || links.length > 0;
+    const hasProvider = await this.loginRule.hasProvider(caller.accountId);
+    const hasOtherWay = account.record.passwordHash !== '' || hasProvider;
     await this.remove(caller, (record) => {
       const passkeys = record.passkeys.filter((one) => one.id !== id);
       if (passkeys.length === 0 && !hasOtherWay) throw new ChatError('LAST_WAY_IN');

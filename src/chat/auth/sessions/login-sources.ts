@@ -13,6 +13,8 @@ export type BreakGlassAttempt = {
 export interface LocalLoginRule {
   /** Throws PASSWORDS_OFF. */
   require(accountId: string): Promise<void>;
+  /** Whether the account is linked to a provider or a directory. */
+  hasProvider(accountId: string): Promise<boolean>;
   /** For people whom `require` refuses. Undefined if no provider is down. Throws ChatError. */
   breakGlass?(attempt: BreakGlassAttempt): Promise<OpenedSession | undefined>;
 }

@@ -68,7 +68,7 @@ export class SessionStore implements Sessions {
     private readonly onBotRequest: (botId: string) => void = () => undefined,
   ) {
     this.devices = new KnownDevices(context);
-    this.secondFactor = new SecondFactorStore(context, guard);
+    this.secondFactor = new SecondFactorStore(context, guard, passwordRule);
     const { step, passkeys } = this.secondFactor;
     const ended = () => this.forget();
     this.opening = new SessionOpening(context, log, ended, step, this.devices, onNewDevice);

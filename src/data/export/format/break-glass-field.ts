@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { tables } from '../../../chat/tables/tables.js';
-import { readGrants } from '../../../chat/service/break-glass-grants.js';
+import { readGrants } from '../../../features/single-sign-on/break-glass/break-glass-grants.js';
+import { breakGlassTables } from '../../../features/single-sign-on/break-glass/break-glass-tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -19,10 +19,10 @@ export async function exportBreakGlass(reader: MomentReader): Promise<ReadonlyMa
   const fields = new Map<string, BreakGlassField>();
   for (const [id, { withdrawn, testedPasskey }] of await readGrants(reader))
     if (!withdrawn) fields.set(id, { named: true, tested_passkey: testedPasskey, refused_by: [] });
-  for await (const { key, value } of reader.entries(tables.providerRefusal.range())) {
+  for await (const { key, value } of reader.entries(breakGlassTables.refusal.range())) {
     const id = String(decodeKey(key).at(-2));
     const field: BreakGlassField = fields.get(id) ?? { named: false, tested_passkey: '', refused_by: [] };
-    field.refused_by.push(tables.providerRefusal.decode(value).source);
+    field.refused_by.push(breakGlassTables.refusal.decode(value).source);
     fields.set(id, field);
   }
   return fields;
@@ -30,13 +30,13 @@ export async function exportBreakGlass(reader: MomentReader): Promise<ReadonlyMa
 
 export function breakGlassRows(accountId: string, field: BreakGlassField): NewEntry[] {
   const refusals = [...new Set(field.refused_by)].map((source) => ({
-    key: tables.providerRefusal.key(accountId, source),
-    value: tables.providerRefusal.encode({ source }),
+    key: breakGlassTables.refusal.key(accountId, source),
+    value: breakGlassTables.refusal.encode({ source }),
   }));
-  const value = tables.breakGlassGrant.encode({
+  const value = breakGlassTables.grant.encode({
     withdrawn: false,
     testedPasskey: field.tested_passkey,
     sessionIds: [],
   });
-  return field.named ? [...refusals, { key: tables.breakGlassGrant.key(accountId), value }] : refusals;
+  return field.named ? [...refusals, { key: breakGlassTables.grant.key(accountId), value }] : refusals;
 }

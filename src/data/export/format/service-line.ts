@@ -6,6 +6,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { decodeSettings } from '../../../chat/service/service-settings.js';
 import { Staff } from '../../../chat/service/staff.js';
+import { adminTables } from '../../../features/admin/tables.js';
 import { maxSelectedGroups, maxServiceName } from '../../../model/limits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -55,7 +56,7 @@ export async function readServiceLine(reader: MomentReader): Promise<ServiceLine
   const { results } = await reader.read([
     { key: tables.staff.key() },
     { key: tables.settings.key() },
-    { key: tables.setup.key() },
+    { key: adminTables.setup.key() },
   ]);
   const [staff, settings, setup] = results.map(([entry]) => entry);
   const reports = await readServiceReports(reader);
@@ -128,7 +129,7 @@ function holdRows(holds: ServiceLine['holds'] = []): readonly NewEntry[] {
 }
 
 function setupField(value: Uint8Array): NonNullable<ServiceLine['setup']> {
-  const { name, defaultLayout, defaultGroups } = tables.setup.decode(value);
+  const { name, defaultLayout, defaultGroups } = adminTables.setup.decode(value);
   const groups = defaultGroups.map((one) => ({
     id: one.groupId,
     ...(one.sponsorId !== '' && { sponsor_id: one.sponsorId }),
@@ -142,10 +143,10 @@ function setupRows(setup: ServiceLine['setup']): readonly NewEntry[] {
     groupId: one.id,
     sponsorId: one.sponsor_id ?? '',
   }));
-  const value = tables.setup.encode({
+  const value = adminTables.setup.encode({
     name: setup.name,
     defaultLayout: setup.default_layout,
     defaultGroups,
   });
-  return [{ key: tables.setup.key(), value }];
+  return [{ key: adminTables.setup.key(), value }];
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isoTime } from '../../../chat/context/iso-time.js';
-import { tables } from '../../../chat/tables/tables.js';
+import { moderationTables } from '../../../features/moderation/tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -24,11 +24,11 @@ export const serviceReports = z
 type ServiceReportsField = z.infer<typeof serviceReports>;
 
 export async function readServiceReports(reader: MomentReader): Promise<ServiceReportsField> {
-  const order = (await reader.read([{ key: tables.serviceReported.key() }])).results[0]?.[0];
+  const order = (await reader.read([{ key: moderationTables.list.key() }])).results[0]?.[0];
   if (!order) return [];
   const found = new Map<string, ServiceReportsField[number]['reports']>();
-  for await (const { key, value } of reader.entries(tables.serviceReport.range())) {
-    const { reporterIds, reasons, times } = tables.serviceReport.decode(value);
+  for await (const { key, value } of reader.entries(moderationTables.report.range())) {
+    const { reporterIds, reasons, times } = moderationTables.report.decode(value);
     const [, , , conversation, number] = decodeKey(key);
     found.set(
       `${String(conversation)} ${String(number)}`,
@@ -39,7 +39,7 @@ export async function readServiceReports(reader: MomentReader): Promise<ServiceR
       })),
     );
   }
-  const { conversationIds, seqs } = tables.serviceReported.decode(order.value);
+  const { conversationIds, seqs } = moderationTables.list.decode(order.value);
   return conversationIds.flatMap((conversation, i) => {
     const number = seqs[i] ?? 0;
     const reports = found.get(`${conversation} ${number}`);
@@ -50,8 +50,8 @@ export async function readServiceReports(reader: MomentReader): Promise<ServiceR
 export function serviceReportRows(field: ServiceReportsField = []): readonly NewEntry[] {
   if (field.length === 0) return [];
   const rows = field.map((one) => ({
-    key: tables.serviceReport.key(one.conversation_id, one.seq),
-    value: tables.serviceReport.encode({
+    key: moderationTables.report.key(one.conversation_id, one.seq),
+    value: moderationTables.report.encode({
       reporterIds: one.reports.map(({ account_id }) => account_id),
       reasons: one.reports.map((given) => given.reason),
       times: one.reports.map((given) => Date.parse(given.time)),
@@ -63,5 +63,5 @@ export function serviceReportRows(field: ServiceReportsField = []): readonly New
     seqs: field.map((one) => one.seq),
     firstIds: field.map(({ reports: [first] }) => first?.account_id ?? ''),
   };
-  return [...rows, { key: tables.serviceReported.key(), value: tables.serviceReported.encode(order) }];
+  return [...rows, { key: moderationTables.list.key(), value: moderationTables.list.encode(order) }];
 }

@@ -5,6 +5,7 @@ import { tables } from '../../../chat/tables/tables.js';
 import { externalIdHash } from '../../../features/single-sign-on/identities/external-id-hash.js';
 import { mailTables } from '../../../features/notifications/email/mail-tables.js';
 import { encodeTask } from '../../../chat/tasks/unfinished-tasks.js';
+import { signInTables } from '../../../features/single-sign-on/tables.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import { botRows } from '../format/bot-field.js';
 import { breakGlassRows } from '../format/break-glass-field.js';
@@ -72,10 +73,10 @@ function linkRows(
 ): readonly NewEntry[] {
   const hash = externalIdHash('person', issuer, subject);
   const about = { provider, issuer, subject, label, createTime: Date.parse(time) };
-  const value = tables.link.encode({ ...about, username: '', admitted: true });
+  const value = signInTables.link.encode({ ...about, username: '', admitted: true });
   return [
-    { key: tables.outsidePerson.key(hash), value: tables.outsidePerson.encode({ accountId }) },
-    { key: tables.link.key(accountId, hash), value },
+    { key: signInTables.person.key(hash), value: signInTables.person.encode({ accountId }) },
+    { key: signInTables.link.key(accountId, hash), value },
   ];
 }
 

@@ -9,6 +9,7 @@ import { readSuspensions } from '../../../chat/service/suspension.js';
 import { read } from '../../../chat/store-access/read-rows.js';
 import { mailTables } from '../../../features/notifications/email/mail-tables.js';
 import { quietTables } from '../../../features/notifications/quiet-hours/quiet-tables.js';
+import { signInTables } from '../../../features/single-sign-on/tables.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { corrupt } from '../../store-io/moment-reader.js';
@@ -51,7 +52,7 @@ export async function* exportAccounts(reader: MomentReader, version: FormatVersi
           { key: mailTables.box.key(id) },
           { key: quietTables.quiet.key(id) },
           { key: tables.factors.key(id) },
-          tables.link.range(id),
+          signInTables.link.range(id),
           ...own.map((range) => ({ ...range, limit })),
         ];
       }),
@@ -145,7 +146,7 @@ function accountLine(
 }
 
 function linkOf({ value }: Entry): NonNullable<LineOf<'account'>['sign_ins']>[number] {
-  const { provider, issuer, subject, label, createTime } = tables.link.decode(value);
+  const { provider, issuer, subject, label, createTime } = signInTables.link.decode(value);
   return { provider, issuer, subject, label, create_time: isoTime(createTime) };
 }
 

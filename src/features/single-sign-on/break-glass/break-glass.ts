@@ -12,19 +12,20 @@ import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
-import type { BreakGlassGrant } from '../../../chat/tables/break-glass-tables.js';
+import type { BreakGlassGrant } from './break-glass-tables.js';
 import type { PasskeyRecord } from '../../../chat/tables/factor-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { adminReader } from '../../../chat/service/admin-reader.js';
-import { findGrant, forgetBreakGlass, readGrants } from '../../../chat/service/break-glass-grants.js';
+import { findGrant, forgetBreakGlass, readGrants } from './break-glass-grants.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
+import { requireSchema } from '../../../chat/store-access/schema.js';
 import { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import { signOnReasons } from '../reasons.js';
+import { breakGlassTables } from './break-glass-tables.js';
 import type { OutageVotes } from './outage-votes.js';
 
 type BreakGlassDependencies = {
@@ -60,12 +61,12 @@ export class BreakGlass {
     const { store } = context;
     const grants = await readGrants(adminReader(store, actor));
     validateUsername(username);
-    await requireSchema(store, firstSchemaWith.breakGlass);
+    await requireSchema(store, breakGlassTables.grant.sinceSchema);
     const account = (await readRecord(store, tables.account.key(foldUsername(username)), tables.account))
       ?.record;
     if (account?.state !== 'active' && account?.state !== 'disabled')
       throw new ChatError('ACCOUNT_NOT_FOUND');
-    const place = tables.breakGlassGrant.at(account.id);
+    const place = breakGlassTables.grant.at(account.id);
     await service.change({
       reads: [place],
       apply: (tx, [row]) => {
@@ -92,7 +93,7 @@ export class BreakGlass {
   async testPasskey(caller: Caller, answer: string): Promise<void> {
     const { accountId } = caller;
     const { id } = await this.verify(accountId, answer);
-    const place = tables.breakGlassGrant.at(accountId);
+    const place = breakGlassTables.grant.at(accountId);
     await this.parts.service.change({
       reads: [place],
       apply: (tx, [row]) => {
@@ -115,7 +116,7 @@ export class BreakGlass {
     const opened = await open();
     const { username } = opened.account;
     const sessionId = parseSessionToken(opened.token)?.sessionId ?? '';
-    const place = tables.breakGlassGrant.at(accountId);
+    const place = breakGlassTables.grant.at(accountId);
     try {
       // No token leaves without an audit entry. A concurrent withdrawal either fails this commit or finds the session.
       await service.change({
@@ -143,7 +144,7 @@ export class BreakGlass {
     const { context, sessions } = this.parts;
     const { store } = context;
     // Read before the sessions, so that a session that it lists and that is missing has ended.
-    const grant = (await readRecord(store, tables.breakGlassGrant.key(accountId), tables.breakGlassGrant))
+    const grant = (await readRecord(store, breakGlassTables.grant.key(accountId), breakGlassTables.grant))
       ?.record;
     const open = (await allSessions(store, accountId)).filter(({ breakGlass }) => breakGlass);
     const isAdmitted = open.length > 0 && (await this.admits(accountId));
@@ -161,7 +162,7 @@ export class BreakGlass {
 
   /** Logs each end once, whatever has caused it. A withdrawn grant goes with its last session. */
   private async auditEnds(accountId: string, username: string, ended: ReadonlySet<string>): Promise<void> {
-    const place = tables.breakGlassGrant.at(accountId);
+    const place = breakGlassTables.grant.at(accountId);
     const who = { actorId: accountId, actor: username, subjectId: accountId, subject: username };
     await this.parts.service.change({
       reads: [place],
@@ -189,8 +190,8 @@ export class BreakGlass {
     const { context, passwordRule, votes } = this.parts;
     const { store } = context;
     if (!(await findProfile(store, accountId)) || (await isSuspended(store, accountId))) return [];
-    const [refusals = []] = (await store.read([tables.providerRefusal.range(accountId)])).results;
-    const refusing = refusals.map(({ value }) => tables.providerRefusal.decode(value).source);
+    const [refusals = []] = (await store.read([breakGlassTables.refusal.range(accountId)])).results;
+    const refusing = refusals.map(({ value }) => breakGlassTables.refusal.decode(value).source);
     const links = (await new IdentityLinks(context).of(accountId)).filter(({ record }) =>
       votes.sources.has(record.provider),
     );

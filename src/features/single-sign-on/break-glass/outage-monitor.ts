@@ -2,9 +2,9 @@ import { Job } from '../../../platform/jobs/job.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { tables } from '../../../chat/tables/tables.js';
-import { readGrants } from '../../../chat/service/break-glass-grants.js';
+import { readGrants } from './break-glass-grants.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
+import { breakGlassTables } from './break-glass-tables.js';
 import type { BreakGlass } from './break-glass.js';
 import { voteLifetime } from './outage-votes.js';
 import type { Electorate, OutageVotes } from './outage-votes.js';
@@ -62,7 +62,7 @@ export class OutageMonitor {
   async round(): Promise<JobResult> {
     const { context, votes, breakGlass, isMyTurn } = this.parts;
     const { store, elapsed, logger } = context;
-    const { results } = await store.read([{ ...tables.breakGlassGrant.range(), limit: 1 }]);
+    const { results } = await store.read([{ ...breakGlassTables.grant.range(), limit: 1 }]);
     if (!results[0]?.[0] || (await importUnfinished(store))) {
       this.outageUntil = -Infinity;
       return 'skipped';

@@ -1,7 +1,7 @@
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { breakGlassTables } from './break-glass-tables.js';
 
 /** Milliseconds for which a vote counts: two rounds of probes that time out. */
 export const voteLifetime = 30_000;
@@ -36,11 +36,11 @@ export class OutageVotes {
       (await source.probeOutage?.()) ? [id] : [],
     );
     const sources = (await Promise.all(probes)).flat();
-    const key = tables.outageVote.key(this.electorate.nodeId);
+    const key = breakGlassTables.vote.key(this.electorate.nodeId);
     if (sources.length > 0) {
-      const value = tables.outageVote.encode({ sources, time });
+      const value = breakGlassTables.vote.encode({ sources, time });
       await store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
-    } else if (await readRecord(store, key, tables.outageVote)) {
+    } else if (await readRecord(store, key, breakGlassTables.vote)) {
       await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
     }
   }
@@ -48,11 +48,11 @@ export class OutageVotes {
   /** The sources that a majority of the voters has freshly found down. */
   async outages(): Promise<readonly string[]> {
     const { store, now } = this.context;
-    const [entries = []] = (await store.read([tables.outageVote.range()])).results;
+    const [entries = []] = (await store.read([breakGlassTables.vote.range()])).results;
     const fresh = entries
       .map(({ key, value }) => ({
         nodeId: String(decodeKey(key).at(-1)),
-        ...tables.outageVote.decode(value),
+        ...breakGlassTables.vote.decode(value),
       }))
       .filter(({ time }) => Math.abs(now() - time) < voteLifetime);
     if (fresh.length === 0) return [];

@@ -5,7 +5,7 @@ import { newAccountId } from '../../../chat/context/ids.js';
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { foldUsername, validateUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { LinkRecord } from '../../../chat/tables/sign-in-tables.js';
+import type { LinkRecord } from '../tables.js';
 import { optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
 import { adminReasons } from '../../admin/reasons.js';
 import { signOnReasons } from '../reasons.js';

@@ -7,13 +7,12 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import type { ExternalMembers } from '../../../chat/groups/external-members.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
 import type { AccountRecord } from '../../../chat/tables/tables.js';
-import { tables } from '../../../chat/tables/tables.js';
-import type { GrantRecord } from '../../../chat/tables/service-tables.js';
-import { serviceTables } from '../../../chat/tables/service-tables.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
 import type { ServiceTransaction } from '../../../chat/service/service-transaction.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
+import { signInTables } from '../tables.js';
+import type { GrantRecord } from '../tables.js';
 import type { TeamSync } from './team-sync.js';
 
 /**
@@ -42,7 +41,7 @@ export type ExternalMember = {
   readonly groups: readonly string[] | undefined;
 };
 
-type GrantRef = ReturnType<typeof tables.grant.at>;
+type GrantRef = ReturnType<typeof signInTables.given.at>;
 
 const nothing: GrantRecord = { role: '', before: '', groupIds: [], pending: [] };
 const ranks: readonly ServiceRole[] = ['guest', 'member', 'administrator', 'owner'];
@@ -67,8 +66,8 @@ export class GroupSync {
     if (!person.groups) return;
     await this.teams.refresh(person, person.groups, rules);
     const given = person.groups.flatMap((name) => (Object.hasOwn(rules, name) ? [rules[name] ?? {}] : []));
-    const key = tables.grant.key(person.accountId, person.source);
-    const known = await readRecord(this.context.store, key, serviceTables.grant);
+    const key = signInTables.given.key(person.accountId, person.source);
+    const known = await readRecord(this.context.store, key, signInTables.given);
     if (given.length === 0 && !known) return;
     const roles = given.flatMap(({ role }) => (role ? [role] : []));
     await this.setRole(person, roles.includes('owner') ? 'owner' : (roles[0] ?? ''));
@@ -86,7 +85,7 @@ export class GroupSync {
     const { store, logger } = this.context;
     const profile = await findProfile(store, accountId);
     if (!profile) return;
-    const place = tables.grant.at(accountId, source);
+    const place = signInTables.given.at(accountId, source);
     try {
       await this.decisions.place(profile.record.username, { reads: [place] }, (tx, account, [grant]) => {
         if (account?.id !== accountId || account.state !== 'active') return undefined;
@@ -111,7 +110,7 @@ export class GroupSync {
 
   private async setGroups(person: ExternalMember, wanted: readonly string[]): Promise<void> {
     const { accountId, source } = person;
-    const place = tables.grant.at(accountId, source);
+    const place = signInTables.given.at(accountId, source);
     const known = (await readRow(this.context.store, place))?.record ?? nothing;
     const lost = [...known.groupIds, ...known.pending].filter((id) => !wanted.includes(id));
     const fresh: string[] = [];

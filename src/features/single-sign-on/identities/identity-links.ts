@@ -3,9 +3,10 @@ import type { Check, Store, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { tables } from '../../../chat/tables/tables.js';
-import type { LinkRecord } from '../../../chat/tables/sign-in-tables.js';
+import type { LinkRecord } from '../tables.js';
 import { applied, optimistically, readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
 import { signOnReasons } from '../reasons.js';
+import { signInTables } from '../tables.js';
 import { externalIdHash } from './external-id-hash.js';
 
 /** A person at a provider. An e-mail address never identifies anybody, because it can change hands. */
@@ -20,21 +21,21 @@ export class IdentityLinks {
   async find({ issuer, subject }: ExternalId): Promise<Link | undefined> {
     const { store } = this.context;
     const id = externalIdHash('person', issuer, subject);
-    const [people] = (await store.read([{ key: tables.outsidePerson.key(id) }])).results;
-    const person = storedRecord(people?.[0], tables.outsidePerson);
+    const [people] = (await store.read([{ key: signInTables.person.key(id) }])).results;
+    const person = storedRecord(people?.[0], signInTables.person);
     if (!person) return undefined;
     const { accountId } = person.record;
-    const [links] = (await store.read([{ key: tables.link.key(accountId, id) }])).results;
-    const link = storedRecord(links?.[0], tables.link);
+    const [links] = (await store.read([{ key: signInTables.link.key(accountId, id) }])).results;
+    const link = storedRecord(links?.[0], signInTables.link);
     return link && { id, accountId, record: link.record };
   }
 
   async of(accountId: string): Promise<readonly Link[]> {
-    const [entries = []] = (await this.context.store.read([tables.link.range(accountId)])).results;
+    const [entries = []] = (await this.context.store.read([signInTables.link.range(accountId)])).results;
     return entries.map(({ key, value }) => ({
       id: String(decodeKey(key).at(-1)),
       accountId,
-      record: tables.link.decode(value),
+      record: signInTables.link.decode(value),
     }));
   }
 
@@ -42,14 +43,14 @@ export class IdentityLinks {
   async put(accountId: string, record: LinkRecord): Promise<void> {
     const { store } = this.context;
     const id = externalIdHash('person', record.issuer, record.subject);
-    const [key, linkKey] = [tables.outsidePerson.key(id), tables.link.key(accountId, id)];
+    const [key, linkKey] = [signInTables.person.key(id), signInTables.link.key(accountId, id)];
     await optimistically(async () => {
       const { results } = await store.read([
         { key },
         { key: linkKey },
         { key: tables.profile.key(accountId) },
       ]);
-      const person = storedRecord(results[0]?.[0], tables.outsidePerson);
+      const person = storedRecord(results[0]?.[0], signInTables.person);
       const other = person && person.record.accountId !== accountId ? person.record.accountId : undefined;
       // Two nodes that create an account for the same person at once must not replace each other's.
       const mayReplace = other !== undefined && record.username === '';
@@ -58,8 +59,8 @@ export class IdentityLinks {
       const profile = storedRecord(results[2]?.[0], tables.profile);
       if (profile?.record.state === 'deleting') throw new ChatError('ACCOUNT_NOT_FOUND');
       const writes: Write[] = [
-        { type: 'put', key, value: tables.outsidePerson.encode({ accountId }) },
-        { type: 'put', key: linkKey, value: tables.link.encode(record) },
+        { type: 'put', key, value: signInTables.person.encode({ accountId }) },
+        { type: 'put', key: linkKey, value: signInTables.link.encode(record) },
       ];
       const checks: Check[] = [
         { key, revision: person?.revision ?? null },
@@ -78,11 +79,13 @@ export class IdentityLinks {
   /** Does nothing if the link was removed. Works on a full store. */
   async setAdmitted({ accountId, id }: Link, admitted: boolean): Promise<void> {
     const { store } = this.context;
-    const key = tables.link.key(accountId, id);
+    const key = signInTables.link.key(accountId, id);
     await optimistically(async () => {
-      const link = await readRecord(store, key, tables.link);
+      const link = await readRecord(store, key, signInTables.link);
       if (!link) return true;
-      const writes: Write[] = [{ type: 'put', key, value: tables.link.encode({ ...link.record, admitted }) }];
+      const writes: Write[] = [
+        { type: 'put', key, value: signInTables.link.encode({ ...link.record, admitted }) },
+      ];
       return applied(
         await store.commit({ reserve: true, checks: [{ key, revision: link.revision }], writes }),
       );
@@ -91,9 +94,9 @@ export class IdentityLinks {
 
   /** The link of an account that was to be created, but is not there: its username was taken. */
   private async begun(accountId: string, id: string): Promise<Check | undefined> {
-    const key = tables.link.key(accountId, id);
+    const key = signInTables.link.key(accountId, id);
     const { results } = await this.context.store.read([{ key }, { key: tables.profile.key(accountId) }]);
-    const link = storedRecord(results[0]?.[0], tables.link);
+    const link = storedRecord(results[0]?.[0], signInTables.link);
     return link && link.record.username !== '' && !results[1]?.[0]
       ? { key, revision: link.revision }
       : undefined;
@@ -107,12 +110,12 @@ export class IdentityLinks {
   ): Promise<Link | undefined> {
     const { store } = this.context;
     const removed = await optimistically(async () => {
-      const range = tables.link.range(accountId);
+      const range = signInTables.link.range(accountId);
       const [entries = []] = (await store.read([range])).results;
       const links = entries.map(({ key, value }) => ({
         id: String(decodeKey(key).at(-1)),
         accountId,
-        record: tables.link.decode(value),
+        record: signInTables.link.decode(value),
       }));
       const link = links.find((one) => one.id === id);
       if (!link) return { link };
@@ -122,7 +125,7 @@ export class IdentityLinks {
       );
       // Every link is checked, so that two that go at once do not each count on the other.
       const checks = entries.map(({ key, revision }) => ({ key, revision }));
-      const writes = [tables.outsidePerson.key(id), tables.link.key(accountId, id)].map((key) => ({
+      const writes = [signInTables.person.key(id), signInTables.link.key(accountId, id)].map((key) => ({
         type: 'delete' as const,
         key,
       }));
@@ -135,14 +138,14 @@ export class IdentityLinks {
 /** Forgets all about an account that is being deleted. Idempotent. */
 export async function forgetIdentities(store: Store, accountId: string): Promise<void> {
   const [links, sessions] = (
-    await store.read([tables.link.range(accountId), tables.outsideSession.range(accountId)])
+    await store.read([signInTables.link.range(accountId), signInTables.session.range(accountId)])
   ).results;
   const found = (links ?? []).flatMap(({ key }) => [
-    tables.outsidePerson.key(String(decodeKey(key).at(-1))),
+    signInTables.person.key(String(decodeKey(key).at(-1))),
     key,
   ]);
   const ended = (sessions ?? []).flatMap(({ key, value }) =>
-    keysOfSession(accountId, String(decodeKey(key).at(-1)), tables.outsideSession.decode(value)),
+    keysOfSession(accountId, String(decodeKey(key).at(-1)), signInTables.session.decode(value)),
   );
   const writes = [...found, ...ended].map((key) => ({ type: 'delete' as const, key }));
   if (writes.length > 0) await store.commit({ reserve: true, checks: [], writes });
@@ -154,7 +157,7 @@ export function keysOfSession(
   sessionId: string,
   { issuer, sid }: { readonly issuer: string; readonly sid: string },
 ): readonly Uint8Array[] {
-  const own = tables.outsideSession.key(accountId, sessionId);
+  const own = signInTables.session.key(accountId, sessionId);
   if (sid === '') return [own];
-  return [own, tables.outsideSid.key(externalIdHash('session', issuer, sid), accountId, sessionId)];
+  return [own, signInTables.sid.key(externalIdHash('session', issuer, sid), accountId, sessionId)];
 }

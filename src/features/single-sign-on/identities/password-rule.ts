@@ -5,7 +5,9 @@ import { ChatError } from '../../../chat/errors/chat-error.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { Staff } from '../../../chat/service/staff.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
+import { read } from '../../../chat/store-access/read-rows.js';
 import { signOnReasons } from '../reasons.js';
+import { signInTables } from '../tables.js';
 import { directoryId } from './directory.js';
 import type { Link } from './identity-links.js';
 import type { SignInRules } from './sign-in-provider.js';
@@ -29,8 +31,15 @@ export class PasswordRule implements LocalLoginRule {
     const isForAll = this.rules.passwords === 'everybody';
     if (isForAll && this.exclusive.size === 0) return true;
     if (await this.isOwner(accountId)) return true;
-    const [links = []] = (await this.context.store.read([tables.link.range(accountId)])).results;
-    return isForAll && links.every(({ value }) => !this.exclusive.has(tables.link.decode(value).provider));
+    const [links = []] = (await this.context.store.read([signInTables.link.range(accountId)])).results;
+    return (
+      isForAll && links.every(({ value }) => !this.exclusive.has(signInTables.link.decode(value).provider))
+    );
+  }
+
+  async hasProvider(accountId: string): Promise<boolean> {
+    const [links] = await read(this.context.store, [signInTables.link.range(accountId)]);
+    return links.length > 0;
   }
 
   /** Whether the link's source decides if the person may be here at all: the directory, or an exclusive provider. */
@@ -40,9 +49,9 @@ export class PasswordRule implements LocalLoginRule {
 
   /** For signing in through a provider, or adding it to an account. Throws PROVIDER_EXCLUSIVE. */
   async requireProvider(accountId: string, provider: string): Promise<void> {
-    const [links = []] = (await this.context.store.read([tables.link.range(accountId)])).results;
+    const [links = []] = (await this.context.store.read([signInTables.link.range(accountId)])).results;
     const own = links
-      .map(({ value }) => tables.link.decode(value).provider)
+      .map(({ value }) => signInTables.link.decode(value).provider)
       .filter((id) => this.exclusive.has(id));
     if (own.length > 0 && !own.includes(provider) && !(await this.isOwner(accountId)))
       throw new ChatError(signOnReasons.PROVIDER_EXCLUSIVE);

@@ -3,7 +3,7 @@ import type { JobResult } from '../../../platform/jobs/job.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { replaceRefusals } from '../../../chat/service/break-glass-grants.js';
+import { replaceRefusals } from '../break-glass/break-glass-grants.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
 import { readAll } from '../../../chat/store-access/read-all.js';
 import { readPages } from '../../../chat/store-access/read-pages.js';
@@ -13,6 +13,7 @@ import type { Directory } from '../identities/directory.js';
 import type { Link } from '../identities/identity-links.js';
 import { namesTeams } from '../identities/team-sync.js';
 import type { TeamSync } from '../identities/team-sync.js';
+import { signInTables } from '../tables.js';
 import type { DirectoryAccounts } from './directory-accounts.js';
 
 export type DirectoryReconcilerDependencies = {
@@ -151,9 +152,13 @@ export class DirectoryReconciler {
   /** Everybody with an account through the directory. */
   private async people(): Promise<readonly Link[]> {
     const found: Link[] = [];
-    for await (const { entries } of readPages(this.parts.context.store, tables.link.range(), together)) {
+    for await (const { entries } of readPages(
+      this.parts.context.store,
+      signInTables.link.range(),
+      together,
+    )) {
       for (const { key, value } of entries) {
-        const record = tables.link.decode(value);
+        const record = signInTables.link.decode(value);
         const [accountId = '', id = ''] = decodeKey(key).slice(-2).map(String);
         if (record.issuer === directoryId) found.push({ id, accountId, record });
       }

@@ -4,12 +4,12 @@ import type { Suspension } from '../../../chat/context/types.js';
 import { findAccount, findProfile } from '../../../chat/people/account-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { noteVerdict } from '../../../chat/service/break-glass-grants.js';
+import { noteVerdict } from '../break-glass/break-glass-grants.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
 import { Staff } from '../../../chat/service/staff.js';
 import { forgetSuspension, isSuspended } from '../../../chat/service/suspension.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
 import { directoryId } from '../identities/directory.js';
 import type { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
@@ -38,7 +38,7 @@ export class ProviderLeavers {
     if (!provider.suspends) return;
     const subject = (await findProfile(store, accountId))?.record.username;
     if (subject === undefined || (await this.isIndependent(accountId, subject, provider))) return;
-    if (!(await hasSchema(store, firstSchemaWith.suspensions))) {
+    if (!(await hasSchema(store, tables.suspension.sinceSchema))) {
       logger.warn(
         { accountId, provider: provider.id },
         'a provider refuses a person, who cannot be suspended before the data is upgraded: if the person has left, disable the account',

@@ -1,13 +1,13 @@
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Sessions } from '../../../chat/auth/sessions/sessions.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { tables } from '../../../chat/tables/tables.js';
-import type { ProviderSessionRecord } from '../../../chat/tables/sign-in-tables.js';
+import type { ProviderSessionRecord } from '../tables.js';
 import { readRange } from '../../../chat/store-access/read-all.js';
 import { externalIdHash } from '../identities/external-id-hash.js';
 import { keysOfSession } from '../identities/identity-links.js';
 import type { ExternalId } from '../identities/identity-links.js';
 import type { LogoutNotice } from '../identities/sign-in-provider.js';
+import { signInTables } from '../tables.js';
 import { tokenVersion } from './token-version.js';
 
 export type ProviderSession = {
@@ -33,16 +33,16 @@ export class ProviderSessions {
       reserve: true,
       checks: [],
       writes: [
-        { type: 'put', key, value: tables.outsideSession.encode(record, version) },
+        { type: 'put', key, value: signInTables.session.encode(record, version) },
         ...(outside
-          ? [{ type: 'put' as const, key: outside, value: tables.outsideSid.encode({ createTime }) }]
+          ? [{ type: 'put' as const, key: outside, value: signInTables.sid.encode({ createTime }) }]
           : []),
       ],
     });
   }
 
   async all(): Promise<readonly ProviderSession[]> {
-    return (await readRange(this.context.store, tables.outsideSession.range())).map(decode);
+    return (await readRange(this.context.store, signInTables.session.range())).map(decode);
   }
 
   /** Stores the refresh token that follows the last one. Does nothing if the session has ended or was changed. */
@@ -50,8 +50,8 @@ export class ProviderSessions {
     { accountId, sessionId, record, revision }: ProviderSession,
     token: Pick<ProviderSessionRecord, 'refreshToken' | 'refreshExpireTime'>,
   ) {
-    const key = tables.outsideSession.key(accountId, sessionId);
-    const value = tables.outsideSession.encode(
+    const key = signInTables.session.key(accountId, sessionId);
+    const value = signInTables.session.encode(
       { ...record, ...token },
       await tokenVersion(this.context.store, token),
     );
@@ -85,12 +85,12 @@ export class ProviderSessions {
     const { store } = this.context;
     if (sid === undefined) return accountId === undefined ? [] : this.ofPerson(accountId, { issuer });
     const [pointers = []] = (
-      await store.read([tables.outsideSid.range(externalIdHash('session', issuer, sid))])
+      await store.read([signInTables.sid.range(externalIdHash('session', issuer, sid))])
     ).results;
     const { results } = await store.read(
       pointers.map(({ key }) => {
         const [owner, sessionId] = decodeKey(key).slice(-2).map(String);
-        return { key: tables.outsideSession.key(owner ?? '', sessionId ?? '') };
+        return { key: signInTables.session.key(owner ?? '', sessionId ?? '') };
       }),
     );
     return results.flat().map(decode);
@@ -100,12 +100,12 @@ export class ProviderSessions {
     accountId: string,
     { issuer }: Pick<ExternalId, 'issuer'>,
   ): Promise<readonly ProviderSession[]> {
-    const [entries = []] = (await this.context.store.read([tables.outsideSession.range(accountId)])).results;
+    const [entries = []] = (await this.context.store.read([signInTables.session.range(accountId)])).results;
     return entries.map(decode).filter(({ record }) => record.issuer === issuer);
   }
 }
 
 function decode({ key, value, revision }: { key: Uint8Array; value: Uint8Array; revision: number }) {
   const [accountId = '', sessionId = ''] = decodeKey(key).slice(-2).map(String);
-  return { accountId, sessionId, record: tables.outsideSession.decode(value), revision };
+  return { accountId, sessionId, record: signInTables.session.decode(value), revision };
 }

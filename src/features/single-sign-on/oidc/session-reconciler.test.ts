@@ -3,6 +3,7 @@ import { silentLogger } from '../../../../test/testkit/domain/test-chat.js';
 import { MemoryStore } from '../../../../test/testkit/store/memory-store.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { TokenCheck } from '../identities/sign-in-provider.js';
+import { signInTables } from '../tables.js';
 import { ProviderSessions } from './provider-sessions.js';
 import { SessionReconciler } from './session-reconciler.js';
 import type { SessionReconcilerDependencies } from './session-reconciler.js';
@@ -21,8 +22,8 @@ async function start(count: number, { answer = () => 'valid', isInUse = () => tr
     return [
       {
         type: 'put',
-        key: tables.outsideSession.key(id, 's'),
-        value: tables.outsideSession.encode({ ...record, refreshExpireTime: 0 }),
+        key: signInTables.session.key(id, 's'),
+        value: signInTables.session.encode({ ...record, refreshExpireTime: 0 }),
       } as const,
     ];
   });

@@ -5,13 +5,13 @@ import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import type { RandomBytes } from '../../../chat/context/ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { tables } from '../../../chat/tables/tables.js';
-import type { FlowRecord } from '../../../chat/tables/sign-in-tables.js';
+import type { FlowRecord } from '../tables.js';
 import { readRecord } from '../../../chat/store-access/optimistic.js';
 import type { Stored } from '../../../chat/store-access/optimistic.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { ProviderRequest } from '../identities/sign-in-provider.js';
 import { signOnReasons } from '../reasons.js';
+import { signInTables } from '../tables.js';
 import { tokenVersion } from './token-version.js';
 
 /** Milliseconds that people have to sign in at the provider. */
@@ -44,16 +44,16 @@ export class SignInFlows {
     const { code: ticket, id } = newSecretCode(random);
     const expireTime = now() + life;
     const word = typed ? newWord(random) : '';
-    const value = tables.flow.encode(
+    const value = signInTables.flow.encode(
       { ...record, typed: word, expireTime },
       await tokenVersion(store, record),
     );
-    const writes: Write[] = [{ type: 'put', key: tables.flow.key(id), value }];
+    const writes: Write[] = [{ type: 'put', key: signInTables.flow.key(id), value }];
     if (typed) {
-      const code = tables.typedCode.encode({ flowId: id });
-      writes.push({ type: 'put', key: tables.typedCode.key(word), value: code });
+      const code = signInTables.typedCode.encode({ flowId: id });
+      writes.push({ type: 'put', key: signInTables.typedCode.key(word), value: code });
     }
-    const checks = typed ? [{ key: tables.typedCode.key(word), revision: null }] : [];
+    const checks = typed ? [{ key: signInTables.typedCode.key(word), revision: null }] : [];
     // Two codes are the same once in 25 thousand million times.
     if (!(await store.commit({ reserve: true, checks, writes })).ok) throw new ChatError('CONTENDED');
     return { ticket, typed: word, expireTime };
@@ -75,8 +75,8 @@ export class SignInFlows {
   /** Throws SIGN_IN_CODE_WRONG. */
   async byTyped(typed: string): Promise<Flow> {
     const word = typed.toUpperCase().replace(/[^A-Z]/g, '');
-    const key = tables.typedCode.key(word);
-    const code = word.length === 8 && (await readRecord(this.context.store, key, tables.typedCode));
+    const key = signInTables.typedCode.key(word);
+    const code = word.length === 8 && (await readRecord(this.context.store, key, signInTables.typedCode));
     try {
       if (code) return await this.require(code.record.flowId);
     } catch (error) {
@@ -87,9 +87,9 @@ export class SignInFlows {
 
   /** Makes the next step. Throws SIGN_IN_ENDED if another one was made since. */
   async step(flow: Flow, change: Partial<FlowRecord>): Promise<Flow> {
-    const key = tables.flow.key(flow.id);
+    const key = signInTables.flow.key(flow.id);
     const record = { ...flow.record, ...change };
-    const value = tables.flow.encode(record, await tokenVersion(this.context.store, record));
+    const value = signInTables.flow.encode(record, await tokenVersion(this.context.store, record));
     const writes = [{ type: 'put' as const, key, value }];
     const result = await this.context.store.commit({
       reserve: true,
@@ -102,8 +102,8 @@ export class SignInFlows {
 
   /** Ends the sign-in, for whoever is first. Throws SIGN_IN_ENDED for others. */
   async end({ id, revision, record }: Flow): Promise<void> {
-    const key = tables.flow.key(id);
-    const all = record.typed === '' ? [key] : [key, tables.typedCode.key(record.typed)];
+    const key = signInTables.flow.key(id);
+    const all = record.typed === '' ? [key] : [key, signInTables.typedCode.key(record.typed)];
     const writes = all.map((one) => ({ type: 'delete' as const, key: one }));
     const result = await this.context.store.commit({ reserve: true, checks: [{ key, revision }], writes });
     if (!result.ok) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
@@ -123,15 +123,17 @@ export class SignInFlows {
   async sweep(): Promise<void> {
     const { store } = this.context;
     const now = confirmedTime(this.context);
-    const { results } = await store.read([tables.flow.range(), tables.notice.range()]);
+    const { results } = await store.read([signInTables.flow.range(), signInTables.notice.range()]);
     const [flows = [], notices = []] = results;
     const gone = [
       ...flows.flatMap(({ key, value }) => {
-        const { expireTime, typed } = tables.flow.decode(value);
+        const { expireTime, typed } = signInTables.flow.decode(value);
         if (expireTime > now) return [];
-        return typed === '' ? [key] : [key, tables.typedCode.key(typed)];
+        return typed === '' ? [key] : [key, signInTables.typedCode.key(typed)];
       }),
-      ...notices.flatMap(({ key, value }) => (tables.notice.decode(value).expireTime > now ? [] : [key])),
+      ...notices.flatMap(({ key, value }) =>
+        signInTables.notice.decode(value).expireTime > now ? [] : [key],
+      ),
     ];
     for (let at = 0; at < gone.length; at += 200) {
       const writes = gone.slice(at, at + 200).map((key) => ({ type: 'delete' as const, key }));
@@ -142,7 +144,7 @@ export class SignInFlows {
   private async require(id: string): Promise<Flow> {
     const { store, now } = this.context;
     const found = /^[\w-]{22}$/.test(id)
-      ? await readRecord(store, tables.flow.key(id), tables.flow)
+      ? await readRecord(store, signInTables.flow.key(id), signInTables.flow)
       : undefined;
     if (!found || found.record.expireTime <= now()) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
     return { id, ...found };

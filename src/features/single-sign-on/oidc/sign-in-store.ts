@@ -10,8 +10,7 @@ import { ChatError, isRefusal, knownReasons } from '../../../chat/errors/chat-er
 import { callerAccount, findProfile } from '../../../chat/people/account-lookup.js';
 import type { ProfileStore } from '../../../chat/people/profile-store.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import { tables } from '../../../chat/tables/tables.js';
-import type { FlowRecord, LinkRecord } from '../../../chat/tables/sign-in-tables.js';
+import type { FlowRecord, LinkRecord } from '../tables.js';
 import type { AuditAction } from '../../../chat/service/audit-actions.js';
 import type { ServiceStore } from '../../../chat/service/service-store.js';
 import { adminReasons } from '../../admin/reasons.js';
@@ -24,6 +23,7 @@ import type { PasswordRule } from '../identities/password-rule.js';
 import type { SignInProvider, SignInRules } from '../identities/sign-in-provider.js';
 import { usernamesFrom } from '../identities/usernames-from.js';
 import { signOnReasons } from '../reasons.js';
+import { signInTables } from '../tables.js';
 import type { ProviderLeavers } from './provider-leavers.js';
 import type { ProviderSessions } from './provider-sessions.js';
 import { emptyFlow, isSame } from './sign-in-flows.js';
@@ -248,11 +248,11 @@ export class SignInStore implements SignIns {
     const { context, links, outsideSessions } = this.parts;
     const notice = await this.provider(providerId).readNotice(message);
     const { issuer, subject, sid, id, expireTime } = notice;
-    const key = tables.notice.key(externalIdHash('notice', issuer, id));
+    const key = signInTables.notice.key(externalIdHash('notice', issuer, id));
     const used = await context.store.commit({
       reserve: true,
       checks: [{ key, revision: null }],
-      writes: [{ type: 'put', key, value: tables.notice.encode({ expireTime }) }],
+      writes: [{ type: 'put', key, value: signInTables.notice.encode({ expireTime }) }],
     });
     if (!used.ok) throw new ChatError(signOnReasons.SIGN_IN_FAILED);
     const person =

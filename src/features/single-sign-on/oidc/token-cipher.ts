@@ -1,7 +1,7 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
+import { signInTables } from '../tables.js';
 
 const nonceBytes = 12;
 const tagBytes = 16;
@@ -42,12 +42,12 @@ export class TokenCipher {
   private async secret(): Promise<Uint8Array> {
     if (this.key) return this.key;
     const { store, random } = this.context;
-    const key = tables.sealSecret.key();
+    const key = signInTables.sealSecret.key();
     return optimistically(async () => {
-      const stored = await readRecord(store, key, tables.sealSecret);
+      const stored = await readRecord(store, key, signInTables.sealSecret);
       if (stored) return stored.record.secret;
       const secret = random(32);
-      const value = tables.sealSecret.encode({ secret });
+      const value = signInTables.sealSecret.encode({ secret });
       const result = await store.commit({
         reserve: true,
         checks: [{ key, revision: null }],

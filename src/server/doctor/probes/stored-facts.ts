@@ -1,6 +1,5 @@
+import { adminTables } from '../../../features/admin/tables.js';
 import { pushTables } from '../../../features/notifications/push/push-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
-import { serviceTables } from '../../../chat/tables/service-tables.js';
 import { dataPrefix } from '../../../storage/etcd/etcd-store.js';
 import { Keyspace } from '../../../storage/etcd/keyspace.js';
 import { limits } from '../../../storage/kv/limits.js';
@@ -38,7 +37,7 @@ async function readSingle(folder: string): Promise<StoredFacts> {
   const moment = await LmdbMoment.open(folder);
   try {
     const { results } = await moment.read([
-      { key: tables.backup.key() },
+      { key: adminTables.lastBackup.key() },
       pushTables.subscription.range(),
       { key: scheduleKey },
     ]);
@@ -60,7 +59,7 @@ async function readNode(serverData: string, nodeId: string, deadline: number): P
     const directory = new NodeDirectory(client);
     const local = { serializable: true, limit: BigInt(limits.readEntries) };
     const [backup, subscriptions, schedule] = await Promise.all([
-      client.range({ key: keyspace.toEtcd(tables.backup.key()), ...local }, { deadline }),
+      client.range({ key: keyspace.toEtcd(adminTables.lastBackup.key()), ...local }, { deadline }),
       client.range({ ...keyspace.rangeToEtcd(pushTables.subscription.range()), ...local }, { deadline }),
       client.range({ key: keyspace.toEtcd(scheduleKey), ...local }, { deadline }),
       directory.refresh(),
@@ -78,7 +77,7 @@ function decode([backup]: Values, subscriptions: Values, [schedule]: Values): Om
     counts.set(origin, (counts.get(origin) ?? 0) + 1);
   }
   return {
-    lastBackup: backup && serviceTables.backup.decode(backup.value).time,
+    lastBackup: backup && adminTables.lastBackup.decode(backup.value).time,
     backupSchedule: schedule && scheduleRecord.decode(schedule.value),
     pushOrigins: [...counts].sort(([, a], [, b]) => b - a).map(([origin]) => origin),
   };

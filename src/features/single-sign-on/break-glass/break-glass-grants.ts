@@ -1,18 +1,18 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Store, Write } from '../../storage/kv/store.js';
-import type { BreakGlassGrant } from '../tables/break-glass-tables.js';
-import { tables } from '../tables/tables.js';
-import { readRecord } from '../store-access/optimistic.js';
-import { readPages } from '../store-access/read-pages.js';
-import { firstSchemaWith, hasSchema } from '../store-access/schema.js';
+import { decodeKey } from '../../../storage/kv/key-codec.js';
+import type { Store, Write } from '../../../storage/kv/store.js';
+import type { BreakGlassGrant } from './break-glass-tables.js';
+import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readPages } from '../../../chat/store-access/read-pages.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import { breakGlassTables } from './break-glass-tables.js';
 
 const batchSize = 400;
 
 /** By account id, including those that are being withdrawn. */
 export async function readGrants(store: Pick<Store, 'read'>): Promise<ReadonlyMap<string, BreakGlassGrant>> {
-  const [entries = []] = (await store.read([tables.breakGlassGrant.range()])).results;
+  const [entries = []] = (await store.read([breakGlassTables.grant.range()])).results;
   return new Map(
-    entries.map(({ key, value }) => [String(decodeKey(key).at(-1)), tables.breakGlassGrant.decode(value)]),
+    entries.map(({ key, value }) => [String(decodeKey(key).at(-1)), breakGlassTables.grant.decode(value)]),
   );
 }
 
@@ -21,7 +21,7 @@ export async function findGrant(
   store: Pick<Store, 'read'>,
   accountId: string,
 ): Promise<BreakGlassGrant | undefined> {
-  const stored = await readRecord(store, tables.breakGlassGrant.key(accountId), tables.breakGlassGrant);
+  const stored = await readRecord(store, breakGlassTables.grant.key(accountId), breakGlassTables.grant);
   return stored?.record.withdrawn ? undefined : stored?.record;
 }
 
@@ -32,11 +32,11 @@ export async function noteVerdict(
   source: string,
   verdict: 'accepted' | 'refused',
 ): Promise<void> {
-  if (!(await hasSchema(store, firstSchemaWith.breakGlass))) return;
-  const key = tables.providerRefusal.key(accountId, source);
-  const wasRefused = (await readRecord(store, key, tables.providerRefusal)) !== undefined;
+  if (!(await hasSchema(store, breakGlassTables.refusal.sinceSchema))) return;
+  const key = breakGlassTables.refusal.key(accountId, source);
+  const wasRefused = (await readRecord(store, key, breakGlassTables.refusal)) !== undefined;
   if (wasRefused === (verdict === 'refused')) return;
-  const value = tables.providerRefusal.encode({ source });
+  const value = breakGlassTables.refusal.encode({ source });
   await store.commit({
     reserve: true,
     checks: [],
@@ -50,17 +50,18 @@ export async function replaceRefusals(
   source: string,
   accountIds: readonly string[],
 ): Promise<void> {
-  if (!(await hasSchema(store, firstSchemaWith.breakGlass))) return;
+  if (!(await hasSchema(store, breakGlassTables.refusal.sinceSchema))) return;
   const missing = new Set(accountIds);
   const writes: Write[] = [];
-  for await (const { entries } of readPages(store, tables.providerRefusal.range(), batchSize)) {
+  for await (const { entries } of readPages(store, breakGlassTables.refusal.range(), batchSize)) {
     for (const { key } of entries) {
       const [accountId, refusedBy] = decodeKey(key).slice(-2);
       if (refusedBy === source && !missing.delete(String(accountId))) writes.push({ type: 'delete', key });
     }
   }
-  const value = tables.providerRefusal.encode({ source });
-  for (const id of missing) writes.push({ type: 'put', key: tables.providerRefusal.key(id, source), value });
+  const value = breakGlassTables.refusal.encode({ source });
+  for (const id of missing)
+    writes.push({ type: 'put', key: breakGlassTables.refusal.key(id, source), value });
   for (let at = 0; at < writes.length; at += batchSize)
     await store.commit({ reserve: true, checks: [], writes: writes.slice(at, at + batchSize) });
 }
@@ -68,8 +69,8 @@ export async function replaceRefusals(
 /** For an account that is being deleted. Idempotent. */
 export async function forgetBreakGlass(store: Store, accountId: string): Promise<void> {
   const { results } = await store.read([
-    { key: tables.breakGlassGrant.key(accountId) },
-    tables.providerRefusal.range(accountId),
+    { key: breakGlassTables.grant.key(accountId) },
+    breakGlassTables.refusal.range(accountId),
   ]);
   const writes = results.flat().map(({ key }) => ({ type: 'delete' as const, key }));
   if (writes.length > 0) await store.commit({ reserve: true, checks: [], writes });

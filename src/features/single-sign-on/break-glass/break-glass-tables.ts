@@ -1,7 +1,7 @@
-import type { Time } from '../context/types.js';
-import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import { defineTable } from './table.js';
+import type { Time } from '../../../chat/context/types.js';
+import { keyIn } from '../../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../../chat/tables/record.js';
+import { defineTable } from '../../../chat/tables/table.js';
 
 const { text, number, flag, listOf } = kinds;
 
@@ -19,21 +19,24 @@ export type BreakGlassGrant = {
 type OutageVote = { readonly sources: readonly string[]; readonly time: Time };
 
 export const breakGlassTables = {
-  breakGlassGrant: defineTable({
+  grant: defineTable({
     key: keyIn.service<[accountId: string]>('bg'),
     record: defineRecord<BreakGlassGrant>('break-glass grant', 1, {
       withdrawn: flag,
       testedPasskey: text,
       sessionIds: listOf(text),
     }),
+    sinceSchema: 6,
   }),
-  providerRefusal: defineTable({
+  refusal: defineTable({
     key: keyIn.service<[accountId: string, source: string]>('bgr'),
     record: defineRecord<{ readonly source: string }>('refusal by a provider', 1, { source: text }),
+    sinceSchema: 6,
   }),
-  outageVote: defineTable({
+  vote: defineTable({
     key: keyIn.service<[nodeId: string]>('bgv'),
     record: defineRecord<OutageVote>('outage vote', 1, { sources: listOf(text), time: number }),
     backup: false,
+    sinceSchema: 6,
   }),
 };

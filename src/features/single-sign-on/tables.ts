@@ -1,7 +1,7 @@
-import type { Time } from '../context/types.js';
-import { keyIn } from './partitions.js';
-import { defineRecord, kinds } from './record.js';
-import { defineTable } from './table.js';
+import type { ServiceRole, Time } from '../../chat/context/types.js';
+import { keyIn } from '../../chat/tables/partitions.js';
+import { defineRecord, kinds } from '../../chat/tables/record.js';
+import { defineTable } from '../../chat/tables/table.js';
 
 const { text, number, flag, bytes, maybe, listOf, oneOf } = kinds;
 
@@ -74,11 +74,24 @@ export type ProviderSessionRecord = {
   readonly refreshExpireTime: Time;
 };
 
+/** What a person has in the service only because of its groups at a provider. */
+export type GrantRecord = {
+  /** The role that the person was given; '': none. */
+  readonly role: '' | 'owner' | 'administrator';
+  /** The role that the person had before. */
+  readonly before: '' | ServiceRole;
+  /** Groups that the person was added to. */
+  readonly groupIds: readonly string[];
+  /** Groups that the person is being added to. */
+  readonly pending: readonly string[];
+};
+
 export const signInTables = {
-  /** The account of a person at a provider. Who a person at a provider is here. */
-  outsidePerson: defineTable({
+  /** The account of a person at a provider. */
+  person: defineTable({
     key: keyIn.signIn<[hash: string]>('p'),
     record: defineRecord<{ readonly accountId: string }>('person at a provider', 1, { accountId: text }),
+    sinceSchema: 3,
   }),
   /** The same, by account. */
   link: defineTable({
@@ -92,6 +105,7 @@ export const signInTables = {
       username: text,
       admitted: flag,
     }),
+    sinceSchema: 3,
   }),
   flow: defineTable({
     key: keyIn.signIn<[id: string]>('f'),
@@ -126,13 +140,15 @@ export const signInTables = {
       },
       { refreshExpireTime: { since: 2, before: 0 } },
     ),
+    sinceSchema: 3,
   }),
   /** The sign-in that a code typed by a person belongs to. */
   typedCode: defineTable({
     key: keyIn.signIn<[code: string]>('c'),
     record: defineRecord<{ readonly flowId: string }>('code of a sign-in', 1, { flowId: text }),
+    sinceSchema: 3,
   }),
-  outsideSession: defineTable({
+  session: defineTable({
     key: keyIn.signIn<[accountId: string, sessionId: string]>('s'),
     record: defineRecord<ProviderSessionRecord>(
       'session through a provider',
@@ -147,15 +163,34 @@ export const signInTables = {
       },
       { refreshExpireTime: { since: 2, before: 0 } },
     ),
+    sinceSchema: 3,
   }),
-  /** A session by the provider's session: the key has everything. A session here, by the provider's own session. */
-  outsideSid: defineTable({
+  /** A session here, by the provider's own session. The key has everything. */
+  sid: defineTable({
     key: keyIn.signIn<[hash: string, accountId: string, sessionId: string]>('d'),
     record: defineRecord<{ readonly createTime: Time }>('session of a provider', 1, { createTime: number }),
+    sinceSchema: 3,
   }),
   /** A message of a provider that was carried out. */
   notice: defineTable({
     key: keyIn.signIn<[hash: string]>('n'),
     record: defineRecord<{ readonly expireTime: Time }>('message of a provider', 1, { expireTime: number }),
+    sinceSchema: 3,
+  }),
+  /** What a person has through its groups at a provider (identities/group-sync.ts). */
+  given: defineTable({
+    key: keyIn.service<[accountId: string, source: string]>('g'),
+    record: defineRecord<GrantRecord>('grant of a provider', 1, {
+      role: oneOf('', 'owner', 'administrator'),
+      before: oneOf('', 'owner', 'administrator', 'member', 'guest'),
+      groupIds: listOf(text),
+      pending: listOf(text),
+    }),
+    sinceSchema: 3,
+  }),
+  /** Seals what others have entrusted to the service (oidc/token-cipher.ts). */
+  sealSecret: defineTable({
+    key: keyIn.store('seal'),
+    record: defineRecord<{ readonly secret: Uint8Array }>('secret of seals', 1, { secret: bytes }),
   }),
 };

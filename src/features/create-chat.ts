@@ -13,7 +13,7 @@ export type ChatOptions = Omit<HostOptions, 'allTables'> & OptionsOf<RegisteredF
 
 /** Builds the core and every feature. Nothing runs before `start`. */
 export function createChat(context: ChatContext, options: ChatOptions = {}): Chat {
-  const host = new ChatHost(context, { isMyTurn: options.retention?.isMyTurn, ...options, allTables });
+  const host = new ChatHost(context, { ...options, allTables });
   const services = {};
   for (const feature of features) {
     // `defineFeature` has checked both arguments against what each feature needs.

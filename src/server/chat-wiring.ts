@@ -133,7 +133,6 @@ export class ChatWiring {
   ): Chat {
     const { logger, config } = this.parts;
     const random = (count: number) => randomBytes(count);
-    const retention = { ...config.retention, isMyTurn: () => this.parts.backend.leads };
     const elapsed = () => performance.now();
     const { alone } = this.parts.backend;
     const { webPictures } = this;
@@ -159,7 +158,8 @@ export class ChatWiring {
     if (config.tls || this.parts.addresses().webServers.some((page) => page.startsWith('https:')))
       push?.checkContact();
     return createChat(context, {
-      retention,
+      isMyTurn: () => this.parts.backend.leads,
+      retention: config.retention,
       files,
       packs: this.packs,
       search: this.search,

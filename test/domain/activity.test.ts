@@ -11,7 +11,7 @@ import { MemoryContents, inStore, packing, sendMany } from '../testkit/domain/pa
 import { directIndex } from '../testkit/domain/search-index.js';
 import { Subscriber, allPages, silentLogger, startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
-import { any, retention, startUrgent, step } from '../testkit/domain/urgent-group.js';
+import { any, isMyTurn, startUrgent, step } from '../testkit/domain/urgent-group.js';
 import { PushService } from '../testkit/external/push-service.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 import { setSchema } from '../testkit/store/set-schema.js';
@@ -137,7 +137,7 @@ it.each([false, true])(
   async (isCached) => {
     const { chat, store, clock, join, id, ann, ben, cat, dan, send, setPolicy } = await startUrgent();
     const list = async (caller: Caller) =>
-      listed(isCached ? chat : (await startChat({ store, clock, retention })).chat, caller);
+      listed(isCached ? chat : (await startChat({ store, clock, isMyTurn })).chat, caller);
     expect(await list(dan)).toEqual([]);
     await send('everybody');
     await setPolicy({ steps: [{ ...step, afterSeconds: 0, people: ['cat'] }, step] });

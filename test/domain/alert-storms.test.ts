@@ -8,12 +8,12 @@ import { allPages, startChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';
 
 /** No node runs the jobs. */
-const retention = { isMyTurn: () => false };
+const isMyTurn = () => false;
 
 const stateOf = ({ content }: Message) => (content?.type === 'urgent' ? content.state : undefined);
 const range = (count: number) => Array.from({ length: count }, (_, i) => i);
 
-async function world(options = { retention }) {
+async function world(options = { isMyTurn }) {
   const all = await startBotWorld(options);
   const { chat, ann, ben, id: conversationId, clock } = all;
   const { named } = await all.addBot('alerts');
@@ -42,7 +42,7 @@ async function world(options = { retention }) {
 
 it('a burst on several nodes is merged into few pages, and no alert is lost', async () => {
   const { chat, store, clock, fire, messages, after } = await world();
-  const nodes = [chat, (await startChat({ store, clock, retention })).chat];
+  const nodes = [chat, (await startChat({ store, clock, isMyTurn })).chat];
   await Promise.all(range(320).map(async (i) => fire(`Service${i}`, nodes[i % 2])));
   expect(await after(0)).toEqual(['open: 310 alerts']);
   const alerts = (await messages()).filter(({ text }) => text.includes('Service'));
@@ -129,7 +129,7 @@ it('a merged alert pages once, wherever a node dies', async () => {
   await useOwnPages();
   for (let commits = 0, deaths = 1; deaths > 0; commits += 1) {
     const dying = async (work: (chat: Chat) => Promise<unknown>) =>
-      work((await startChat({ store: dyingAfter(store, commits), clock, retention })).chat).then(
+      work((await startChat({ store: dyingAfter(store, commits), clock, isMyTurn })).chat).then(
         () => 0,
         () => 1,
       );
@@ -147,7 +147,7 @@ it('a merged alert pages once, wherever a node dies', async () => {
 
 it('the job pages by itself, and leaves nothing behind', async () => {
   const { chat, store, clock, ann, named, fire, stormPages, useOwnPages } = await world({
-    retention: { isMyTurn: () => true },
+    isMyTurn: () => true,
   });
   await useOwnPages();
   await fire('a');

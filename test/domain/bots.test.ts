@@ -176,7 +176,7 @@ it.each([
 it.each(['subscription', 'hook'])('a bot reads for as long as it has a %s', async (way) => {
   const { chat, ann, addBot, clock } = await startBotWorld({
     hooks: { caller: { ...noHookClient, accepts: () => true } },
-    retention: { isMyTurn: () => false },
+    isMyTurn: () => false,
   });
   const { caller, named } = await addBot('echo', 'write');
   const settings = { url: 'http://127.0.0.1/', events: ['messages'], command: '', withBots: true } as const;

@@ -67,7 +67,7 @@ async function startCluster() {
       ...{ store, clock, directory: { directory, every: 20 } },
       signIn: { providers: [], passwords: 'owners' },
       outages: { electorate, interval: 3_600_000 },
-      retention: { isMyTurn: () => nodeId === 'a' },
+      isMyTurn: () => nodeId === 'a',
     });
     return node.chat;
   };

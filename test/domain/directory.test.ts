@@ -47,7 +47,7 @@ async function start() {
   const directory = new FakeDirectory();
   const options = { store, directory: { directory, every: 5 } };
   const first = await startChat(options);
-  const second = await startChat({ ...options, clock: first.clock, retention: { isMyTurn: () => false } });
+  const second = await startChat({ ...options, clock: first.clock, isMyTurn: () => false });
   const login = async (username: string, typed = 'of the directory', at = second) =>
     at.chat.sessions.login({ username, password: typed, deviceName: '' });
   /** Until the directory was asked so often that leavers are gone. */

@@ -18,7 +18,7 @@ import { Subscriber, password, startChat } from '../testkit/domain/test-chat.js'
 const day = 86_400_000;
 const operator = { kind: 'operator', name: 'root' } as const;
 /** Only the test runs rounds. */
-const retention = { isMyTurn: () => false };
+const isMyTurn = () => false;
 
 async function start(outcomes: PushOutcome[] = [], options: Parameters<typeof startChat>[0] = {}) {
   const tokens: string[] = [];
@@ -38,7 +38,7 @@ async function start(outcomes: PushOutcome[] = [], options: Parameters<typeof st
       return Promise.resolve(outcomes.shift() ?? 'accepted');
     },
   };
-  const world = await startWithKinds({ retention, push, ...options });
+  const world = await startWithKinds({ isMyTurn, push, ...options });
   await world.chat.push.subscribe(world.ann, {
     endpoint: 'https://push.example/1',
     key: bytes,
@@ -93,7 +93,7 @@ it.each([
 
 it('starts one drill after downtime, even with two leaders', async () => {
   const { admin, sender, store, clock } = await start();
-  const other = await startChat({ store, clock, retention });
+  const other = await startChat({ store, clock, isMyTurn });
   await admin.setSchedule(operator, { to: [], nextTime: clock.now + day, intervalDays: 1 });
   clock.now += 10 * day;
   await Promise.all([sender.round(), other.chat.drills.sender.round()]);
@@ -205,7 +205,7 @@ it('emails once, also with a new leader, and the link answers', async () => {
     intervalDays: 0,
     email: true,
   });
-  const next = (await startChat({ store, clock, retention, mail })).chat.drills.sender;
+  const next = (await startChat({ store, clock, isMyTurn, mail })).chat.drills.sender;
   for (const leader of [sender, sender, next]) {
     clock.now += 1_000;
     await leader.round();
@@ -221,7 +221,7 @@ it('emails once, also with a new leader, and the link answers', async () => {
 });
 
 it('exports email drills as version 7', async () => {
-  const { chat, store } = await startChat({ retention });
+  const { chat, store } = await startChat({ isMyTurn });
   await chat.drills.admin.start(operator, 'one', [], true);
   const [text, copy] = [await exportText(store), await openStore()];
   expect(text).toContain('"version":7');

@@ -8,7 +8,7 @@ import { exportText, importText, openStore } from '../testkit/data/transfer.js';
 import { operator } from '../testkit/domain/admin.js';
 import { startPaging } from '../testkit/domain/paging-world.js';
 import { startChat } from '../testkit/domain/test-chat.js';
-import { any, each, expectRefusal, hour, retention, step } from '../testkit/domain/urgent-group.js';
+import { any, each, expectRefusal, hour, isMyTurn, step } from '../testkit/domain/urgent-group.js';
 import { auditChanges } from '../testkit/store/change-audit.js';
 import { markRewound } from '../testkit/store/mark-rewound.js';
 
@@ -232,14 +232,14 @@ it('an alert goes to the owners where all members would be too many', async () =
 
 it('a backup has the timeline, and what is left to do', async () => {
   const { store, folder } = await storeInFolder();
-  const { chat, join, clock } = await startChat({ store, retention });
+  const { chat, join, clock } = await startChat({ store, isMyTurn });
   const [ann] = [await join('ann'), await join('ben')];
   const request = { text: 'fire', content: any, clientMessageId: 'a', knownSeq: undefined };
   const sent = await chat.messages.send(ann, { ...request, target: { username: 'ben' } });
   await chat.escalations.judge(sent, { attempt: 1, reach: 'none', outcome: 'reachedNobody' });
   const copy = await openStore();
   await restoreText(copy, await backupOf(folder));
-  const restored = (await startChat({ store: copy, clock, retention })).chat;
+  const restored = (await startChat({ store: copy, clock, isMyTurn })).chat;
   const { entries } = await restored.urgent.timeline(ann, sent, { pageSize: 0, pageToken: '' });
   expect(entries).toMatchObject([{ event: 'reachedNobody' }]);
   expect(await restored.escalations.list()).toMatchObject([

@@ -14,14 +14,14 @@ const ops = { handle: 'ops' };
 it.each(['itself', 'through another node'])(
   'a node that writes %s refuses writes to an archived group',
   async (way) => {
-    const retention = { isMyTurn: () => false };
-    const world = await startBotWorld({ retention, writers: new WriterLink().options });
+    const isMyTurn = () => false;
+    const world = await startBotWorld({ isMyTurn, writers: new WriterLink().options });
     const { store, clock, ann, ben, id } = world;
     const link = new WriterLink();
-    const { chat, join } = await startChat({ store, clock, retention, writers: link.options });
+    const { chat, join } = await startChat({ store, clock, isMyTurn, writers: link.options });
     const wire = way === 'itself' ? undefined : await link.connect(world.chat);
     // The writers have cached the group when this node changes it.
-    const { groupAdministration } = (await startChat({ store, clock, retention })).chat;
+    const { groupAdministration } = (await startChat({ store, clock, isMyTurn })).chat;
     const cat = await join('cat');
     const group = { conversationId: id };
     await chat.groups.update(ann, { ...group, ...ops, join: 'open' });

@@ -26,8 +26,8 @@ async function start(options: ChatOptions = {}) {
   const target = { conversationId };
   const replica = new LaggingReplica(shared);
   // Background jobs are left to the other node, so that they take no barriers here.
-  const retention = { isMyTurn: () => false };
-  const { chat } = await startChat({ ...options, store: new BarrierStore(replica), clock, retention });
+  const isMyTurn = () => false;
+  const { chat } = await startChat({ ...options, store: new BarrierStore(replica), clock, isMyTurn });
   const page = { target, pageSize: 50, pageToken: '', beforeSeq: undefined, afterSeq: undefined };
   return {
     ...{ chat, other, replica, clock, ann, ben, token, conversationId },

@@ -159,8 +159,8 @@ async function longList() {
       return snapshot;
     },
   });
-  const retention = { isMyTurn: () => false };
-  const { chat } = await startChat({ store: new BarrierStore(counting), clock, retention });
+  const isMyTurn = () => false;
+  const { chat } = await startChat({ store: new BarrierStore(counting), clock, isMyTurn });
   const list = async (pageSize = 2) => {
     [rows, replica.quorumReads] = [0, 0];
     const request = { pageSize, pageToken: '', kinds: ['direct', 'group'] as const };

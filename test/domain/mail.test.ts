@@ -53,7 +53,7 @@ async function world(more: ChatOptions = {}) {
     looks += 1;
     return turn.isMine;
   };
-  const node = await startChat({ mail: optionsFor(server), retention: { isMyTurn }, ...more });
+  const node = await startChat({ mail: optionsFor(server), isMyTurn, ...more });
   const { chat, clock } = node;
   const [ann, ben] = [await node.join('ann'), await node.join('ben')];
   await chat.mail.set(ann, { address: 'ann@Example.org', withText: true, language: 'en' });
@@ -316,7 +316,7 @@ it('forgets an address that does not exist, and says so', async () => {
 
 it('sends nothing twice when nodes die or two of them have the duty', async () => {
   const { chat, store, clock, server, ann, ben, pass, turn } = await world();
-  const patient = { store, clock, retention: { isMyTurn: () => true } };
+  const patient = { store, clock, isMyTurn: () => true };
   /** The next node gets stuck while it sends, as if it had died. */
   const die = async (hasBegun: boolean) => {
     let end: () => void = () => undefined;

@@ -133,7 +133,7 @@ async function world(userAgent: string) {
     id: conversationId,
     clock,
     addBot,
-  } = await startBotWorld({ retention: { isMyTurn: () => false } });
+  } = await startBotWorld({ isMyTurn: () => false });
   const { named } = await addBot('alerts');
   const { token } = await chat.bots.createToken(ann, {
     ...named,

@@ -11,7 +11,7 @@ import { noticeConditions } from '../../src/server/health/notice-conditions.js';
 import { StoreError } from '../../src/storage/kv/store-error.js';
 import { operator } from '../testkit/domain/admin.js';
 import { Subscriber, login, password, startChat } from '../testkit/domain/test-chat.js';
-import { hour, retention, startUrgent } from '../testkit/domain/urgent-group.js';
+import { hour, isMyTurn, startUrgent } from '../testkit/domain/urgent-group.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 const minute = 60_000;
@@ -152,12 +152,12 @@ it('is stored on a full store, and sent by the next leader, whose push waits for
     commit: async (commit) =>
       commit.reserve ? store.commit(commit) : Promise.reject(new StoreError('OUT_OF_SPACE', 'full')),
   });
-  const dying = await startChat({ store: full, clock, retention, ...options });
+  const dying = await startChat({ store: full, clock, isMyTurn, ...options });
   await dying.chat.notices.tell([ann.accountId], event);
   await dying.chat.close();
   let accept: (result: MailResult) => void = () => undefined;
   services.mail = new Promise((resolve) => (accept = resolve));
-  const sending = (await startChat({ store: full, clock, retention, ...options })).chat.notices.job.round();
+  const sending = (await startChat({ store: full, clock, isMyTurn, ...options })).chat.notices.job.round();
   try {
     await expect.poll(() => pushes.length).toBe(1);
   } finally {

@@ -10,10 +10,10 @@ import { dyingAfter } from '../testkit/store/faulty-store.js';
 import { MemoryStore } from '../testkit/store/memory-store.js';
 
 /** No node runs the job of escalations. */
-const retention = { isMyTurn: () => false };
+const isMyTurn = () => false;
 
 async function world(settings: { urgent?: boolean; urgentAlerts?: boolean } = {}) {
-  const all = await startBotWorld({ retention });
+  const all = await startBotWorld({ isMyTurn });
   const { chat, ann, ben, id: conversationId, clock } = all;
   const other = await all.addBot('alerts');
   const { token } = await chat.bots.createToken(ann, {
@@ -111,7 +111,7 @@ describe("PagerDuty's events", () => {
     async (action) => {
       for (let commits = 0, hasDied = true; hasDied; commits += 1) {
         const { store, clock, caller, enqueue, states } = await world();
-        const { chat } = await startChat({ store: dyingAfter(store, commits), clock, retention });
+        const { chat } = await startChat({ store: dyingAfter(store, commits), clock, isMyTurn });
         hasDied = await chat.webhooks.enqueue(caller, event('error')).then(
           () => false,
           () => true,

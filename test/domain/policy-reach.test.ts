@@ -5,7 +5,7 @@ import type { EscalationStep } from '../../src/model/content/urgent.js';
 import { operator } from '../testkit/domain/admin.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
 import { startChannels } from '../testkit/domain/urgent-channels.js';
-import { expectRefusal, hour, retention, startUrgent, step } from '../testkit/domain/urgent-group.js';
+import { expectRefusal, hour, isMyTurn, startUrgent, step } from '../testkit/domain/urgent-group.js';
 import { storeOver } from '../testkit/store/store-over.js';
 
 const team = { ...step, people: [], teams: ['leads'] };
@@ -159,7 +159,7 @@ it("finds an expired session in a sweep, and turns to the workspace's owners if 
 it('runs by itself, and reads nothing for a change that concerns no step', async () => {
   const { chat, store, clock, ann, ben, setPolicy } = await startUrgent({
     policyDelay: 0,
-    retention: { isMyTurn: () => true },
+    isMyTurn: () => true,
   });
   await setPolicy({ steps: [step] });
   await expect.poll(async () => chat.notices.list(ann)).toMatchObject([{ kind: 'step-emptied' }]);
@@ -170,7 +170,7 @@ it('runs by itself, and reads nothing for a change that concerns no step', async
       return store.read(requests, options);
     },
   });
-  const { policyWatch } = (await startChat({ store: counted, clock, retention })).chat;
+  const { policyWatch } = (await startChat({ store: counted, clock, isMyTurn })).chat;
   await policyWatch.round();
   await chat.sessions.logout(ben);
   reads = 0;

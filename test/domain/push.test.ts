@@ -179,7 +179,7 @@ it('blocking somebody takes away what a device shows of them', async () => {
 });
 
 it('nothing is left of the devices of a deleted account, although no node sends notifications', async () => {
-  const { chat, store, ann } = await world({ retention: { isMyTurn: () => false } });
+  const { chat, store, ann } = await world({ isMyTurn: () => false });
   await chat.accounts.delete(ann, { password });
   expect((await store.read([partitions.push.all()])).results).toEqual([[]]);
 });
@@ -306,7 +306,7 @@ it('a silent push service does not hold up the devices of others', async () => {
 
 it('another node continues where the last one has stopped', async () => {
   let leads = true;
-  const first = { retention: { isMyTurn: () => leads } };
+  const first = { isMyTurn: () => leads };
   const { chat, store, ann, ben, phone, told, service } = await world(first);
   await say(chat, ben, 'ann', 'first');
   await told(phone, 1);
@@ -332,8 +332,8 @@ it('a server that has lost its history when it started tells what nobody was tol
   const store = await LmdbStore.open({ folder });
   await raiseSchema(store);
   let leads = true;
-  const retention = { isMyTurn: () => leads };
-  const { chat, ben, phone, told } = await world({ store, retention });
+  const isMyTurn = () => leads;
+  const { chat, ben, phone, told } = await world({ store, isMyTurn });
   const { id, post } = await group(chat, ben);
   await post('first');
   await told(phone, 1);

@@ -11,10 +11,10 @@ import { FaultyStore } from '../testkit/store/faulty-store.js';
 
 const hour = 3_600_000;
 /** Only the test runs rounds. */
-const retention = { isMyTurn: () => false };
+const isMyTurn = () => false;
 
 async function start(push?: PushServices) {
-  const world = await startWithKinds({ retention, push });
+  const world = await startWithKinds({ isMyTurn, push });
   const { conversationId, seq } = await world.send(world.ben, 'ann', { text: 'the secret' });
   const request = { conversationId, seq, remindTime: world.clock.now + hour };
   await world.chat.reminders.set(world.ann, request);
@@ -42,7 +42,7 @@ it('is completed by another node when a commit fails', async () => {
   const node = await startChat({
     store: new FaultyStore(store, () => (isBroken ? 'lost' : 'done')),
     clock,
-    retention,
+    isMyTurn,
   });
   isBroken = true;
   clock.now += hour;
@@ -57,7 +57,7 @@ it.each([1, 2])('leaves no reminder without a timer if the node dies after commi
   const { chat, store, clock, ben, request } = await start();
   let left = Infinity;
   const dying = new FaultyStore(store, () => ((left -= 1) < 0 ? 'lost' : 'done'));
-  const node = await startChat({ store: dying, clock, retention });
+  const node = await startChat({ store: dying, clock, isMyTurn });
   left = last;
   await expect(node.chat.reminders.set(ben, request)).rejects.toThrow();
   clock.now += 2 * hour;
@@ -107,7 +107,7 @@ it('comes due after an export and import', async () => {
   const { store, clock } = await start();
   const copy = await openStore();
   await importText(copy, await exportText(store));
-  const { chat } = await startChat({ store: copy, clock, retention });
+  const { chat } = await startChat({ store: copy, clock, isMyTurn });
   clock.now += hour;
   await chat.reminderJob.round();
   expect(await chat.reminders.list(await login(chat, 'ann'))).toMatchObject([{ due: true }]);

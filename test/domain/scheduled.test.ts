@@ -17,12 +17,12 @@ import { storeOver } from '../testkit/store/store-over.js';
 
 const hour = 3_600_000;
 /** Only the test runs rounds. */
-const retention = { isMyTurn: () => false };
+const isMyTurn = () => false;
 
 async function start() {
   const store = new MemoryStore();
   await raiseSchema(store);
-  const { chat, clock, join } = await startChat({ store, retention });
+  const { chat, clock, join } = await startChat({ store, isMyTurn });
   const [ann, ben] = [await join('ann'), await join('ben')];
   const request = (id: string, target: Target = { username: 'ben' }, delay = hour) => ({
     ...{ id, target, text: `text ${id}` },
@@ -35,7 +35,7 @@ async function start() {
       armed.met ||= number === armed.from + at;
       return number === armed.from + at ? fate : 'done';
     });
-    const node = await startChat({ store: faulty, clock, retention });
+    const node = await startChat({ store: faulty, clock, isMyTurn });
     armed.from = faulty.commits;
     return { chat: node.chat, armed };
   };
@@ -174,7 +174,7 @@ it('after a rewind, holds what came due until the first start, but not until lat
   await markRewound(store, clock.now);
   for (let starts = 0; starts < 2; starts += 1) {
     clock.now += 2 * hour;
-    await (await startChat({ store, clock, retention })).chat.scheduler.round();
+    await (await startChat({ store, clock, isMyTurn })).chat.scheduler.round();
   }
   expect(await texts(chat, ben)).toEqual(['text b']);
   expect(await chat.scheduled.list(ann)).toMatchObject([{ id: 'a', refusal: { reason: 'SCHEDULED_HELD' } }]);
@@ -253,7 +253,7 @@ it.each([
       },
     });
     await (
-      await startChat({ store: slow, clock, retention })
+      await startChat({ store: slow, clock, isMyTurn })
     ).chat.scheduled
       .schedule(ann, soon)
       .catch(() => undefined);
@@ -266,7 +266,7 @@ it('two nodes send it once, and what was cancelled is never sent', async () => {
   const outcomes = new Set<string>();
   for (let turns = 0; turns < 60; turns += 3) {
     const { store, chat, clock, ann, ben, request } = await start();
-    const other = await startChat({ store, clock, retention });
+    const other = await startChat({ store, clock, isMyTurn });
     await chat.scheduled.schedule(ann, request('a'));
     clock.now += hour;
     const rounds = Promise.all([chat.scheduler.round(), other.chat.scheduler.round()]);
@@ -354,7 +354,7 @@ it('refuses a UUID only while a node may be too old to cancel it', async () => {
   const store = new MemoryStore();
   const value = tables.schema.encode({ version: 5 });
   await store.commit({ checks: [], writes: [{ type: 'put', key: tables.schema.key(), value }] });
-  const { chat, clock, join } = await startChat({ store, retention });
+  const { chat, clock, join } = await startChat({ store, isMyTurn });
   const ann = await join('ann');
   const request = { id: uuid, target: { username: 'ann' }, text: 'hi', sendTime: clock.now + hour };
   await expect(chat.scheduled.schedule(ann, request)).rejects.toMatchObject({ reason: 'UPGRADE_UNFINISHED' });
@@ -370,7 +370,7 @@ it.each([
   'an export of version %i and a backup take them along, and the new server sends them',
   async (version, ids) => {
     const { store, folder } = await storeInFolder();
-    const { chat, clock, join } = await startChat({ store, retention });
+    const { chat, clock, join } = await startChat({ store, isMyTurn });
     const [ann] = [await join('ann'), await join('ben')];
     const request = { target: { username: 'ben' }, sendTime: clock.now + hour };
     for (const id of ids) await chat.scheduled.schedule(ann, { ...request, id, text: id });
@@ -382,7 +382,7 @@ it.each([
     await restoreText(restored, await backupOf(folder));
     clock.now += hour + ids.length;
     for (const other of [imported, restored]) {
-      const { chat: moved } = await startChat({ store: other, clock, retention });
+      const { chat: moved } = await startChat({ store: other, clock, isMyTurn });
       await moved.scheduler.round();
       expect(await texts(moved, await login(moved, 'ben'))).toEqual(ids);
     }

@@ -129,7 +129,7 @@ it('leaves no subscription for a push key that is gone, even if it stops before 
   const faulty = new FaultyStore(store, (_, { writes }) =>
     writes.some((write) => 'key' in write && sessionKey.equals(write.key)) ? 'unavailable' : 'done',
   );
-  const other = await startChat({ store: faulty, clock: world.clock, retention: { isMyTurn: () => false } });
+  const other = await startChat({ store: faulty, clock: world.clock, isMyTurn: () => false });
   await expect(other.chat.secretRotation.run(everything)).rejects.toThrow('out of reach');
   await chat.sessions.list(ann);
   expect((await chat.push.state(ann)).subscription).toBeUndefined();

@@ -96,7 +96,7 @@ it('is known at once to a lagging node, which mentions people without a quorum r
   await setSchema(store, 6);
   const { chat, ann, id } = await start({ store });
   const replica = new LaggingReplica(store);
-  const lagging = await startChat({ store: new BarrierStore(replica), retention: { isMyTurn: () => false } });
+  const lagging = await startChat({ store: new BarrierStore(replica), isMyTurn: () => false });
   const send = async (text: string) =>
     notified(await withReadBarrier(async () => write(lagging.chat, ann, id, text)));
   await send('Hello');

@@ -317,7 +317,8 @@ describe('many', () => {
   it('retention empties threads, although their rows do not fit into one commit', async () => {
     const turn = { isMine: false };
     const { chat, id, ann, ben } = await world({
-      retention: { first: 1, interval: 5, maxMessages: 1, isMyTurn: () => turn.isMine },
+      retention: { first: 1, interval: 5, maxMessages: 1 },
+      isMyTurn: () => turn.isMine,
     });
     const roots = await times(198, async () => ann.send('a'));
     const answers = await Promise.all(roots.map(async ({ seq }) => ben.answer(seq, 'b')));

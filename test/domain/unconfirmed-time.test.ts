@@ -19,7 +19,7 @@ async function start() {
     clock,
     files,
     context: { confirmedNow },
-    retention: { isMyTurn: () => false },
+    isMyTurn: () => false,
   });
   const whileAhead = async (act: () => Promise<unknown>) => {
     Object.assign(clock, { now: clock.now + year, confirmed: false });

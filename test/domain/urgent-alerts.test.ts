@@ -5,10 +5,10 @@ import { startChat } from '../testkit/domain/test-chat.js';
 import { dyingAfter } from '../testkit/store/faulty-store.js';
 
 /** No node runs the job of escalations. */
-const retention = { isMyTurn: () => false };
+const isMyTurn = () => false;
 
 async function world() {
-  const all = await startBotWorld({ retention });
+  const all = await startBotWorld({ isMyTurn });
   const { chat, ann, id: conversationId, clock } = all;
   const plain = await all.addBot('alerts');
   const { token } = await chat.bots.createToken(ann, {
@@ -140,7 +140,7 @@ it.each([
         [alerts('a'), firing],
         [alerts('', 'a'), ended],
       ] as const) {
-        const dying = await startChat({ store: dyingAfter(store, commits), clock, retention });
+        const dying = await startChat({ store: dyingAfter(store, commits), clock, isMyTurn });
         deaths += await dying.chat.webhooks.post(caller, { payload }).then(
           () => 0,
           () => 1,

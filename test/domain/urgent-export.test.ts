@@ -5,7 +5,7 @@ import { exportLine } from '../../src/data/export/parts/all-parts.js';
 import { bodyOf, exportText, importText, openStore, sealed } from '../testkit/data/transfer.js';
 import { hour, Receiver, startBotWorld } from '../testkit/domain/bots.js';
 import { password, startChat } from '../testkit/domain/test-chat.js';
-import { any, each, retention, startUrgent, step } from '../testkit/domain/urgent-group.js';
+import { any, each, isMyTurn, startUrgent, step } from '../testkit/domain/urgent-group.js';
 
 type World = Awaited<ReturnType<typeof startBotWorld>>;
 
@@ -40,7 +40,7 @@ const features: Record<string, (world: World) => Promise<unknown>> = {
 };
 
 it.each(Object.entries(features))('%s needs version 6, and survives an import', async (mark, use) => {
-  const world = await startBotWorld({ retention, hooks: { caller: new HookPost(['127.0.0.1'], hour) } });
+  const world = await startBotWorld({ isMyTurn, hooks: { caller: new HookPost(['127.0.0.1'], hour) } });
   expect(linesOf(await exportText(world.store))[0]).not.toMatchObject({ version: 6 });
   await use(world);
   const [text, copy] = [await exportText(world.store), await openStore()];
@@ -53,7 +53,7 @@ it.each(Object.entries(features))('%s needs version 6, and survives an import', 
 });
 
 it('an urgent token needs version 7, and survives an import', async () => {
-  const { chat, store, ann, addBot } = await startBotWorld({ retention });
+  const { chat, store, ann, addBot } = await startBotWorld({ isMyTurn });
   const { named } = await addBot('alerts');
   await chat.bots.createToken(ann, { ...named, scope: 'post', label: '', urgent: true });
   const [text, copy] = [await exportText(store), await openStore()];
@@ -66,7 +66,7 @@ it('an urgent token needs version 7, and survives an import', async () => {
 });
 
 it('refuses duplicate drills, and results without their drill', async () => {
-  const { chat, store } = await startBotWorld({ retention });
+  const { chat, store } = await startBotWorld({ isMyTurn });
   await chat.drills.admin.start(operator, 'one', []);
   const lines = linesOf(await exportText(store));
   for (const damaged of [

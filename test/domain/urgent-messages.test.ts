@@ -12,7 +12,7 @@ import {
   each,
   expectRefusal,
   hour,
-  retention,
+  isMyTurn,
   startUrgent,
   step,
 } from '../testkit/domain/urgent-group.js';
@@ -101,7 +101,7 @@ it('waits for each recipient except leavers, and people of later steps silence o
 
 it('two nodes begin a step once, and none after an acknowledgement', async () => {
   const { chat, store, clock, cat, send, setPolicy, summary } = await startUrgent();
-  const other = (await startChat({ store, clock, retention })).chat;
+  const other = (await startChat({ store, clock, isMyTurn })).chat;
   await setPolicy({ steps: [step, { ...step, afterSeconds: 90 }] });
   const sent = await send('@cat fire');
   clock.now += 60_000;
@@ -143,7 +143,7 @@ it('the rate holds across nodes, and a repeated send neither counts nor opens an
     writers: new WriterLink().options,
   });
   const link = new WriterLink();
-  const other = (await startChat({ store, clock, retention, writers: link.options })).chat;
+  const other = (await startChat({ store, clock, isMyTurn, writers: link.options })).chat;
   await link.connect(chat);
   const repeat = () => new ThreadCalls(other, ben, id).send('fire', { content: any, clientMessageId: 'a' });
   const ended = await other.urgent.acknowledge(cat, await repeat());

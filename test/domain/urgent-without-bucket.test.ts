@@ -5,7 +5,7 @@ import { startBotWorld, titled } from '../testkit/domain/bots.js';
 import { Bucket, packing, sendMany } from '../testkit/domain/packs.js';
 import { startChat } from '../testkit/domain/test-chat.js';
 import { ThreadCalls } from '../testkit/domain/thread-calls.js';
-import { any, retention } from '../testkit/domain/urgent-group.js';
+import { any, isMyTurn } from '../testkit/domain/urgent-group.js';
 import { WriterLink } from '../testkit/network/writer-link.js';
 import { quiet } from '../testkit/time/fake-clock.js';
 
@@ -30,7 +30,7 @@ async function promptly<T>(work: () => Promise<T>): Promise<T> {
 describe.each(['hang', 'refuse'] as const)('while reads of the bucket %s', (failure) => {
   async function start() {
     const bucket = new Bucket();
-    const options = { retention, ...packing(bucket, { inBucket: true, keep: 64 }) };
+    const options = { isMyTurn, ...packing(bucket, { inBucket: true, keep: 64 }) };
     const world = await startBotWorld(options);
     const { chat, store, clock, ann, id } = world;
     const annOn = (node: Chat) => new ThreadCalls(node, ann, id);

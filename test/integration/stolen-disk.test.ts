@@ -108,7 +108,7 @@ async function forge(rows: readonly Entry[], schema: number, workspace: Workspac
     ...{ store, now: Date.now, elapsed: Date.now, random: randomBytes },
     ...{ hasher: plainHasher, logger: silentLogger },
   };
-  const { chat } = await startChat({ store, context, retention: { isMyTurn: () => false } });
+  const { chat } = await startChat({ store, context, isMyTurn: () => false });
   const callerOf = async (accountId: string) => {
     const [sessionId = ''] = await idsIn(store, tables.session.range(accountId));
     return { accountId, sessionId };

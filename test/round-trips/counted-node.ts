@@ -53,7 +53,7 @@ export async function startNode(
       files: { contents, pictures: literalPictures, limits: { file: 1_000_000, person: 10_000_000 } },
       search: { index: directIndex() },
       // Another node runs the cluster's jobs.
-      retention: { isMyTurn: () => false },
+      isMyTurn: () => false,
     },
   );
   await chat.start();

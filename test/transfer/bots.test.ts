@@ -13,7 +13,7 @@ it('webhook addresses and hooks go on working after an import and after a restor
   const { chat, ann, id, addBot } = await startBotWorld({
     store,
     hooks,
-    retention: { isMyTurn: () => false },
+    isMyTurn: () => false,
   });
   const { named, token, caller } = await addBot('alerts');
   await chat.bots.createHook(ann, {

@@ -14,6 +14,7 @@ type RetentionDependencies = {
   readonly context: ChatContext;
   readonly collector: FileCollector;
   readonly groupDeletion: GroupDeletion;
+  readonly isMyTurn: () => boolean;
   readonly handles: GroupHandles;
   readonly owners: GroupOwners;
   readonly service: ServiceStore;
@@ -32,7 +33,7 @@ export function createRetention(
 ): RetentionModule {
   const { context, collector, groupDeletion, handles, owners, service, stickers, writers } = dependencies;
   const holds = new LegalHolds(context, service, writers, handles, groupDeletion);
-  const retention = new Retention(context, writers, stickers, options, async () => {
+  const retention = new Retention(context, writers, stickers, options, dependencies.isMyTurn, async () => {
     await holds.finish();
     await owners.catchUp();
     await collector.collect();

@@ -27,8 +27,6 @@ export type RetentionLimits = {
 };
 
 export type RetentionOptions = RetentionLimits & {
-  /** Whether this node does the work. It does no harm if two nodes do. Default: always. */
-  readonly isMyTurn?: () => boolean;
   /** Milliseconds before the first run, and between runs. Defaults: 1 minute and 1 hour. */
   readonly first?: number;
   readonly interval?: number;
@@ -51,10 +49,11 @@ export class Retention {
     private readonly writers: ConversationWriters,
     private readonly stickers: Pick<StickerStore, 'rescue'>,
     private readonly options: RetentionOptions,
+    isMyTurn: () => boolean,
     /** Other work of the same node, before each run. */
     private readonly prepare: () => Promise<void> = async () => Promise.resolve(),
   ) {
-    const { isMyTurn = () => true, first = 60_000, interval = 3_600_000 } = options;
+    const { first = 60_000, interval = 3_600_000 } = options;
     this.job = new Job({
       name: 'retention',
       observer: context.jobObserver,

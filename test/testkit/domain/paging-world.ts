@@ -95,7 +95,7 @@ export async function startPaging({
   leads = (): boolean => true,
 } = {}) {
   const outside = new Outside();
-  const world = await startUrgent({ ...outside.options(hasMail), retention: { isMyTurn: leads } }, schema);
+  const world = await startUrgent({ ...outside.options(hasMail), isMyTurn: leads }, schema);
   onTestFinished(() => outside.release());
   const { chat, store, clock, ann, ben, cat, dan, id } = world;
   const people = { ann, ben, cat, dan, olga: await joinAs(world, 'olga', 'owner') };
@@ -162,7 +162,7 @@ export async function startPaging({
     }
   };
   const startNode = async (isMyTurn: () => boolean) => {
-    const node = await startChat({ store, clock, ...outside.options(hasMail), retention: { isMyTurn } });
+    const node = await startChat({ store, clock, ...outside.options(hasMail), isMyTurn });
     onTestFinished(() => outside.release());
     return node.chat;
   };

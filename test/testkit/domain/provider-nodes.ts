@@ -67,9 +67,9 @@ export async function start({
       },
     };
     const isFirst = i === 0;
-    const retention = { isMyTurn: () => isFirst };
+    const isMyTurn = () => isFirst;
     const signIn = { providers: [provider, ...others], passwords, recheckInterval };
-    nodes.push((await startChat({ store: outOfDate(store), clock, signIn, retention })).chat);
+    nodes.push((await startChat({ store: outOfDate(store), clock, signIn, isMyTurn })).chat);
   }
   const [one, two, three] = nodes as [Chat, Chat, Chat];
   /** Each step on another node. */

@@ -46,7 +46,7 @@ export async function startChannels() {
     const pages = () => ['https://a.example', 'https://b.example'];
     return {
       pages,
-      retention: { isMyTurn },
+      isMyTurn,
       push: new WebPush({ poster, allowed, elapsed: () => performance.now(), logger: silentLogger }),
       mail: { service: { send, close: () => smtp.close() }, pages, patience: 100 * hour, interval: hour },
       hooks: { caller: new HookPost(allowed, hour) },

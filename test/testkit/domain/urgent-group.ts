@@ -15,7 +15,7 @@ export const each: UrgentInput = { type: 'urgent', mode: 'each' };
 export const step = { afterSeconds: 60, people: ['dan'], teams: [], email: false };
 export const hour = 3_600_000;
 /** No node runs the job, so that the tests begin each attempt. */
-export const retention = { isMyTurn: () => false };
+export const isMyTurn = () => false;
 
 export async function expectRefusal(request: Promise<unknown>, reason: string): Promise<void> {
   await expect(request).rejects.toMatchObject({ reason });
@@ -25,7 +25,7 @@ export async function expectRefusal(request: Promise<unknown>, reason: string): 
 export async function startUrgent(options: Parameters<typeof startChat>[0] = {}, schema = newestSchema) {
   const store = new MemoryStore();
   await setSchema(store, schema);
-  const { chat, join, clock } = await startChat({ store, retention, ...options });
+  const { chat, join, clock } = await startChat({ store, isMyTurn, ...options });
   const [ann, ben, cat, dan] = [await join('ann'), await join('ben'), await join('cat'), await join('dan')];
   const { id } = await chat.groups.create(ann, groupOf({ handle: 'ops', usernames: ['ben', 'cat', 'dan'] }));
   const send = (text: string, more: Partial<SendRequest> = {}, from: Caller = ben) =>

@@ -21,7 +21,7 @@ import { PackFiles } from '../chat/packs/pack-files.js';
 import { Packer } from '../chat/packs/packer.js';
 import type { PacksOptions } from '../chat/packs/packs.js';
 import type { Chat } from '../features/create-chat.js';
-import type { SearchOptions } from '../features/search/create-search.js';
+import type { SearchOptions } from '../features/search/feature.js';
 import type { Directory } from '../features/single-sign-on/identities/directory.js';
 import type { BlobStore } from '../storage/blobs/blob-store.js';
 import type { BlockScheduler } from '../storage/blobs/block-scheduler.js';

@@ -78,7 +78,7 @@ it('writes no folders before schema 6, and erases them with the account', async 
   const { chat, store, ben, group } = await start();
   await chat.folders.set(ben, await group('Ops'), await chat.folders.create(ben, 'Work'));
   await chat.accounts.delete(ben, { password });
-  await expect.poll(async () => readFolders(store, ben.accountId)).toEqual({ folders: [], revision: null });
+  await expect.poll(async () => readFolders(store, ben.accountId)).toEqual({ folders: [], head: undefined });
 });
 
 it.each(['blocks', 'leaves'])(

@@ -235,32 +235,28 @@ it('sends what it lists, wherever scheduling was interrupted', async () => {
 it.each([
   [1, 'ends'],
   [61_000, 'goes on'],
-])(
-  'sends a message that is stored %i ms after its reminder came due, if the call %s',
-  async (delay, call) => {
-    const { store, chat, clock, ann, ben, request } = await start();
-    const soon = request('a', undefined, 1);
-    const key = scheduledTables.message.key(ann.accountId, 'a');
-    const slow = storeOver(store, {
-      async commit(commit) {
-        if (commit.writes.some((write) => write.type === 'put' && Buffer.compare(write.key, key) === 0)) {
-          clock.now += delay;
-          await chat.scheduler.round();
-          if (call === 'ends')
-            await store.commit(commit).then(async () => Promise.reject(new Error('killed')));
-        }
-        return store.commit(commit);
-      },
-    });
-    await (
-      await startChat({ store: slow, clock, isMyTurn })
-    ).chat.scheduled
-      .schedule(ann, soon)
-      .catch(() => undefined);
-    await chat.scheduler.round();
-    expect(await texts(chat, ben)).toEqual(['text a']);
-  },
-);
+])('sends a message that is stored %i ms after its timer came due, if the call %s', async (delay, call) => {
+  const { store, chat, clock, ann, ben, request } = await start();
+  const soon = request('a', undefined, 1);
+  const key = scheduledTables.message.key(ann.accountId, 'a');
+  const slow = storeOver(store, {
+    async commit(commit) {
+      if (commit.writes.some((write) => write.type === 'put' && Buffer.compare(write.key, key) === 0)) {
+        clock.now += delay;
+        await chat.scheduler.round();
+        if (call === 'ends') await store.commit(commit).then(async () => Promise.reject(new Error('killed')));
+      }
+      return store.commit(commit);
+    },
+  });
+  await (
+    await startChat({ store: slow, clock, isMyTurn })
+  ).chat.scheduled
+    .schedule(ann, soon)
+    .catch(() => undefined);
+  await chat.scheduler.round();
+  expect(await texts(chat, ben)).toEqual(['text a']);
+});
 
 it('two nodes send it once, and what was cancelled is never sent', async () => {
   const outcomes = new Set<string>();

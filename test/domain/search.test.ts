@@ -8,7 +8,7 @@ import type { Chat } from '../../src/features/create-chat.js';
 import type { IndexerOptions } from '../../src/features/search/indexer.js';
 import { SearchIndexError } from '../../src/features/search/search-index.js';
 import type { SearchIndex } from '../../src/features/search/search-index.js';
-import type { SearchRequest } from '../../src/features/search/search.js';
+import type { SearchRequest } from '../../src/features/search/search-request.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { directIndex } from '../testkit/domain/search-index.js';
 import { say, startChat } from '../testkit/domain/test-chat.js';

@@ -19,7 +19,7 @@ import { newestSchema } from '../../src/chat/store-access/schema.js';
 import { put } from '../../src/cluster/etcd-client/txn-operations.js';
 import { etcdFolder } from '../../src/cluster/etcd-supervisor/member-flags.js';
 import { acknowledgePath } from '../../src/model/push-payload.js';
-import { linkPath } from '../../src/server/http/file-paths.js';
+import { linkPath } from '../../src/features/files/file-paths.js';
 import { openLocalEtcd } from '../../src/server/operator/local-etcd.js';
 import { hashOfToken, nodePrefix, readNodeRecord } from '../../src/server/peers/node-directory.js';
 import { uploadPath } from '../../src/server/slack/file-methods.js';

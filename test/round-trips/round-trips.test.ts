@@ -4,7 +4,7 @@ import type * as Timers from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { partitions } from '../../src/chat/tables/partitions.js';
 import { tables } from '../../src/chat/tables/tables.js';
-import { tokenIn } from '../../src/server/http/file-paths.js';
+import { tokenIn } from '../../src/features/files/file-paths.js';
 import { withReadBarrier } from '../../src/storage/kv/read-barrier.js';
 import { shared } from '../testkit/lifetime.js';
 import { WriterLink } from '../testkit/network/writer-link.js';

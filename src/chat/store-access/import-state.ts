@@ -1,6 +1,7 @@
 import type { Entry, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
+import type { FeatureReason } from '../errors/chat-error.js';
 import { tables } from '../tables/tables.js';
 import { readRecord } from './optimistic.js';
 
@@ -40,7 +41,7 @@ export function requireFinished(marker: Entry | undefined): void {
 /** The error for an unknown token. A service that has never had an account has revoked nothing. */
 export function unknownToken(
   { mayLackData }: Pick<ChatContext, 'mayLackData'>,
-  reason: 'SESSION_ENDED' | 'FILE_LINK_ENDED',
+  reason: 'SESSION_ENDED' | FeatureReason,
 ): ChatError {
   return new ChatError(mayLackData?.() ? 'STORE_UNAVAILABLE' : reason);
 }

@@ -7,7 +7,7 @@ import { confirmedTime } from '../context/confirmed-time.js';
 import type { Time } from '../context/types.js';
 import { importUnfinished } from '../store-access/import-state.js';
 import { readRowPages } from '../store-access/read-rows.js';
-import { transact, tryTransact } from '../store-access/transaction.js';
+import { deleteRows, transact, tryTransact } from '../store-access/transaction.js';
 import type { Row, Table } from '../tables/table.js';
 import type { Background } from './background.js';
 
@@ -34,11 +34,16 @@ export type DurableTimersOptions<K extends TimerKey> = {
   readonly fire: (...timer: K) => Promise<TimerOutcome>;
   /** Fires one timer after the other, each at its time. Default: a page of them at once, up to 5 s late. */
   readonly inOrder?: boolean;
+  /**
+   * With `inOrder`: all earlier timers have fired in this round without an error. It is called before each timer, up to
+   * the first one that is not due.
+   */
+  readonly onReached?: (time: Time) => Promise<void>;
 };
 
 /**
  * Timers that survive restarts and failovers. A timer and its subject are in different partitions, so the timer is set
- * first. Only a round deletes timers: a request that did could delete the timer of a concurrent request.
+ * first. A round deletes the timers that have fired.
  */
 export class DurableTimers<K extends TimerKey> implements Background {
   private readonly job: Job;
@@ -74,26 +79,44 @@ export class DurableTimers<K extends TimerKey> implements Background {
     await transact(context.store, (tx) => tx.put(table.at(...timer), {}));
   }
 
+  /**
+   * Only for a timer whose key has a random ticket: any other may have been set again by a concurrent request. If this
+   * fails, a round deletes the timer when it is due.
+   */
+  async cancel(...timer: K): Promise<void> {
+    const { context, table } = this.options;
+    await deleteRows(context.store, [table.at(...timer)]).catch(() => undefined);
+  }
+
   /** Fires the timers that are due, the earliest first. Returns the time of the next one. */
   async round(): Promise<Time> {
-    const { context, table, inOrder } = this.options;
+    const { context, table, inOrder, onReached } = this.options;
+    let hasFailed = false;
+    const reach = async (timer: Row<K, object> | undefined): Promise<void> => {
+      if (timer && !hasFailed) await onReached?.(timer.parts[0]);
+    };
     for await (const page of readRowPages(context.store, table.startingWith(), pageSize)) {
       const now = context.now();
       const due = page.filter(({ parts: [time] }) => time <= now);
       for (const timers of inOrder || due.length === 0 ? due.map((timer) => [timer]) : [due]) {
+        await reach(timers[0]);
         // During an import, a timer's subject may still be missing.
         if (this.job.closed || (await importUnfinished(context.store))) return Infinity;
         // Nothing may still run when the round has ended.
         const results = await Promise.allSettled(timers.map(async (timer) => this.fire(timer)));
-        for (const result of results) if (result.status === 'rejected') throw result.reason;
+        for (const result of results) {
+          if (result.status === 'rejected') throw result.reason;
+          if (result.value === 'failed') hasFailed = true;
+        }
       }
       const waiting = page[due.length];
+      await reach(waiting);
       if (waiting) return waiting.parts[0];
     }
     return Infinity;
   }
 
-  private async fire(timer: Row<K, object>): Promise<void> {
+  private async fire(timer: Row<K, object>): Promise<'failed' | void> {
     const { context, name, fire } = this.options;
     try {
       const outcome = await fire(...timer.parts);
@@ -109,6 +132,7 @@ export class DurableTimers<K extends TimerKey> implements Background {
       if (error instanceof StoreError && error.retryable) throw error;
       // A problem with one timer must not hold up the others.
       context.logger.warn({ err: error, job: name }, 'a timer has failed and will fire again');
+      return 'failed';
     }
   }
 }

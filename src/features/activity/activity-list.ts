@@ -5,10 +5,10 @@ import type { Caller, PageRequest } from '../../chat/context/types.js';
 import { decodeKeywords } from '../../chat/keywords/keyword-store.js';
 import { readOwnGroups } from '../../chat/membership/own-groups.js';
 import { Paging } from '../../chat/paging/paging.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { Place } from '../search/search-index.js';
 import { ActivityReader } from './activity-reader.js';
-import type { ReaderDependencies } from './activity-reader.js';
 import { ActivityScan } from './activity-scan.js';
 import type { Suggest } from './index-cursor.js';
 
@@ -28,7 +28,7 @@ export class ActivityList {
   });
 
   constructor(
-    private readonly parts: ReaderDependencies,
+    private readonly core: ActivityReader['core'],
     private readonly suggest: Suggest,
   ) {}
 
@@ -58,12 +58,12 @@ export class ActivityList {
   }
 
   private async readerOf(accountId: string): Promise<ActivityReader> {
-    const { store, accesses } = this.parts;
-    const [{ groups }, { results }] = await Promise.all([
-      readOwnGroups(store, accesses, accountId),
-      store.read([{ key: tables.keywords.key(accountId) }, tables.block.range(accountId)]),
+    const { store } = this.core.context;
+    const [{ groups }, [keywords, blocks]] = await Promise.all([
+      readOwnGroups(store, this.core.accesses, accountId),
+      read(store, [tables.keywords.at(accountId), tables.block.range(accountId)]),
     ]);
     const byId = new Map(groups.map((own) => [own.id, own]));
-    return new ActivityReader(this.parts, byId, decodeKeywords(results[0]?.[0]), decodeBlocked(results[1]));
+    return new ActivityReader(this.core, byId, decodeKeywords(keywords), decodeBlocked(blocks));
   }
 }

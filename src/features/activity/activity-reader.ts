@@ -1,14 +1,14 @@
 import type { ActivityItem, ActivityKind } from '../../model/activity.js';
 import type { Entry, Store } from '../../storage/kv/store.js';
 import type { Blocked } from '../../chat/blocking/ignored-senders.js';
+import type { Core } from '../../chat/chat-host.js';
 import type { KeywordMatcher } from '../../chat/keywords/keyword-matcher.js';
-import type { Accesses } from '../../chat/membership/access.js';
-import type { GroupPeople } from '../../chat/membership/group-people.js';
 import type { OwnGroup } from '../../chat/membership/own-groups.js';
 import { countedAfter } from '../../chat/membership/unread-marks.js';
 import { decodeMessage } from '../../chat/message-log/message-log.js';
 import type { StoredMessage } from '../../chat/message-log/message-log.js';
 import { toMessage } from '../../chat/message-log/to-message.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import { shouldNotify } from '../notifications/content/reply-alerts.js';
 import { readIn } from '../../chat/tables/group-tables.js';
 import { isImported } from '../../chat/tables/imported-id.js';
@@ -16,20 +16,11 @@ import { isReadable } from '../../chat/tables/readable-ranges.js';
 import type { MessageRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { Place } from '../search/search-index.js';
-import { readAll } from '../../chat/store-access/read-all.js';
 import type { ThreadReader } from '../../chat/threads/thread-reader.js';
 import { forGroups } from '../../chat/threads/thread-readers.js';
-import type { ThreadReaders } from '../../chat/threads/thread-readers.js';
 
 /** Number of messages that a call keeps in memory. */
 const maxCached = 2_000;
-
-export type ReaderDependencies = {
-  readonly store: Store;
-  readonly accesses: Accesses;
-  readonly people: GroupPeople;
-  readonly threadReaders: ThreadReaders;
-};
 
 /** A message that may concern the person. */
 export type Candidate = Pick<Place, 'id' | 'seq'>;
@@ -50,27 +41,31 @@ export class ActivityReader {
   private readonly messages = new Map<string, StoredMessage>();
 
   constructor(
-    readonly parts: ReaderDependencies,
+    readonly core: Pick<Core, 'context' | 'accesses' | 'people' | 'threadReaders'>,
     readonly groups: ReadonlyMap<string, OwnGroup>,
     readonly keywords: KeywordMatcher,
     private readonly blocked: Blocked,
   ) {}
 
+  get store(): Store {
+    return this.core.context.store;
+  }
+
   threadsIn(own: OwnGroup): ThreadReader {
-    return this.parts.threadReaders.of(own, this.blocked);
+    return this.core.threadReaders.of(own, this.blocked);
   }
 
   /** In the same order. Includes messages that the person may not see. */
   async read(candidates: readonly Candidate[]): Promise<readonly (StoredMessage | undefined)[]> {
     const known = candidates.map(({ id, seq }) => this.messages.get(`${id} ${seq}`));
     const missing = candidates.filter((_, i) => !known[i]);
-    const rows = await readAll(
-      this.parts.store,
-      missing.map(({ id, seq }) => ({ key: tables.message.key(id, seq) })),
+    const rows = await read(
+      this.store,
+      missing.map(({ id, seq }) => tables.message.at(id, seq)),
     );
     if (this.messages.size > maxCached) this.messages.clear();
     missing.forEach(({ id, seq }, i) => {
-      const row = rows[i]?.[0];
+      const row = rows[i];
       if (row) this.messages.set(`${id} ${seq}`, decodeMessage(row));
     });
     return candidates.map(({ id, seq }, i) => known[i] ?? this.messages.get(`${id} ${seq}`));
@@ -78,7 +73,6 @@ export class ActivityReader {
 
   /** In the same order, without missing messages. Ignores blocks, so that the result can be cached. */
   async examine(candidates: readonly Candidate[]): Promise<readonly Examined[]> {
-    const { store } = this.parts;
     const messages = await this.read(candidates);
     const replies: Examined[] = [];
     const urgent: Examined[] = [];
@@ -96,13 +90,13 @@ export class ActivityReader {
       if (counts && !kind && record.thread > 0) replies.push(one);
       return [one];
     });
-    const follows = await readAll(
-      store,
-      replies.map(({ id, own, record }) => ({ key: tables.follow.key(id, own.access.self, record.thread) })),
+    const follows = await read(
+      this.store,
+      replies.map(({ id, own, record }) => tables.follow.at(id, own.access.self, record.thread)),
     );
     replies.forEach((reply, i) => {
-      const row = follows[i]?.[0];
-      if (row && reply.seq > tables.follow.decode(row.value).since) reply.kind = 'thread';
+      const row = follows[i];
+      if (row && reply.seq > row.record.since) reply.kind = 'thread';
     });
     await this.markAlerted(urgent);
     return examined;
@@ -111,7 +105,7 @@ export class ActivityReader {
   /** Those of the messages that the list shows now, in the same order. */
   async show(candidates: readonly Candidate[]): Promise<ActivityItem[]> {
     const hits = await this.withoutHidden((await this.examine(candidates)).filter(({ kind }) => kind));
-    await this.parts.people.load(
+    await this.core.people.load(
       hits.flatMap(({ id, own, record }) =>
         [record.sender, ...record.mentions]
           .filter((number) => number > 0)
@@ -125,13 +119,13 @@ export class ActivityReader {
       const reader = this.threadsIn(own);
       const roots = [...new Set(some.map(({ record }) => record.thread))].filter((root) => root > 0);
       const threads = roots.length > 0 ? await reader.read(roots) : [];
-      const people = await this.parts.accesses.membersIn(
+      const people = await this.core.accesses.membersIn(
         access,
         some.map(({ record }) => record),
       );
       // The person may have been removed before a message was written or edited (G11).
       reader.isDoubtful ||= some.some(({ revision }) => revision > access.headRevision);
-      if (!(await this.parts.threadReaders.isStillIn(reader))) return;
+      if (!(await this.core.threadReaders.isStillIn(reader))) return;
       const cursor = {
         level: 'all',
         readSeq: readIn({ readSeq: countedAfter(entry) }, access.member),
@@ -163,8 +157,8 @@ export class ActivityReader {
 
   /** An alert is listed as a mention, because older clients leave out kinds that they don't know. */
   private async markAlerted(urgent: readonly Examined[]): Promise<void> {
-    const lists = await readAll(
-      this.parts.store,
+    const lists = await read(
+      this.store,
       urgent.map(({ id, seq }) => tables.urgentRecipients.range(id, seq)),
     );
     urgent.forEach((one, i) => {
@@ -175,18 +169,18 @@ export class ActivityReader {
 
   private async withoutHidden(hits: readonly Examined[]): Promise<readonly Examined[]> {
     const doubtful = hits.filter(({ own, seq }) => own.entry.lastHidden >= seq);
-    const marks = await readAll(
-      this.parts.store,
-      doubtful.map(({ own, id, seq }) => ({ key: tables.hidden.key(own.access.member.accountId, id, seq) })),
+    const marks = await read(
+      this.store,
+      doubtful.map(({ own, id, seq }) => tables.hidden.at(own.access.member.accountId, id, seq)),
     );
-    const hidden = new Set(doubtful.filter((_, i) => marks[i]?.[0]));
+    const hidden = new Set(doubtful.filter((_, i) => marks[i]));
     return hits.filter((hit) => !hidden.has(hit));
   }
 }
 
 /** `row`: the people whom the send or one step of an urgent message has addressed. */
 export function isAmongRecipients({ access }: OwnGroup, row: Entry): boolean {
-  return tables.urgentRecipients.decode(row.value).numbers.includes(access.self);
+  return tables.urgentRecipients.row(row).record.numbers.includes(access.self);
 }
 
 function kindOf(

@@ -70,7 +70,7 @@ export class ActivityScan {
     if (backlog > maxBacklog) return false;
     const candidates = await forGroups(changed, async ({ own, known }): Promise<Candidate[]> => {
       const { id, head } = own.access;
-      const log = head.deletions > known.changes ? await readLog(reader.parts.store, id, known.changes) : [];
+      const log = head.deletions > known.changes ? await readLog(reader.store, id, known.changes) : [];
       const sent = Array.from({ length: head.seq - known.seq }, (_, i) => known.seq + 1 + i);
       // A reply moves its thread out of the turns that the cursors have yet to read.
       this.rows.addThreads(own, known.turn);

@@ -8,6 +8,6 @@ export const activityFeature = defineFeature({
   needs: [notificationsFeature, searchFeature],
   routes: activityRoutes,
   create: (parts) => ({
-    services: { activity: new ActivityList({ ...parts, store: parts.context.store }, parts.suggest) },
+    services: { activity: new ActivityList(parts, async (query) => parts.search.ask(query)) },
   }),
 });

@@ -1,11 +1,7 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, KeyRange, ReadRequest } from '../../storage/kv/store.js';
 import type { Time } from '../../chat/context/types.js';
 import type { OwnGroup } from '../../chat/membership/own-groups.js';
-import { threadTables } from '../../chat/tables/thread-tables.js';
-import { readAll } from '../../chat/store-access/read-all.js';
-import { mentionRange } from '../../chat/tables/key-ranges.js';
-import { threadKeys } from '../../chat/tables/thread-keys.js';
+import { read } from '../../chat/store-access/read-rows.js';
+import { latestFirst } from '../../chat/tables/key-ranges.js';
 import { tables } from '../../chat/tables/tables.js';
 import { followedThreads } from '../../chat/threads/thread-scans.js';
 import { isAmongRecipients } from './activity-reader.js';
@@ -37,13 +33,15 @@ type ThreadCursor = Bounded & { readonly type: 'threads'; readonly after: number
 type Cursor = MessageCursor | ThreadCursor;
 /**
  * A group's mentions, alerts or threads, bounded only by its last message. Their own latest time takes far fewer reads than
- * their cursors do, and shows that most of them are too old for the page. `seq`: the last mention. `newest`: reads the row
- * that names the last message.
+ * their cursors do, and shows that most of them are too old for the page. `seq`: the last mention. `alerts` and `threads`:
+ * their newest row names the last message.
  */
-type Source = Bounded & { readonly cursors: readonly Cursor[] } & (
-    | { readonly seq: number }
-    | { readonly newest: ReadRequest; readonly seqIn: (row: Entry) => number }
-  );
+type Source = Bounded & {
+  readonly cursors: readonly Cursor[];
+  readonly seq?: number;
+  readonly alerts?: ReturnType<typeof tables.urgentRecipients.range>;
+  readonly threads?: ReturnType<typeof tables.activity.range>;
+};
 
 /** Walks back in time through a person's mentions, alerts and followed threads in all groups, only as far as needed. */
 export class RowCursors {
@@ -78,21 +76,16 @@ export class RowCursors {
     if (from >= to) return;
     const bound = head.lastTime;
     const cursor: Cursor = { type: 'alerts', id, of: self, from, to, bound, limit: firstRows };
-    const newest = { ...rangeOf(cursor), limit: 1, reverse: true };
-    this.sources.push({ id, bound, newest, seqIn: (row) => seqOf(cursor, row), cursors: [cursor] });
+    const alerts = tables.urgentRecipients.between([id, from], [id, to]);
+    this.sources.push({ id, bound, alerts, cursors: [cursor] });
   }
 
   /** Adds the threads with activity since a turn. */
   addThreads({ id, access: { head } }: OwnGroup, after: number): void {
     const { threadTurn: upTo, lastTime: bound } = head;
     if (upTo <= after) return;
-    this.sources.push({
-      id,
-      bound,
-      newest: { ...threadKeys.activities(id, after, upTo), limit: 1 },
-      seqIn: ({ value }) => threadTables.activity.decode(value).seq,
-      cursors: [{ type: 'threads', id, after, upTo, bound }],
-    });
+    const threads = tables.activity.between([id, latestFirst(upTo)], [id, latestFirst(after)]);
+    this.sources.push({ id, bound, threads, cursors: [{ type: 'threads', id, after, upTo, bound }] });
   }
 
   /** Reads further messages. Undefined if all from `time` on have been read. */
@@ -115,17 +108,15 @@ export class RowCursors {
 
   private async openSources(reader: ActivityReader, due: readonly Source[]): Promise<void> {
     this.sources = this.sources.filter((source) => !due.includes(source));
-    const unknown = due.filter((source) => 'newest' in source);
-    const rows = await readAll(
-      reader.parts.store,
-      unknown.map(({ newest }) => newest),
+    const newest = await read(
+      reader.store,
+      due.map(({ alerts, threads }) => [alerts?.last(1), threads?.first(1)] as const),
     );
-    const sources = [
-      ...due.filter((source) => 'seq' in source),
-      ...unknown.flatMap(({ id, bound, cursors, seqIn }, i) =>
-        (rows[i] ?? []).map((row) => ({ id, bound, cursors, seq: seqIn(row) })),
-      ),
-    ];
+    const sources = due.flatMap((source, i) => {
+      const [alerts, threads] = newest[i] ?? [];
+      const seq = source.seq ?? alerts?.[0]?.parts[1] ?? threads?.[0]?.record.seq;
+      return seq === undefined ? [] : [{ ...source, seq }];
+    });
     const messages = await reader.read(sources);
     sources.forEach((source, i) => {
       const bound = messages[i]?.record.createTime ?? source.bound;
@@ -137,9 +128,9 @@ export class RowCursors {
     reader: ActivityReader,
     due: readonly MessageCursor[],
   ): Promise<readonly Examined[]> {
-    const rows = await readAll(
-      reader.parts.store,
-      due.map((cursor) => ({ ...rangeOf(cursor), limit: cursor.limit, reverse: true })),
+    const rows = await read(
+      reader.store,
+      due.map((cursor) => rangeOf(cursor).last(cursor.limit)),
     );
     const candidates = due.flatMap((cursor, i) => {
       const { id, type, limit } = cursor;
@@ -189,11 +180,11 @@ function latest<T extends Bounded>(all: readonly T[], since: Time, count: number
     .slice(0, count);
 }
 
-function rangeOf({ type, id, of, from, to }: MessageCursor): KeyRange {
+function rangeOf({ type, id, of, from, to }: MessageCursor) {
   if (type === 'alerts') return tables.urgentRecipients.between([id, from], [id, to]);
-  return type === 'mentions' ? mentionRange(id, of, from, to) : threadKeys.answers(id, of, from, to);
+  return (type === 'mentions' ? tables.mention : tables.answer).between([id, of, from], [id, of, to]);
 }
 
-function seqOf({ type }: MessageCursor, { key }: Entry): number {
-  return Number(decodeKey(key)[type === 'alerts' ? 3 : 4]);
+function seqOf({ type }: MessageCursor, { parts }: { readonly parts: readonly unknown[] }): number {
+  return Number(parts[type === 'alerts' ? 1 : 2]);
 }

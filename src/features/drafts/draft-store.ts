@@ -1,103 +1,91 @@
-import { decodeKey, keyAfter } from '../../storage/kv/key-codec.js';
-import type { Entry } from '../../storage/kv/store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Core } from '../../chat/chat-host.js';
 import { checkConversationId, isGroupId } from '../../chat/context/ids.js';
-import type { Caller, Draft, PageRequest } from '../../chat/context/types.js';
+import type { Caller, Draft, Page, PageRequest } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Accesses } from '../../chat/membership/access.js';
 import { checkText } from '../../chat/message-log/message-text.js';
 import { Paging } from '../../chat/paging/paging.js';
-import { callerProfile, profileCheck } from '../../chat/people/account-lookup.js';
+import { callerProfile, transactAs } from '../../chat/people/account-lookup.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { optimistically } from '../../chat/store-access/optimistic.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
-import type { DraftPage, Drafts } from './drafts.js';
+import type { RowOf } from '../../chat/tables/table.js';
 import { draftTables } from './tables.js';
 
-export class DraftStore implements Drafts {
-  constructor(
-    private readonly context: ChatContext,
-    private readonly accesses: Accesses,
-  ) {}
+type SaveRequest = { readonly conversationId: string; readonly text: string; readonly knownVersion: number };
 
-  async save(caller: Caller, request: { conversationId: string; text: string; knownVersion: number }) {
-    const { store, now } = this.context;
+/** `lastVersion`: a draft that is not listed and has a lower version was removed. */
+type DraftPage = Page<Draft> & { readonly lastVersion: number };
+
+/**
+ * Drafts that a user's devices share. To change a draft, a device has to pass its last known version, so that
+ * it can't overwrite a change from another device.
+ */
+export class DraftStore {
+  constructor(private readonly core: Pick<Core, 'context' | 'accesses'>) {}
+
+  /**
+   * Returns the draft after the call. `saved` is false if the stored draft has another version than
+   * `knownVersion` (0: there is no draft) and another text. An empty text removes the draft.
+   */
+  async save(
+    caller: Caller,
+    request: SaveRequest,
+  ): Promise<{ readonly draft: Draft; readonly saved: boolean }> {
+    const { store, now } = this.core.context;
     const { accountId } = caller;
     const { conversationId: id, text, knownVersion } = request;
     checkConversationId(id);
     if (text !== '') checkText(text);
-    await requireSchema(store, 3);
-    const [key, draftingKey] = [draftTables.draft.key(accountId, id), draftTables.head.key(accountId)];
-    const entryKey = isGroupId(id) ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id);
-    return optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      await this.accesses.require(caller, id);
-      const { results } = await store.read([{ key }, { key: draftingKey }, { key: entryKey }]);
-      const [known, drafting, entry] = [results[0]?.[0], results[1]?.[0], results[2]?.[0]];
+    await requireSchema(store, draftTables.draft.sinceSchema);
+    const place = draftTables.draft.at(accountId, id);
+    return transactAs(store, accountId, async (tx) => {
+      await this.core.accesses.require(caller, id);
+      const [known, head, entry] = await tx.read([
+        place,
+        draftTables.head.at(accountId),
+        // Leaving a group writes this entry and removes the draft, so a concurrent save must fail.
+        (isGroupId(id) ? tables.groupEntry : tables.entry).at(accountId, id),
+      ]);
       if (!entry) throw new ChatError('CONVERSATION_NOT_FOUND');
-      const lastVersion = lastVersionIn(drafting);
-      const before = known ? toDraft(known) : { conversationId: id, ...noDraft, version: lastVersion };
+      const lastVersion = head?.record.lastVersion ?? 0;
+      const before = known
+        ? toDraft(known)
+        : { conversationId: id, text: '', saveTime: 0, version: lastVersion };
       // Also covers a repeated call whose first answer was lost.
       if (before.text === text) return { draft: before, saved: true };
       if ((known ? before.version : 0) !== knownVersion) return { draft: before, saved: false };
       const version = lastVersion + 1;
-      const removed = text === '' ? id : '';
       const draft = { conversationId: id, text, version, saveTime: text === '' ? 0 : now() };
-      const result = await store.commit({
-        // Removing a draft must work on a full disk too.
-        reserve: text === '',
-        checks: [
-          profileCheck(accountId, profile),
-          // Leaving a group writes this entry and removes the draft, so a concurrent save must fail.
-          { key: entryKey, revision: entry.revision },
-          { key, revision: known?.revision ?? null },
-          { key: draftingKey, revision: drafting?.revision ?? null },
-        ],
-        writes: [
-          text === ''
-            ? { type: 'delete', key }
-            : { type: 'put', key, value: draftTables.draft.encode(draft), erase: true },
-          {
-            type: 'put',
-            key: draftingKey,
-            value: draftTables.head.encode({ lastVersion: version, removed }),
-          },
-        ],
-      });
-      return result.ok ? { draft, saved: true } : undefined;
+      if (text === '') {
+        tx.delete(place);
+        tx.useReserve();
+      } else tx.put(place, draft, { erase: true });
+      tx.put(draftTables.head.at(accountId), { lastVersion: version, removed: text === '' ? id : '' });
+      return { draft, saved: true };
     });
   }
 
   async list({ accountId }: Caller, request: PageRequest): Promise<DraftPage> {
-    const { store } = this.context;
+    const { store } = this.core.context;
     const paging = new Paging(['drafts', accountId], request, ['text']);
     await callerProfile(store, accountId);
-    const { start, end } = draftTables.draft.range(accountId);
-    const [last] = paging.position ?? [];
-    const range = {
-      start: last === undefined ? start : keyAfter(draftTables.draft.key(accountId, last)),
-      end,
-    };
-    const { results } = await store.read([
-      { ...range, limit: paging.size + 1 },
-      { key: draftTables.head.key(accountId) },
+    const last = paging.position && draftTables.draft.at(accountId, ...paging.position);
+    const [rows, head] = await read(store, [
+      draftTables.draft
+        .range(accountId)
+        .after(last)
+        .first(paging.size + 1),
+      draftTables.head.at(accountId),
     ]);
-    const [entries = [], drafting = []] = results;
     const page = await paging.page(
-      entries.map(toDraft),
+      rows.map(toDraft),
       ({ conversationId }) => [conversationId],
       (some) => some,
     );
-    return { ...page, lastVersion: lastVersionIn(drafting[0]) };
+    return { ...page, lastVersion: head?.record.lastVersion ?? 0 };
   }
 }
 
-const noDraft = { text: '', saveTime: 0 } as const;
-
-function lastVersionIn(drafting: Entry | undefined): number {
-  return drafting ? draftTables.head.decode(drafting.value).lastVersion : 0;
-}
-
-function toDraft({ key, value }: Pick<Entry, 'key' | 'value'>): Draft {
-  return { conversationId: String(decodeKey(key)[3]), ...draftTables.draft.decode(value) };
+function toDraft({ parts: [, conversationId], record }: RowOf<typeof draftTables.draft>): Draft {
+  return { conversationId, ...record };
 }

@@ -7,7 +7,7 @@ export const draftsFeature = defineFeature({
   tables: draftTables,
   routes: draftRoutes,
   create: (parts) => ({
-    services: { drafts: new DraftStore(parts.context, parts.accesses) },
+    services: { drafts: new DraftStore(parts) },
     hooks: { memberRows: (accountId, groupId) => [draftTables.draft.at(accountId, groupId)] },
   }),
 });

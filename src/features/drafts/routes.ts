@@ -3,12 +3,12 @@ import { session } from '../../server/auth/policies.js';
 import { decodeSeq } from '../../server/codec/decode.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { Drafts } from './drafts.js';
+import type { DraftStore } from './draft-store.js';
 import { encodeDraft } from './encode-draft.js';
 
 const { method } = PersonalService;
 
-export const draftRoutes: Routes<{ readonly drafts: Drafts }> = [
+export const draftRoutes: Routes<{ readonly drafts: DraftStore }> = [
   unary(
     method.saveDraft,
     'change',

@@ -1,3 +1,4 @@
+import type { Core } from '../../chat/chat-host.js';
 import {
   emojiMediaTypes,
   isEmojiName,
@@ -7,20 +8,15 @@ import {
 } from '../../model/custom-emoji.js';
 import type { CustomEmoji } from '../../model/custom-emoji.js';
 import { loadEmojiNames } from '../../model/slack/emoji-names.js';
-import { keyAfter } from '../../storage/kv/key-codec.js';
-import type { Attachments } from '../../chat/attachments/attachments.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isId } from '../../chat/context/ids.js';
 import type { Caller, Page } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { readFile } from '../files/stored-file.js';
 import { assertNotSilenced, requireMember } from '../../chat/people/restrictions.js';
 import type { EmojiRecord } from './tables.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 import { read, readRow } from '../../chat/store-access/read-rows.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
 import { emojiUse } from '../files/tables.js';
 import { emojiReasons } from './reasons.js';
 import { emojiTables } from './tables.js';
@@ -31,11 +27,7 @@ export type NewEmoji = Pick<CustomEmoji, 'name' | 'fileId'>;
 
 /** The service's own emoji. Each is a row that refers to an ordinary file, and keeps that file from the collector. */
 export class EmojiStore {
-  constructor(
-    private readonly context: ChatContext,
-    private readonly service: ServiceStore,
-    private readonly attachments: Attachments,
-  ) {}
+  constructor(private readonly core: Pick<Core, 'context' | 'service' | 'attachments'>) {}
 
   async add(caller: Caller, { name, fileId }: NewEmoji): Promise<void> {
     requireMember(caller);
@@ -54,14 +46,10 @@ export class EmojiStore {
 
   async list({ accountId }: Caller, pageToken = ''): Promise<Page<CustomEmoji>> {
     if (pageToken !== '' && !isEmojiName(pageToken)) throw new ChatError('PAGE_TOKEN_INVALID');
-    const range = {
-      start: keyAfter(emojiTables.emoji.key(pageToken)),
-      end: emojiTables.emoji.range().end,
-      limit: pageSize,
-    };
-    const [entries = []] = (await this.context.store.read([range])).results;
-    const items = entries.map(({ value }): CustomEmoji => {
-      const { name, fileId, creatorId } = emojiTables.emoji.decode(value);
+    const rest = emojiTables.emoji.range().after(emojiTables.emoji.at(pageToken));
+    const [rows] = await read(this.core.context.store, [rest.first(pageSize)]);
+    const items = rows.map(({ record }): CustomEmoji => {
+      const { name, fileId, creatorId } = record;
       return { name, fileId, own: creatorId === accountId };
     });
     return { items, nextPageToken: items[pageSize - 1]?.name ?? '' };
@@ -70,7 +58,7 @@ export class EmojiStore {
   /** False if there is no such emoji. Throws ADMINISTRATORS_ONLY for somebody else's. */
   async remove(actor: Actor, name: string): Promise<boolean> {
     if (!isEmojiName(name)) throw new ChatError(emojiReasons.EMOJI_NAME_INVALID);
-    return this.service.change({
+    return this.core.service.change({
       reads: [emojiTables.emoji.at(name)],
       apply: (tx, [emoji]) => {
         if (!emoji) return false;
@@ -87,33 +75,33 @@ export class EmojiStore {
   }
 
   async has(name: string): Promise<boolean> {
-    return (await readRow(this.context.store, emojiTables.emoji.at(name))) !== undefined;
+    return (await readRow(this.core.context.store, emojiTables.emoji.at(name))) !== undefined;
   }
 
   async keepsFile(user: string, fileId: string): Promise<boolean> {
     if (user !== emojiUse) return false;
-    const [rows] = await read(this.context.store, [emojiTables.byFile.range(fileId).first(1)]);
+    const [rows] = await read(this.core.context.store, [emojiTables.byFile.range(fileId).first(1)]);
     return rows.length > 0;
   }
 
   /** Throws if no emoji can have this name. */
   private async find(name: string): Promise<EmojiRecord | undefined> {
-    const { store } = this.context;
+    const { store } = this.core.context;
     if (!isEmojiName(name)) throw new ChatError(emojiReasons.EMOJI_NAME_INVALID);
     if ((await loadEmojiNames())(name) !== undefined) throw new ChatError(emojiReasons.EMOJI_NAME_TAKEN);
-    await requireSchema(store, firstSchemaWith.customEmoji);
-    return (await readRecord(store, emojiTables.emoji.key(name), emojiTables.emoji))?.record;
+    await requireSchema(store, emojiTables.emoji.sinceSchema);
+    return (await readRow(store, emojiTables.emoji.at(name)))?.record;
   }
 
   /** Returns the emoji that has taken the name meanwhile, if any. Concurrent additions can pass the limit by a few. */
   private async create(emoji: EmojiRecord, ownerId: string): Promise<EmojiRecord | undefined> {
     const { name, fileId } = emoji;
     await this.requirePicture(fileId, ownerId);
-    if ((await this.context.store.count(emojiTables.emoji.range())) >= maxCustomEmoji)
+    if ((await this.core.context.store.count(emojiTables.emoji.range())) >= maxCustomEmoji)
       throw new ChatError(emojiReasons.EMOJI_TOO_MANY);
-    await this.attachments.attach({ accountId: ownerId }, emojiUse, [fileId]);
+    await this.core.attachments.attach({ accountId: ownerId }, emojiUse, [fileId]);
     const place = emojiTables.emoji.at(name);
-    return this.service.change({
+    return this.core.service.change({
       reads: [place],
       adds: true,
       apply: (tx, [existing]) => {
@@ -127,7 +115,7 @@ export class EmojiStore {
   }
 
   private async requirePicture(fileId: string, ownerId: string): Promise<void> {
-    const file = isId(fileId) ? await readFile(this.context.store, fileId) : undefined;
+    const file = isId(fileId) ? await readFile(this.core.context.store, fileId) : undefined;
     if (file?.record.ownerId !== ownerId) throw new ChatError('FILE_NOT_FOUND');
     const { state, type, size, width, height } = file.record;
     if (state !== 'complete') throw new ChatError('FILE_INCOMPLETE');

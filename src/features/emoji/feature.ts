@@ -9,7 +9,7 @@ export const emojiFeature = defineFeature({
   tables: emojiTables,
   routes: emojiRoutes,
   create(parts) {
-    const emoji = new EmojiStore(parts.context, parts.service, parts.attachments);
+    const emoji = new EmojiStore(parts);
     const hooks = { keepsFile: emoji.keepsFile.bind(emoji), isShortcode: emoji.has.bind(emoji) };
     return { services: { emoji }, hooks };
   },

@@ -1,10 +1,11 @@
 import { BlobError } from '../../storage/blobs/blob-store.js';
 import type { BlobErrorCode } from '../../storage/blobs/blob-store.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Reason } from '../../chat/errors/chat-error.js';
+import type { FeatureReason, Reason } from '../../chat/errors/chat-error.js';
+import { fileReasons } from './reasons.js';
 
-const reasons: Record<BlobErrorCode, Reason> = {
-  FULL: 'FILES_FULL',
+const reasons: Record<BlobErrorCode, Reason | FeatureReason> = {
+  FULL: fileReasons.FILES_FULL,
   UNAVAILABLE: 'FILES_UNAVAILABLE',
   MISSING: 'FILES_UNAVAILABLE',
 };

@@ -1,19 +1,18 @@
 import { defineFeature } from '../define-feature.js';
-import { createFiles, noFiles } from './create-files.js';
-import type { FileOptions } from './create-files.js';
+import { FileCollector } from './file-collector.js';
+import { noFiles } from './file-options.js';
+import type { FilesFeatureOptions } from './file-options.js';
+import { FileQuota } from './file-quota.js';
+import { FileStore } from './file-store.js';
 import { fileRoutes } from './routes.js';
 import { quotaTables } from './tables.js';
-
-type FilesFeatureOptions = {
-  /** Default: there can be no files. */
-  readonly files?: FileOptions;
-};
 
 export const filesFeature = defineFeature({
   tables: quotaTables,
   routes: fileRoutes,
-  create(parts, options: FilesFeatureOptions) {
-    const services = createFiles(parts, options.files ?? noFiles);
-    return { services, jobs: [services.collector] };
+  create(parts, { files: options = noFiles }: FilesFeatureOptions) {
+    const space = new FileQuota(parts.context.store, options.limits.person);
+    const collector = new FileCollector(parts.context, options.contents, space, parts.attachments);
+    return { services: { files: new FileStore(parts, options, space), collector }, jobs: [collector] };
   },
 });

@@ -3,7 +3,8 @@ import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { unknownToken } from '../../chat/store-access/import-state.js';
-import type { FilePlace, UploadLink } from './files.js';
+import type { FileLink, FilePlace, UploadLink } from './files.js';
+import { fileReasons } from './reasons.js';
 
 /** Milliseconds for which a link works. */
 const lifetime = 15 * 60_000;
@@ -22,7 +23,7 @@ export class FileLinks {
   async create(
     caller: Caller,
     { fileId, message, groupId = '', accountId: personId = '' }: FilePlace,
-  ): Promise<{ readonly token: string; readonly expireTime: Time }> {
+  ): Promise<FileLink> {
     const { accountId, sessionId } = caller;
     const expireTime = this.context.now() + lifetime;
     const { conversationId = '', seq = 0 } = message ?? {};
@@ -36,7 +37,7 @@ export class FileLinks {
   /** Throws FILE_LINK_ENDED. The caller has only its ids: its session tells the rest. */
   async read(token: string): Promise<{ readonly caller: Caller; readonly place: FilePlace }> {
     const parts = await this.tokens.open('file', token);
-    if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
+    if (!parts) throw unknownToken(this.context, fileReasons.FILE_LINK_ENDED);
     const [accountId, sessionId, fileId, conversationId, seq, expireTime, groupId, personId] = parts as [
       string,
       string,
@@ -47,7 +48,7 @@ export class FileLinks {
       string,
       string,
     ];
-    if (this.context.now() >= expireTime) throw new ChatError('FILE_LINK_ENDED');
+    if (this.context.now() >= expireTime) throw new ChatError(fileReasons.FILE_LINK_ENDED);
     const message = conversationId === '' ? undefined : { conversationId, seq };
     const picture = { groupId: groupId || undefined, accountId: personId || undefined };
     return { caller: { accountId, sessionId }, place: { fileId, message, ...picture } };
@@ -60,9 +61,9 @@ export class FileLinks {
   /** Like `read`. */
   async readUpload(token: string): Promise<UploadLink> {
     const parts = await this.tokens.open('upload', token);
-    if (!parts) throw unknownToken(this.context, 'FILE_LINK_ENDED');
+    if (!parts) throw unknownToken(this.context, fileReasons.FILE_LINK_ENDED);
     const [accountId, sessionId, fileId, expireTime] = parts as [string, string, string, Time];
-    if (this.context.now() >= expireTime) throw new ChatError('FILE_LINK_ENDED');
+    if (this.context.now() >= expireTime) throw new ChatError(fileReasons.FILE_LINK_ENDED);
     return { caller: { accountId, sessionId }, fileId };
   }
 }

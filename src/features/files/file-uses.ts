@@ -1,10 +1,9 @@
 import { BlobError } from '../../storage/blobs/blob-store.js';
-import { keyAfter } from '../../storage/kv/key-codec.js';
 import { limits } from '../../storage/kv/limits.js';
 import { StoreError } from '../../storage/kv/store-error.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
+import { read, readRowPages } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { KeyRange } from '../../storage/kv/store.js';
 
 /**
  * Tells one round of the collector which files messages have. Files come in the order of their random ids, so a lookup for
@@ -24,10 +23,8 @@ export class FileUses {
     try {
       const list = this.lists.get(conversationId) ?? (await this.readList(conversationId));
       if (includes(list, fingerprintOf(fileId))) return true;
-      const { results } = await store.read([
-        { ...tables.messageOfFile.range(conversationId, fileId), limit: 1 },
-      ]);
-      return results.flat().length > 0;
+      const [messages] = await read(store, [tables.messageOfFile.range(conversationId, fileId).first(1)]);
+      return messages.length > 0;
     } catch (err) {
       // A missing pack must hold up neither the other conversations nor retention, which runs afterwards.
       if (!(err instanceof StoreError && (err.code === 'CORRUPT' || err.cause instanceof BlobError)))
@@ -43,14 +40,9 @@ export class FileUses {
 
   private async readList(conversationId: string): Promise<Float64Array> {
     const fingerprints: number[] = [];
-    for (let range: KeyRange = tables.filesOfMessage.range(conversationId); ;) {
-      const [rows = []] = (await this.context.store.read([range])).results;
-      for (const { value } of rows)
-        fingerprints.push(...tables.filesOfMessage.decode(value).fileIds.map(fingerprintOf));
-      const last = rows[limits.readEntries - 1];
-      if (!last) break;
-      range = { ...range, start: keyAfter(last.key) };
-    }
+    const range = tables.filesOfMessage.range(conversationId);
+    for await (const rows of readRowPages(this.context.store, range, limits.readEntries))
+      for (const { record } of rows) fingerprints.push(...record.fileIds.map(fingerprintOf));
     const list = Float64Array.from(fingerprints).sort();
     this.lists.set(conversationId, list);
     return list;

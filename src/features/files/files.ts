@@ -1,4 +1,4 @@
-import type { Caller, FileInfo, Page, PageRequest, SentFiles, Time } from '../../chat/context/types.js';
+import type { Caller, FileInfo, Time } from '../../chat/context/types.js';
 import type { StoredKind } from '../../chat/tables/stored-kind.js';
 
 /**
@@ -11,6 +11,8 @@ export type FilePlace = {
   readonly groupId?: string | undefined;
   readonly accountId?: string | undefined;
 };
+
+export type FileLink = { readonly token: string; readonly expireTime: Time };
 
 export type UploadLink = { readonly caller: Caller; readonly fileId: string };
 
@@ -35,35 +37,3 @@ export type OpenedFile = {
    */
   readonly read: (from: number, to: number) => AsyncIterable<Uint8Array, unknown>;
 };
-
-/** Files of messages. Every method throws UPGRADE_UNFINISHED while the store's schema does not support files. */
-export interface Files {
-  /** Idempotent for the same `clientFileId`. */
-  create(caller: Caller, request: NewFileRequest): Promise<FileInfo>;
-  /**
-   * Stores bytes that begin at `offset` of the content, and completes the file with the last one. Skips what
-   * is stored already. If `bytes` end too early, with or without an error, everything up to there is kept.
-   */
-  upload(
-    caller: Caller,
-    request: { readonly fileId: string; readonly offset: number },
-    bytes: AsyncIterable<Uint8Array, unknown>,
-  ): Promise<FileInfo>;
-  get(caller: Caller, place: FilePlace): Promise<FileInfo>;
-  open(caller: Caller, place: FilePlace, preview?: PreviewPixels): Promise<OpenedFile>;
-  /** Returns a token for `openLink`. */
-  createLink(
-    caller: Caller,
-    place: FilePlace,
-  ): Promise<{ readonly token: string; readonly expireTime: Time }>;
-  /** Throws FILE_LINK_ENDED. */
-  openLink(token: string): Promise<OpenedFile>;
-  /** Returns a token with which the content of one of the caller's files can be uploaded without a login. */
-  createUploadLink(caller: Caller, fileId: string): Promise<string>;
-  /** Returns the arguments for `upload`. Throws FILE_LINK_ENDED or SESSION_ENDED. */
-  openUploadLink(token: string): Promise<UploadLink>;
-  /** Deletes a file that was not sent yet. */
-  delete(caller: Caller, fileId: string): Promise<void>;
-  /** Latest message first. */
-  list(caller: Caller, request: PageRequest & { readonly conversationId: string }): Promise<Page<SentFiles>>;
-}

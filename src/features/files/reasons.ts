@@ -30,4 +30,21 @@ export const fileReasons = defineReasons({
     'INVALID_ARGUMENT',
     'Private details cannot be removed from this picture, because of its format, its size or damage: send it as it is, with keep_details.',
   ],
+  FILE_SPACE_USED: [
+    'RESOURCE_EXHAUSTED',
+    'Your files take all the space that one person has: delete messages with large files first.',
+  ],
+  FILES_FULL: [
+    'RESOURCE_EXHAUSTED',
+    'The service has no space for further files. Messages still work; ask its operator for more space.',
+  ],
+  UPLOADS_TOO_MANY: [
+    'RESOURCE_EXHAUSTED',
+    'You are transferring too many files at the same time: wait for one of them.',
+  ],
+  UPLOAD_SLOW: [
+    'RESOURCE_EXHAUSTED',
+    'This upload is too slow to be completed within a day: continue it over a faster connection.',
+  ],
+  FILE_LINK_ENDED: ['PERMISSION_DENIED', 'This link has ended: open the file again.'],
 });

@@ -4,17 +4,19 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import { DownloadResponseSchema, FileService, UploadRequestSchema } from '../../api/holdfast/v1/file_pb.js';
 import type { UploadRequest } from '../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Files, OpenedFile } from './files.js';
+import type { OpenedFile } from './files.js';
 import { decodeFileKind } from '../../wire/content.js';
 import { cachedSession, session } from '../../server/auth/policies.js';
 import { decodeSeq } from '../../server/codec/decode.js';
-import { decodePlace, decodePreview, encodeFile, encodeSentFiles } from '../../server/codec/encode-files.js';
+import { encodeFile } from '../../server/codec/encode-files.js';
 import { bytesField } from '../../server/grpc/data-bytes.js';
-import { linkPath } from '../../server/http/file-paths.js';
+import { linkPath } from './file-paths.js';
 import { generatorStream } from '../../server/rpc/generator-stream.js';
 import { maxRequestBytes, parseBinary } from '../../server/rpc/parse-request.js';
 import { stream, unary, upload } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
+import { decodePlace, decodePreview, encodeSentFiles } from './file-codec.js';
+import type { FileStore } from './file-store.js';
 
 const { method } = FileService;
 
@@ -23,7 +25,7 @@ type Answer = MessageInitShape<typeof DownloadResponseSchema>;
 /** A request has up to 1 MiB of data beside its other fields. */
 const maxBytes = maxRequestBytes + 1_024;
 
-export const fileRoutes: Routes<{ readonly files: Files }> = [
+export const fileRoutes: Routes<{ readonly files: FileStore }> = [
   unary(
     method.createFile,
     'change',

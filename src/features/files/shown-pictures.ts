@@ -2,8 +2,8 @@ import { accountOfUse } from '../../chat/attachments/attachments.js';
 import type { Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import { foldUsername } from '../../chat/people/username.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 
 /** Whether a file is the picture of a person. */
 export async function isPersonsPicture(
@@ -11,10 +11,10 @@ export async function isPersonsPicture(
   accountId: string,
   fileId: string,
 ): Promise<boolean> {
-  const profile = await readRecord(store, tables.profile.key(accountId), tables.profile);
+  const profile = await readRow(store, tables.profile.at(accountId));
   if (!profile) return false;
   const folded = foldUsername(profile.record.username);
-  const account = await readRecord(store, tables.account.key(folded), tables.account);
+  const account = await readRow(store, tables.account.at(folded));
   return account?.record.id === accountId && account.record.picture === fileId;
 }
 
@@ -24,7 +24,7 @@ export async function isGroupsPicture(
   groupId: string,
   fileId: string,
 ): Promise<boolean> {
-  const group = await readRecord(store, tables.group.key(groupId), tables.group);
+  const group = await readRow(store, tables.group.at(groupId));
   return group?.record.picture === fileId;
 }
 

@@ -1,4 +1,5 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
+import { fileReasons } from './reasons.js';
 
 /** Maximum number of uploads and downloads of one account at a time, and of all accounts, on one node. */
 const most = { account: 24, all: 400 };
@@ -14,7 +15,7 @@ export class Transfers {
   begin(accountId: string): () => void {
     const own = this.counts.get(accountId) ?? 0;
     if (own >= most.account || this.total >= most.all)
-      throw new ChatError('UPLOADS_TOO_MANY', { retryDelay });
+      throw new ChatError(fileReasons.UPLOADS_TOO_MANY, { retryDelay });
     this.counts.set(accountId, own + 1);
     this.total += 1;
     return () => {

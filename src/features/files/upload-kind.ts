@@ -7,9 +7,12 @@ import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import type { FileRecord } from '../../chat/tables/file-tables.js';
 import { isStoredKind } from '../../chat/tables/stored-kind.js';
-import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
+import { hasSchema } from '../../chat/store-access/schema.js';
 import type { NewFileRequest } from './files.js';
 import { fileReasons } from './reasons.js';
+
+/** The first schema in which the record of a file can have a kind. */
+const kindsSchema = 6;
 
 /** What to store of a new file. Before schema 6, only its name tells its kind. Throws FILE_KIND_INVALID. */
 export async function nameAndKind(
@@ -23,7 +26,7 @@ export async function nameAndKind(
   const likelyType = `${kind.type === 'sticker' ? 'image' : 'audio'}/${name.slice(name.lastIndexOf('.') + 1)}`;
   return {
     name: kind.type === 'ordinary' ? name : fallbackName(kind, likelyType),
-    kind: (await hasSchema(store, firstSchemaWith.fileKinds)) ? kind : null,
+    kind: (await hasSchema(store, kindsSchema)) ? kind : null,
   };
 }
 

@@ -1,4 +1,5 @@
 import { ChatError } from '../../chat/errors/chat-error.js';
+import { fileReasons } from './reasons.js';
 
 /**
  * While the server waits for a client for this many milliseconds, at least `fewest` bytes have to arrive: 1 KiB/s, which
@@ -19,7 +20,7 @@ export class UploadWatchdog {
     const begin = performance.now();
     let timer: NodeJS.Timeout | undefined;
     const end = new Promise<never>((_, reject) => {
-      timer = setTimeout(() => reject(new ChatError('UPLOAD_SLOW')), this.period - this.waited);
+      timer = setTimeout(() => reject(new ChatError(fileReasons.UPLOAD_SLOW)), this.period - this.waited);
     });
     try {
       return await Promise.race([next, end]);

@@ -1,12 +1,12 @@
 import { blockBytes, chunkBytes } from '../../storage/blobs/blob-store.js';
 import type { BlobStore, Chunk } from '../../storage/blobs/blob-store.js';
 import { contentOf } from '../../storage/blobs/read-content.js';
-import type { Write } from '../../storage/kv/store.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { ownsFile } from '../../chat/context/reach.js';
 import type { Caller, FileInfo } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { FileRecord, ChunkRecord } from '../../chat/tables/file-tables.js';
+import { tryTransact } from '../../chat/store-access/transaction.js';
+import type { FileRecord } from '../../chat/tables/file-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import { asRefusal } from './blob-errors.js';
 import type { Pictures } from './pictures.js';
@@ -83,16 +83,14 @@ export class Uploads {
     const chunks = cleaned ? await this.replace(file, cleaned) : undefined;
     const stored = chunks ? chunks.reduce((sum, chunk) => sum + chunk.size, 0) : size;
     const record: FileRecord = { ...file.record, ...examined, size: stored, state: 'complete' };
-    const writes: Write[] = [
-      { type: 'put', key: tables.file.key(file.id), value: tables.file.encode(record) },
-    ];
-    if (chunks) {
-      writes.push({ type: 'deleteRange', ...tables.piece.range(file.id) });
+    const result = await tryTransact(this.context.store, (tx) => {
+      tx.check(tables.file.at(file.id), file);
+      tx.put(tables.file.at(file.id), record);
+      if (!chunks) return;
+      tx.delete(tables.piece.range(file.id));
       const time = this.context.now();
-      writes.push(...chunks.map((chunk, i) => putChunk(file.id, i, { ...chunk, time })));
-    }
-    const checks = [{ key: tables.file.key(file.id), revision: file.revision }];
-    const result = await this.context.store.commit({ checks, writes });
+      for (const [i, chunk] of chunks.entries()) tx.put(tables.piece.at(file.id, i), { ...chunk, time });
+    });
     if (result.ok) {
       if (chunks) this.discard(file.chunks);
       return fileView({ id: file.id, record, storedBytes: stored });
@@ -135,14 +133,14 @@ export class Uploads {
   }
 
   private async add(file: StoredFile, chunk: Chunk): Promise<StoredFile> {
-    const { id, chunks, revision, storedBytes } = file;
+    const { id, chunks, storedBytes } = file;
     const stored = { ...chunk, time: this.context.now() };
-    const write = putChunk(id, chunks.length, stored);
-    const checks = [
-      { key: tables.file.key(id), revision },
-      { key: write.key, revision: null },
-    ];
-    const result = await this.context.store.commit({ checks, writes: [write] });
+    const place = tables.piece.at(id, chunks.length);
+    const result = await tryTransact(this.context.store, (tx) => {
+      tx.check(tables.file.at(id), file);
+      tx.check(place, undefined);
+      tx.put(place, stored);
+    });
     if (!result.ok) {
       this.discard([chunk]);
       throw new ChatError('CONTENDED');
@@ -181,10 +179,6 @@ export class Uploads {
       this.context.logger.warn({ err: error }, 'a part of a file could not be deleted yet');
     });
   }
-}
-
-function putChunk(fileId: string, number: number, chunk: ChunkRecord) {
-  return { type: 'put', key: tables.piece.key(fileId, number), value: tables.piece.encode(chunk) } as const;
 }
 
 /** Divides what a client sends into chunks. */

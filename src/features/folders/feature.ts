@@ -6,5 +6,5 @@ import { folderTables } from './tables.js';
 export const foldersFeature = defineFeature({
   tables: folderTables,
   routes: folderRoutes,
-  create: (parts) => ({ services: { folders: new FolderStore(parts.context, parts.accesses) } }),
+  create: (parts) => ({ services: { folders: new FolderStore(parts) } }),
 });

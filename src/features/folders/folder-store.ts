@@ -1,34 +1,27 @@
+import type { Core } from '../../chat/chat-host.js';
 import { folderNamed, maxFolderEntries, maxFolders } from '../../model/folder.js';
 import type { Folder, FolderUpdate } from '../../model/folder.js';
-import type { Write } from '../../storage/kv/store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { checkConversationId, isGroupId } from '../../chat/context/ids.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { decodeGroupAccess } from '../../chat/membership/access.js';
-import type { Accesses } from '../../chat/membership/access.js';
-import { callerProfile, profileCheck } from '../../chat/people/account-lookup.js';
-import { applied, optimistically } from '../../chat/store-access/optimistic.js';
+import { transactAs } from '../../chat/people/account-lookup.js';
 import { readAll } from '../../chat/store-access/read-all.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
+import type { Transaction } from '../../chat/store-access/transaction.js';
 import { folderReasons } from './reasons.js';
 import { folderTables } from './tables.js';
-import { folderEntryRow, folderRow, isFolderName, readFolders } from './stored-folders.js';
+import { isFolderName, readFolders } from './stored-folders.js';
 import type { StoredFolder } from './stored-folders.js';
 
 const prunedPerCommit = 200;
 
-export type Folders = Pick<FolderStore, 'list' | 'create' | 'update' | 'delete' | 'set'>;
-
 /** A person's folders. Each change is built on the newest state and checks the head, so concurrent ones all survive. */
 export class FolderStore {
-  constructor(
-    private readonly context: ChatContext,
-    private readonly accesses: Accesses,
-  ) {}
+  constructor(private readonly core: Pick<Core, 'context' | 'accesses'>) {}
 
   async list({ accountId }: Caller): Promise<readonly Folder[]> {
-    const { folders } = await readFolders(this.context.store, accountId);
+    const { folders } = await readFolders(this.core.context.store, accountId);
     const former = new Set(await this.formerGroups(accountId, folders));
     return folders.map(({ id, name, collapsed, conversationIds }) => ({
       id,
@@ -41,20 +34,20 @@ export class FolderStore {
   /** Returns the id, which is that of an existing folder if one has the name. */
   async create({ accountId }: Caller, typedName: string): Promise<string> {
     const name = validName(typedName);
-    let id = '';
-    await this.change(accountId, (folders) => {
+    return this.change(accountId, (tx, folders) => {
       const known = folderNamed(folders, name);
-      id = known?.id ?? Buffer.from(this.context.random(16)).toString('base64url');
-      if (known) return [];
+      if (known) return known.id;
       if (folders.length >= maxFolders) throw new ChatError(folderReasons.FOLDERS_FULL);
+      const id = Buffer.from(this.core.context.random(16)).toString('base64url');
       const order = (folders.at(-1)?.order ?? -1) + 1;
-      return [{ type: 'put', ...folderRow(accountId, { id, name, collapsed: false, order }) }];
+      tx.put(folderTables.folder.at(accountId, id), { id, name, collapsed: false, order });
+      this.putHead(tx, accountId);
+      return id;
     });
-    return id;
   }
 
   async update({ accountId }: Caller, folderId: string, update: FolderUpdate): Promise<void> {
-    await this.change(accountId, (folders) => {
+    await this.change(accountId, (tx, folders) => {
       const folder = requireFolder(folders, folderId);
       const others = folders.filter((one) => one !== folder);
       const { collapsed = folder.collapsed, beforeId = folderId } = update;
@@ -67,21 +60,20 @@ export class FolderStore {
             ? others.length
             : others.indexOf(requireFolder(others, beforeId));
       others.splice(at, 0, { ...folder, name, collapsed });
-      return others.flatMap((one, order): Write[] =>
-        one.id === folderId || one.order !== order
-          ? [{ type: 'put', ...folderRow(accountId, { ...one, order }) }]
-          : [],
-      );
+      for (const [order, one] of others.entries())
+        if (one.id === folderId || one.order !== order)
+          tx.put(folderTables.folder.at(accountId, one.id), { ...one, order });
+      this.putHead(tx, accountId);
     });
   }
 
   async delete({ accountId }: Caller, folderId: string): Promise<void> {
-    await this.change(accountId, (folders) => {
-      if (!folders.some(({ id }) => id === folderId)) return [];
-      return [
-        { type: 'delete', key: folderTables.folder.key(accountId, folderId) },
-        { type: 'deleteRange', ...folderTables.entry.range(accountId, folderId) },
-      ];
+    await this.change(accountId, (tx, folders) => {
+      if (!folders.some(({ id }) => id === folderId)) return;
+      tx.delete(folderTables.folder.at(accountId, folderId));
+      tx.delete(folderTables.entry.range(accountId, folderId));
+      tx.useReserve();
+      this.putHead(tx, accountId);
     });
   }
 
@@ -89,55 +81,56 @@ export class FolderStore {
   async set(caller: Caller, conversationId: string, folderId: string): Promise<void> {
     const { accountId } = caller;
     checkConversationId(conversationId);
-    await this.accesses.require(caller, conversationId);
-    await this.change(accountId, async (folders) => {
+    await this.core.accesses.require(caller, conversationId);
+    await this.change(accountId, async (tx, folders) => {
       if (folderId !== '' && requireFolder(folders, folderId).conversationIds.includes(conversationId))
-        return [];
+        return;
       const former = await this.formerGroups(accountId, folders);
       const leaving = new Set([conversationId, ...former.slice(0, prunedPerCommit)]);
-      const writes = folders.flatMap(({ id, conversationIds }) =>
+      const removed = folders.flatMap(({ id, conversationIds }) =>
         conversationIds
           .filter((one) => leaving.has(one))
-          .map((one): Write => ({ type: 'delete', key: folderTables.entry.key(accountId, id, one) })),
+          .map((one) => folderTables.entry.at(accountId, id, one)),
       );
-      if (folderId === '') return writes;
-      const count = folders.flatMap(({ conversationIds }) => conversationIds).length;
-      if (count - writes.length >= maxFolderEntries) throw new ChatError(folderReasons.FOLDERS_FULL);
-      writes.push({ type: 'put', ...folderEntryRow(accountId, { folderId, conversationId }) });
-      return writes;
+      if (folderId === '' && removed.length === 0) return;
+      for (const entry of removed) tx.delete(entry);
+      if (folderId === '') tx.useReserve();
+      else {
+        const count = folders.flatMap(({ conversationIds }) => conversationIds).length;
+        if (count - removed.length >= maxFolderEntries) throw new ChatError(folderReasons.FOLDERS_FULL);
+        tx.put(folderTables.entry.at(accountId, folderId, conversationId), { folderId, conversationId });
+      }
+      this.putHead(tx, accountId);
     });
   }
 
   /** The groups in these folders that the person is no longer in. */
   private async formerGroups(accountId: string, folders: readonly Folder[]): Promise<readonly string[]> {
     const ids = folders.flatMap(({ conversationIds }) => conversationIds.filter(isGroupId));
-    const results = await readAll(this.context.store, await this.accesses.requestsOfGroups(accountId, ids));
+    const results = await readAll(
+      this.core.context.store,
+      await this.core.accesses.requestsOfGroups(accountId, ids),
+    );
     return ids.filter(
       (id, i) => !decodeGroupAccess(accountId, id, results[2 * i]?.[0], results[2 * i + 1]?.[0]),
     );
   }
 
-  private async change(
+  private async change<T>(
     accountId: string,
-    build: (folders: readonly StoredFolder[]) => Write[] | Promise<Write[]>,
-  ): Promise<void> {
-    const { store } = this.context;
-    await requireSchema(store, firstSchemaWith.folders);
-    await optimistically(async () => {
-      const profile = await callerProfile(store, accountId);
-      const { folders, revision } = await readFolders(store, accountId);
-      const writes = await build(folders);
-      if (writes.length === 0) return true;
-      const key = folderTables.head.key(accountId);
-      const value = folderTables.head.encode({ changeTime: this.context.now() });
-      return applied(
-        await store.commit({
-          reserve: writes.every(({ type }) => type !== 'put'),
-          checks: [profileCheck(accountId, profile), { key, revision }],
-          writes: [...writes, { type: 'put', key, value }],
-        }),
-      );
+    work: (tx: Transaction, folders: readonly StoredFolder[]) => T | Promise<T>,
+  ): Promise<T> {
+    const { store } = this.core.context;
+    await requireSchema(store, folderTables.head.sinceSchema);
+    return transactAs(store, accountId, async (tx) => {
+      const { folders, head } = await readFolders(store, accountId);
+      tx.check(folderTables.head.at(accountId), head);
+      return work(tx, folders);
     });
+  }
+
+  private putHead(tx: Transaction, accountId: string): void {
+    tx.put(folderTables.head.at(accountId), { changeTime: this.core.context.now() });
   }
 }
 

@@ -2,11 +2,11 @@ import { FolderService } from '../../api/holdfast/v1/folder_pb.js';
 import { session } from '../../server/auth/policies.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { Folders } from './folder-store.js';
+import type { FolderStore } from './folder-store.js';
 
 const { method } = FolderService;
 
-export const folderRoutes: Routes<{ readonly folders: Folders }> = [
+export const folderRoutes: Routes<{ readonly folders: FolderStore }> = [
   unary(method.listFolders, 'read', { ...session, breakGlass: true }, async (call, _, caller) => {
     const folders = await call.chat.folders.list(caller);
     return {

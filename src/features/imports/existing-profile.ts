@@ -1,17 +1,16 @@
 import type { ImportedAccount } from '../../model/imports.js';
 import type { Store } from '../../storage/kv/store.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { ProfileRecord } from '../../chat/tables/tables.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import type { RowOf } from '../../chat/tables/table.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import type { Stored } from '../../chat/store-access/optimistic.js';
 
 /** The profile of an account that can have history: it may be disabled. Throws ACCOUNT_NOT_FOUND. */
 export async function existingProfile(
   store: Pick<Store, 'read'>,
   { accountId, username }: ImportedAccount,
-): Promise<Stored<ProfileRecord>> {
-  const profile = await readRecord(store, tables.profile.key(accountId), tables.profile);
+): Promise<RowOf<typeof tables.profile>> {
+  const profile = await readRow(store, tables.profile.at(accountId));
   if (profile?.record.username !== username || profile.record.state === 'deleting')
     throw new ChatError('ACCOUNT_NOT_FOUND', { about: username });
   return profile;

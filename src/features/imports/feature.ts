@@ -1,23 +1,18 @@
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { emojiFeature } from '../emoji/feature.js';
-import { noFiles } from '../files/create-files.js';
-import type { FileOptions } from '../files/create-files.js';
 import { filesFeature } from '../files/feature.js';
-import { createImports } from './create-imports.js';
+import { noFiles } from '../files/file-options.js';
+import type { FilesFeatureOptions } from '../files/file-options.js';
+import { ImportStore } from './import-store.js';
 import { importRoutes } from './routes.js';
 import { importTables } from './tables.js';
-
-type ImportsFeatureOptions = {
-  /** Default: there can be no files. */
-  readonly files?: FileOptions;
-};
 
 export const importsFeature = defineFeature({
   needs: [adminFeature, emojiFeature, filesFeature],
   tables: importTables,
   routes: importRoutes,
-  create: (parts, options: ImportsFeatureOptions) => ({
-    services: { imports: createImports(parts, options.files ?? noFiles) },
+  create: (parts, { files = noFiles }: FilesFeatureOptions) => ({
+    services: { imports: new ImportStore(parts, files) },
   }),
 });

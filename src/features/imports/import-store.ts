@@ -1,23 +1,19 @@
+import type { Core } from '../../chat/chat-host.js';
 import { nameInShortcode } from '../../model/custom-emoji.js';
 import { importLimits } from '../../model/imports.js';
 import type { ImportMembers, ImportMessages, ImportTarget } from '../../model/imports.js';
 import type { AccountDecisions } from '../admin/account-decisions.js';
-import type { Attachments } from '../../chat/attachments/attachments.js';
 import { lruCache } from '../../chat/concurrency/lru-cache.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isGroupId, isId } from '../../chat/context/ids.js';
-import type { GroupHandles } from '../../chat/conversations/group-handles.js';
-import type { GroupMembers } from '../../chat/groups/group-members.js';
 import type { EmojiStore } from '../emoji/emoji-store.js';
-import type { Uploads } from '../files/uploads.js';
-import type { ProfileStore } from '../../chat/people/profile-store.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
 import { Staff } from '../../chat/service/staff.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { requireFinished } from '../../chat/store-access/import-state.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
-import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { read } from '../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
+import { emojiTables } from '../emoji/tables.js';
+import type { FileOptions } from '../files/file-options.js';
 import { DepartedMembers } from './departed-members.js';
 import { forEach } from './existing-profile.js';
 import {
@@ -36,20 +32,12 @@ import { ImportedMembers } from './imported-members.js';
 import { readImported } from './imported-part.js';
 import { ImportedPeople } from './imported-people.js';
 import type { ReadyMessage } from './imported-rows.js';
+import { importTables } from './tables.js';
 
-export type ImportStoreDependencies = {
-  readonly context: ChatContext;
-  readonly service: ServiceStore;
-  readonly decisions: AccountDecisions;
-  readonly profiles: ProfileStore;
-  readonly writers: ConversationWriters;
-  readonly members: GroupMembers;
-  readonly handles: GroupHandles;
-  readonly attachments: Attachments;
-  readonly uploads: Uploads;
-  readonly emoji: EmojiStore;
-  readonly maxFileBytes: number;
-};
+type Dependencies = Pick<
+  Core,
+  'context' | 'attachments' | 'handles' | 'members' | 'profiles' | 'service' | 'writers'
+> & { readonly decisions: AccountDecisions; readonly emoji: EmojiStore };
 
 /** Milliseconds for which one entry of the audit log stands for somebody's import. */
 const loggedFor = 3_600_000;
@@ -65,7 +53,10 @@ export class ImportStore {
   private readonly files: ImportedFiles;
   private readonly logged = lruCache<string, number>(100);
 
-  constructor(private readonly parts: ImportStoreDependencies) {
+  constructor(
+    private readonly parts: Dependencies,
+    files: FileOptions,
+  ) {
     const { context, writers } = parts;
     this.people = new ImportedPeople(context, parts.service, parts.decisions, parts.profiles);
     this.members = new ImportedMembers(context, writers);
@@ -73,7 +64,7 @@ export class ImportStore {
     this.groups = new ImportedGroups(context, writers, parts.handles, this.members);
     this.directs = new ImportedDirects(context);
     this.changes = new ImportedChanges(context, this.members, parts.attachments);
-    this.files = new ImportedFiles(context, parts.uploads, parts.maxFileBytes);
+    this.files = new ImportedFiles(context, files);
   }
 
   /** The methods throw ADMINISTRATORS_ONLY or SERVICE_OWNERS_ONLY: whoever imports can write in anybody's name. */
@@ -136,7 +127,7 @@ export class ImportStore {
     messages: readonly Pick<ImportMessages['messages'][number], 'reactions'>[],
   ): Promise<void> {
     if (messages.some(({ reactions }) => reactions.some(({ emoji }) => nameInShortcode(emoji) !== undefined)))
-      await requireSchema(this.parts.context.store, firstSchemaWith.customEmoji);
+      await requireSchema(this.parts.context.store, emojiTables.emoji.sinceSchema);
   }
 
   private async addMembers(request: ImportMembers) {
@@ -170,13 +161,10 @@ export class ImportStore {
   /** `writes`: the call changes something, so the audit log has to say who imports. */
   private async authorize(actor: Actor, source: string, writes: boolean): Promise<void> {
     const { context, service } = this.parts;
-    const { results } = await context.store.read([
-      { key: tables.staff.key() },
-      { key: tables.importMarker.key() },
-    ]);
-    Staff.from(results[0]?.[0]).requireOwner(actor);
-    requireFinished(results[1]?.[0]);
-    await requireSchema(context.store, firstSchemaWith.importedHistory);
+    const [staff, marker] = await read(context.store, [tables.staff.at(), tables.importMarker.at()]);
+    new Staff(staff?.record).requireOwner(actor);
+    requireFinished(marker);
+    await requireSchema(context.store, importTables.person.sinceSchema);
     const name = hashOfKey(source, actor.kind === 'account' ? actor.accountId : `operator ${actor.name}`);
     if (!writes || context.elapsed() - (this.logged.get(name) ?? -Infinity) < loggedFor) return;
     await service.change({ apply: (draft) => draft.log(actor, { action: 'import.run', before: source }) });

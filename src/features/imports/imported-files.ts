@@ -1,28 +1,28 @@
 import { cleanFileName } from '../../model/file-name.js';
-import { fileSize } from '../../model/file-size.js';
 import type { FileOutcome, ImportFile } from '../../model/imports.js';
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import { fileIdOf } from '../../chat/context/ids.js';
-import { ChatError } from '../../chat/errors/chat-error.js';
+import type { FileOptions } from '../files/file-options.js';
 import { FileQuota } from '../files/file-quota.js';
-import { fileView, readFile } from '../files/stored-file.js';
+import { checkFileSize, createFile, fileView, readFile } from '../files/stored-file.js';
 import type { StoredFile } from '../files/stored-file.js';
-import type { Uploads } from '../files/uploads.js';
-import { tables } from '../../chat/tables/tables.js';
-import { fileReasons } from '../files/reasons.js';
+import { Uploads } from '../files/uploads.js';
 import { existingProfile } from './existing-profile.js';
 import { checkAccounts, hashOfKey, requireValid } from './import-checks.js';
 
 /** Stores files for their authors, part by part. They count towards a person's space, but are not refused for it. */
 export class ImportedFiles {
+  readonly maxBytes: number;
   private readonly space: FileQuota;
+  private readonly uploads: Uploads;
 
   constructor(
     private readonly context: ChatContext,
-    private readonly uploads: Uploads,
-    readonly maxBytes: number,
+    { contents, pictures, limits }: FileOptions,
   ) {
+    this.maxBytes = limits.file;
     this.space = new FileQuota(context.store, Infinity);
+    this.uploads = new Uploads(context, contents, pictures);
   }
 
   /** Throws FILE_TOO_LARGE, or the errors of an upload. */
@@ -30,8 +30,7 @@ export class ImportedFiles {
     const { source, key, owner, size, offset, data } = request;
     checkAccounts([owner]);
     requireValid(Number.isSafeInteger(size));
-    if (size > this.maxBytes)
-      throw new ChatError(fileReasons.FILE_TOO_LARGE, { about: `More than ${fileSize(this.maxBytes)}` });
+    checkFileSize(size, this.maxBytes);
     const fileId = fileIdOf(owner.accountId, `import ${hashOfKey(source, key)} ${size}`);
     const file = (await readFile(this.context.store, fileId)) ?? (await this.create(fileId, request));
     const isOpen = file.record.state === 'open';
@@ -49,15 +48,14 @@ export class ImportedFiles {
   private async create(fileId: string, { owner, name, size }: ImportFile): Promise<StoredFile> {
     const { store, now } = this.context;
     await this.space.take(owner.accountId, fileId, size, async () => existingProfile(store, owner));
-    const value = tables.file.encode({
-      ...{ ownerId: owner.accountId, name: cleanFileName(name), type: '', size, width: 0, height: 0 },
-      ...{ preview: false, state: 'open', keepsDetails: true, createTime: now(), useTime: 0, kind: null },
+    const named = { name: cleanFileName(name), kind: null };
+    return createFile(store, fileId, {
+      ownerId: owner.accountId,
+      ...named,
+      size,
+      keepsDetails: true,
+      createTime: now(),
     });
-    const key = tables.file.key(fileId);
-    await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });
-    const file = await readFile(store, fileId);
-    if (!file) throw new ChatError('CONTENDED');
-    return file;
   }
 }
 

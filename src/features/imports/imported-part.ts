@@ -1,5 +1,4 @@
 import type { GetImported, ImportedExtras, ImportedPart } from '../../model/imports.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { DirectLog } from '../../chat/commits/direct/direct-log.js';
 import { readGroup } from '../../chat/commits/groups/group-state.js';
@@ -10,7 +9,6 @@ import { isRefusal } from '../../chat/errors/chat-error.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
 import { idBytesOf, isImported } from '../../chat/tables/imported-id.js';
 import { tables } from '../../chat/tables/tables.js';
-import { annotationRange } from '../../chat/tables/key-ranges.js';
 import { isShut } from './imported-directs.js';
 
 /** Messages of one read, and of one call. */
@@ -37,11 +35,10 @@ export async function readImported(
     const { messages, beside } = await readMessages(
       store,
       [{ id, from, to }],
-      [annotationRange(id, from, to)],
+      [tables.annotation.between([id, from], [id, to])],
     );
-    const annotations = new Map(
-      beside[0]?.map(({ key, value }) => [decodeKey(key)[3], tables.annotation.decode(value)]),
-    );
+    const rows = beside.flat().map((entry) => tables.annotation.row(entry));
+    const annotations = new Map(rows.map(({ parts: [, seq], record }) => [seq, record]));
     for (const { seq, record } of messages[0] ?? []) {
       if (isImported(record)) {
         seqs.push(seq);

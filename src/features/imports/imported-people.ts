@@ -12,9 +12,8 @@ import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
-import { readRange } from '../../chat/store-access/read-all.js';
-import { readRow } from '../../chat/store-access/read-rows.js';
+import { optimistically } from '../../chat/store-access/optimistic.js';
+import { readRow, readRows } from '../../chat/store-access/read-rows.js';
 import type { RowRef } from '../../chat/tables/table.js';
 import { adminReasons } from '../admin/reasons.js';
 import { importTables } from './tables.js';
@@ -74,8 +73,8 @@ export class ImportedPeople {
     if (marks.length === 0) return [];
     const byHash = new Map(marks.map((mark) => [hashOfKey(source, mark), mark]));
     const found: MarkedAccount[] = [];
-    for (const { value } of await readRange(this.context.store, importTables.person.range())) {
-      const { accountId, mark: hash, complete } = importedPerson.decode(value);
+    for (const { record } of await readRows(this.context.store, importedPerson.range())) {
+      const { accountId, mark: hash, complete } = record;
       const mark = byHash.get(hash);
       if (mark === undefined) continue;
       const account = await this.accountWithId(accountId);
@@ -185,14 +184,13 @@ export class ImportedPeople {
   }
 
   private async accountWithId(id: string): Promise<AccountRecord | undefined> {
-    const profile = await readRecord(this.context.store, tables.profile.key(id), tables.profile);
+    const profile = await readRow(this.context.store, tables.profile.at(id));
     const account = profile && (await this.accountCalled(profile.record.username));
     return account?.id === id && isLiving(account) ? account : undefined;
   }
 
   private async accountCalled(username: string): Promise<AccountRecord | undefined> {
-    const key = tables.account.key(foldUsername(username));
-    return (await readRecord(this.context.store, key, tables.account))?.record;
+    return (await readRow(this.context.store, tables.account.at(foldUsername(username))))?.record;
   }
 }
 

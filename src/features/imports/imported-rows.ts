@@ -3,12 +3,12 @@ import type { Put, Store } from '../../storage/kv/store.js';
 import { maxPins } from '../../chat/commits/messages/log-commit-builder.js';
 import { nothingDone } from '../../chat/commits/messages/message-commit-builder.js';
 import type { Time } from '../../chat/context/types.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import type { AttachedFile } from '../../chat/tables/attached-file.js';
 import type { PinsRecord } from '../../chat/tables/change-tables.js';
 import { importedId } from '../../chat/tables/imported-id.js';
 import type { MessageRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
 
 /** A person of a request with the number that the conversation has for it. */
 export type Numbered = ImportedAccount & { readonly number: number };
@@ -25,7 +25,7 @@ export async function readPins(
   messages: readonly ReadyMessage[],
 ): Promise<PinsRecord> {
   if (!messages.some(({ message }) => message.pinned)) return noPins;
-  return (await readRecord(store, tables.pins.key(id), tables.pins))?.record ?? noPins;
+  return (await readRow(store, tables.pins.at(id)))?.record ?? noPins;
 }
 
 /** Builds what imported messages have in groups and in direct conversations alike. */

@@ -11,7 +11,7 @@ type LinkPreviewsFeatureOptions = {
 export const linkPreviewsFeature = defineFeature({
   routes: linkPreviewRoutes,
   create(parts, options: LinkPreviewsFeatureOptions) {
-    const linkPreviews = new LinkPreviews(parts.context, parts.accesses, options.links);
+    const linkPreviews = new LinkPreviews(parts, options.links);
     return { services: { linkPreviews }, jobs: [linkPreviews] };
   },
 });

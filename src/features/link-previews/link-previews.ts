@@ -1,11 +1,10 @@
 import { LRUCache } from 'lru-cache';
+import type { Core } from '../../chat/chat-host.js';
 import type { LinkPreview } from '../../model/link-preview.js';
 import { RateLimit } from '../../chat/concurrency/rate-limit.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { previewFor } from '../../chat/membership/access.js';
-import type { Accesses } from '../../chat/membership/access.js';
 import { linkPreviewReasons } from './reasons.js';
 
 const hour = 3_600_000;
@@ -38,18 +37,17 @@ export class LinkPreviews {
   private readonly stopping = new AbortController();
 
   constructor(
-    { elapsed }: Pick<ChatContext, 'elapsed'>,
-    private readonly accesses: Accesses,
+    private readonly core: Pick<Core, 'context' | 'accesses'>,
     /** Undefined: there are no previews. */
     private readonly reader: LinkReader | undefined,
   ) {
-    this.rate = new RateLimit(fetchRate, elapsed);
+    this.rate = new RateLimit(fetchRate, core.context.elapsed);
   }
 
   async get(caller: Caller, conversationId: string, url: string): Promise<LinkPreview | undefined> {
     const { reader } = this;
     if (!reader) throw new ChatError(linkPreviewReasons.LINK_PREVIEWS_OFF);
-    await this.accesses.require(caller, conversationId, previewFor(caller));
+    await this.core.accesses.require(caller, conversationId, previewFor(caller));
     if (url.length > longestUrl) return undefined;
     const name = `${conversationId} ${url}`;
     const kept = this.kept.get(name);

@@ -6,5 +6,5 @@ import { savedTables } from './tables.js';
 export const savedMessagesFeature = defineFeature({
   tables: savedTables,
   routes: savedMessageRoutes,
-  create: (parts) => ({ services: { saved: new SavedStore(parts.context, parts.views) } }),
+  create: (parts) => ({ services: { saved: new SavedStore(parts) } }),
 });

@@ -5,11 +5,11 @@ import { decodeSeq } from '../../server/codec/decode.js';
 import { encodeMessage } from '../../server/codec/encode.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { SavedMessages } from './saved-messages.js';
+import type { SavedStore } from './saved-store.js';
 
 const { method } = PersonalService;
 
-export const savedMessageRoutes: Routes<{ readonly saved: SavedMessages }> = [
+export const savedMessageRoutes: Routes<{ readonly saved: SavedStore }> = [
   unary(method.saveMessage, 'change', { ...session, breakGlass: true }, async (call, request, caller) => {
     const { conversationId, remove } = request;
     call.limits.send(caller, 0);

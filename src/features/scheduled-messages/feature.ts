@@ -1,13 +1,14 @@
 import { defineFeature } from '../define-feature.js';
-import { createScheduledMessages } from './create-scheduled-messages.js';
 import { scheduledMessageRoutes } from './routes.js';
+import { ScheduledJob } from './scheduled-job.js';
+import { ScheduledStore } from './scheduled-store.js';
 import { scheduledTables } from './tables.js';
 
 export const scheduledMessagesFeature = defineFeature({
   tables: scheduledTables,
   routes: scheduledMessageRoutes,
   create(parts) {
-    const services = createScheduledMessages(parts);
-    return { services, jobs: [services.scheduler] };
+    const job = new ScheduledJob(parts);
+    return { services: { scheduled: new ScheduledStore(parts, job), scheduler: job.timers }, jobs: [job] };
   },
 });

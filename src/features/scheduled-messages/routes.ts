@@ -1,7 +1,10 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { ScheduledService } from '../../api/holdfast/v1/scheduled_pb.js';
+import type { ScheduledMessageSchema } from '../../api/holdfast/v1/scheduled_pb.js';
+import type { ScheduledMessage } from '../../model/scheduled.js';
 import { session } from '../../server/auth/policies.js';
 import { decodeSeq, decodeTarget, decodeTime } from '../../server/codec/decode.js';
-import { encodeScheduled } from '../../server/codec/encode-scheduled.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
 import type { ScheduledStore } from './scheduled-store.js';
@@ -38,3 +41,14 @@ export const scheduledMessageRoutes: Routes<{ readonly scheduled: ScheduledStore
     return { messages: messages.map(encodeScheduled) };
   }),
 ];
+
+function encodeScheduled(message: ScheduledMessage): MessageInitShape<typeof ScheduledMessageSchema> {
+  const { sendTime, replyTo, threadSeq, refusal, ...rest } = message;
+  return {
+    ...rest,
+    sendTime: timestampFromMs(sendTime),
+    replyToSeq: BigInt(replyTo),
+    threadSeq: BigInt(threadSeq),
+    ...(refusal && { refusalReason: refusal.reason, refusalMessage: refusal.message }),
+  };
+}

@@ -1,22 +1,18 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobResult } from '../../platform/jobs/job.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import { StoreError } from '../../storage/kv/store-error.js';
-import type { Entry } from '../../storage/kv/store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Core } from '../../chat/chat-host.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import type { Caller, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Accesses } from '../../chat/membership/access.js';
-import type { Messages } from '../../chat/messages/messages.js';
-import type { SentMessages } from '../../chat/messages/sent-messages.js';
 import { findAccount } from '../../chat/people/account-lookup.js';
 import { foldUsername } from '../../chat/people/username.js';
-import type { ScheduledRecord } from './tables.js';
+import type { ScheduledRecord, TimerKey } from './tables.js';
 import { isSuspended } from '../../chat/service/suspension.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
 import { optimistically } from '../../chat/store-access/optimistic.js';
-import { readPages } from '../../chat/store-access/read-pages.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { deleteRows } from '../../chat/store-access/transaction.js';
+import type { Background } from '../../chat/tasks/background.js';
+import { DurableTimers } from '../../chat/tasks/durable-timers.js';
+import type { TimerOutcome } from '../../chat/tasks/durable-timers.js';
 import { scheduledReasons } from './reasons.js';
 import { scheduledTables } from './tables.js';
 import { clientMessageIdOf } from './scheduled-id.js';
@@ -24,148 +20,95 @@ import { ScheduledRows } from './scheduled-rows.js';
 
 /** Milliseconds after its time from which a message is not sent any more: "good morning" must not come days later. */
 const longestLateness = 24 * 3_600_000;
-/** Milliseconds for which a due reminder waits for its message, which is written after it. */
-const reminderPatience = 60_000;
-/** Milliseconds between two looks for new reminders. */
-const interval = 5_000;
-const pageSize = 50;
-
-export type ScheduledJobDependencies = {
-  readonly context: ChatContext;
-  readonly accesses: Accesses;
-  readonly messages: Pick<Messages, 'send'>;
-  readonly sent: Pick<SentMessages, 'numberOf' | 'has'>;
-  /** Whether it is this node's turn. Two nodes can think so for a moment. */
-  readonly isMyTurn: () => boolean;
-};
 
 /**
  * Sends scheduled messages when their time has come. It marks a message as being sent, so that it can't change, sends
  * it like a client, and removes it. Any node can repeat these steps after an interruption, or run them beside another
  * node: a message that is sent again is stored once (G3).
  */
-export class ScheduledJob {
+export class ScheduledJob implements Background {
+  readonly timers: DurableTimers<TimerKey>;
   /** What `hurry` is sending. */
   private readonly sending = new Set<Promise<unknown>>();
-  /** The time of the next reminder. */
-  private next: Time = Infinity;
   private startTime: Time = 0;
   private hasReopened = false;
-  private readonly job: Job;
+  private closed = false;
 
-  constructor(private readonly parts: ScheduledJobDependencies) {
-    this.job = new Job({
+  constructor(private readonly core: Pick<Core, 'context' | 'accesses' | 'messages' | 'sent' | 'isMyTurn'>) {
+    this.timers = new DurableTimers({
+      ...core,
       name: 'scheduled_messages',
-      observer: parts.context.jobObserver,
-      interval: () => Math.max(1, Math.min(interval, this.next - parts.context.now())),
-      run: async () => this.run(),
-      // While the store does not answer, the requests of clients report it.
-      onError: () => undefined,
+      table: scheduledTables.timer,
+      inOrder: true,
+      fire: async (_, accountId, id, ticket) => this.finish(accountId, id, ticket),
+      onReached: async (time) => this.endReopening(time),
     });
   }
 
   start(): void {
-    this.startTime = this.parts.context.now();
-    this.job.start();
+    this.startTime = this.core.context.now();
+    this.timers.start();
   }
 
   /** Finishes what is being sent. Idempotent. */
   async close(): Promise<void> {
-    await Promise.all([this.job.close(), ...this.sending]);
+    this.closed = true;
+    await Promise.all([this.timers.close(), ...this.sending]);
   }
 
-  /** Sends a message now. If that fails, its reminder remains. */
+  /** Sends a message now, without waiting for the node whose turn it is. If that fails, its timer remains. */
   hurry(accountId: string, id: string, { ticket }: ScheduledRecord): void {
-    if (this.job.closed) return;
+    if (this.closed) return;
     const work = this.finish(accountId, id, ticket).catch(() => undefined);
     this.sending.add(work);
     void work.finally(() => this.sending.delete(work));
   }
 
-  /** Sends what is due, in the order of the times. Returns the time of the next reminder. */
-  async round(): Promise<Time> {
-    const { store, now, logger } = this.parts.context;
-    let hasFailed = false;
-    for await (const { entries } of readPages(store, scheduledTables.timer.range(), pageSize)) {
-      for (const entry of entries) {
-        const time = Number(decodeKey(entry.key)[3]);
-        // Everything that came due before the start has been looked at.
-        if (time > this.startTime && !hasFailed) await this.endReopening();
-        if (time > now() || this.job.closed) return time;
-        // The message's conversation may be missing still.
-        if (await importUnfinished(store)) return Infinity;
-        try {
-          await this.follow(entry);
-        } catch (error) {
-          // A problem with one message must not hold up the others.
-          if (error instanceof StoreError && error.retryable) throw error;
-          hasFailed = true;
-          logger.warn({ err: error }, 'a scheduled message cannot be sent for the moment');
-        }
-      }
-    }
-    return Infinity;
-  }
-
-  private async run(): Promise<JobResult> {
-    this.next = Infinity;
-    if (!this.parts.isMyTurn()) return 'skipped';
-    this.next = await this.round();
-  }
-
-  /** Keeps later starts from holding restored messages. Without a later reminder, there are none to hold. */
-  private async endReopening(): Promise<void> {
-    const { store } = this.parts.context;
-    if (this.hasReopened || (await importUnfinished(store))) return;
-    const key = scheduledTables.reopening.key();
-    const { results } = await store.read([{ key }]);
-    if (results[0]?.[0]) await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
+  /**
+   * Keeps later starts from holding restored messages, once everything that came due before this start has been looked
+   * at. Without a later timer, there are none to hold.
+   */
+  private async endReopening(reached: Time): Promise<void> {
+    const { store } = this.core.context;
+    if (reached <= this.startTime || this.hasReopened || (await importUnfinished(store))) return;
+    const reopening = await readRow(store, scheduledTables.reopening.at());
+    if (reopening) await deleteRows(store, [reopening]);
     this.hasReopened = true;
   }
 
-  private async follow({ key, revision }: Entry): Promise<void> {
-    const { store } = this.parts.context;
-    const [, , , time, accountId, id, ticket] = decodeKey(key);
-    const outcome = await this.finish(String(accountId), String(id), String(ticket));
-    if (outcome === 'postponed') return;
-    if (!outcome && confirmedTime(this.parts.context) < Number(time) + reminderPatience) return;
-    // If the reminder was written again meanwhile, its message may be there now.
-    const checks = [{ key, revision }];
-    await store.commit({ reserve: true, checks, writes: [{ type: 'delete', key }] });
-  }
-
-  /** Returns when the message with this ticket is sent or refused; false if there is none. It is postponed if only a time in doubt makes it too late. */
-  private async finish(accountId: string, id: string, ticket: string): Promise<boolean | 'postponed'> {
-    const { store, now } = this.parts.context;
-    return optimistically(async () => {
+  /** Sends or refuses the message with this ticket. It is postponed if only a time in doubt makes it too late. */
+  private async finish(accountId: string, id: string, ticket: string): Promise<TimerOutcome> {
+    const { store, now } = this.core.context;
+    return optimistically(async (): Promise<TimerOutcome | undefined> => {
       const rows = await ScheduledRows.read(store, accountId, id, this.startTime);
       const { record, profile } = rows;
-      if (record?.ticket !== ticket) return false;
+      if (record?.ticket !== ticket) return 'missing';
       // The deletion of the account removes the message.
-      if (record.state === 'refused' || !profile || profile.state === 'deleting') return true;
+      if (record.state === 'refused' || !profile || profile.state === 'deleting') return 'done';
       const folded = foldUsername(profile.username);
+      const end = async (left?: ScheduledRecord) => ((await rows.write(left)) ? 'done' : undefined);
       const refuse = async (refusal: string) => {
         const isSent = await this.isSent(accountId, folded, id, record);
-        return rows.commit(isSent ? undefined : { ...record, state: 'refused', refusal });
+        return end(isSent ? undefined : { ...record, state: 'refused', refusal });
       };
       if (rows.isInDoubt) return refuse(scheduledReasons.SCHEDULED_HELD.name);
       const caller = await this.callerOf(accountId, folded);
       if (!caller) return refuse('ACCOUNT_DISABLED');
       const latest = record.sendTime + longestLateness;
       if (now() > latest)
-        return confirmedTime(this.parts.context) > latest
+        return confirmedTime(this.core.context) > latest
           ? refuse(scheduledReasons.SCHEDULED_TOO_LATE.name)
-          : 'postponed';
+          : 'later';
       // The person may only have to sign in again.
-      if (await isSuspended(store, accountId)) return 'postponed';
+      if (await isSuspended(store, accountId)) return 'later';
       if (record.state === 'waiting') {
         const knownSeq = record.knownSeq ?? (await this.headOf(accountId, record));
         if (knownSeq === undefined) return refuse('CONVERSATION_NOT_FOUND');
-        await rows.commit({ ...record, state: 'sending', knownSeq });
+        await rows.write({ ...record, state: 'sending', knownSeq });
         return undefined;
       }
       const refusal = await this.send(caller, id, record);
-      return refusal ? refuse(refusal) : rows.commit(undefined);
+      return refusal ? refuse(refusal) : end();
     });
   }
 
@@ -176,7 +119,7 @@ export class ScheduledJob {
     id: string,
     record: ScheduledRecord,
   ): Promise<boolean> {
-    const { sent } = this.parts;
+    const { sent } = this.core;
     const { conversationId, knownSeq } = record;
     if (knownSeq === null) return false;
     const number = await sent.numberOf(accountId, folded, conversationId);
@@ -187,7 +130,7 @@ export class ScheduledJob {
   private async send(caller: Caller, id: string, record: ScheduledRecord): Promise<string | undefined> {
     const { conversationId, peerId, text, replyTo, threadSeq, alsoToGroup, title, knownSeq } = record;
     try {
-      await this.parts.messages.send(caller, {
+      await this.core.messages.send(caller, {
         ...{ target: { conversationId }, text, replyTo, threadSeq, alsoToGroup, title },
         ...(peerId !== '' && { peerId }),
         clientMessageId: clientMessageIdOf(id),
@@ -206,7 +149,7 @@ export class ScheduledJob {
 
   /** The person with the rights of this moment. Undefined if the account is not active. */
   private async callerOf(accountId: string, folded: string): Promise<Caller | undefined> {
-    const account = (await findAccount(this.parts.context.store, folded))?.record;
+    const account = (await findAccount(this.core.context.store, folded))?.record;
     if (account?.id !== accountId) return undefined;
     return {
       ...{ accountId, sessionId: '' },
@@ -220,7 +163,7 @@ export class ScheduledJob {
     accountId: string,
     { conversationId, peerId }: ScheduledRecord,
   ): Promise<number | undefined> {
-    const { context, accesses } = this.parts;
+    const { context, accesses } = this.core;
     const { results } = await context.store.read(await accesses.requests(accountId, conversationId));
     return accesses.decode(accountId, conversationId, results)?.head.seq ?? (peerId === '' ? undefined : 0);
   }

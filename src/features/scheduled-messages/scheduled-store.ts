@@ -1,23 +1,22 @@
+import type { Core } from '../../chat/chat-host.js';
 import { maxScheduleDelay, maxScheduled } from '../../model/scheduled.js';
 import type { ScheduledChange, ScheduledMessage } from '../../model/scheduled.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import { checkedTitle } from '../../chat/commits/threads/thread-title.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Caller, Target, Time } from '../../chat/context/types.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { ChatError, knownReasons } from '../../chat/errors/chat-error.js';
-import type { Accesses } from '../../chat/membership/access.js';
-import type { DirectConversations } from '../../chat/membership/direct-conversations.js';
 import { checkText } from '../../chat/message-log/message-text.js';
 import { callerProfile } from '../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../chat/people/restrictions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { scheduledTables, timerOf } from './tables.js';
 import type { ScheduledRecord } from './tables.js';
-import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
+import { optimistically } from '../../chat/store-access/optimistic.js';
+import { readRow, readRows } from '../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
 import { scheduledReasons } from './reasons.js';
-import { isExtendedId, isScheduledId } from './scheduled-id.js';
+import { extendedIdsSchema, isExtendedId, isScheduledId } from './scheduled-id.js';
+import type { ScheduledJob } from './scheduled-job.js';
 import { ScheduledRows } from './scheduled-rows.js';
 
 /** Milliseconds within which messages count as scheduled for the same time. */
@@ -31,15 +30,12 @@ export type ScheduleRequest = Pick<ScheduledMessage, 'id' | 'text'> &
 
 /**
  * Keeps the messages that people want to have sent later (ScheduledService in scheduled.proto). A message is in its
- * user's partition, and a reminder of it in the service's, where `ScheduledJob` finds it.
+ * user's partition, and its timer in the service's, where `ScheduledJob` finds it.
  */
 export class ScheduledStore {
   constructor(
-    private readonly context: ChatContext,
-    private readonly directory: DirectConversations,
-    private readonly accesses: Accesses,
-    /** Sends a message whose time has come, without waiting for the node whose turn it is. Never throws. */
-    private readonly hurry: (accountId: string, id: string, record: ScheduledRecord) => void,
+    private readonly core: Pick<Core, 'context' | 'directs' | 'accesses'>,
+    private readonly job: Pick<ScheduledJob, 'timers' | 'hurry'>,
   ) {}
 
   async schedule(caller: Caller, request: ScheduleRequest): Promise<ScheduledMessage> {
@@ -48,17 +44,17 @@ export class ScheduledStore {
     checkText(text);
     const title = request.title ? checkedTitle(request.title) : '';
     await requireSchema(
-      this.context.store,
-      isExtendedId(id) ? firstSchemaWith.extendedScheduledIds : firstSchemaWith.scheduled,
+      this.core.context.store,
+      isExtendedId(id) ? extendedIdsSchema : scheduledTables.message.sinceSchema,
     );
-    const { conversationId, peerId = '' } = await this.directory.resolve(caller, request.target);
-    if (peerId === '') await this.accesses.requireWritable(caller, conversationId);
+    const { conversationId, peerId = '' } = await this.core.directs.resolve(caller, request.target);
+    if (peerId === '') await this.core.accesses.requireWritable(caller, conversationId);
     const content = { conversationId, peerId, text, sendTime, replyTo, threadSeq, alsoToGroup, title };
     const record = await optimistically(async () => {
       const rows = await this.rowsOf(caller, id);
       if (rows.record) {
         // The first call may have ended before its last commit.
-        await this.remind(caller, id, rows.record);
+        await this.job.timers.set(...timerOf(caller.accountId, id, rows.record));
         return rows.record;
       }
       // This also refuses a repetition that comes after the message was sent.
@@ -84,11 +80,11 @@ export class ScheduledStore {
       if (before.state === 'sending') throw new ChatError(scheduledReasons.SCHEDULED_SENDING);
       const { text = before.text, sendTime: wanted = before.sendTime } = change;
       if (wanted !== 'now') this.checkTime(wanted);
-      let sendTime = wanted === 'now' ? this.context.now() : wanted;
+      let sendTime = wanted === 'now' ? this.core.context.now() : wanted;
       if (!isNow && sendTime !== before.sendTime) sendTime = await this.lastAt(caller, sendTime);
       return this.replace(caller, id, rows, { ...before, text, sendTime });
     });
-    if (isNow) this.hurry(caller.accountId, id, record);
+    if (isNow) this.job.hurry(caller.accountId, id, record);
     return afterCommit(async () => this.show(id, record));
   }
 
@@ -98,37 +94,29 @@ export class ScheduledStore {
       const rows = await this.rowsOf(caller, id);
       if (!rows.record) return false;
       if (rows.record.state === 'sending') throw new ChatError(scheduledReasons.SCHEDULED_SENDING);
-      if (!(await rows.commit(undefined))) return undefined;
-      await this.forget(caller, id, rows.record);
+      if (!(await rows.write(undefined))) return undefined;
+      await this.job.timers.cancel(...timerOf(caller.accountId, id, rows.record));
       return true;
     });
   }
 
   /** The earliest first. */
   async list({ accountId }: Caller): Promise<readonly ScheduledMessage[]> {
-    await callerProfile(this.context.store, accountId);
-    const stored = await this.stored(accountId);
-    const all = await Promise.all(stored.map(async ({ id, record }) => this.show(id, record)));
+    await callerProfile(this.core.context.store, accountId);
+    const rows = await readRows(this.core.context.store, scheduledTables.message.range(accountId));
+    const all = await Promise.all(rows.map(async ({ parts: [, id], record }) => this.show(id, record)));
     return all.sort((a, b) => a.sendTime - b.sendTime);
-  }
-
-  private async stored(accountId: string): Promise<{ id: string; record: ScheduledRecord }[]> {
-    const [entries = []] = (await this.context.store.read([scheduledTables.message.range(accountId)]))
-      .results;
-    return entries.map(({ key, value }) => ({
-      id: String(decodeKey(key)[3]),
-      record: scheduledTables.message.decode(value),
-    }));
   }
 
   /** A millisecond after the person's other messages for this time, so that they are sent in order. */
   private async lastAt({ accountId }: Caller, time: Time): Promise<Time> {
-    const times = (await this.stored(accountId)).map(({ record }) => record.sendTime + 1);
+    const rows = await readRows(this.core.context.store, scheduledTables.message.range(accountId));
+    const times = rows.map(({ record }) => record.sendTime + 1);
     return Math.max(time, ...times.filter((one) => one <= time + sameTime));
   }
 
   /**
-   * The reminder is written before the message, so that no interruption leaves a message without one. It is written
+   * The timer is written before the message, so that no interruption leaves a message without one. It is written
    * again afterwards, because after a long delay it may have been removed in between.
    */
   private async replace(
@@ -137,50 +125,36 @@ export class ScheduledStore {
     rows: ScheduledRows,
     content: Omit<ScheduledRecord, 'state' | 'refusal' | 'ticket'>,
   ): Promise<ScheduledRecord | undefined> {
-    const ticket = Buffer.from(this.context.random(9)).toString('base64url');
+    const ticket = Buffer.from(this.core.context.random(9)).toString('base64url');
     const record = { ...content, state: 'waiting', refusal: '', ticket } as const;
-    await this.remind(caller, id, record);
-    if (!(await rows.commit(record))) {
-      await this.forget(caller, id, record);
+    const { timers } = this.job;
+    const timer = timerOf(caller.accountId, id, record);
+    await timers.set(...timer);
+    if (!(await rows.write(record))) {
+      await timers.cancel(...timer);
       return undefined;
     }
-    await afterCommit(async () => this.remind(caller, id, record));
-    if (rows.record) await this.forget(caller, id, rows.record);
+    await afterCommit(async () => timers.set(...timer));
+    if (rows.record) await timers.cancel(...timerOf(caller.accountId, id, rows.record));
     return record;
-  }
-
-  private async remind({ accountId }: Caller, id: string, record: ScheduledRecord): Promise<void> {
-    const key = scheduledTables.timer.key(...timerOf(accountId, id, record));
-    const value = scheduledTables.timer.encode({});
-    await this.context.store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
-  }
-
-  /** If this fails, the reminder is removed when it comes due. */
-  private async forget({ accountId }: Caller, id: string, record: ScheduledRecord): Promise<void> {
-    const writes = [
-      { type: 'delete' as const, key: scheduledTables.timer.key(...timerOf(accountId, id, record)) },
-    ];
-    await this.context.store.commit({ reserve: true, checks: [], writes }).catch(() => undefined);
   }
 
   private async rowsOf({ accountId }: Caller, id: string): Promise<ScheduledRows> {
     if (!isScheduledId(id)) throw new ChatError(scheduledReasons.SCHEDULED_ID_INVALID);
-    const rows = await ScheduledRows.read(this.context.store, accountId, id);
+    const rows = await ScheduledRows.read(this.core.context.store, accountId, id);
     if (rows.profile?.state !== 'active') throw new ChatError('SESSION_ENDED');
     return rows;
   }
 
   private checkTime(time: Time): void {
-    const delay = time - this.context.now();
+    const delay = time - this.core.context.now();
     if (!(delay > 0 && delay <= maxScheduleDelay)) throw new ChatError('SCHEDULED_TIME_INVALID');
   }
 
   private async show(id: string, record: ScheduledRecord): Promise<ScheduledMessage> {
     const { conversationId, peerId, text, sendTime, replyTo, threadSeq, alsoToGroup, title, state } = record;
     const peer =
-      peerId === ''
-        ? undefined
-        : await readRecord(this.context.store, tables.profile.key(peerId), tables.profile);
+      peerId === '' ? undefined : await readRow(this.core.context.store, tables.profile.at(peerId));
     // A newer node may have stored a reason that this one does not know.
     const error = state === 'refused' && new ChatError(knownReasons.get(record.refusal) ?? 'INTERNAL');
     return {

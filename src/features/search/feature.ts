@@ -1,7 +1,17 @@
 import { defineFeature } from '../define-feature.js';
-import { createSearch } from './create-search.js';
-import type { SearchOptions } from './create-search.js';
+import { Indexer } from './indexer.js';
+import type { IndexerOptions } from './indexer.js';
 import { searchRoutes } from './routes.js';
+import { noIndex } from './search-index.js';
+import type { IndexQuery, IndexResponse, SearchIndex } from './search-index.js';
+import { SearchStore, orUnavailable } from './search-store.js';
+
+export type SearchOptions = IndexerOptions & {
+  /** Default: only the other nodes are asked. */
+  readonly index?: SearchIndex;
+  /** Asks the other nodes' indexes. Undefined if none of them can answer. */
+  readonly askOthers?: (query: IndexQuery) => Promise<IndexResponse | undefined>;
+};
 
 type SearchFeatureOptions = {
   /** Default: messages can't be searched. */
@@ -11,14 +21,15 @@ type SearchFeatureOptions = {
 export const searchFeature = defineFeature({
   routes: searchRoutes,
   create(parts, options: SearchFeatureOptions) {
-    const { indexer, ...services } = createSearch(parts, options.search);
-    const indexing = {
-      start() {
-        if (options.search?.index) indexer.start(parts.incarnation());
+    const { index, askOthers, ...indexing } = options.search ?? {};
+    const indexer = new Indexer(parts, index ?? noIndex, indexing);
+    return {
+      services: {
+        search: new SearchStore(parts, indexer, askOthers),
+        askIndex: async (query: IndexQuery) => orUnavailable(indexer.find(query)),
       },
-      take: indexer.take.bind(indexer),
-      close: async () => indexer.close(),
+      jobs: [index && indexer],
+      hooks: { onConversation: (id) => indexer.note(id) },
     };
-    return { services, jobs: [indexing], hooks: { onConversation: (id) => indexer.note(id) } };
   },
 });

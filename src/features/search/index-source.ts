@@ -6,8 +6,8 @@ import { decodeLogEnd, logEndRequests } from '../../chat/message-log/log-ends.js
 import type { LogHead } from '../../chat/message-log/log-ends.js';
 import { decodeMessage, readMessages } from '../../chat/message-log/message-log.js';
 import type { StoredMessage, Stretch } from '../../chat/message-log/message-log.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readAll } from '../../chat/store-access/read-all.js';
 import type { IndexedMessage, IndexedPart, IndexWrite } from './search-index.js';
 import { searchedTexts } from './searched-texts.js';
 import type { UnindexedMessages } from './unindexed-messages.js';
@@ -87,8 +87,8 @@ export async function readNews(
     (changes[i]?.next ?? 0) <= head.deletions ? unindexed?.find(stretch, revision) : undefined,
   );
   const unread = plans.filter((_, i) => !kept[i]).map(({ stretch }) => stretch);
-  const read = unread.length > 0 ? [...(await readSound(near, unread))] : [];
-  const messages = kept.map((found) => found ?? read.shift());
+  const stored = unread.length > 0 ? [...(await readSound(near, unread))] : [];
+  const messages = kept.map((found) => found ?? stored.shift());
   let added = 0;
   for (const [i, plan] of plans.entries()) {
     const { id, part, head, anew, stretch } = plan;
@@ -170,11 +170,11 @@ async function readSound(
 }
 
 async function readSingly(store: Pick<Store, 'read'>, id: string, seqs: readonly number[]) {
-  const found = await readAll(
+  const rows = await read(
     store,
-    seqs.map((seq) => ({ key: tables.message.key(id, seq) })),
+    seqs.map((seq) => tables.message.at(id, seq)),
   );
-  return found.flat().map(decodeMessage);
+  return rows.flatMap((row) => (row ? decodeMessage(row) : []));
 }
 
 function toIndexed({ seq, record }: StoredMessage): IndexedMessage[] {

@@ -1,10 +1,11 @@
+import type { Core } from '../../chat/chat-host.js';
 import { Job } from '../../platform/jobs/job.js';
 import { backOffDelay } from '../../platform/retry/back-off.js';
 import type { ChangeBatch, Revision } from '../../storage/kv/store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
+import type { Background } from '../../chat/tasks/background.js';
 import { readNews, stepMessages } from './index-source.js';
 import type { IndexResponse, IndexQuery, SearchIndex } from './search-index.js';
 import { UnindexedMessages } from './unindexed-messages.js';
@@ -41,7 +42,7 @@ export type IndexerOptions = {
  * the conversation. So it makes no difference whether a message is new, or the node was away, or lost its index.
  * It works a little later than the messages arrive, and in larger steps; a search first completes what it needs.
  */
-export class Indexer {
+export class Indexer implements Background {
   /** Conversations that may have changed. */
   private changed = new Set<string>();
   /** Conversations of which older messages are missing. */
@@ -65,10 +66,11 @@ export class Indexer {
   private readonly job: Job;
 
   constructor(
-    private readonly context: ChatContext,
+    private readonly core: Pick<Core, 'context' | 'incarnation'>,
     private readonly index: SearchIndex,
     private readonly options: IndexerOptions = {},
   ) {
+    const { context } = core;
     this.job = new Job({
       name: 'search_index',
       observer: context.jobObserver,
@@ -88,9 +90,8 @@ export class Indexer {
     });
   }
 
-  /** `incarnation`: identifies the store. */
-  start(incarnation: string): void {
-    this.index.begin(incarnation, () => this.note(undefined));
+  start(): void {
+    this.index.begin(this.core.incarnation(), () => this.note(undefined));
     this.isStarted = true;
     this.job.start();
   }
@@ -122,7 +123,7 @@ export class Indexer {
     let answer = await this.index.find(query, true);
     while (answer.behind.length > 0) {
       const ids = answer.behind.slice(0, together);
-      if (performance.now() > end || (await this.importRuns())) {
+      if (performance.now() > end || (await importUnfinished(this.core.context.store))) {
         for (const id of answer.behind) this.note(id);
         return this.index.find(query, false);
       }
@@ -133,10 +134,6 @@ export class Indexer {
     return answer;
   }
 
-  private async importRuns(): Promise<boolean> {
-    return importUnfinished(this.context.store);
-  }
-
   /**
    * Reads and indexes a part of what is missing. Returns how much that was, and what is left. `written` resolves once the
    * index has it.
@@ -145,7 +142,7 @@ export class Indexer {
     const work = this.step.then(async () => {
       const parts = await this.index.parts(ids);
       const oldest = this.seen === undefined ? undefined : Math.max(this.seen, atLeast);
-      const news = await readNews(this.context.store, ids, parts, oldest, this.unindexed);
+      const news = await readNews(this.core.context.store, ids, parts, oldest, this.unindexed);
       this.seen = Math.max(this.seen ?? 0, news.revision);
       for (const { put, remove } of news.writes) this.written += Math.max(1, put.length + remove.length);
       return { ...news, written: this.index.write(news.writes) };
@@ -172,7 +169,7 @@ export class Indexer {
   }
 
   private async catchUp(): Promise<void> {
-    if (await this.importRuns()) return;
+    if (await importUnfinished(this.core.context.store)) return;
     if (this.needsSurvey) {
       this.needsSurvey = false;
       await this.survey();
@@ -236,7 +233,7 @@ export class Indexer {
 
   /** The ids of all conversations, in the store or in the index. */
   private async *conversations(): AsyncGenerator<string, undefined> {
-    const { store } = this.context;
+    const { store } = this.core.context;
     const { start: first, end } = partitions.conversation.all();
     let start = first;
     for (let after = ''; ;) {

@@ -6,9 +6,12 @@ import { runningNode, session } from '../../server/auth/policies.js';
 import { encodeMessage } from '../../server/codec/encode.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { Search } from './search.js';
+import type { SearchStore } from './search-store.js';
 
-type Services = { readonly askIndex: (query: IndexQuery) => Promise<IndexResponse>; readonly search: Search };
+type Services = {
+  readonly askIndex: (query: IndexQuery) => Promise<IndexResponse>;
+  readonly search: SearchStore;
+};
 
 export const searchRoutes: Routes<Services> = [
   unary(

@@ -122,3 +122,17 @@ export interface SearchIndex {
 export class SearchIndexError extends Error {
   override readonly name = 'SearchIndexError';
 }
+
+const refuse = async (): Promise<never> => Promise.reject(new SearchIndexError('there is no search index'));
+
+/** For servers without search. */
+export const noIndex: SearchIndex = {
+  begin: () => undefined,
+  parts: refuse,
+  write: refuse,
+  find: refuse,
+  known: refuse,
+  size: refuse,
+  merge: refuse,
+  close: async () => Promise.resolve(),
+};

@@ -1,26 +1,23 @@
+import type { Core } from '../../chat/chat-host.js';
 import { reaches } from '../../chat/context/reach.js';
 import { namePattern } from '../../model/limits.js';
 import { clausesOf, excludedSpans, searchTimes } from '../../model/search-query.js';
 import type { SearchNode, TimeSpan } from '../../model/search-query.js';
 import type { Revision } from '../../storage/kv/store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Caller } from '../../chat/context/types.js';
-import type { GroupHandles } from '../../chat/conversations/group-handles.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { previewFor } from '../../chat/membership/access.js';
-import type { Access, Accesses } from '../../chat/membership/access.js';
-import type { DirectConversations } from '../../chat/membership/direct-conversations.js';
+import type { Access } from '../../chat/membership/access.js';
 import { readOwnDirects } from '../../chat/membership/own-directs.js';
 import { readOwnGroups } from '../../chat/membership/own-groups.js';
 import type { LogHead } from '../../chat/message-log/log-ends.js';
 import { callerProfile } from '../../chat/people/account-lookup.js';
 import { isTeamReservation } from '../../chat/people/team-reservation.js';
 import { foldUsername, validateAnyName } from '../../chat/people/username.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { readAll } from '../../chat/store-access/read-all.js';
 import type { IndexCondition, IndexQuery, SearchedConversation } from './search-index.js';
-import type { SearchRequest } from './search.js';
+import type { SearchRequest } from './search-request.js';
 import { TextMatcher, textClauses } from './text-matcher.js';
 
 /** A search without paging: which conversations, whose messages, which words. */
@@ -40,12 +37,7 @@ const noPerson = ['ACCOUNT_NOT_FOUND', 'USERNAME_INVALID'];
 
 /** Finds out which conversations and whose messages a search is about. */
 export class SearchScope {
-  constructor(
-    private readonly context: ChatContext,
-    private readonly accesses: Accesses,
-    private readonly directory: DirectConversations,
-    private readonly handles: GroupHandles,
-  ) {}
+  constructor(private readonly core: Pick<Core, 'context' | 'accesses' | 'directs' | 'handles'>) {}
 
   /** What the caller may search, from a read that a majority confirms. */
   async of(
@@ -89,7 +81,7 @@ export class SearchScope {
   }
 
   private async all(caller: Caller): Promise<readonly Searched[]> {
-    const { context, accesses } = this;
+    const { context, accesses } = this.core;
     await callerProfile(context.store, caller.accountId);
     const [directs, groups] = await Promise.all([
       readOwnDirects(context.store, caller.accountId),
@@ -105,7 +97,7 @@ export class SearchScope {
 
   private async only(caller: Caller, ids: readonly string[]): Promise<readonly Searched[]> {
     const found = await Promise.all(
-      ids.map(async (id) => this.accesses.require(caller, id, previewFor(caller))),
+      ids.map(async (id) => this.core.accesses.require(caller, id, previewFor(caller))),
     );
     return found.map((access) =>
       toSearched(access, access.kind === 'direct' ? access.info.memberIds : undefined),
@@ -133,7 +125,7 @@ export class SearchScope {
 
   /** A group that the caller may not know of is like one that does not exist. */
   private async groupWithHandle(caller: Caller, handle: string): Promise<string> {
-    const { accesses, context, handles } = this;
+    const { accesses, context, handles } = this.core;
     const id = await handles.require(handle);
     const { results } = await context.store.read(await accesses.requests(caller.accountId, id));
     const isOwn = reaches(caller, id) && accesses.decode(caller.accountId, id, results) !== undefined;
@@ -142,11 +134,9 @@ export class SearchScope {
   }
 
   private async directWith(caller: Caller, name: string): Promise<readonly string[]> {
-    const { directory, context } = this;
-    const { conversationId } = await directory.resolve(caller, { username: name }).catch(naming(name));
-    return (await readRecord(context.store, tables.info.key(conversationId), tables.info))
-      ? [conversationId]
-      : [];
+    const { directs, context } = this.core;
+    const { conversationId } = await directs.resolve(caller, { username: name }).catch(naming(name));
+    return (await readRow(context.store, tables.info.at(conversationId))) ? [conversationId] : [];
   }
 
   /** The caller's own groups that have the name in one of these fields, or as their id. */
@@ -155,21 +145,17 @@ export class SearchScope {
     name: string,
     fields: readonly ('handle' | 'title')[],
   ): Promise<readonly string[]> {
-    const { store } = this.context;
+    const { store } = this.core.context;
     const fold = (text: string) => text.trim().normalize('NFC').toLowerCase();
-    const { groups } = await readOwnGroups(store, this.accesses, caller.accountId);
-    const rows = await readAll(
+    const { groups } = await readOwnGroups(store, this.core.accesses, caller.accountId);
+    const rows = await read(
       store,
-      groups.map(({ id }) => ({ key: tables.group.key(id) })),
+      groups.map(({ id }) => tables.group.at(id)),
     );
-    const found = groups.filter(
-      ({ id }, i) =>
-        id === name ||
-        rows[i]?.some(({ value }) => {
-          const group = tables.group.decode(value);
-          return fields.some((field) => fold(group[field]) === fold(name));
-        }),
-    );
+    const found = groups.filter(({ id }, i) => {
+      const row = rows[i];
+      return id === name || (row && fields.some((field) => fold(row.record[field]) === fold(name)));
+    });
     return found.map(({ id }) => id).filter((id) => reaches(caller, id));
   }
 
@@ -179,7 +165,7 @@ export class SearchScope {
     names: readonly string[],
   ): Promise<readonly Sender[] | undefined> {
     if (names.length === 0) return undefined;
-    const { store } = this.context;
+    const { store } = this.core.context;
     return Promise.all(
       names.map(async (name) => {
         if (name.toLowerCase() === 'me') {
@@ -188,7 +174,7 @@ export class SearchScope {
         }
         validateAnyName(name);
         const folded = foldUsername(name);
-        const account = await readRecord(store, tables.account.key(folded), tables.account);
+        const account = await readRow(store, tables.account.at(folded));
         if (!account || isTeamReservation(account.record))
           throw new ChatError('ACCOUNT_NOT_FOUND', { about: name });
         return { accountId: account.record.id, folded };
@@ -202,16 +188,15 @@ export class SearchScope {
     senders: readonly Sender[],
   ): Promise<readonly (readonly number[])[]> {
     const groups = conversations.filter(({ people }) => !people);
-    const rows = await readAll(
-      this.context.store,
-      groups.flatMap(({ id }) => senders.map(({ folded }) => ({ key: tables.member.key(id, folded) }))),
+    const rows = await read(
+      this.core.context.store,
+      groups.map(({ id }) => senders.map(({ folded }) => tables.member.at(id, folded))),
     );
     const numbers = new Map(
       groups.map(({ id }, i) => [
         id,
         senders.flatMap(({ accountId }, j) => {
-          const row = rows[i * senders.length + j]?.[0];
-          const member = row && tables.member.decode(row.value);
+          const member = rows[i]?.[j]?.record;
           return member?.accountId === accountId ? [member.number] : [];
         }),
       ]),

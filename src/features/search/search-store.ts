@@ -1,14 +1,13 @@
+import type { Core } from '../../chat/chat-host.js';
 import { clausesOf, parseSearch } from '../../model/search-query.js';
 import type { SearchNode } from '../../model/search-query.js';
-import type { ReadRequest, Revision, Store } from '../../storage/kv/store.js';
-import type { BlockCache } from '../../chat/blocking/block-cache.js';
+import type { ReadRequest, Revision } from '../../storage/kv/store.js';
 import { Semaphore } from '../../chat/concurrency/semaphore.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type { Caller, Message, SearchHit, SearchResults } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { previewFor } from '../../chat/membership/access.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
-import type { MessageViews } from '../../chat/message-views/message-views.js';
 import { PageBuilder } from '../../chat/paging/page-builder.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { exactnessOf } from './exactness.js';
@@ -18,8 +17,9 @@ import { withLiteralDashes, withLiteralNames } from './literal-terms.js';
 import { searchReasons } from './reasons.js';
 import { SearchIndexError } from './search-index.js';
 import type { IndexResponse, IndexQuery, Place } from './search-index.js';
-import type { SearchScope, Wanted } from './search-scope.js';
-import type { Search, SearchRequest } from './search.js';
+import type { Wanted } from './search-scope.js';
+import type { SearchRequest } from './search-request.js';
+import { SearchScope } from './search-scope.js';
 import { searchedTexts, textsOf } from './searched-texts.js';
 import type { TextMatcher } from './text-matcher.js';
 import { foldText, hasLink } from './words.js';
@@ -44,24 +44,25 @@ const unknownName: readonly ChatError['reason'][] = [
 
 type Found = { readonly place: Place; readonly message: Message };
 
-export type SearchDependencies = {
-  readonly store: Pick<Store, 'read'>;
-  readonly indexer: Indexer;
-  readonly scope: SearchScope;
-  readonly views: MessageViews;
-  readonly blocks: BlockCache;
-  /** Asks the other nodes' indexes, for as long as this one is being built. */
-  readonly askOthers?: ((query: IndexQuery) => Promise<IndexResponse | undefined>) | undefined;
-};
-
 /**
  * Finds messages. The index only suggests them: each is read from the store before it is shown, together with what
  * proves that the caller may see it (G11).
  */
-export class SearchStore implements Search {
+export class SearchStore {
   private readonly turns = new Semaphore(atOnce);
+  private readonly scope: SearchScope;
 
-  constructor(private readonly parts: SearchDependencies) {}
+  constructor(
+    private readonly core: Pick<
+      Core,
+      'context' | 'accesses' | 'directs' | 'handles' | 'views' | 'blockCache'
+    >,
+    private readonly indexer: Indexer,
+    /** Asks the other nodes' indexes, for as long as this one is being built. */
+    private readonly askOthers?: (query: IndexQuery) => Promise<IndexResponse | undefined>,
+  ) {
+    this.scope = new SearchScope(core);
+  }
 
   async find(caller: Caller, request: SearchRequest): Promise<SearchResults> {
     const { query, conversationId = '', since = 0, until = 0, bestFirst = false } = request;
@@ -90,11 +91,11 @@ export class SearchStore implements Search {
     pieces: readonly SearchNode[],
   ): Promise<Wanted> {
     try {
-      return await this.parts.scope.of(caller, request, pieces);
+      return await this.scope.of(caller, request, pieces);
     } catch (error) {
       const literal = withLiteralNames(pieces, request.query);
       if (!literal || !(error instanceof ChatError) || !unknownName.includes(error.reason)) throw error;
-      return this.parts.scope.of(caller, request, literal);
+      return this.scope.of(caller, request, literal);
     }
   }
 
@@ -157,7 +158,7 @@ export class SearchStore implements Search {
 
   /** The suggestions of this node's index, or of another one while it is behind. Throws SearchIndexError. */
   async ask(query: IndexQuery): Promise<IndexResponse> {
-    const { indexer, askOthers } = this.parts;
+    const { indexer, askOthers } = this;
     const own = await indexer.find(query).catch((error: unknown) => {
       if (error instanceof SearchIndexError) return error;
       throw error;
@@ -177,7 +178,7 @@ export class SearchStore implements Search {
   ): Promise<readonly Place[]> {
     const near = {
       read: async (requests: readonly ReadRequest[]) =>
-        this.parts.store.read(requests, { atLeast: revision }),
+        this.core.context.store.read(requests, { atLeast: revision }),
     };
     const stretches = places.map(({ id, seq }) => ({ id, from: seq }));
     const { messages } = await readMessages(near, stretches);
@@ -189,11 +190,11 @@ export class SearchStore implements Search {
 
   /** Those of the messages that the caller may see, and that match. */
   private async read(caller: Caller, wanted: Wanted, places: readonly Place[]): Promise<readonly Found[]> {
-    const { views, blocks } = this.parts;
+    const { views, blockCache } = this.core;
     const { accountId } = caller;
     const byId = new Map<string, number[]>();
     for (const { id, seq } of places) byId.set(id, [...(byId.get(id) ?? []), seq]);
-    const blocked = await blocks.by(accountId);
+    const blocked = await blockCache.by(accountId);
     const messages = new Map<string, Message>();
     await Promise.all(
       [...byId].map(async ([id, seqs]) => {

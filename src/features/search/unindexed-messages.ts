@@ -1,7 +1,7 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { ChangeBatch, Entry, Key, Revision } from '../../storage/kv/store.js';
+import type { ChangeBatch, Entry, Revision } from '../../storage/kv/store.js';
 import { decodeMessage } from '../../chat/message-log/message-log.js';
 import type { StoredMessage, Stretch } from '../../chat/message-log/message-log.js';
+import { tables } from '../../chat/tables/tables.js';
 
 /** A row shares the memory of its batch, so all that the feed brings counts. */
 const maxBytes = 16 * 1_024 * 1_024;
@@ -27,11 +27,10 @@ export class UnindexedMessages {
     for (const change of batch.changes) {
       const { key } = change;
       this.bytes += key.length + (change.type === 'put' ? change.value.length : 0);
-      if (!endsLikeMessage(key)) continue;
-      const [partition, id, kind, seq] = decodeKey(key);
-      if (partition !== 'c' || kind !== 'm') continue;
-      if (change.type === 'put') this.put(String(id), Number(seq), { key, value: change.value, revision });
-      else this.runs.delete(String(id));
+      if (!tables.message.has(key)) continue;
+      const [id, seq] = tables.message.partsOf(key);
+      if (change.type === 'delete') this.runs.delete(id);
+      else this.put(id, seq, { key, value: change.value, revision });
     }
     for (const [id, { since }] of this.runs) {
       if (this.bytes - since <= maxBytes) break;
@@ -62,9 +61,4 @@ export class UnindexedMessages {
       this.runs.set(id, { from: seq, since: this.bytes, rows: [row] });
     }
   }
-}
-
-/** The key ends with 'm' 00, 01, seven bytes of a number. */
-function endsLikeMessage(key: Key): boolean {
-  return key[key.length - 10] === 0x6d && key[key.length - 8] === 0x01;
 }

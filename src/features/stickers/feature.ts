@@ -9,7 +9,7 @@ export const stickersFeature = defineFeature({
   tables: stickerTables,
   routes: stickerRoutes,
   create(parts) {
-    const stickers = new StickerStore(parts.context, parts);
+    const stickers = new StickerStore(parts, parts.files);
     return { services: { stickers }, hooks: { keepsFile: stickers.keepsFile.bind(stickers) } };
   },
 });

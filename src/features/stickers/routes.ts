@@ -1,13 +1,14 @@
 import { StickerService } from '../../api/holdfast/v1/sticker_pb.js';
 import { session } from '../../server/auth/policies.js';
-import { decodePlace, encodeFile } from '../../server/codec/encode-files.js';
+import { encodeFile } from '../../server/codec/encode-files.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { Stickers } from './stickers.js';
+import { decodePlace } from '../files/file-codec.js';
+import type { StickerStore } from './sticker-store.js';
 
 const { method } = StickerService;
 
-export const stickerRoutes: Routes<{ readonly stickers: Stickers }> = [
+export const stickerRoutes: Routes<{ readonly stickers: StickerStore }> = [
   unary(method.addSticker, 'change', session, async (call, request, caller) => {
     const { file, added } = await call.chat.stickers.add(caller, decodePlace(request.place));
     return { file: encodeFile(file), added };

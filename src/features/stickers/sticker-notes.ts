@@ -1,10 +1,9 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { directConversationId } from '../../chat/context/ids.js';
 import type { FileInfo } from '../../chat/context/types.js';
 import type { MessageViews } from '../../chat/message-views/message-views.js';
+import { read, readRows } from '../../chat/store-access/read-rows.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readAll, readRange } from '../../chat/store-access/read-all.js';
 import { latestFirst } from '../../chat/tables/key-ranges.js';
 
 export type StickerNote = { readonly seq: number; readonly file: FileInfo };
@@ -19,13 +18,8 @@ export class StickerNotes {
   /** The numbers of later notes with files, ascending. */
   async candidates(accountId: string, afterSeq: number): Promise<readonly number[]> {
     const id = directConversationId(accountId, accountId);
-    const range = {
-      ...tables.filesOfMessage.range(id),
-      end: tables.filesOfMessage.key(id, latestFirst(afterSeq)),
-    };
-    return (await readRange(this.store, range))
-      .map(({ key }) => latestFirst(Number(decodeKey(key)[3])))
-      .reverse();
+    const rows = await readRows(this.store, tables.filesOfMessage.between([id], [id, latestFirst(afterSeq)]));
+    return rows.map(({ parts: [, order] }) => latestFirst(order)).reverse();
   }
 
   async among(accountId: string, seqs: readonly number[]): Promise<readonly StickerNote[]> {
@@ -34,11 +28,11 @@ export class StickerNotes {
     const notes = (messages ?? []).flatMap(({ seq, withoutText, files: [file, second] = [] }) =>
       withoutText && !second && file?.kind?.type === 'sticker' ? [{ seq, file }] : [],
     );
-    const rows = await readAll(
+    const rows = await read(
       this.store,
-      notes.map(({ file }) => ({ key: tables.file.key(file.id) })),
+      notes.map(({ file }) => tables.file.at(file.id)),
     );
     // A stored kind comes from a newer client, for which such a note is only a message.
-    return notes.filter((_, i) => rows[i]?.some(({ value }) => tables.file.decode(value).kind === null));
+    return notes.filter((_, i) => rows[i]?.record.kind === null);
   }
 }

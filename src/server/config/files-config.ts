@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { FileLimits } from '../../features/files/file-store.js';
+import type { FileLimits } from '../../features/files/file-options.js';
 import type { S3Settings } from '../../storage/blobs/s3/s3-settings.js';
 import type { ConfigFile } from './config-file.js';
 import { bare, filled, section } from './config-values.js';

@@ -1,11 +1,7 @@
 import { z } from 'zod';
 import { isGroupId, isId } from '../../../chat/context/ids.js';
-import {
-  folderEntryRow,
-  folderRow,
-  isFolderName,
-  readFolders,
-} from '../../../features/folders/stored-folders.js';
+import { isFolderName, readFolders } from '../../../features/folders/stored-folders.js';
+import { folderTables } from '../../../features/folders/tables.js';
 import { folderNamed, maxFolderEntries, maxFolders } from '../../../model/folder.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
@@ -50,9 +46,9 @@ export async function exportFolders(
 
 export function folderRows(accountId: string, folders: FoldersField = []): readonly NewEntry[] {
   return folders.flatMap((one, order) => [
-    folderRow(accountId, { ...one, order }),
+    folderTables.folder.at(accountId, one.id).with({ ...one, order }),
     ...one.conversation_ids.map((conversationId) =>
-      folderEntryRow(accountId, { folderId: one.id, conversationId }),
+      folderTables.entry.at(accountId, one.id, conversationId).with({ folderId: one.id, conversationId }),
     ),
   ]);
 }

@@ -3,12 +3,12 @@ import { botMark, unmarked } from '../../../model/bots.js';
 import type { BotChange } from '../../../model/bots.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller } from '../../../chat/context/types.js';
-import type { Files } from '../../files/files.js';
 import type { Profiles } from '../../../chat/people/profiles.js';
+import type { FileStore } from '../../files/file-store.js';
 
 export type BotProfileDependencies = {
   readonly context: ChatContext;
-  readonly files: Pick<Files, 'create' | 'upload'>;
+  readonly files: Pick<FileStore, 'create' | 'upload'>;
   readonly profiles: Pick<Profiles, 'set'>;
 };
 

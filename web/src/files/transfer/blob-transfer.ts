@@ -9,7 +9,7 @@ import type {
 import { refusalOf } from '../../../../src/client/files/http-refusal.js';
 import { isReadable } from './is-readable.js';
 
-/** Moves files between the browser and a node over HTTP (`src/server/http/file-requests.ts`). */
+/** Moves files between the browser and a node over HTTP (`src/features/files/file-requests.ts`). */
 export const blobTransfer: FileTransfer<Blob> = { upload, download };
 
 /** With XMLHttpRequest, because `fetch` does not tell how much was sent. */

@@ -4,17 +4,20 @@ import { create, toJson } from '@bufbuild/protobuf';
 import { codeToHttpStatus, errorToJsonBytes } from '@connectrpc/connect/protocol-connect';
 import { FilePreview, FileService, UploadResponseSchema } from '../../api/holdfast/v1/file_pb.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Chat } from '../../features/create-chat.js';
-import type { OpenedFile } from '../../features/files/files.js';
+import type { OpenedFile } from './files.js';
 import { StoreError } from '../../storage/kv/store-error.js';
-import { authenticate } from '../auth/authenticate.js';
-import { decodePreview, encodeFile, placeOf } from '../codec/encode-files.js';
-import type { RequestContext } from '../rpc/request-context.js';
-import type { RequestLog } from '../rpc/request-log.js';
-import type { PolicyLookup } from '../rpc/route.js';
+import { authenticate } from '../../server/auth/authenticate.js';
+import { encodeFile } from '../../server/codec/encode-files.js';
+import type { RequestContext } from '../../server/rpc/request-context.js';
+import type { RequestLog } from '../../server/rpc/request-log.js';
+import type { PolicyLookup } from '../../server/rpc/route.js';
 import { fileHeaders } from './file-headers.js';
 import { filesPath, tokenIn } from './file-paths.js';
-import { chunksOf, http2StreamOf, isDisconnected } from './request-stream.js';
+import { chunksOf, http2StreamOf, isDisconnected } from '../../server/http/request-stream.js';
+import { decodePreview, placeOf } from './file-codec.js';
+import type { FileStore } from './file-store.js';
+
+type FileCall = RequestContext<{ readonly files: FileStore }>;
 
 /** Seconds for which browsers cache the answer to a preflight request. */
 const maxAge = 7_200;
@@ -37,11 +40,7 @@ export class FileRequests {
     private readonly policyOf: PolicyLookup,
   ) {}
 
-  async answer(
-    call: RequestContext<Chat>,
-    request: IncomingMessage,
-    response: ServerResponse,
-  ): Promise<void> {
+  async answer(call: FileCall, request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = 'GET' } = request;
     response.setHeader('access-control-allow-origin', '*');
     response.setHeader('access-control-expose-headers', 'content-length, content-range, etag');
@@ -88,7 +87,7 @@ export class FileRequests {
   }
 
   private async take(
-    call: RequestContext<Chat>,
+    call: FileCall,
     { pathname, searchParams }: URL,
     request: IncomingMessage,
     response: ServerResponse,
@@ -105,7 +104,7 @@ export class FileRequests {
   }
 
   private async send(
-    call: RequestContext<Chat>,
+    call: FileCall,
     { pathname, searchParams }: URL,
     request: IncomingMessage,
     response: ServerResponse,
@@ -143,7 +142,7 @@ export class FileRequests {
     response.end();
   }
 
-  private async open(call: RequestContext<Chat>, path: string, query: URLSearchParams): Promise<OpenedFile> {
+  private async open(call: FileCall, path: string, query: URLSearchParams): Promise<OpenedFile> {
     const { files } = call.chat;
     const token = tokenIn(path);
     if (token !== undefined) return files.openLink(token);

@@ -1,4 +1,4 @@
-import type { Caller, PageRequest, SearchResults, Time } from '../../chat/context/types.js';
+import type { PageRequest, Time } from '../../chat/context/types.js';
 
 export type SearchRequest = PageRequest & {
   /** Words, "phrases" and filters (src/model/search-query.ts). */
@@ -11,7 +11,3 @@ export type SearchRequest = PageRequest & {
   /** Whole words as they were typed come first. Default: the latest messages. */
   readonly bestFirst?: boolean;
 };
-
-export interface Search {
-  find(caller: Caller, request: SearchRequest): Promise<SearchResults>;
-}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
+import { emojiUse } from '../../src/chat/tables/file-tables.js';
 import { partitions } from '../../src/chat/tables/partitions.js';
-import { emojiUse } from '../../src/features/files/tables.js';
 import { backupOf, restoreText, storeInFolder } from '../testkit/data/backup.js';
 import { epoch, folderOf, mattermostExport, move, said, slackTeam, total } from '../testkit/data/imports.js';
 import { exportText, importText, openStore } from '../testkit/data/transfer.js';

@@ -80,6 +80,9 @@ const file: RecordType<FileRecord> = {
   encode: (record) => fileVersions.encode(record, record.reach ? 3 : record.kind ? 2 : 1),
 };
 
+/** Stands for the service's emoji where a file is said to be used. Everybody can read their files. */
+export const emojiUse = 'emoji';
+
 export const fileTables = {
   file: defineTable({
     key: keyIn.file('i'),

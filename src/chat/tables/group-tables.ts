@@ -216,6 +216,7 @@ export const groupTables = {
         return entry.marked === '' ? 1 : 2;
       },
     ),
+    export: 'custom',
   }),
   group: defineTable({
     key: keyIn.conversation('g'),

@@ -17,6 +17,11 @@ export type TableOptions<K extends KeyPart[], T> = {
    * apart. 'last': they are restored after all others. Default: true.
    */
   readonly backup?: boolean | 'lasting' | 'last';
+  /**
+   * Needed for a table of a user's partition that backups have, unless a part of the export lists it. 'custom': other
+   * code exports the rows. 'derived': an import computes them, or needs none. false: they are left out on purpose.
+   */
+  readonly export?: 'custom' | 'derived' | false;
   /** What clients are told when a row is written: the name of a list, or the details. Default: nothing. */
   readonly changeEvent?: string | ChangeEvent<K, T>;
 };

@@ -364,6 +364,7 @@ export const tables = {
       createTime: number,
       state: oneOf('active', 'deleting', 'disabled'),
     }),
+    export: 'custom',
   }),
   entry: defineTable({
     key: keyIn.user<[conversationId: string]>('c'),
@@ -400,11 +401,14 @@ export const tables = {
         return entry.notifications === '' && entry.notificationsUntil === 0 ? 1 : 2;
       },
     ),
+    export: 'custom',
   }),
   session: defineTable({
     key: keyIn.user<[sessionId: string]>('s'),
     record: { ...session, encode: encodeSession },
     backup: 'last',
+    // Only the tokens of bots.
+    export: 'custom',
   }),
   devices: defineTable({
     key: keyIn.user('sd'),
@@ -412,6 +416,7 @@ export const tables = {
       ...{ devices: listOf(text), times: listOf(number), programTime: number },
     }),
     changeEvent: 'devices',
+    export: false,
   }),
   logins: defineTable({
     key: keyIn.user('l'),
@@ -422,11 +427,13 @@ export const tables = {
       times: listOf(number),
       strangersDue: number,
     }),
+    export: false,
   }),
   hidden: defineTable({
     key: keyIn.user<[conversationId: string, seq: number]>('h'),
     record: defineRecord<HiddenRecord>('hidden mark', 1, { own: flag }),
     backup: 'lasting',
+    export: 'custom',
   }),
   info: defineTable({
     key: keyIn.conversation('i'),

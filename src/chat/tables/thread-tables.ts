@@ -110,6 +110,7 @@ export const threadTables = {
   position: defineTable({
     key: keyIn.user<[groupId: string, root: number]>('tp'),
     record: defineRecord<PositionRecord>('position in a thread', 1, { readSeq: number }),
+    export: 'custom',
   }),
   mergedPositions: defineTable({
     key: keyIn.user<[groupId: string, block: number]>('tm'),
@@ -118,5 +119,6 @@ export const threadTables = {
       distances: listOf(number),
     }),
     backup: 'lasting',
+    export: 'custom',
   }),
 };

@@ -149,6 +149,7 @@ export const urgentTables = {
       { names: listOf(text), times: listOf(number) },
     ),
     sinceSchema: 6,
+    export: false,
   }),
   /** The conversation may have escalations. `idleSince`: when it was seen without any, or 0. */
   escalationPointer: defineTable({

@@ -55,27 +55,18 @@ export class MomentReader {
     }
   }
 
-  /** All entries of a range. `first`: its first page, if it was already read. */
-  async *entries({ start, end }: KeyRange, first?: readonly Entry[]): AsyncGenerator<Entry> {
-    if (first) yield* first;
-    const last = first?.at(-1);
-    if (first && (!last || first.length < this.pageSize)) return;
-    for await (const { entries } of this.pages({ start: last ? keyAfter(last.key) : start, end }))
-      yield* entries;
+  async *entries(range: KeyRange): AsyncGenerator<Entry> {
+    for await (const { entries } of this.pages(range)) yield* entries;
   }
 
-  /** Like `entries`, for the rows of one table. */
+  /** All rows of a range. `first`: its first page, if it was already read. */
   async *rows<K extends KeyPart[], T>(
     range: RowRange<K, T>,
     first?: readonly Row<K, T>[],
   ): AsyncGenerator<Row<K, T>> {
     if (first) yield* first;
-    const last = first?.at(-1);
-    if (first && (!last || first.length < this.pageSize)) return;
-    for await (const { entries } of this.pages({
-      start: last ? keyAfter(last.key) : range.start,
-      end: range.end,
-    }))
+    if (first && first.length < this.pageSize) return;
+    for await (const { entries } of this.pages(range.after(first?.at(-1))))
       for (const entry of entries) yield range.table.row(entry);
   }
 }

@@ -9,6 +9,7 @@ import { botRoutes } from './bot-routes.js';
 import { createBots } from './create-bots.js';
 import type { HookOptions } from './create-bots.js';
 import { botEventTables } from './event-queue/bot-event-tables.js';
+import { botField } from './export-lines.js';
 import { StormJob } from './incoming-webhooks/storm-job.js';
 import { webhookTables } from './incoming-webhooks/webhook-tables.js';
 import { interactionRoutes } from './interaction-routes.js';
@@ -24,6 +25,7 @@ export const botsFeature = defineFeature({
   needs: [adminFeature, filesFeature, noticesFeature, notificationsFeature],
   tables: { ...botTables, ...botEventTables, ...interactionTables, ...webhookTables },
   routes: [...botAdminRoutes, ...botRoutes, ...interactionRoutes],
+  exportLines: [botField],
   create(parts, options: BotsFeatureOptions) {
     const { hookJob, ...services } = createBots(parts, options.hooks);
     const stormJob = new StormJob({ ...parts, isMyTurn: parts.isPagingTurn });

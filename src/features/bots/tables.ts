@@ -58,8 +58,9 @@ export const botTables = {
       makerId: text,
     }),
     sinceSchema: 6,
+    export: 'custom',
   }),
-  lastUse: defineTable({ key: keyIn.user('bus'), record: lastUse, sinceSchema: 6 }),
+  lastUse: defineTable({ key: keyIn.user('bus'), record: lastUse, sinceSchema: 6, export: 'custom' }),
   /** `groupId`: '' for all the bot's groups. */
   lastRead: defineTable({
     key: keyIn.user<[groupId: string]>('brd'),

@@ -1,6 +1,7 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { createDrills } from './create-drills.js';
+import { drillLines } from './export-lines.js';
 import { drillRoutes } from './routes.js';
 import { drillTables } from './tables.js';
 
@@ -8,6 +9,7 @@ export const drillsFeature = defineFeature({
   needs: [notificationsFeature],
   tables: drillTables,
   routes: drillRoutes,
+  exportLines: [drillLines],
   create(parts) {
     const drills = createDrills({ ...parts, services: parts.pushServices, mail: parts.mailOptions });
     return { services: { drills }, jobs: [...drills.jobs, drills.sender] };

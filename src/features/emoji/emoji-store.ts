@@ -17,7 +17,7 @@ import type { EmojiRecord } from './tables.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { read, readRow } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
-import { emojiUse } from '../files/tables.js';
+import { emojiUse } from '../../chat/tables/file-tables.js';
 import { emojiReasons } from './reasons.js';
 import { emojiTables } from './tables.js';
 

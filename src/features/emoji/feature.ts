@@ -1,6 +1,7 @@
 import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { EmojiStore } from './emoji-store.js';
+import { emojiLines } from './export-lines.js';
 import { emojiRoutes } from './routes.js';
 import { emojiTables } from './tables.js';
 
@@ -8,6 +9,7 @@ export const emojiFeature = defineFeature({
   needs: [filesFeature],
   tables: emojiTables,
   routes: emojiRoutes,
+  exportLines: [emojiLines],
   create(parts) {
     const emoji = new EmojiStore(parts);
     const hooks = { keepsFile: emoji.keepsFile.bind(emoji), isShortcode: emoji.has.bind(emoji) };

@@ -5,11 +5,11 @@ import { checkConversationId, isId } from '../../chat/context/ids.js';
 import type { Caller, FileInfo } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { previewFor } from '../../chat/membership/access.js';
+import { emojiUse } from '../../chat/tables/file-tables.js';
 import type { FilePlace } from './files.js';
 import { isGroupsPicture, isPersonsPicture } from './shown-pictures.js';
 import { readFile } from './stored-file.js';
 import type { StoredFile } from './stored-file.js';
-import { emojiUse } from './tables.js';
 
 /** Decides who may read a file (G11). */
 export class FileAccess {

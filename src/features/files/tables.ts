@@ -6,9 +6,6 @@ type SumRecord = { readonly files: number; readonly bytes: number };
 
 const { number } = kinds;
 
-/** Stands for the service's emoji where a file is said to be used. Everybody can read their files. */
-export const emojiUse = 'emoji';
-
 /** The files themselves are in the core's tables, because messages refer to them and nodes copy their chunks. */
 export const quotaTables = {
   /** The space of a file that the user has uploaded. */
@@ -17,10 +14,12 @@ export const quotaTables = {
     record: defineRecord<{ readonly size: number }>('own file', 1, { size: number }),
     sinceSchema: 3,
     backup: 'lasting',
+    export: 'derived',
   }),
   sum: defineTable({
     key: keyIn.user('fn'),
     record: defineRecord<SumRecord>('space of files', 1, { files: number, bytes: number }),
     sinceSchema: 3,
+    export: 'derived',
   }),
 };

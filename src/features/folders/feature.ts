@@ -1,4 +1,5 @@
 import { defineFeature } from '../define-feature.js';
+import { foldersField } from './export-lines.js';
 import { FolderStore } from './folder-store.js';
 import { folderRoutes } from './routes.js';
 import { folderTables } from './tables.js';
@@ -6,5 +7,6 @@ import { folderTables } from './tables.js';
 export const foldersFeature = defineFeature({
   tables: folderTables,
   routes: folderRoutes,
+  exportLines: [foldersField],
   create: (parts) => ({ services: { folders: new FolderStore(parts) } }),
 });

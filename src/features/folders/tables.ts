@@ -35,5 +35,6 @@ export const folderTables = {
     record: defineRecord<{ readonly changeTime: number }>('head of folders', 1, { changeTime: number }),
     sinceSchema: 6,
     changeEvent: 'folders',
+    export: 'derived',
   }),
 };

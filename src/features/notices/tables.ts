@@ -53,6 +53,7 @@ export const noticeTables = {
       emailTime: number,
     }),
     sinceSchema: 7,
+    export: false,
   }),
   /** Written whenever the list changes, for checks and for the event streams. */
   head: defineTable({
@@ -60,6 +61,7 @@ export const noticeTables = {
     record: defineRecord<object>('head of notices', 1, {}),
     sinceSchema: 7,
     changeEvent: 'notices',
+    export: false,
   }),
   /** The person may have notices to be sent by the method in the key. */
   pointer: defineTable({

@@ -2,6 +2,7 @@ import { defineFeature } from '../define-feature.js';
 import { createNotifications } from './create-notifications.js';
 import type { MailOptions } from './email/mail-service.js';
 import { mailTables } from './email/mail-tables.js';
+import { mailField, quietField } from './export-lines.js';
 import { mailRoutes } from './mail-routes.js';
 import { Pager } from './pager.js';
 import { pushRoutes } from './push-routes.js';
@@ -22,6 +23,7 @@ type NotificationsFeatureOptions = {
 export const notificationsFeature = defineFeature({
   tables: { ...pushTables, ...mailTables, ...quietTables },
   routes: [...mailRoutes, ...pushRoutes, ...quietHoursRoutes],
+  exportLines: [mailField, quietField],
   create(parts, options: NotificationsFeatureOptions) {
     const { notices, pushJob, mailJob, ...services } = createNotifications(parts, options.push, options.mail);
     const { context, live, isMyTurn } = parts;

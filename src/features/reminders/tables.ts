@@ -25,6 +25,7 @@ export const reminderTables = {
     record: defineRecord<object>('head of reminders', 1, {}),
     sinceSchema: 6,
     changeEvent: 'reminders',
+    export: 'derived',
   }),
   timer: defineTable({
     key: keyIn.service<[time: number, accountId: string, conversationId: string, seq: number]>('rm'),

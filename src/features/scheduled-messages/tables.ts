@@ -44,6 +44,7 @@ export const scheduledTables = {
     record: defineRecord<{ readonly count: number }>('count of scheduled messages', 1, { count: number }),
     sinceSchema: 5,
     changeEvent: 'scheduled',
+    export: 'derived',
   }),
   timer: defineTable({
     key: keyIn.service<TimerKey>('e'),

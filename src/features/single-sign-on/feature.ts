@@ -6,6 +6,7 @@ import { breakGlassTables } from './break-glass/break-glass-tables.js';
 import type { OutageOptions } from './break-glass/outage-monitor.js';
 import { createSingleSignOn } from './create-single-sign-on.js';
 import type { SignInOptions } from './create-single-sign-on.js';
+import { breakGlassField, signInsField, suspensionField } from './export-lines.js';
 import { PasswordRule } from './identities/password-rule.js';
 import { passwordsOnly } from './identities/sign-in-provider.js';
 import type { DirectoryOptions } from './ldap/create-directory.js';
@@ -25,6 +26,7 @@ export const singleSignOnFeature = defineFeature({
   needs: [adminFeature, teamsFeature],
   tables: { ...signInTables, ...breakGlassTables },
   routes: [...breakGlassRoutes, ...signInRoutes],
+  exportLines: [signInsField, breakGlassField, suspensionField],
   create(parts, options: SingleSignOnFeatureOptions) {
     const { signIn = passwordsOnly, directory, outages } = options;
     const passwordRule = new PasswordRule(parts.context, signIn);

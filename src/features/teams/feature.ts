@@ -1,11 +1,13 @@
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
+import { teamField } from './export-lines.js';
 import { teamRoutes } from './routes.js';
 import { TeamStore } from './team-store.js';
 
 export const teamsFeature = defineFeature({
   needs: [adminFeature],
   routes: teamRoutes,
+  exportLines: [teamField],
   create: (parts) => ({
     services: { teams: new TeamStore(parts.context, parts.service, parts.accesses, parts.groups) },
   }),

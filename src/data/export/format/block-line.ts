@@ -29,12 +29,6 @@ const report = z.strictObject({
 
 /** The lines for blocks and reports. All of them exist since version 3. */
 export const blockLines = [
-  z.strictObject({
-    type: z.literal('blocked'),
-    account_id: id,
-    /** The people whom the account blocks, with times. An empty list means that it once blocked somebody. */
-    people: z.array(z.strictObject({ id, time })).max(1_000),
-  }),
   /** A direct conversation without messages, in which somebody has blocked the other person. */
   z.strictObject({ type: z.literal('unopened'), id, blocks }),
   z.strictObject({

@@ -8,7 +8,7 @@ import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { AccountRows } from './account-rows.js';
 import { formatVersions, latest } from './export-line.js';
-import type { FormatVersion, Line } from './export-line.js';
+import type { CoreLine, FormatVersion, Line } from './export-line.js';
 
 type Part<Value> = {
   /** Orders the parts of one kind, from 1. It is part of the format, so a new part gets a higher one than all others. */
@@ -41,6 +41,8 @@ type FromTables = { readonly tables: readonly AnyTable[] };
 type FieldOfAccount<Value> = Field<Value> & {
   /** It belongs to a reserved name instead of a person or a bot, and the keys of its tables begin with the folded name. */
   readonly ofReservedName?: true;
+  /** Orders its rows in an import, where only consecutive rows of a partition share a commit. Default: `position`. */
+  readonly importPosition?: number;
   toRows(value: Value, account: AccountRecord): readonly NewEntry[];
 } & (
     | (FromTables & { toField(rows: AccountRows): NoInfer<Value> | undefined })
@@ -72,6 +74,11 @@ export type LinesOfSection<L> = Lines<L> & {
   read(reader: MomentReader): AsyncIterable<L>;
 };
 
+type Derivation = Pick<Part<never>, 'position'> & {
+  /** Called for each import. The result gets every line of the core, in order. */
+  begin(): (line: CoreLine) => readonly NewEntry[];
+};
+
 export type AccountLine = Line & { readonly account_id: string };
 type Schemas<S = LineSchema> = { readonly schemas: readonly S[] };
 
@@ -79,7 +86,8 @@ export type AccountField = FieldOfAccount<unknown> & { readonly kind: 'accountFi
 export type ServiceField = FieldOfService<unknown> & { readonly kind: 'serviceField' };
 export type AccountLines = LinesOfAccount<Line> & Schemas & { readonly kind: 'accountLines' };
 export type Section = LinesOfSection<Line> & Schemas & { readonly kind: 'section' };
-export type ExportPart = AccountField | ServiceField | AccountLines | Section;
+export type DerivedRows = Derivation & { readonly kind: 'derivedRows' };
+export type ExportPart = AccountField | ServiceField | AccountLines | Section | DerivedRows;
 
 /** An optional field of the `account` line. An account that is being deleted has none. */
 export function accountField<Value>(field: FieldOfAccount<Value>): AccountField {
@@ -103,6 +111,11 @@ export function section<S extends LineSchema>(part: Schemas<S> & LinesOfSection<
   return { kind: 'section', ...part } as unknown as Section;
 }
 
+/** Rows that an export leaves out, because its import can compute them from the core's lines. */
+export function derivedRows(part: Derivation): DerivedRows {
+  return { kind: 'derivedRows', ...part };
+}
+
 /** The oldest version of the format that has this field or line. */
 export function versionOfValue<Value>(
   part: Pick<Part<Value>, 'version' | 'laterVersions'>,
@@ -112,7 +125,7 @@ export function versionOfValue<Value>(
 }
 
 /** The newest version that the part can need. */
-export function lastVersionOf(part: ExportPart): FormatVersion {
+export function lastVersionOf(part: Part<never>): FormatVersion {
   return formatVersions.findLast((version) => part.laterVersions?.[version]) ?? part.version;
 }
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { validateTexts } from '../../../chat/groups/group-settings.js';
-import { maxTeamMentions } from '../../../model/teams.js';
+import { maxMentions } from '../../../model/markup/mentions.js';
+import { maxTeamMembers, maxTeamMentions } from '../../../model/teams.js';
 import { messageExtras } from './change-line.js';
 import {
   ascends,
@@ -17,7 +18,6 @@ import {
   section,
 } from './line-fields.js';
 import { policyField } from './policy-field.js';
-import { teamMentionsField } from './team-field.js';
 import { threadFields } from './thread-line.js';
 
 /** A member's permanent number in the group. 23 bits, as in src/chat/tables/sender-blocks.ts. */
@@ -27,6 +27,13 @@ const numbers = z.array(number).max(1_000);
 const readable = seqs.refine(ascends);
 const permission = z.enum(['all', 'moderators']);
 const role = z.enum(['owner', 'moderator', 'member']);
+
+/** The teams that a message mentions. Since version 6. */
+const teamMentionsField = z
+  .array(z.strictObject({ name: username, members: z.array(count).max(maxTeamMembers), skipped: count }))
+  .min(1)
+  .max(maxMentions)
+  .refine((teams) => teams.flatMap(({ members }) => members).length <= maxTeamMentions);
 
 function hasValidTexts(settings: Parameters<typeof validateTexts>[0]): boolean {
   try {

@@ -2,16 +2,28 @@ import { z } from 'zod';
 import { features } from '../../../features/features.js';
 import { accountLine, isCoreLine, latest, otherCoreLines, versionOfCoreLine } from '../format/export-line.js';
 import type { FormatVersion, Line } from '../format/export-line.js';
-import type { AccountLines, Section } from '../format/export-part.js';
+import type { AccountLines, ExportPart, Section } from '../format/export-part.js';
 import { shapeOf, versionOfFields, versionOfValue } from '../format/export-part.js';
+import { factorsField } from './factors-field.js';
+import { blockedLines, keywordsField, layoutField } from './personal-parts.js';
+import { holdsField, serviceSection } from './service-section.js';
 
-const declared = features
-  .flatMap((feature) => feature.exportLines ?? [])
-  .sort((one, other) => one.position - other.position);
+const coreParts = [factorsField, layoutField, keywordsField, blockedLines, holdsField];
 
-export const accountFields = declared.filter((part) => part.kind === 'accountField');
-export const accountLineParts = declared.filter((part) => part.kind === 'accountLines');
-export const sections = declared.filter((part) => part.kind === 'section');
+/** Those of the core and of all features, ordered by position. */
+export const allParts: readonly ExportPart[] = [
+  ...coreParts,
+  ...features.flatMap((feature) => feature.exportLines ?? []),
+].sort((one, other) => one.position - other.position);
+
+export const accountFields = allParts.filter((part) => part.kind === 'accountField');
+export const accountLineParts = allParts.filter((part) => part.kind === 'accountLines');
+export const sections = [
+  ...allParts.filter((part) => part.kind === 'section'),
+  serviceSection(allParts.filter((part) => part.kind === 'serviceField')),
+];
+
+export const derivations = allParts.filter((part) => part.kind === 'derivedRows');
 
 const lineParts = [...accountLineParts, ...sections];
 const byType = new Map(

@@ -1,19 +1,14 @@
 import { isGroupId } from '../../../chat/context/ids.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { AccountPart, Line, LineOf } from '../format/export-line.js';
+import type { EntryLine, Line, LineOf } from '../format/export-line.js';
 import type { AccountLines } from '../format/export-part.js';
 import { ascends } from '../format/line-fields.js';
-import { PersonalOrder } from '../format/personal-line.js';
-import { followsScheduled } from '../format/scheduled-line.js';
-import type { ScheduledLine } from '../format/scheduled-line.js';
-import { stickerProblem } from '../format/sticker-line.js';
-import type { StickerLine } from '../format/sticker-line.js';
 import { PartLines } from './part-lines.js';
 
 /**
  * Checks the order of one account's lines: entries of direct conversations, then messages deleted there for
- * this account only; for each group its entry, then such messages in it, then its threads; then blocked people; then drafts and
- * saved messages; then scheduled messages; then stickers.
+ * this account only; for each group its entry, then such messages in it, then its threads; then the
+ * declared parts.
  */
 export class AccountOrder {
   readonly id: string;
@@ -24,11 +19,11 @@ export class AccountOrder {
   private group: LineOf<'group_entry'> | undefined;
   /** Root of the last thread of this group. */
   private lastThread = 0;
-  private done = false;
-  private readonly personal = new PersonalOrder();
-  private scheduled: ScheduledLine | undefined;
-  private sticker: StickerLine | undefined;
+  /** The position of the last declared part; 0 among the entries. */
+  private position = 0;
   private readonly parts = new Map<AccountLines, PartLines<AccountLines>>();
+  /** The part of the last line that had one. */
+  private current: PartLines<AccountLines> | undefined;
 
   constructor({ id, username }: LineOf<'account'>) {
     this.id = id;
@@ -36,35 +31,12 @@ export class AccountOrder {
   }
 
   /** Undefined if the line may come here. Otherwise a problem that completes "line 12 …". */
-  accept(line: AccountPart): string | undefined {
-    if (line.type === 'stickers' || line.type === 'sticker') {
-      const problem = this.end() ?? stickerProblem(this.sticker, line);
-      this.sticker = line;
-      return problem;
-    }
-    if (this.sticker) return 'is out of order';
-    if (line.type === 'scheduled') {
-      const early = this.scheduled ? undefined : this.end();
-      const follows = followsScheduled(this.scheduled, line);
-      this.scheduled = line;
-      return early ?? (follows ? undefined : 'is a scheduled message out of order');
-    }
-    if (this.scheduled) return 'is out of order';
-    if (line.type === 'personal' || line.type === 'draft') {
-      this.done = true;
-      return this.end() ?? this.personal.accept(line);
-    }
-    if (this.done) return 'is out of order';
+  acceptEntry(line: EntryLine): string | undefined {
+    if (this.position > 0) return 'is out of order';
     if (line.type === 'hidden') return this.acceptHidden(line);
     const early = this.end();
     if (early !== undefined) return early;
     if (line.type === 'thread_positions') return this.acceptPositions(line);
-    if (line.type === 'blocked') {
-      this.done = true;
-      const ids = line.people.map(({ id }) => id);
-      const ordered = ids.every((id, i) => id > (ids[i - 1] ?? '') && id !== this.id);
-      return ordered ? undefined : 'is of people out of order';
-    }
     const last = line.type === 'entry' ? this.lastEntry : (this.group?.conversation_id ?? '');
     if (line.conversation_id <= last || (line.type === 'entry' && this.group))
       return 'is an entry out of order';
@@ -77,16 +49,22 @@ export class AccountOrder {
     return undefined;
   }
 
-  /** Like `accept`, for a line of a declared part. */
+  /** Like `acceptEntry`, for a line of a declared part. */
   acceptPart(part: AccountLines, line: Line): string | undefined {
-    const lines = this.parts.get(part) ?? new PartLines(part);
-    this.parts.set(part, lines);
-    return this.end() ?? lines.accept(line);
+    if (!part.anywhere) {
+      if (part.position < this.position) return 'is out of order';
+      this.position = part.position;
+    }
+    const early = this.current?.part === part ? undefined : this.end();
+    this.current = this.parts.get(part) ?? new PartLines(part);
+    this.parts.set(part, this.current);
+    return early ?? this.current.accept(line);
   }
 
   /** Returns a problem if the account's lines can't end here. */
   end(): string | undefined {
-    if (this.scheduled?.last === false) return 'comes before all scheduled messages';
+    const early = this.current?.last && this.current.part.endProblem?.(this.current.last);
+    if (early !== undefined) return early;
     const missing = this.group && this.group.last_hidden !== this.lastHidden[1];
     return missing ? 'comes before all hidden messages of a group' : undefined;
   }

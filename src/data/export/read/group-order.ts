@@ -4,19 +4,8 @@ import { isChangeLine } from '../format/export-line.js';
 import { ChangeOrder, urgentNumbersIn } from './change-order.js';
 import { ThreadOrder } from './thread-order.js';
 
-type Part =
-  | 'member'
-  | 'deleted_member'
-  | 'invitation'
-  | 'message'
-  | 'change'
-  | 'thread'
-  | 'report'
-  | 'deletion'
-  | 'end';
-
 /** The parts of a group in their order. */
-const parts: readonly Part[] = [
+const parts = [
   'member',
   'deleted_member',
   'invitation',
@@ -26,7 +15,9 @@ const parts: readonly Part[] = [
   'report',
   'deletion',
   'end',
-];
+] as const;
+
+type Part = (typeof parts)[number];
 
 const partOf: Partial<Record<ConversationPart['type'], Part>> = {
   member: 'member',
@@ -34,12 +25,6 @@ const partOf: Partial<Record<ConversationPart['type'], Part>> = {
   invitation: 'invitation',
   group_message: 'message',
   group_event: 'message',
-  changed_message: 'change',
-  held_message: 'change',
-  version: 'change',
-  reaction: 'change',
-  recipients: 'change',
-  acknowledgement: 'change',
   thread: 'thread',
   followers: 'thread',
   report: 'report',
@@ -85,7 +70,7 @@ export class GroupOrder {
 
   /** Undefined if the line may come here. Otherwise a problem that completes "line 12 …". */
   accept(line: ConversationPart): string | undefined {
-    const part = partOf[line.type];
+    const part = isChangeLine(line) ? 'change' : partOf[line.type];
     if (!part || this.closed || parts.indexOf(part) < parts.indexOf(this.part)) return 'is out of order';
     this.part = part;
     if (!this.knows(urgentNumbersIn(line))) return 'names people who are not there';

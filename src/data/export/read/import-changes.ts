@@ -20,31 +20,29 @@ export class ImportedChanges {
     const { seq } = line;
     if (line.type === 'version') {
       this.version += 1;
-      const value = tables.version.encode({ text: line.text, time: Date.parse(line.time) });
-      return [{ key: tables.version.key(id, seq, this.version), value }];
+      return [
+        tables.version.at(id, seq, this.version).with({ text: line.text, time: Date.parse(line.time) }),
+      ];
     }
     if (line.type === 'reaction') {
       const { emoji, order, account_id: accountId, number } = line;
       return [
-        {
-          key: tables.reaction.key(id, seq, emoji, order, accountId),
-          value: tables.reaction.encode({ number }),
-        },
-        { key: tables.reacted.key(id, accountId, seq, emoji), value: tables.reacted.encode({ order }) },
+        tables.reaction.at(id, seq, emoji, order, accountId).with({ number }),
+        tables.reacted.at(id, accountId, seq, emoji).with({ order }),
       ];
     }
     if (line.type === 'recipients') {
-      const value = tables.urgentRecipients.encode({ numbers: line.numbers });
-      return [{ key: tables.urgentRecipients.key(id, seq, line.step), value }];
+      return [tables.urgentRecipients.at(id, seq, line.step).with({ numbers: line.numbers })];
     }
     if (line.type === 'acknowledgement') {
-      const value = tables.acknowledgement.encode({ time: Date.parse(line.time) });
-      return [{ key: tables.acknowledgement.key(id, seq, line.number), value }];
+      return [tables.acknowledgement.at(id, seq, line.number).with({ time: Date.parse(line.time) })];
     }
     this.version = 0;
     if (line.type === 'held_message') {
-      const value = tables.version.encode({ text: line.text, time: Date.parse(line.time) });
-      return [{ key: tables.kept.key(id, seq), value }, ...fileRows(id, seq, line.file_ids)];
+      return [
+        tables.kept.at(id, seq).with({ text: line.text, time: Date.parse(line.time) }),
+        ...fileRows(id, seq, line.file_ids),
+      ];
     }
     const { edits, versions, reactions, pinned } = line;
     if (pinned) {
@@ -55,23 +53,24 @@ export class ImportedChanges {
         times: [...times, Date.parse(pinned.time)],
       };
     }
-    const value = tables.annotation.encode({
-      // The new store has a new change log, so nobody can continue from entries in the old one.
-      entry: 0,
-      versions,
-      edits,
-      pinned: pinned !== undefined,
-      emojis: reactions.map(({ emoji }) => emoji),
-      counts: reactions.map(({ count }) => count),
-      optionIds: line.option_ids,
-    });
-    return [{ key: tables.annotation.key(id, seq), value }];
+    return [
+      tables.annotation.at(id, seq).with({
+        // The new store has a new change log, so nobody can continue from entries in the old one.
+        entry: 0,
+        versions,
+        edits,
+        pinned: pinned !== undefined,
+        emojis: reactions.map(({ emoji }) => emoji),
+        counts: reactions.map(({ count }) => count),
+        optionIds: line.option_ids,
+      }),
+    ];
   }
 
   /** The rows for all lines. Call this at the end. */
   end(): readonly NewEntry[] {
     if (this.pins.seqs.length === 0) return [];
-    return [{ key: tables.pins.key(this.id), value: tables.pins.encode(this.pins) }];
+    return [tables.pins.at(this.id).with(this.pins)];
   }
 }
 

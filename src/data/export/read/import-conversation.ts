@@ -73,7 +73,7 @@ export class ImportedConversation {
     };
     return [
       ...this.changes.end(),
-      { key: tables.info.key(this.id), value: tables.info.encode(info) },
+      tables.info.at(this.id).with(info),
       { key: tables.head.key(this.id), value: encodeHead(head) },
     ];
   }
@@ -84,5 +84,5 @@ export function unopenedRow({ id, blocks }: LineOf<'unopened'>): NewEntry {
 }
 
 export function deletionRow({ conversation_id: id, number, seqs }: LineOf<'deletion'>): NewEntry {
-  return { key: tables.deletion.key(id, number), value: tables.deletion.encode({ seqs, changed: false }, 1) };
+  return tables.deletion.at(id, number).with({ seqs, changed: false }, 1);
 }

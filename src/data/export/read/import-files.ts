@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { tables } from '../../../chat/tables/tables.js';
-import { quotaTables } from '../../../features/files/tables.js';
 import { blockBytes, hashOf, chunkBytes } from '../../../storage/blobs/blob-store.js';
 import type { Chunk } from '../../../storage/blobs/blob-store.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
@@ -17,17 +16,13 @@ export class ImportedFiles {
   private size = 0;
   /** Bytes of the file that have come. */
   private done = 0;
-  /** Files of each owner. */
-  private readonly space = new Map<string, { files: number; bytes: number }>();
 
   begin(line: LineOf<'file'>): readonly NewEntry[] {
     this.file = line;
     [this.pieces, this.size, this.done, this.waiting] = [0, 0, 0, []];
     const { id, owner_id: ownerId, name, media: type, size, width = 0, height = 0 } = line;
     const createTime = Date.parse(line.create_time);
-    const before = this.space.get(ownerId) ?? { files: 0, bytes: 0 };
-    this.space.set(ownerId, { files: before.files + 1, bytes: before.bytes + size });
-    const file = tables.file.encode({
+    const file = tables.file.at(id).with({
       ...{ ownerId, name, type, size, width, height },
       preview: line.preview ?? false,
       state: 'complete',
@@ -37,10 +32,9 @@ export class ImportedFiles {
       useTime: createTime,
       kind: line.kind ?? null,
     });
-    const use = tables.fileUse.encode({ time: createTime });
     return [
-      { key: tables.file.key(id), value: file },
-      ...line.conversation_ids.map((one) => ({ key: tables.fileUse.key(id, one), value: use })),
+      file,
+      ...line.conversation_ids.map((one) => tables.fileUse.at(id, one).with({ time: createTime })),
     ];
   }
 
@@ -54,20 +48,10 @@ export class ImportedFiles {
     this.done += bytes.length;
     if (this.size < chunkBytes && this.done < file.size) return undefined;
     const piece = { name: nameOf(file.id, this.pieces), bytes: this.waiting };
-    const row = {
-      key: tables.piece.key(file.id, this.pieces),
-      value: tables.piece.encode({ ...described(piece), time: 0 }),
-    };
+    const row = tables.piece.at(file.id, this.pieces).with({ ...described(piece), time: 0 });
     this.pieces += 1;
     [this.size, this.waiting] = [0, []];
     return { piece, row };
-  }
-
-  /** What the files of each owner take. Call this at the end. `hasAccount`: whether the export has the account. */
-  end(hasAccount: (accountId: string) => boolean): readonly NewEntry[] {
-    return [...this.space].flatMap(([ownerId, sum]) =>
-      hasAccount(ownerId) ? [{ key: quotaTables.sum.key(ownerId), value: quotaTables.sum.encode(sum) }] : [],
-    );
   }
 }
 

@@ -60,14 +60,10 @@ export class ImportedGroup {
       readOnly: line.read_only ?? false,
     });
     const rows = [{ key: tables.group.key(id), value }];
-    if (line.escalation) {
-      const policy = tables.escalationPolicy.encode(storedPolicy(line.escalation));
-      rows.push({ key: tables.escalationPolicy.key(id), value: policy });
-    }
+    if (line.escalation) rows.push(tables.escalationPolicy.at(id).with(storedPolicy(line.escalation)));
     if (handle === '' || line.deleted) return rows;
     // A time that is long past, so that the reservation counts as complete.
-    const reserved = tables.handle.encode({ groupId: id, time: 0 });
-    return [...rows, { key: tables.handle.key(handle.toLowerCase()), value: reserved }];
+    return [...rows, tables.handle.at(handle.toLowerCase()).with({ groupId: id, time: 0 })];
   }
 
   /** Rows for a line after the first one. */
@@ -97,18 +93,16 @@ export class ImportedGroup {
   }
 
   private person(number: number, accountId: string, username: string): NewEntry {
-    return {
-      key: tables.person.key(this.group.id, number),
-      value: tables.person.encode({ accountId, username }),
-    };
+    return tables.person.at(this.group.id, number).with({ accountId, username });
   }
 
   private invitation(line: LineOf<'invitation'>): NewEntry {
     const { creator, create_time, expire_time, max_uses: maxUses, uses, readable } = line;
     const createTime = Date.parse(create_time);
     const expireTime = Date.parse(expire_time);
-    const value = tables.invitation.encode({ creator, createTime, expireTime, maxUses, uses, readable });
-    return { key: tables.invitation.key(this.group.id, line.id), value };
+    return tables.invitation
+      .at(this.group.id, line.id)
+      .with({ creator, createTime, expireTime, maxUses, uses, readable });
   }
 
   private message(line: LineOf<'group_message'>): readonly NewEntry[] {
@@ -121,10 +115,9 @@ export class ImportedGroup {
     const { id } = this.group;
     return [
       ...rows,
-      ...Array.from(mentionRows({ sender, mentions, teams }), ([number, row]) => ({
-        key: tables.mention.key(id, number, line.seq),
-        value: tables.mention.encode(row),
-      })),
+      ...Array.from(mentionRows({ sender, mentions, teams }), ([number, row]) =>
+        tables.mention.at(id, number, line.seq).with(row),
+      ),
       ...fileRows(
         id,
         line.seq,
@@ -153,7 +146,7 @@ export class ImportedGroup {
     let senders = withSender(this.head.senders, counts ? sender : 0);
     senders = withAside(senders, isAside(record));
     if (seq % senderBlock === 0) {
-      rows.push({ key: tables.senders.key(id, blockOf(seq)), value: tables.senders.encode({ senders }) });
+      rows.push(tables.senders.at(id, blockOf(seq)).with({ senders }));
       senders = noSenders;
     }
     const lastMention = about.mentions.length > 0 ? seq : this.head.lastMention;
@@ -164,12 +157,11 @@ export class ImportedGroup {
   private report({ seq, reports }: LineOf<'report'>): NewEntry {
     this.reported.seqs.push(seq);
     this.reported.first.push(reports[0]?.reporter ?? 0);
-    const value = tables.report.encode({
+    return tables.report.at(this.group.id, seq).with({
       reporters: reports.map(({ reporter }) => reporter),
       reasons: reports.map(({ reason }) => reason),
       times: reports.map(({ time }) => Date.parse(time)),
     });
-    return { key: tables.report.key(this.group.id, seq), value };
   }
 
   private end({ deletions }: LineOf<'group_head'>): readonly NewEntry[] {
@@ -182,7 +174,7 @@ export class ImportedGroup {
       value: encodeGroupHead({ ...this.head, deletions, reports, closed, threadTurn: this.threads.turn }),
     };
     if (reports === 0) return [head];
-    return [{ key: tables.reported.key(id), value: tables.reported.encode(reported) }, head];
+    return [tables.reported.at(id).with(reported), head];
   }
 }
 

@@ -1,14 +1,9 @@
-import { quotaTables } from '../../../features/files/tables.js';
 import { Commits } from '../../store-io/commits.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
-import { drillRow } from '../format/drill-line.js';
-import { emojiRows } from '../format/emoji-line.js';
-import type { Line, LineOf } from '../format/export-line.js';
-import { hasType, isCoreLine } from '../format/export-line.js';
-import { importedPersonRow } from '../format/imported-person-line.js';
-import { serviceRows } from '../format/service-line.js';
-import { partOf } from '../parts/all-parts.js';
-import { accountPartRows, accountRows } from './import-account.js';
+import type { CoreLine, Line } from '../format/export-line.js';
+import { hasType, isCoreLine, isEntryLine } from '../format/export-line.js';
+import { derivations, partOf } from '../parts/all-parts.js';
+import { accountRows, entryRows } from './import-account.js';
 import { ImportedConversation, unopenedRow } from './import-conversation.js';
 import { ImportedFiles } from './import-files.js';
 import type { ImportedChunk } from './import-files.js';
@@ -30,7 +25,7 @@ export class ImportPlan {
   private line = 0;
   private conversation: ImportedConversation | ImportedGroup | undefined;
   private readonly files = new ImportedFiles();
-  private readonly accounts = new Set<string>();
+  private readonly derivations = derivations.map((part) => part.begin());
 
   constructor(
     private readonly done: number,
@@ -74,30 +69,18 @@ export class ImportPlan {
     return { operations, line: this.line };
   }
 
-  private ownFile({ id, owner_id: ownerId, size }: LineOf<'file'>): readonly NewEntry[] {
-    if (!this.accounts.has(ownerId)) return [];
-    return [{ key: quotaTables.file.key(ownerId, id), value: quotaTables.file.encode({ size }) }];
-  }
-
   private rowsOf(line: Line): readonly NewEntry[] {
     if (!isCoreLine(line)) return partOf(line).toRows(line);
+    return [...this.coreRows(line), ...this.derivations.flatMap((derive) => derive(line))];
+  }
+
+  private coreRows(line: CoreLine): readonly NewEntry[] {
+    if (isEntryLine(line)) return entryRows(line);
     switch (line.type) {
       case 'account':
-        this.accounts.add(line.id);
         return accountRows(line);
       case 'file':
-        return [...this.files.begin(line), ...this.ownFile(line)];
-      case 'entry':
-      case 'hidden':
-      case 'group_entry':
-      case 'thread_positions':
-      case 'blocked':
-      case 'personal':
-      case 'draft':
-      case 'scheduled':
-      case 'stickers':
-      case 'sticker':
-        return accountPartRows(line);
+        return this.files.begin(line);
       case 'conversation':
         this.conversation = new ImportedConversation(line);
         return [];
@@ -110,18 +93,7 @@ export class ImportPlan {
         return [unopenedRow(line)];
       case 'deleted_group':
         return [deletedGroupRow(line)];
-      case 'emoji':
-        return emojiRows(line);
-      case 'imported_person':
-        return [importedPersonRow(line)];
-      case 'drill_schedule':
-      case 'drill':
-      case 'drill_result':
-        return [drillRow(line)];
-      case 'service':
-        return serviceRows(line);
       case 'trailer':
-        return this.files.end((accountId) => this.accounts.has(accountId));
       case 'header':
       case 'ended':
       case 'content':

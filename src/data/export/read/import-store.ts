@@ -1,7 +1,7 @@
 import type { RandomBytes } from '../../../chat/context/ids.js';
 import { allowPacking } from '../../../chat/packs/packable-import.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import type { Store } from '../../../storage/kv/store.js';
 import { fillStore } from '../../store-io/fill-store.js';
@@ -104,9 +104,7 @@ async function carryOut(
   }
   // The server completes the deletion at its next start.
   const { accountId } = operation;
-  const profile = await withRetries(wait, () =>
-    readRecord(store, tables.profile.key(accountId), tables.profile),
-  );
+  const profile = await withRetries(wait, () => readRow(store, tables.profile.at(accountId)));
   if (!profile) return;
   await writer.create([deletionTask(accountId, profile.record.username)]);
 }

@@ -1,8 +1,8 @@
+import { latestFirst } from '../../../chat/tables/key-ranges.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { noReplies, replyOf, tailLength, threadTables } from '../../../chat/tables/thread-tables.js';
+import { noReplies, replyOf, tailLength } from '../../../chat/tables/thread-tables.js';
 import type { ThreadRecord } from '../../../chat/tables/thread-tables.js';
-import { threadKeys } from '../../../chat/tables/thread-keys.js';
 import type { NewEntry } from '../../store-io/idempotent-writer.js';
 import type { LineOf } from '../format/export-line.js';
 
@@ -29,29 +29,24 @@ export class ImportedThreads {
       lastTime: createTime,
       lastMention: mentions.length > 0 ? seq : row.lastMention,
     });
-    return [
-      { key: tables.answer.key(this.id, root, seq), value: threadTables.answer.encode(replyOf(record)) },
-    ];
+    return [tables.answer.at(this.id, root, seq).with(replyOf(record))];
   }
 
   rows(line: LineOf<'thread' | 'followers'>): readonly NewEntry[] {
     const { id } = this;
     const { seq: root } = line;
     if (line.type === 'followers') {
-      return line.followers.flatMap(([number, since]) => {
-        const value = threadTables.follow.encode({ since });
-        return [
-          { key: tables.follow.key(id, number, root), value },
-          { key: tables.follower.key(id, root, number), value },
-        ];
-      });
+      return line.followers.flatMap(([number, since]) => [
+        tables.follow.at(id, number, root).with({ since }),
+        tables.follower.at(id, root, number).with({ since }),
+      ]);
     }
     const { turn, seeded } = line;
     const row = { ...(this.known.get(root) ?? noReplies), turn, seeded, time: Date.parse(line.time) };
     this.known.delete(root);
     this.turn = Math.max(this.turn, turn, 1);
     if (turn > 0) this.listed.push({ root, turn, last: row.tail.at(-1) ?? root });
-    return [{ key: tables.thread.key(id, root), value: threadTables.thread.encode(row) }];
+    return [tables.thread.at(id, root).with(row)];
   }
 
   /** The rows for all lines. Call this at the end. */
@@ -62,17 +57,7 @@ export class ImportedThreads {
       .sort((a, b) => a.turn - b.turn)
       .map(({ root, turn, last }) => {
         seq = Math.max(seq, last);
-        return {
-          key: threadKeys.activity(this.id, turn),
-          value: threadTables.activity.encode({ root, seq }),
-        };
+        return tables.activity.at(this.id, latestFirst(turn)).with({ root, seq });
       });
   }
-}
-
-export function positionRows(line: LineOf<'thread_positions'>): readonly NewEntry[] {
-  return line.positions.map(([root, readSeq]) => ({
-    key: tables.position.key(line.account_id, line.conversation_id, root),
-    value: threadTables.position.encode({ readSeq }),
-  }));
 }

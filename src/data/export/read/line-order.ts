@@ -1,11 +1,11 @@
-import { followsDrillLine, isDrillLine } from '../format/drill-line.js';
-import type { DrillLine } from '../format/drill-line.js';
-import type { FormatVersion, Line, LineOf } from '../format/export-line.js';
-import { hasType, isCoreLine } from '../format/export-line.js';
+import type { CoreLine, FormatVersion, Line, LineOf } from '../format/export-line.js';
+import { hasType, isCoreLine, isEntryLine } from '../format/export-line.js';
+import type { Section } from '../format/export-part.js';
 import { partOf, versionOf } from '../parts/all-parts.js';
 import { AccountOrder } from './account-order.js';
 import { ConversationOrder } from './conversation-order.js';
 import { GroupOrder } from './group-order.js';
+import { PartLines } from './part-lines.js';
 
 /**
  * Checks the order of an export's lines. Detects duplicate and missing lines, and lines of another account or
@@ -16,12 +16,8 @@ export class LineOrder {
   private account: AccountOrder | undefined;
   private conversation: Pick<ConversationOrder, 'id' | 'closed' | 'accept'> | undefined;
   private accountsDone = false;
-  private serviceDone = false;
-  private drill: DrillLine | undefined;
-  /** The last `imported_person`; '': none has come. */
-  private person = '';
-  /** The name of the last `emoji`; '': none has come. */
-  private emoji = '';
+  /** The last section that has begun. */
+  private section: PartLines<Section> | undefined;
   /** The last file, and how many bytes of its content have not come yet. */
   private file: { readonly id: string; left: number } | undefined;
   /** Folded handles of groups. */
@@ -29,72 +25,56 @@ export class LineOrder {
 
   /** Undefined if the line may come here. Otherwise a problem that completes "line 12 …". */
   accept(line: Line): string | undefined {
-    if (hasType(line, 'header')) {
-      if (this.version) return 'is a second header';
+    if (hasType(line, 'header') && !this.version) {
       this.version = line.version;
       return undefined;
     }
     if (!this.version) return 'is no header';
     if (versionOf(line) > this.version) return 'is not a line of this format';
-    if (this.serviceDone && line.type !== 'trailer') return 'follows the line about the service';
-    if (!isCoreLine(line)) {
-      const part = partOf(line);
-      const own = !this.accountsDone && 'account_id' in line && this.account?.id === line.account_id;
-      if (this.drill) return 'follows the drills';
-      if (this.person !== '') return 'follows the people of other chats';
-      if (this.emoji !== '') return 'follows the emoji';
-      if (this.file) return 'follows the files';
-      return own && part.kind === 'accountLines'
-        ? this.account?.acceptPart(part, line)
-        : 'is of another account';
-    }
+    if (isCoreLine(line)) return this.acceptCoreLine(line);
+    const part = partOf(line);
+    if (part.kind === 'section') return this.acceptSection(part, line);
+    return this.acceptOfAccount(line, (account) => account.acceptPart(part, line));
+  }
+
+  private acceptCoreLine(line: CoreLine): string | undefined {
     if (line.type === 'header') return 'is a second header';
-    if (line.type === 'service') {
-      this.serviceDone = true;
-      return this.endConversation() ?? this.endFile();
-    }
-    if (isDrillLine(line)) {
-      if (!followsDrillLine(line, this.drill)) return 'is out of order';
-      this.drill = line;
-      return this.endConversation() ?? this.endFile();
-    }
-    if (this.drill && line.type !== 'trailer') return 'follows the drills';
-    if (line.type === 'imported_person') {
-      if (line.hash <= this.person) return 'is a person out of order';
-      this.person = line.hash;
-      return this.endConversation() ?? this.endFile();
-    }
-    if (this.person !== '' && line.type !== 'trailer') return 'follows the people of other chats';
-    if (line.type === 'emoji') {
-      if (line.name <= this.emoji) return 'is an emoji out of order';
-      this.emoji = line.name;
-      return this.endConversation() ?? this.endFile();
-    }
-    if (this.emoji !== '' && line.type !== 'trailer') return 'follows the emoji';
-    if (line.type === 'file') return this.acceptFile(line);
-    if (line.type === 'content') return this.acceptContent(line);
-    if (this.file && line.type !== 'trailer') return 'follows the files';
+    if (line.type === 'trailer') return this.endConversation() ?? this.endFile();
+    if (line.type === 'file') return this.afterSection() ?? this.acceptFile(line);
+    if (line.type === 'content') return this.afterSection() ?? this.acceptContent(line);
+    if (isEntryLine(line)) return this.acceptOfAccount(line, (account) => account.acceptEntry(line));
+    const late = this.afterConversations();
+    if (late !== undefined) return late;
     if (line.type === 'account') return this.acceptAccount(line);
-    if (
-      line.type === 'entry' ||
-      line.type === 'hidden' ||
-      line.type === 'group_entry' ||
-      line.type === 'thread_positions' ||
-      line.type === 'blocked' ||
-      line.type === 'personal' ||
-      line.type === 'draft' ||
-      line.type === 'scheduled' ||
-      line.type === 'stickers' ||
-      line.type === 'sticker'
-    ) {
-      const { account } = this;
-      const own = !this.accountsDone && account?.id === line.account_id;
-      return own ? account.accept(line) : 'is of another account';
-    }
     if ('id' in line && line.type !== 'invitation') return this.acceptConversation(line);
-    if (line.type === 'ended' || line.type === 'trailer') return this.endConversation() ?? this.endFile();
+    if (line.type === 'ended') return this.endConversation();
     if (this.conversation?.id !== line.conversation_id) return 'belongs to another conversation';
     return this.conversation.accept(line);
+  }
+
+  private acceptOfAccount(
+    line: Line,
+    accept: (account: AccountOrder) => string | undefined,
+  ): string | undefined {
+    const { account } = this;
+    const isOwn = account && !this.accountsDone && account.id === line.account_id;
+    return this.afterConversations() ?? (isOwn ? accept(account) : 'is of another account');
+  }
+
+  private acceptSection(part: Section, line: Line): string | undefined {
+    if (this.section && part.position < this.section.part.position) return this.afterSection();
+    if (this.section?.part !== part) this.section = new PartLines(part);
+    return this.section.accept(line) ?? this.endConversation() ?? this.endFile();
+  }
+
+  /** Returns a problem if a section has begun. */
+  private afterSection(): string | undefined {
+    return this.section && `follows ${this.section.part.title}`;
+  }
+
+  /** Returns a problem if the files or a section have begun. */
+  private afterConversations(): string | undefined {
+    return this.afterSection() ?? (this.file && 'follows the files');
   }
 
   private acceptFile({ id, size }: LineOf<'file'>): string | undefined {

@@ -53,16 +53,18 @@ export class AccountParts {
     const rows = await this.allRows(account, firstPages);
     const fields: Record<string, unknown> = {};
     for (const field of this.fields) {
-      const value =
-        'readAll' in field
-          ? this.known.get(field)?.get(account.id)
-          : field.toField(new AccountRows(account.id, field.tables, rows));
+      const value = this.valueOf(field, account, rows);
       if (value !== undefined) fields[field.name] = value;
     }
     return {
       fields,
       lines: this.lineParts.flatMap((part) => part.toLines(new AccountRows(account.id, part.tables, rows))),
     };
+  }
+
+  private valueOf(field: AccountField, { id, state }: AccountRecord, rows: readonly AnyRow[]): unknown {
+    if ('tables' in field) return field.toField(new AccountRows(id, field.tables, rows));
+    return state === 'reserved' ? undefined : this.known.get(field)?.get(id);
   }
 
   private async allRows(

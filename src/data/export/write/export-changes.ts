@@ -1,12 +1,12 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
-import { decodeMessage } from '../../../chat/message-log/message-log.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList, IsHeld } from '../../../chat/service/legal-hold-list.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { latestFirst } from '../../../chat/tables/key-ranges.js';
+import type { RowOf } from '../../../chat/tables/table.js';
 import { ownersStep } from '../../../chat/tables/urgent-tables.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Entry } from '../../../storage/kv/store.js';
+import type { KeyPart } from '../../../storage/kv/key-codec.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { describeContent } from '../format/content-field.js';
 import type { ChangeLine } from '../format/export-line.js';
@@ -14,14 +14,12 @@ import { describeFile } from '../format/file-line.js';
 
 /** Exports the changes to a conversation's messages, message by message. */
 export async function* exportChanges(reader: MomentReader, id: string): AsyncGenerator<ChangeLine> {
-  const [[stored] = []] = (await reader.read([{ key: tables.pins.key(id) }])).results;
-  const pins = stored && tables.pins.decode(stored.value);
-  const versions = new BySeq(reader.entries(tables.version.range(id)));
-  const reactions = new BySeq(reader.entries(tables.reaction.range(id)));
+  const pins = (await readRow(reader, tables.pins.at(id)))?.record;
+  const versions = new BySeq(reader.rows(tables.version.range(id)));
+  const reactions = new BySeq(reader.rows(tables.reaction.range(id)));
   const common = { conversation_id: id };
-  for await (const { key, value } of reader.entries(tables.annotation.range(id))) {
-    const seq = Number(decodeKey(key)[3]);
-    const annotation = tables.annotation.decode(value);
+  for await (const { parts, record: annotation } of reader.rows(tables.annotation.range(id))) {
+    const [, seq] = parts;
     const at = pins?.seqs.indexOf(seq) ?? -1;
     yield {
       type: 'changed_message',
@@ -35,31 +33,29 @@ export async function* exportChanges(reader: MomentReader, id: string): AsyncGen
         pinned: { by: pins?.people[at] ?? 0, time: isoTime(pins?.times[at] ?? 0) },
       }),
     };
-    for await (const entry of versions.of(seq)) {
-      const { text, time } = tables.version.decode(entry.value);
-      yield { type: 'version', ...common, seq, text, time: isoTime(time) };
-    }
-    for await (const entry of reactions.of(seq)) {
-      const [, , , , emoji, order, accountId] = decodeKey(entry.key);
-      const { number } = tables.reaction.decode(entry.value);
-      const reaction = { emoji: String(emoji), order: Number(order), account_id: String(accountId), number };
-      yield { type: 'reaction', ...common, seq, ...reaction };
+    for await (const row of versions.of(seq)) yield versionLine(row);
+    for await (const { parts, record } of reactions.of(seq)) {
+      const [, , emoji, order, accountId] = parts;
+      yield { type: 'reaction', ...common, seq, emoji, order, account_id: accountId, number: record.number };
     }
     if (annotation.optionIds?.length === 0) yield* urgentLines(reader, id, seq);
   }
 }
 
+function versionLine({ parts: [id, seq], record }: RowOf<typeof tables.version>): ChangeLine {
+  return { type: 'version', conversation_id: id, seq, text: record.text, time: isoTime(record.time) };
+}
+
 async function* urgentLines(reader: MomentReader, id: string, seq: number): AsyncGenerator<ChangeLine> {
   const common = { conversation_id: id, seq };
-  for await (const { key, value } of reader.entries(tables.urgentRecipients.range(id, seq))) {
-    const { numbers } = tables.urgentRecipients.decode(value);
-    const step = Number(decodeKey(key)[4]);
+  for await (const { parts, record } of reader.rows(tables.urgentRecipients.range(id, seq))) {
+    const [, , step] = parts;
     // The fallback to the owners belongs to the timeline, which exports leave out.
-    if (step !== ownersStep) yield { type: 'recipients', ...common, step, numbers: [...numbers] };
+    if (step !== ownersStep) yield { type: 'recipients', ...common, step, numbers: [...record.numbers] };
   }
-  for await (const { key, value } of reader.entries(tables.acknowledgement.range(id, seq))) {
-    const { time } = tables.acknowledgement.decode(value);
-    yield { type: 'acknowledgement', ...common, number: Number(decodeKey(key)[4]), time: isoTime(time) };
+  for await (const { parts, record } of reader.rows(tables.acknowledgement.range(id, seq))) {
+    const [, , number] = parts;
+    yield { type: 'acknowledgement', ...common, number, time: isoTime(record.time) };
   }
 }
 
@@ -71,30 +67,26 @@ export async function* exportHeld(
 ): AsyncGenerator<ChangeLine> {
   let isHeld: IsHeld | undefined;
   let isFirst = true;
-  for await (const { key, value } of reader.entries(tables.kept.range(id))) {
+  for await (const kept of reader.rows(tables.kept.range(id))) {
     if (isFirst) isHeld = await holds.inConversation(reader, id);
     isFirst = false;
     if (!isHeld) return;
-    const seq = Number(decodeKey(key)[3]);
-    const { results } = await reader.read([
-      { key: tables.message.key(id, seq) },
+    const [, seq] = kept.parts;
+    const [message, earlier, files] = await read(reader, [
+      tables.message.at(id, seq),
       tables.version.range(id, seq),
-      { key: tables.filesOfMessage.key(id, latestFirst(seq)) },
+      tables.filesOfMessage.at(id, latestFirst(seq)),
     ]);
-    const [[message] = [], earlier = [], [files] = []] = results;
-    const record = message && decodeMessage(message).record;
+    const record = message?.record;
     // Skip texts whose message still exists because its deletion has failed, and texts whose hold has ended
     // but which are not erased yet.
     if (record?.text !== null || !isHeld(record.sender)) continue;
     const common = { conversation_id: id, seq };
-    const { text, time } = tables.version.decode(value);
-    const fileIds = files && { file_ids: [...tables.filesOfMessage.decode(files.value).fileIds] };
+    const { text, time } = kept.record;
+    const fileIds = files && { file_ids: [...files.record.fileIds] };
     const held = { text, time: isoTime(time), versions: earlier.length, ...fileIds };
     yield { type: 'held_message', ...common, ...held };
-    for (const version of earlier) {
-      const former = tables.version.decode(version.value);
-      yield { type: 'version', ...common, text: former.text, time: isoTime(former.time) };
-    }
+    yield* earlier.map(versionLine);
     yield* urgentLines(reader, id, seq);
   }
 }
@@ -111,17 +103,18 @@ export function extrasOf({ replyTo, forwardedFrom, editTime, files, content }: M
 }
 
 /** Reads rows that are sorted by the numbers of their messages. */
-class BySeq {
-  private next: Entry | undefined;
+class BySeq<R extends { readonly parts: readonly [id: string, seq: number, ...KeyPart[]] }> {
+  private next: R | undefined;
 
-  constructor(private readonly entries: AsyncGenerator<Entry>) {}
+  constructor(private readonly rows: AsyncGenerator<R>) {}
 
   /** The rows of a message. Call this with increasing numbers. */
-  async *of(seq: number): AsyncGenerator<Entry> {
+  async *of(seq: number): AsyncGenerator<R> {
     for (;;) {
-      this.next ??= (await this.entries.next()).value as Entry | undefined;
-      const found = this.next && Number(decodeKey(this.next.key)[3]);
-      if (!this.next || found === undefined || found > seq) return;
+      this.next ??= (await this.rows.next()).value as R | undefined;
+      if (!this.next) return;
+      const [, found] = this.next.parts;
+      if (found > seq) return;
       // Rows of deleted messages may remain. Skip them.
       if (found === seq) yield this.next;
       this.next = undefined;

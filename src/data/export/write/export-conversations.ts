@@ -1,9 +1,9 @@
 import { isGroupId } from '../../../chat/context/ids.js';
 import { isoTime } from '../../../chat/context/iso-time.js';
-import { decodeDirect } from '../../../chat/membership/direct-records.js';
 import { partitions } from '../../../chat/tables/partitions.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
+import { read } from '../../../chat/store-access/read-rows.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import { corrupt } from '../../store-io/moment-reader.js';
@@ -59,15 +59,13 @@ async function* exportConversation(
   id: string,
   holds: LegalHoldList,
 ): AsyncGenerator<CoreLine> {
-  const { results } = await reader.read([{ key: tables.info.key(id) }, { key: tables.head.key(id) }]);
-  const [info, stored] = [results[0]?.[0], results[1]?.[0]];
-  const only = !info && stored && tables.head.decode(stored.value);
-  if (only && !only.closed && only.blockers.length > 0)
-    yield { type: 'unopened', id, blocks: blocksIn(only) };
-  const state = decodeDirect(info, stored);
-  if (!state || state.info.record.memberDeleted.every(Boolean)) return;
-  const { memberIds, memberNames, memberDeleted } = state.info.record;
-  const { seq: last, closed, deletions } = state.head.record;
+  const [info, stored] = await read(reader, [tables.info.at(id), tables.head.at(id)]);
+  if (!stored) return;
+  const head = stored.record;
+  const { seq: last, closed, deletions } = head;
+  if (!info && !closed && head.blockers.length > 0) yield { type: 'unopened', id, blocks: blocksIn(head) };
+  if (!info || info.record.memberDeleted.every(Boolean)) return;
+  const { memberIds, memberNames, memberDeleted } = info.record;
   const counts = memberIds.map(() => 0);
   let lastTime = 0;
   yield { type: 'conversation', id, member_ids: [...memberIds] };
@@ -108,6 +106,6 @@ async function* exportConversation(
       username: memberNames[i] ?? '',
       deleted: memberDeleted[i] ?? false,
     })),
-    ...(state.head.record.blockers.length > 0 && { blocks: blocksIn(state.head.record) }),
+    ...(head.blockers.length > 0 && { blocks: blocksIn(head) }),
   };
 }

@@ -1,10 +1,12 @@
 import { isoTime } from '../../../chat/context/iso-time.js';
 import { toAttached } from '../../../chat/tables/attached-file.js';
 import { partitions } from '../../../chat/tables/partitions.js';
+import type { Row, Table } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import { contentOf } from '../../../storage/blobs/read-content.js';
 import { decodeKey } from '../../../storage/kv/key-codec.js';
+import type { KeyPart } from '../../../storage/kv/key-codec.js';
 import type { Entry } from '../../../storage/kv/store.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import { requireLost } from '../../store-io/require-lost.js';
@@ -17,10 +19,10 @@ export async function* exportFiles(
   contents: Pick<BlobStore, 'read'> | undefined,
 ): AsyncGenerator<LineOf<'file' | 'content'>> {
   for await (const { id, rows } of files(reader)) {
-    const of = (kind: string) => rows.filter(({ key }) => decodeKey(key)[2] === kind);
-    const [row] = of('i');
-    const record = row && tables.file.decode(row.value);
-    const uses = of('u').map(({ key }) => String(decodeKey(key)[3]));
+    const rowsOf = <K extends KeyPart[], T>(table: Table<K, T>): Row<K, T>[] =>
+      rows.filter(({ key }) => table.has(key)).map((entry) => table.row(entry));
+    const record = rowsOf(tables.file)[0]?.record;
+    const uses = rowsOf(tables.fileUse).map(({ parts: [, use] }) => use);
     // It is being uploaded, or was never sent.
     if (record?.state !== 'complete' || uses.length === 0) continue;
     const { size, ownerId, createTime, keepsDetails, reach } = record;
@@ -33,7 +35,7 @@ export async function* exportFiles(
       ...(reach && { reach }),
       conversation_ids: uses,
     };
-    const pieces = of('p').map(({ value }) => tables.piece.decode(value));
+    const pieces = rowsOf(tables.piece).map((piece) => piece.record);
     if (size > 0) yield* contentLines(id, contents && contentOf(contents, pieces)(0, size));
   }
 }

@@ -3,12 +3,11 @@ import type { StoredMessage } from '../../../chat/message-log/message-log.js';
 import type { MemberRecord } from '../../../chat/tables/group-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Entry } from '../../../storage/kv/store.js';
+import { read } from '../../../chat/store-access/read-rows.js';
+import type { RowOf } from '../../../chat/tables/table.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { CoreLine, LineOf } from '../format/export-line.js';
 import { describePolicy } from '../format/policy-field.js';
-import { exportTeamMentions } from '../format/team-field.js';
 import { exportChanges, exportHeld, extrasOf } from './export-changes.js';
 import { deletionLines, messagesIn } from './export-log.js';
 import { exportThreads, placeOf } from './export-threads.js';
@@ -20,39 +19,36 @@ export async function* exportGroup(
   ending: boolean,
   holds: LegalHoldList,
 ): AsyncGenerator<CoreLine> {
-  const { results } = await reader.read([
-    { key: tables.group.key(id) },
-    { key: tables.groupHead.key(id) },
-    { key: tables.escalationPolicy.key(id) },
+  const [stored, storedHead, policy] = await read(reader, [
+    tables.group.at(id),
+    tables.groupHead.at(id),
+    tables.escalationPolicy.at(id),
   ]);
-  const [stored, storedHead, policy] = results.map(([entry]) => entry);
-  const head = storedHead && tables.groupHead.decode(storedHead.value);
+  const head = storedHead?.record;
   const deleted = ending || head?.closed === true;
   if (!stored || !head || (deleted && !(await holds.inConversation(reader, id)))) {
     yield { type: 'deleted_group', id };
     return;
   }
-  const line = groupLine(id, tables.group.decode(stored.value), head.lastNumber);
-  if (policy) line.escalation = describePolicy(tables.escalationPolicy.decode(policy.value));
+  const line = groupLine(stored, head.lastNumber);
+  if (policy) line.escalation = describePolicy(policy.record);
   yield deleted ? { ...line, deleted } : line;
   let memberCount = 0;
   const numbers = new Uint8Array(head.lastNumber + 1);
-  for await (const { value } of reader.entries(tables.member.range(id))) {
-    const member = tables.member.decode(value);
+  for await (const { record: member } of reader.rows(tables.member.range(id))) {
     numbers[member.number] = 1;
     if (member.state === 'in') memberCount += 1;
     yield memberLine(id, member);
   }
-  for await (const { key, value } of reader.entries(tables.person.range(id))) {
-    const number = Number(decodeKey(key)[3]);
-    const { accountId } = tables.person.decode(value);
+  for await (const { parts, record } of reader.rows(tables.person.range(id))) {
+    const [, number] = parts;
     if (!numbers[number])
-      yield { type: 'deleted_member', conversation_id: id, number, account_id: accountId };
+      yield { type: 'deleted_member', conversation_id: id, number, account_id: record.accountId };
   }
   let invitations = 0;
-  for await (const { key, value } of reader.entries(tables.invitation.range(id))) {
+  for await (const row of reader.rows(tables.invitation.range(id))) {
     invitations += 1;
-    yield invitationLine(id, String(decodeKey(key)[3]), value);
+    yield invitationLine(row);
   }
   for await (const messages of messagesIn(reader, id, head.seq)) {
     for (const message of messages) yield messageLine(id, message);
@@ -61,7 +57,7 @@ export async function* exportGroup(
   yield* exportHeld(reader, id, holds);
   if (head.threadTurn > 0) yield* exportThreads(reader, id, (number) => numbers[number] === 1);
   if (head.reports > 0) {
-    for await (const entry of reader.entries(tables.report.range(id))) yield reportLine(id, entry);
+    for await (const row of reader.rows(tables.report.range(id))) yield reportLine(row);
   }
   const deletions = yield* deletionLines(reader, id, head.deletions);
   yield {
@@ -75,9 +71,8 @@ export async function* exportGroup(
   };
 }
 
-function groupLine(
-  id: string,
-  group: ReturnType<typeof tables.group.decode>,
+export function groupLine(
+  { parts: [id], record: group }: RowOf<typeof tables.group>,
   lastNumber: number,
 ): LineOf<'group'> {
   const { title, topic, handle, join, posting, adding, owners, moderators, newcomers } = group;
@@ -123,8 +118,11 @@ function memberLine(id: string, member: MemberRecord): LineOf<'member'> {
   };
 }
 
-function invitationLine(id: string, invitationId: string, value: Uint8Array): LineOf<'invitation'> {
-  const { creator, createTime, expireTime, maxUses, uses, readable } = tables.invitation.decode(value);
+function invitationLine({
+  parts: [id, invitationId],
+  record,
+}: RowOf<typeof tables.invitation>): LineOf<'invitation'> {
+  const { creator, createTime, expireTime, maxUses, uses, readable } = record;
   return {
     type: 'invitation',
     conversation_id: id,
@@ -138,14 +136,14 @@ function invitationLine(id: string, invitationId: string, value: Uint8Array): Li
   };
 }
 
-function reportLine(id: string, { key, value }: Entry): LineOf<'report'> {
-  const { reporters, reasons, times } = tables.report.decode(value);
+function reportLine({ parts: [id, seq], record }: RowOf<typeof tables.report>): LineOf<'report'> {
+  const { reporters, reasons, times } = record;
   const reports = reporters.map((reporter, i) => ({
     reporter,
     reason: reasons[i] ?? '',
     time: isoTime(times[i] ?? 0),
   }));
-  return { type: 'report', conversation_id: id, seq: Number(decodeKey(key)[3]), reports };
+  return { type: 'report', conversation_id: id, seq, reports };
 }
 
 function messageLine(id: string, { seq, record }: StoredMessage): LineOf<'group_message' | 'group_event'> {
@@ -158,7 +156,9 @@ function messageLine(id: string, { seq, record }: StoredMessage): LineOf<'group_
     client_message_id: clientMessageId,
     // Deleting a text also deletes its mentions.
     mentions: text === null ? [] : [...mentions],
-    ...(record.teams && { teams: exportTeamMentions(record.teams) }),
+    ...(record.teams && {
+      teams: record.teams.map(([name, members, skipped]) => ({ name, members: [...members], skipped })),
+    }),
     ...extrasOf(record),
     ...(record.answered > 0 && { answered: record.answered }),
     ...placeOf(record),

@@ -6,22 +6,18 @@ import { partitions } from '../../../chat/tables/partitions.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import type { BlobStore } from '../../../storage/blobs/blob-store.js';
 import { noBlobs } from '../../../storage/blobs/no-blobs.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { Moment } from '../../../storage/kv/moment.js';
 import { orHistoryLost } from '../../store-io/history-lost.js';
 import { MomentReader } from '../../store-io/moment-reader.js';
 import { orPackMissing } from '../../store-io/pack-content.js';
 import type { Wait } from '../../store-io/retry.js';
 import { TransferError } from '../../store-io/transfer-error.js';
-import { exportDrills } from '../format/drill-line.js';
-import { exportEmoji } from '../format/emoji-line.js';
 import { formatName } from '../format/export-line.js';
 import type { Line } from '../format/export-line.js';
-import { importedPersonLines } from '../format/imported-person-line.js';
-import { readServiceLine } from '../format/service-line.js';
+import { sections } from '../parts/all-parts.js';
 import { exportAccounts } from './export-accounts.js';
 import { exportConversations } from './export-conversations.js';
 import { exportFiles } from './export-files.js';
@@ -62,11 +58,7 @@ export async function* exportStore(
     yield* exportAccounts(reader, version);
     yield* exportConversations(reader, version, ending, await LegalHoldList.read(reader));
     if (version >= 3) yield* exportFiles(reader, options.contents);
-    if (version >= 6) yield* exportEmoji(reader);
-    yield* importedPersonLines(reader);
-    if (version >= 6) yield* exportDrills(reader);
-    const service = await readServiceLine(reader);
-    if (service) yield service;
+    for (const section of sections) if (section.version <= version) yield* section.read(reader);
   } catch (cause) {
     throw orPackMissing(orHistoryLost(cause));
   }
@@ -78,12 +70,11 @@ export async function* exportStore(
  */
 async function endingGroups(reader: MomentReader): Promise<ReadonlySet<string>> {
   const ending = new Set<string>();
-  for await (const { key, value } of reader.entries(tables.task.range())) {
-    const { kind, accountId, folded } = tables.task.decode(value);
+  for await (const { parts, record } of reader.rows(tables.task.range())) {
+    const [id] = parts;
+    const { kind, accountId, folded } = record;
     if (kind !== 'deleteGroup') continue;
-    const id = String(decodeKey(key)[1]);
-    const [row] = (await reader.read([{ key: tables.member.key(id, folded) }])).results;
-    const member = row?.[0] && tables.member.decode(row[0].value);
+    const member = (await readRow(reader, tables.member.at(id, folded)))?.record;
     const owns = member?.accountId === accountId && member.state === 'in' && member.role === 'owner';
     if (owns) ending.add(id);
   }
@@ -92,7 +83,7 @@ async function endingGroups(reader: MomentReader): Promise<ReadonlySet<string>> 
 
 /** Approximate number of packed messages, which `estimateLines` does not count. */
 export async function estimatePacked(moment: Pick<Moment, 'read'>): Promise<number> {
-  return (await readRecord(moment, packTables.totals.key(), packTables.totals))?.record.messages ?? 0;
+  return (await readRow(moment, packTables.totals.at()))?.record.messages ?? 0;
 }
 
 /** Approximate number of lines of an export, for showing progress. */

@@ -2,9 +2,6 @@ import { isoTime } from '../../../chat/context/iso-time.js';
 import { readAllPositions } from '../../../chat/message-log/thread-positions.js';
 import type { MessageRecord } from '../../../chat/tables/tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { threadTables } from '../../../chat/tables/thread-tables.js';
-import { threadKeys } from '../../../chat/tables/thread-keys.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { MomentReader } from '../../store-io/moment-reader.js';
 import type { LineOf } from '../format/export-line.js';
 import { threadsTogether } from '../format/thread-line.js';
@@ -24,20 +21,20 @@ export async function* exportThreads(
   id: string,
   isKnown: (number: number) => boolean,
 ): AsyncGenerator<LineOf<'thread' | 'followers'>> {
-  for await (const { key, value } of reader.entries(threadKeys.threads(id, 0, Number.MAX_SAFE_INTEGER))) {
-    const { turn, time, seeded } = threadTables.thread.decode(value);
-    const seq = Number(decodeKey(key)[3]);
+  for await (const { parts, record } of reader.rows(tables.thread.range(id))) {
+    const [, seq] = parts;
+    const { turn, time, seeded } = record;
     yield { type: 'thread', conversation_id: id, seq, turn, time: isoTime(time), seeded };
   }
   let line: LineOf<'followers'> | undefined;
-  for await (const { key, value } of reader.entries(tables.follower.range(id))) {
-    const [seq = 0, number = 0] = decodeKey(key).slice(3).map(Number);
+  for await (const { parts, record } of reader.rows(tables.follower.range(id))) {
+    const [, seq, number] = parts;
     if (!isKnown(number)) continue;
     if (line?.seq !== seq || line.followers.length === threadsTogether) {
       if (line) yield line;
       line = { type: 'followers', conversation_id: id, seq, followers: [] };
     }
-    line.followers.push([number, threadTables.follow.decode(value).since]);
+    line.followers.push([number, record.since]);
   }
   if (line) yield line;
 }

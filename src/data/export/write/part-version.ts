@@ -7,7 +7,7 @@ import type { MomentReader } from '../../store-io/moment-reader.js';
 import { AccountRows } from '../format/account-rows.js';
 import type { FormatVersion } from '../format/export-line.js';
 import { latest } from '../format/export-line.js';
-import type { AccountField, AccountLines, ExportPart } from '../format/export-part.js';
+import type { AccountField, AccountLines, Section } from '../format/export-part.js';
 import { lastVersionOf, versionOfValue } from '../format/export-part.js';
 import { accountFields, accountLineParts, sections } from '../parts/all-parts.js';
 
@@ -25,7 +25,7 @@ export async function versionOutsideUsers(reader: MomentReader): Promise<FormatV
   let version: FormatVersion = 1;
   /** Reads only while the part can raise the version. */
   async function scan<Item>(
-    part: ExportPart,
+    part: TablePart | Section,
     items: AsyncIterable<Item>,
     needs: (item: Item) => FormatVersion,
   ): Promise<void> {

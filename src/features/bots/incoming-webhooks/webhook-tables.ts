@@ -103,6 +103,7 @@ export const webhookTables = {
       },
     ),
     sinceSchema: 4,
+    export: false,
   }),
   storm: defineTable({
     key: keyIn.bots<StormId>('s'),

@@ -98,5 +98,6 @@ export const interactionTables = {
       sharedCommands: listOf(isCommand),
     }),
     sinceSchema: 6,
+    export: 'custom',
   }),
 };

@@ -1,0 +1,30 @@
+import { z } from 'zod';
+import { importTables } from './tables.js';
+import { id } from '../../data/export/format/line-fields.js';
+import { sectionOfTable } from '../../data/export/format/table-lines.js';
+
+/** Who a person of another chat is here. */
+export const importedPersonLines = sectionOfTable({
+  table: importTables.person,
+  position: 20,
+  version: 4,
+  title: 'the people of other chats',
+  noun: 'a person',
+  schema: z.strictObject({
+    type: z.literal('imported_person'),
+    hash: id,
+    /** The account may have been deleted. */
+    account_id: id,
+    mark: id.or(z.literal('')),
+    complete: z.boolean(),
+  }),
+  toLine: ({ parts: [hash], record: { accountId, mark, complete } }) => ({
+    hash,
+    account_id: accountId,
+    mark,
+    complete,
+  }),
+  toRows: ({ hash, account_id: accountId, mark, complete }) => [
+    importTables.person.at(hash).with({ accountId, mark, complete }),
+  ],
+});

@@ -3,8 +3,8 @@ import { maxUnconfirmed } from '../../src/features/bots/event-queue/event-queue.
 import { confirmTimeout } from '../../src/features/bots/event-queue/held-events.js';
 import { noHookClient } from '../../src/features/bots/outgoing-hooks/hook-client.js';
 import type { QueuedEventRecord } from '../../src/features/bots/event-queue/bot-event-tables.js';
-import { botEventKeys } from '../../src/features/bots/event-queue/bot-event-keys.js';
 import { kindOf } from '../../src/data/backup/backup-kind.js';
+import { botEventTables } from '../../src/features/bots/event-queue/bot-event-tables.js';
 import { hour, minute, startBotWorld } from '../testkit/domain/bots.js';
 import { groupOf, write } from '../testkit/domain/group-requests.js';
 import { startChat } from '../testkit/domain/test-chat.js';
@@ -123,7 +123,10 @@ it('ends tickets and queues with their time or their token', async () => {
   await Promise.all([connect(), connect({ caller: home })]);
   await react(await say('kept'), '👍');
   await connect({ confirms: false });
-  const rows = async () => (await store.read(botEventKeys.all(bot.accountId))).results.flat();
+  const rows = async () =>
+    (
+      await store.read(Object.values(botEventTables).map((table) => table.startingWith(bot.accountId)))
+    ).results.flat();
   for (const { key, value } of await rows()) expect(kindOf(key)?.table.decode(value)).toBeDefined();
   await checkStore(store);
 
@@ -182,7 +185,9 @@ it('gives up what a connection ignores, but leaves a press to other tokens', asy
   expect(await news()).toEqual([]);
   expect((await connect({ caller: home })).lines).toEqual(['press Go?']);
   expect(await news()).toEqual([]);
-  expect((await store.read([botEventKeys.events(bot)])).results).toEqual([[]]);
+  expect((await store.read([botEventTables.event.range(bot.accountId, bot.sessionId)])).results).toEqual([
+    [],
+  ]);
 });
 
 it('reports every reaction in a group that the bot has joined while it was away', async () => {
@@ -205,7 +210,11 @@ it('keeps no row for a message that was deleted long ago', async () => {
   expect(await news()).toEqual(['deleted']);
   clock.now += 8 * 24 * hour;
   await expect
-    .poll(async () => (await store.read(botEventKeys.all(bot.accountId))).results.flat())
+    .poll(async () =>
+      (
+        await store.read(Object.values(botEventTables).map((table) => table.startingWith(bot.accountId)))
+      ).results.flat(),
+    )
     .toHaveLength(2);
   expect(await news()).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Caller } from '../../src/chat/context/types.js';
-import { noticeTables } from '../../src/features/notices/tables.js';
+import { policyReachTables } from '../../src/features/policy-reach/tables.js';
 import type { EscalationStep } from '../../src/model/content/urgent.js';
 import { operator } from '../testkit/domain/admin.js';
 import { login, password, startChat } from '../testkit/domain/test-chat.js';
@@ -137,7 +137,7 @@ it('warns once, also across leaders, and again only after the step has worked', 
     expect(await chat.notices.list(ann)).toMatchObject(isDismissed ? [] : [{ count: 1, conversationId: id }]);
     await addPhone(dan);
     await expect
-      .poll(async () => [await warned(), await store.count(noticeTables.emptyStep.range())])
+      .poll(async () => [await warned(), await store.count(policyReachTables.emptyStep.range())])
       .toEqual([[], 0]);
   }
 });

@@ -94,7 +94,7 @@ const limits = {
     ['Days that a message can be scheduled ahead', 'maxScheduleDelay', 24 * hour],
   ],
   'src/features/bots/accounts/bot-accounts.ts': [['Bots in a group, including removed ones', 'maxBots']],
-  'src/features/bots/bot-store.ts': [
+  'src/features/bots/bots.ts': [
     ['Tokens of a bot', 'maxTokens'],
     ['Outgoing hooks and slash commands in a group', 'maxHooks'],
   ],

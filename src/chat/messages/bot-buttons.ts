@@ -11,7 +11,7 @@ export async function botButtons(
   { type, buttons }: Buttons,
 ): Promise<Buttons | undefined> {
   requireBotName(sender);
-  if (await hasSchema(store, firstSchemaWith.interactions)) return { type, buttons: checkedButtons(buttons) };
+  if (await hasSchema(store, firstSchemaWith.content)) return { type, buttons: checkedButtons(buttons) };
   if (buttons.length > 0) throw new ChatError('UPGRADE_UNFINISHED');
   return undefined;
 }

@@ -17,11 +17,9 @@ const groupsSchema = 2;
 export const firstSchemaWith = {
   threads: 4,
   packs: 4,
-  integrations: 4,
   sections: 5,
   drills: 6,
   drillDeliveries: 7,
-  botAdministration: 6,
   preferences: 6,
   content: 6,
   forwarding: 6,
@@ -29,7 +27,6 @@ export const firstSchemaWith = {
   sideRows: 6,
   acme: 6,
   urgent: 6,
-  interactions: 6,
   sharedBots: 6,
   keywords: 6,
   serviceSetup: 6,
@@ -41,10 +38,6 @@ export const firstSchemaWith = {
   notices: 7,
   signingKeys: 7,
   processTokens: 7,
-  botReads: 7,
-  alertStorms: 7,
-  urgentTimeline: 7,
-  urgentTokens: 7,
 } as const;
 
 /** The schema of a store. A store without a schema record has schema 1. */

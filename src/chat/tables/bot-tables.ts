@@ -21,23 +21,30 @@ export type BotRecord = {
   readonly external?: boolean;
 };
 
+const bot = defineRecord<BotRecord>(
+  'bot',
+  2,
+  {
+    accountId: text,
+    username: text,
+    createTime: number,
+    resolves: flag,
+    available: flag,
+    external: flag,
+  },
+  { available: { since: 2, before: undefined }, external: { since: 2, before: undefined } },
+);
+
+/** Uses the oldest version that holds the record. */
+function encodeBot({ available = false, external = false, ...record }: BotRecord): Uint8Array {
+  return bot.encode(available || external ? { ...record, available, external } : record);
+}
+
 /** The core needs it for the reach of tokens, and to decide who may write to a bot. */
 export const botTables = {
   bot: defineTable({
     key: keyIn.bots<[groupId: string, folded: string]>('b'),
-    record: defineRecord<BotRecord>(
-      'bot',
-      2,
-      {
-        accountId: text,
-        username: text,
-        createTime: number,
-        resolves: flag,
-        available: flag,
-        external: flag,
-      },
-      { available: { since: 2, before: undefined }, external: { since: 2, before: undefined } },
-    ),
+    record: { ...bot, encode: encodeBot },
     sinceSchema: 4,
   }),
 };

@@ -6,7 +6,7 @@ import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
 import type { Time } from '../context/types.js';
 import { importUnfinished } from '../store-access/import-state.js';
-import { readRowPages } from '../store-access/read-rows.js';
+import { readRow, readRowPages } from '../store-access/read-rows.js';
 import { deleteRows, transact, tryTransact } from '../store-access/transaction.js';
 import type { Row, Table } from '../tables/table.js';
 import type { Background } from './background.js';
@@ -79,6 +79,12 @@ export class DurableTimers<K extends TimerKey> implements Background {
     await transact(context.store, (tx) => tx.put(table.at(...timer), {}));
   }
 
+  /** Saves a commit if many subjects share a timer. Only for a time that is far ahead, when no round can delete it. */
+  async setIfAbsent(...timer: K): Promise<void> {
+    const { context, table } = this.options;
+    if (!(await readRow(context.store, table.at(...timer)))) await this.set(...timer);
+  }
+
   /**
    * Only for a timer whose key has a random ticket: any other may have been set again by a concurrent request. If this
    * fails, a round deletes the timer when it is due.
@@ -89,7 +95,7 @@ export class DurableTimers<K extends TimerKey> implements Background {
   }
 
   /** Fires the timers that are due, the earliest first. Returns the time of the next one. */
-  async round(): Promise<Time> {
+  async round(signal: AbortSignal = this.job.signal): Promise<Time> {
     const { context, table, inOrder, onReached } = this.options;
     let hasFailed = false;
     const reach = async (timer: Row<K, object> | undefined): Promise<void> => {
@@ -101,7 +107,7 @@ export class DurableTimers<K extends TimerKey> implements Background {
       for (const timers of inOrder || due.length === 0 ? due.map((timer) => [timer]) : [due]) {
         await reach(timers[0]);
         // During an import, a timer's subject may still be missing.
-        if (this.job.closed || (await importUnfinished(context.store))) return Infinity;
+        if (signal.aborted || (await importUnfinished(context.store))) return Infinity;
         // Nothing may still run when the round has ended.
         const results = await Promise.allSettled(timers.map(async (timer) => this.fire(timer)));
         for (const result of results) {

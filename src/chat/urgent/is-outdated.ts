@@ -1,16 +1,15 @@
-import type { Entry } from '../../storage/kv/store.js';
+import type { Rewind } from '../../model/rewind.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { confirmedTime } from '../context/confirmed-time.js';
-import { tables } from '../tables/tables.js';
 import { dueTimeOf } from '../tables/urgent-tables.js';
 import type { EscalationRecord } from '../tables/urgent-tables.js';
 
 const maxGap = 3_600_000;
 
 /** Whether a rewind has brought back an escalation that has probably ended in the lost time. */
-export function isOutdated(context: ChatContext, row: EscalationRecord, rewind: Entry | undefined): boolean {
+export function isOutdated(context: ChatContext, row: EscalationRecord, rewind: Rewind | undefined): boolean {
   if (!rewind) return false;
-  const { keptUntil, reopenedAt } = tables.rewind.decode(rewind.value);
+  const { keptUntil, reopenedAt } = rewind;
   // The service may also start long after the restore.
   const gap = Math.max(reopenedAt - keptUntil, confirmedTime(context) - dueTimeOf(row));
   return row.startTime <= keptUntil && gap > maxGap;

@@ -1,12 +1,12 @@
 import { isBot } from '../../model/bots.js';
-import type { EscalationStep } from '../../model/content/urgent.js';
 import type { Store } from '../../storage/kv/store.js';
 import { readTeams } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
+import { read } from '../store-access/read-rows.js';
 import type { MemberRecord } from '../tables/group-tables.js';
 import type { PolicyStep } from '../tables/policy-tables.js';
 import { tables } from '../tables/tables.js';
-import { readAll } from '../store-access/read-all.js';
+import type { TeamRecord } from '../tables/team-tables.js';
 
 /** Leaves out bots, and accounts that are disabled or deleted. */
 export async function activePeople<T extends { readonly accountId: string; readonly username: string }>(
@@ -14,33 +14,31 @@ export async function activePeople<T extends { readonly accountId: string; reado
   all: readonly T[],
 ): Promise<readonly T[]> {
   const people = all.filter(({ username }) => !isBot(username));
-  const rows = await readAll(
+  const profiles = await read(
     store,
-    people.map(({ accountId }) => ({ key: tables.profile.key(accountId) })),
+    people.map(({ accountId }) => tables.profile.at(accountId)),
   );
-  return people.filter((_, i) =>
-    rows[i]?.some(({ value }) => tables.profile.decode(value).state === 'active'),
-  );
+  return people.filter((_, i) => profiles[i]?.record.state === 'active');
 }
 
 /** The active members of a group among these people and teams, each once. */
 export async function membersNamed(
   store: Store,
   groupId: string,
-  { people, teams }: Pick<EscalationStep, 'people' | 'teams'>,
+  people: readonly string[],
+  teams: readonly TeamRecord[] = [],
 ): Promise<readonly MemberRecord[]> {
   const named = new Set(people.map(foldUsername));
-  const inTeams = (await readTeams(store, teams.map(foldUsername))).flatMap(({ members }) => members);
+  const inTeams = teams.flatMap(({ members }) => members);
   // A team can still list a deleted account, whose name belongs to somebody else by now.
   const ids = new Set(inTeams.map(([accountId]) => accountId));
   const names = new Set([...named, ...inTeams.map(([, username]) => foldUsername(username))]);
-  const rows = await readAll(
+  const rows = await read(
     store,
-    [...names].map((name) => ({ key: tables.member.key(groupId, name) })),
+    [...names].map((name) => tables.member.at(groupId, name)),
   );
   const members = rows
-    .flat()
-    .map(({ value }) => tables.member.decode(value))
+    .flatMap((row) => row?.record ?? [])
     .filter((one) => one.state === 'in' && (ids.has(one.accountId) || named.has(foldUsername(one.username))));
   return activePeople(store, members);
 }
@@ -51,15 +49,13 @@ export async function membersNumbered(
   groupId: string,
   numbers: readonly number[],
 ): Promise<readonly MemberRecord[]> {
-  const rows = await readAll(
+  const rows = await read(
     store,
-    numbers.map((number) => ({ key: tables.person.key(groupId, number) })),
+    numbers.map((number) => tables.person.at(groupId, number)),
   );
-  const people = rows.flat().flatMap(({ value }) => tables.person.decode(value).username || []);
+  const people = rows.flatMap((row) => row?.record.username || []);
   const wanted = new Set(numbers);
-  return (await membersNamed(store, groupId, { people, teams: [] })).filter(({ number }) =>
-    wanted.has(number),
-  );
+  return (await membersNamed(store, groupId, people)).filter(({ number }) => wanted.has(number));
 }
 
 /** The active members of a group whom a step names now, each once. */
@@ -68,7 +64,7 @@ export async function membersOfStep(
   groupId: string,
   { people, teams }: PolicyStep,
 ): Promise<readonly MemberRecord[]> {
-  const inTeams = await membersNamed(store, groupId, { people: [], teams });
+  const inTeams = await membersNamed(store, groupId, [], await readTeams(store, teams));
   return [
     ...(await membersNumbered(store, groupId, people)),
     ...inTeams.filter(({ number }) => !people.includes(number)),

@@ -15,10 +15,10 @@ import type { Accesses } from '../membership/access.js';
 import { toMessage } from '../message-log/to-message.js';
 import type { MessageViews } from '../message-views/message-views.js';
 import type { Usernames } from '../people/usernames.js';
+import { read, readRows } from '../store-access/read-rows.js';
+import { requireSchema } from '../store-access/schema.js';
 import { tables } from '../tables/tables.js';
 import { nextStepTime, ownersStep, waitingIn } from '../tables/urgent-tables.js';
-import { readAll, readRange } from '../store-access/read-all.js';
-import { firstSchemaWith, requireSchema } from '../store-access/schema.js';
 import type { ConversationWriters } from '../writer/conversation-writers.js';
 import { readPointers } from './escalation-pointers.js';
 import { isOutdated } from './is-outdated.js';
@@ -83,10 +83,8 @@ export class UrgentMessages {
     const [[stored] = [], [open] = [], lists = []] = results;
     const record = readableUrgent(access, seq, stored);
     const steps = stepsIn(lists);
-    const rows = await readRange(context.store, tables.acknowledgement.range(id, seq));
-    const times = new Map(
-      rows.map(({ key, value }) => [Number(decodeKey(key)[4]), tables.acknowledgement.decode(value).time]),
-    );
+    const rows = await readRows(context.store, tables.acknowledgement.range(id, seq));
+    const times = new Map(rows.map(({ parts: [, , number], record: { time } }) => [number, time]));
     const numbers = [...new Set([...steps.keys(), ...times.keys()])];
     const people = await accesses.membersIn(access, [record], numbers);
     const message = toMessage(id, seq, record, people);
@@ -119,36 +117,31 @@ export class UrgentMessages {
   async listPending({ accountId }: Caller): Promise<readonly Message[]> {
     const { store } = this.parts.context;
     const ids = await readPointers(store);
-    const entries = await readAll(
+    const entries = await read(
       store,
-      ids.map((id) => ({
-        key: isGroupId(id) ? tables.groupEntry.key(accountId, id) : tables.entry.key(accountId, id),
-      })),
+      ids.map((id) => (isGroupId(id) ? tables.groupEntry : tables.entry).at(accountId, id)),
     );
     const pending: Message[] = [];
     for (const [i, id] of ids.entries())
-      if (entries[i]?.[0]) pending.push(...(await this.pendingIn(accountId, id)));
+      if (entries[i]) pending.push(...(await this.pendingIn(accountId, id)));
     return pending.sort((a, b) => a.createTime - b.createTime).slice(-maxPending);
   }
 
   private async pendingIn(accountId: string, id: string): Promise<readonly Message[]> {
     const { context, accesses, views, blockCache } = this.parts;
-    const about = await accesses.requests(accountId, id);
-    const { results } = await context.store.read([
-      ...about,
-      { key: tables.group.key(id) },
+    const { access, rows } = await accesses.find(accountId, id, [
+      tables.group.at(id),
       tables.escalation.range(id),
-      { key: tables.rewind.key() },
+      tables.rewind.at(),
     ]);
-    const access = accesses.decode(accountId, id, results);
-    const [[group] = [], rows = [], [rewind] = []] = results.slice(about.length);
-    if (!access || (group && tables.group.decode(group.value).readOnly)) return [];
-    const seqs = rows
-      .filter(({ value }) => {
-        const row = tables.escalation.decode(value);
-        return waitingIn(row).includes(access.self) && !isOutdated(context, row, rewind);
-      })
-      .map(({ key }) => Number(decodeKey(key)[3]));
+    const [group, open, rewind] = rows;
+    if (!access || group?.record.readOnly) return [];
+    const seqs = open
+      .filter(
+        ({ record }) =>
+          waitingIn(record).includes(access.self) && !isOutdated(context, record, rewind?.record),
+      )
+      .map(({ parts: [, seq] }) => seq);
     if (seqs.length === 0) return [];
     const blocked = await blockCache.by(accountId);
     return ((await views.read(accountId, id, seqs)) ?? []).filter(
@@ -164,7 +157,7 @@ export class UrgentMessages {
   ): Promise<Message> {
     const { context, usernames, writers, ignored } = this.parts;
     checkConversationId(id);
-    await requireSchema(context.store, firstSchemaWith.urgent);
+    await requireSchema(context.store, tables.escalation.sinceSchema);
     const sender = await usernames.writer(caller);
     const people = action === 'acknowledge' ? await this.peopleOf(caller, id, seq) : { departed: [] };
     const message = await writers.get(id).edit({ type: 'answerUrgent', sender, seq, action, ...people });

@@ -2,9 +2,9 @@ import { isBot } from '../../model/bots.js';
 import { urgentLimits } from '../../model/content/urgent.js';
 import type { ChatContext } from '../context/chat-context.js';
 import { ChatError } from '../errors/chat-error.js';
-import { callerProfile, profileCheck } from '../people/account-lookup.js';
+import { callerProfile } from '../people/account-lookup.js';
+import { transact } from '../store-access/transaction.js';
 import { tables } from '../tables/tables.js';
-import { applied, optimistically, readRecord } from '../store-access/optimistic.js';
 
 const hour = 3_600_000;
 
@@ -27,12 +27,11 @@ export async function chargeUrgentSend(
   burst = { most: Infinity, within: 0 },
 ): Promise<void> {
   const { store } = context;
-  const key = tables.urgentRate.key(accountId);
-  await optimistically(async () => {
+  const place = tables.urgentRate.at(accountId);
+  await transact(store, async (tx) => {
     const profile = await callerProfile(store, accountId);
-    const stored = await readRecord(store, key, tables.urgentRate);
-    const { names = [], times = [] } = stored?.record ?? {};
-    if (names.includes(name)) return true;
+    const { names = [], times = [] } = (await tx.readRow(place))?.record ?? {};
+    if (names.includes(name)) return;
     const now = context.now();
     // A time that a wrong clock has put into the future must not count for ever.
     const isRecent = (_: unknown, i: number): boolean => Math.abs(now - (times[i] ?? 0)) < hour;
@@ -40,8 +39,8 @@ export async function chargeUrgentSend(
     const limit = isBot(profile.record.username) ? urgentLimits.botSendsPerHour : urgentLimits.sendsPerHour;
     const inBurst = after.times.filter((time) => Math.abs(now - time) < burst.within).length;
     if (after.names.length > limit || inBurst > burst.most) throw new ChatError('URGENT_RATE_EXCEEDED');
-    const checks = [{ key, revision: stored?.revision ?? null }, profileCheck(accountId, profile)];
-    const value = tables.urgentRate.encode(after);
-    return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }], reserve: true }));
+    tx.check(tables.profile.at(accountId), profile);
+    tx.put(place, after);
+    tx.useReserve();
   });
 }

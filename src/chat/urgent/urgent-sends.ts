@@ -11,15 +11,15 @@ import { ChatError } from '../errors/chat-error.js';
 import type { Accesses, GroupAccess } from '../membership/access.js';
 import { authorize, mayMentionAll } from '../membership/group-permissions.js';
 import { memberPages } from '../membership/member-pages.js';
+import { readPolicy } from '../membership/read-policy.js';
 import { readTeams } from '../people/team-lookup.js';
 import { foldUsername } from '../people/username.js';
+import { readRow } from '../store-access/read-rows.js';
+import { hasSchema, requireSchema } from '../store-access/schema.js';
 import type { MemberRecord } from '../tables/group-tables.js';
-import { readRecord } from '../store-access/optimistic.js';
-import { firstSchemaWith, hasSchema, requireSchema } from '../store-access/schema.js';
-import { writePointer } from './escalation-pointers.js';
-import { readPolicy } from '../membership/read-policy.js';
 import type { PolicyRecord } from '../tables/policy-tables.js';
 import { tables } from '../tables/tables.js';
+import { writePointer } from './escalation-pointers.js';
 import { activePeople, membersNamed, membersNumbered, membersOfStep } from './recipients.js';
 import { chargeUrgentSend, urgentSendName } from './urgent-rate.js';
 
@@ -45,7 +45,7 @@ export class UrgentSends {
     send: Send,
   ): Promise<Partial<Pick<Append, 'content' | 'escalation' | 'unavailable'>>> {
     const { store } = this.context;
-    await requireSchema(store, firstSchemaWith.urgent);
+    await requireSchema(store, tables.escalation.sinceSchema);
     try {
       const { addressed, steps, repeatSeconds } = await (isGroupId(id)
         ? this.inGroup(caller, id, send)
@@ -92,7 +92,7 @@ export class UrgentSends {
 
   /** Whether a message that addresses nobody goes on to the later steps and the owners (G16). */
   private async fallsThrough(): Promise<boolean> {
-    return hasSchema(this.context.store, firstSchemaWith.urgentTimeline);
+    return hasSchema(this.context.store, tables.timelineEntry.sinceSchema);
   }
 
   private async inDirect(
@@ -100,7 +100,7 @@ export class UrgentSends {
     id: string,
     { opening, to = [] }: Send,
   ): Promise<NewEscalation> {
-    const info = opening ?? (await readRecord(this.context.store, tables.info.key(id), tables.info))?.record;
+    const info = opening ?? (await readRow(this.context.store, tables.info.at(id)))?.record;
     if (!info) throw new ChatError('CONVERSATION_NOT_FOUND');
     if (info.memberDeleted.includes(true)) throw new ChatError('CONVERSATION_CLOSED');
     const addressed = info.memberNames.flatMap((name, number) => {
@@ -139,11 +139,9 @@ export class UrgentSends {
     let hasTeam = false;
     for (const name of names) {
       if (name.length > maxNameLength || !namePattern.test(name)) throw new ChatError('URGENT_NO_RECIPIENTS');
-      const wanted = { people: [name], teams: knowsTeams ? [name] : [] };
-      const found = await membersNamed(this.context.store, access.id, wanted);
-      const isTeam =
-        (await this.fallsThrough()) &&
-        (await readTeams(this.context.store, wanted.teams.map(foldUsername))).length > 0;
+      const teams = await readTeams(this.context.store, knowsTeams ? [foldUsername(name)] : []);
+      const found = await membersNamed(this.context.store, access.id, [name], teams);
+      const isTeam = (await this.fallsThrough()) && teams.length > 0;
       hasTeam ||= isTeam;
       if (found.length === 0 && !isTeam) throw new ChatError('URGENT_NO_RECIPIENTS', { about: name });
       members.push(...found);
@@ -161,7 +159,7 @@ export class UrgentSends {
     const { store } = this.context;
     const isPerson = !isBot(access.member.username);
     const people = mentioned.filter((name) => name !== '');
-    const members = await membersNamed(store, access.id, { people, teams: [] });
+    const members = await membersNamed(store, access.id, people);
     const meansAll = (name: string): boolean =>
       name === '' ||
       (aliasesOfAll.includes(name) && !members.some((one) => foldUsername(one.username) === name));

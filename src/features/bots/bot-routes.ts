@@ -1,14 +1,18 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { BotService } from '../../api/holdfast/v1/bot_pb.js';
+import type { BotSchema, BotTokenSchema, HookSchema } from '../../api/holdfast/v1/bot_pb.js';
 import type { Caller } from '../../chat/context/types.js';
-import type { BotOwner, Bots } from './accounts/bots.js';
-import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
+import type { Bot, BotToken, Hook } from '../../model/bots.js';
 import { session } from '../../server/auth/policies.js';
-import { encodeBot, encodeHook, encodeToken } from './encode-bots.js';
 import { linkOrigins } from '../../server/http/page-link.js';
 import { webhookPath } from '../../server/http/webhook-requests.js';
 import type { RequestContext } from '../../server/rpc/request-context.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
+import { eventNames, reachNames, scopeNames } from '../../wire/bot-names.js';
+import type { BotOwner } from './accounts/bot-audit-log.js';
+import type { Bots } from './bots.js';
 
 type Services = { readonly bots: Bots };
 
@@ -32,18 +36,9 @@ export const botRoutes: Routes<Services> = [
 
   unary(method.createBotToken, 'change', session, async (call, request, caller) => {
     call.limits.botAccess(caller);
-    const { conversationId, name, label, urgentAlerts, urgent } = request;
     const scope = scopeNames.nameOf(request.scope);
     const reach = reachNames.nameOf(request.reach);
-    const made = await call.chat.bots.createToken(ownerOf(call, caller), {
-      conversationId,
-      name,
-      label,
-      scope,
-      reach,
-      urgentAlerts,
-      urgent,
-    });
+    const made = await call.chat.bots.createToken(ownerOf(call, caller), { ...request, scope, reach });
     const webServers = linkOrigins(call.addresses);
     const pages = scope === 'read' ? [] : webServers.length > 0 ? webServers : [''];
     const webhookUrls = pages.map((page) => `${page.replace(/\/$/, '')}${webhookPath}${made.token}`);
@@ -57,10 +52,8 @@ export const botRoutes: Routes<Services> = [
 
   unary(method.createHook, 'change', session, async (call, request, caller) => {
     call.limits.botAccess(caller);
-    const { conversationId, name, url, command, withBots } = request;
     const events = request.events.flatMap((one) => eventNames.nameOf(one) ?? []);
-    const wish = { conversationId, name, url, events, command, withBots };
-    const { hook, secret } = await call.chat.bots.createHook(ownerOf(call, caller), wish);
+    const { hook, secret } = await call.chat.bots.createHook(ownerOf(call, caller), { ...request, events });
     return { hook: encodeHook(hook), secret };
   }),
 
@@ -93,4 +86,38 @@ export const botRoutes: Routes<Services> = [
 /** The caller, with its address for the audit log. */
 function ownerOf({ address }: RequestContext<Services>, caller: Caller): BotOwner {
   return { ...caller, address };
+}
+
+function encodeBot({ createTime, commands, tokens, hooks, ...bot }: Bot): MessageInitShape<typeof BotSchema> {
+  const lists = { commands: [...commands], tokens: tokens.map(encodeToken), hooks: hooks.map(encodeHook) };
+  return { ...bot, ...lists, createTime: timestampFromMs(createTime) };
+}
+
+function encodeToken({
+  id,
+  scope,
+  label,
+  createTime,
+  urgentAlerts = false,
+  urgent = false,
+  reach = 'home',
+}: BotToken): MessageInitShape<typeof BotTokenSchema> {
+  return {
+    id,
+    scope: scopeNames.valueOf(scope),
+    reach: reachNames.valueOf(reach),
+    label,
+    urgentAlerts,
+    urgent,
+    createTime: timestampFromMs(createTime),
+  };
+}
+
+function encodeHook({ events, createTime, lastNumber, ...hook }: Hook): MessageInitShape<typeof HookSchema> {
+  return {
+    ...hook,
+    events: events.map((one) => eventNames.valueOf(one)),
+    createTime: timestampFromMs(createTime),
+    lastNumber: BigInt(lastNumber),
+  };
 }

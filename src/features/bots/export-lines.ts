@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { encodeToken, tokensIn } from './accounts/bot-tokens.js';
+import { tokenSession, tokensIn } from './accounts/bot-tokens.js';
 import { areValidCommands } from './interactions/slash-commands.js';
 import { isoTime } from '../../chat/context/iso-time.js';
 import { foldUsername } from '../../chat/people/username.js';
@@ -9,7 +9,7 @@ import { tables } from '../../chat/tables/tables.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import { accountField } from '../../data/export/format/export-part.js';
 import { interactionTables } from './interactions/interaction-tables.js';
-import { botTables, storedBot } from './tables.js';
+import { botTables } from './tables.js';
 import { botReaches, botScopes, commandPattern, hookEvents } from '../../model/bots.js';
 import type { NewEntry } from '../../data/store-io/idempotent-writer.js';
 import type { MomentReader } from '../../data/store-io/moment-reader.js';
@@ -193,13 +193,13 @@ function botRows(bot: BotField, account: AccountRecord): readonly NewEntry[] {
     rows.push(botTables.lastUse.at(accountId).with({ time: Date.parse(bot.use_time) }));
   for (const { id, scope, reach, label, create_time, urgent_alerts: urgentAlerts, urgent } of tokens) {
     const token = { scope, reach, label, urgentAlerts, urgent, createTime: Date.parse(create_time) };
-    rows.push({ key: tables.session.key(accountId, id), value: encodeToken(token, silenced) });
+    rows.push(tables.session.at(accountId, id).with(tokenSession(token, silenced)));
   }
   const folded = foldUsername(username);
   const about = { accountId, username, createTime };
-  rows.push(tables.bot.at(groupId, folded).with(storedBot({ ...about, resolves, available })));
+  rows.push(tables.bot.at(groupId, folded).with({ ...about, resolves, available }));
   for (const id of otherGroupIds.filter((other) => other !== groupId))
-    rows.push(tables.bot.at(id, folded).with(storedBot({ ...about, resolves: false, external: true })));
+    rows.push(tables.bot.at(id, folded).with({ ...about, resolves: false, external: true }));
   if (commands || sharedCommands.length > 0)
     rows.push(interactionTables.commands.at(accountId).with({ commands: commands ?? [], sharedCommands }));
   for (const { id, with_bots: withBots, secret, create_time, last_number: lastNumber, ...hook } of hooks) {

@@ -3,22 +3,40 @@ import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { noticesFeature } from '../notices/feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
+import { BotAuditLog } from './accounts/bot-audit-log.js';
+import { BotGuard } from './accounts/bot-guard.js';
+import { BotMembers } from './accounts/bot-members.js';
+import { BotProfiles } from './accounts/bot-profile.js';
+import { BotReads } from './accounts/bot-reads.js';
+import { BotSharing } from './accounts/bot-sharing.js';
 import { BotUse } from './accounts/bot-use.js';
 import { botAdminRoutes } from './admin-routes.js';
+import { BotAdministration } from './bot-administration.js';
 import { botRoutes } from './bot-routes.js';
-import { createBots } from './create-bots.js';
-import type { HookOptions } from './create-bots.js';
+import { Bots } from './bots.js';
 import { botEventTables } from './event-queue/bot-event-tables.js';
+import { BotEvents } from './event-queue/bot-events.js';
 import { botField } from './export-lines.js';
 import { StormJob } from './incoming-webhooks/storm-job.js';
 import { webhookTables } from './incoming-webhooks/webhook-tables.js';
+import { Webhooks } from './incoming-webhooks/webhooks.js';
 import { interactionRoutes } from './interaction-routes.js';
+import { ButtonPresses } from './interactions/button-presses.js';
+import { EphemeralReplies } from './interactions/ephemeral-replies.js';
+import { interactionTimers } from './interactions/expiring-rows.js';
 import { interactionTables } from './interactions/interaction-tables.js';
+import { SlashCommands } from './interactions/slash-commands.js';
+import { BotSweep } from './outgoing-hooks/bot-sweep.js';
+import { EscalationHooks } from './outgoing-hooks/escalation-hooks.js';
+import { noHookClient } from './outgoing-hooks/hook-client.js';
+import type { HookClient } from './outgoing-hooks/hook-client.js';
+import { HookJob } from './outgoing-hooks/hook-job.js';
+import { HookSender } from './outgoing-hooks/hook-sender.js';
 import { botTables } from './tables.js';
 
 type BotsFeatureOptions = {
-  /** Default: bots can have no hooks. */
-  readonly hooks?: HookOptions | undefined;
+  /** Default: bots can have no hooks. `interval`: milliseconds between checks which hooks are due. Default: 250. */
+  readonly hooks?: { readonly caller: HookClient; readonly interval?: number } | undefined;
 };
 
 export const botsFeature = defineFeature({
@@ -26,17 +44,46 @@ export const botsFeature = defineFeature({
   tables: { ...botTables, ...botEventTables, ...interactionTables, ...webhookTables },
   routes: [...botAdminRoutes, ...botRoutes, ...interactionRoutes],
   exportLines: [botField],
-  create(parts, options: BotsFeatureOptions) {
-    const { hookJob, ...services } = createBots(parts, options.hooks);
-    const stormJob = new StormJob({ ...parts, isMyTurn: parts.isPagingTurn });
+  create(given, { hooks }: BotsFeatureOptions) {
+    const hookClient = hooks?.caller ?? noHookClient;
+    const parts = { ...given, hookClient };
+    const bots = new Bots({
+      ...parts,
+      log: new BotAuditLog(parts),
+      botMembers: new BotMembers(parts),
+      botProfiles: new BotProfiles(parts),
+      sharing: new BotSharing(parts),
+    });
     const botUse = new BotUse(parts.context);
+    const botReads = new BotReads(parts);
+    const botGuard = new BotGuard(parts, botReads);
+    const timers = interactionTimers(parts);
+    const ephemeral = new EphemeralReplies(parts, timers);
+    const presses = new ButtonPresses(parts, timers, ephemeral);
+    const commands = new SlashCommands(parts);
+    const sender = new HookSender({ ...parts, ephemeral, presses });
+    const hookJob = hooks && new HookJob(parts, sender, new BotSweep(parts, timers), hooks.interval);
+    const stormJob = new StormJob({ ...parts, isMyTurn: parts.isPagingTurn });
     return {
-      services: { ...services, stormJob, hookOptions: options.hooks },
+      services: {
+        bots,
+        botAdmin: new BotAdministration(parts),
+        botEvents: new BotEvents({ ...parts, presses, commands }),
+        botGuard,
+        botReads,
+        commands,
+        ephemeral,
+        escalationHooks: new EscalationHooks(parts),
+        hookClient,
+        presses,
+        stormJob,
+        webhooks: new Webhooks({ ...parts, botGuard }),
+      },
       jobs: [hookJob, stormJob],
       hooks: {
-        onConversation: () => services.botReads.refresh(),
         onBotRequest: (botId) => botUse.note(botId),
-        withheldRows: async (...block) => services.ephemeral.writtenSince(...block),
+        onConversation: () => botReads.refresh(),
+        withheldRows: async (...block) => ephemeral.writtenSince(...block),
       },
     };
   },

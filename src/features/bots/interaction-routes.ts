@@ -1,11 +1,11 @@
 import { InteractionService } from '../../api/holdfast/v1/interaction_pb.js';
 import { buttonBytes } from '../../chat/message-log/buttons.js';
-import { decodeButton } from '../../wire/content.js';
-import { encodeEphemeral, encodePress } from '../../wire/interactions.js';
 import { session } from '../../server/auth/policies.js';
 import { decodeSeq } from '../../server/codec/decode.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
+import { decodeButton } from '../../wire/content.js';
+import { encodeEphemeral, encodePress } from '../../wire/interactions.js';
 import type { ButtonPresses } from './interactions/button-presses.js';
 import type { EphemeralReplies } from './interactions/ephemeral-replies.js';
 import type { SlashCommands } from './interactions/slash-commands.js';
@@ -21,16 +21,7 @@ const { method } = InteractionService;
 export const interactionRoutes: Routes<Services> = [
   unary(method.pressButton, 'change', { ...session, breakGlass: true }, async (call, request, caller) => {
     call.limits.send(caller, 0);
-    const { conversationId, ephemeralId, buttonId, rowId, clientPressId } = request;
-    const seq = decodeSeq(request.seq);
-    await call.chat.presses.press(caller, {
-      conversationId,
-      seq,
-      ephemeralId,
-      buttonId,
-      rowId,
-      clientPressId,
-    });
+    await call.chat.presses.press(caller, { ...request, seq: decodeSeq(request.seq) });
     return {};
   }),
 
@@ -49,17 +40,10 @@ export const interactionRoutes: Routes<Services> = [
   ),
 
   unary(method.postEphemeral, 'change', { ...session, bots: 'write' }, async (call, request, caller) => {
-    const { conversationId, accountId, text, clientReplyId } = request;
     const buttons = request.buttons.map(decodeButton);
-    call.limits.send(caller, Buffer.byteLength(text) + buttonBytes(buttons));
-    const reply = await call.chat.ephemeral.post(caller, {
-      conversationId,
-      accountId,
-      text,
-      clientReplyId,
-      threadSeq: decodeSeq(request.threadSeq),
-      buttons,
-    });
+    call.limits.send(caller, Buffer.byteLength(request.text) + buttonBytes(buttons));
+    const threadSeq = decodeSeq(request.threadSeq);
+    const reply = await call.chat.ephemeral.post(caller, { ...request, threadSeq, buttons });
     return { reply: encodeEphemeral(reply) };
   }),
 

@@ -1,4 +1,3 @@
-import type { BotRecord } from '../../chat/tables/bot-tables.js';
 import type { Time } from '../../chat/context/types.js';
 import { keyIn } from '../../chat/tables/partitions.js';
 import { defineRecord, kinds } from '../../chat/tables/record.js';
@@ -69,8 +68,3 @@ export const botTables = {
     backup: false,
   }),
 };
-
-/** The record in the form that is stored, which is the oldest version that holds it. */
-export function storedBot({ available = false, external = false, ...bot }: BotRecord): BotRecord {
-  return available || external ? { ...bot, available, external } : bot;
-}

@@ -1,8 +1,8 @@
-import type { DeliveryMethod } from '../../model/content/urgent-timeline.js';
 import type { Verdict } from '../../chat/commits/messages/message-operations.js';
 import type { Reach } from '../../chat/tables/urgent-tables.js';
-import type { Aim } from './escalations.js';
 import type { LoggedDelivery } from '../../chat/urgent/delivery-log.js';
+import type { DeliveryMethod } from '../../model/content/urgent-timeline.js';
+import type { Aim } from './audience.js';
 
 /** Milliseconds after which an attempt that has notified nobody falls through, although a hanging service may still take it. */
 const verdictTimeout = 10_000;

@@ -1,27 +1,22 @@
-import { urgentLimits } from '../../model/content/urgent.js';
-import type { EscalationPolicy, EscalationStep } from '../../model/content/urgent.js';
-import type { Store } from '../../storage/kv/store.js';
+import type { Core } from '../../chat/chat-host.js';
 import type { Caller } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Accesses, GroupAccess } from '../../chat/membership/access.js';
+import type { GroupAccess } from '../../chat/membership/access.js';
 import { authorize, requireWritable } from '../../chat/membership/group-permissions.js';
 import { readPolicy } from '../../chat/membership/read-policy.js';
 import { checkedTeamName, readTeams } from '../../chat/people/team-lookup.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
-import type { Usernames } from '../../chat/people/usernames.js';
+import { requireSchema } from '../../chat/store-access/schema.js';
 import type { PolicyRecord } from '../../chat/tables/policy-tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
-import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { urgentLimits } from '../../model/content/urgent.js';
+import type { EscalationPolicy, EscalationStep } from '../../model/content/urgent.js';
+import type { EscalationHooks } from '../bots/outgoing-hooks/escalation-hooks.js';
 import { escalationReasons } from './reasons.js';
 
-type EscalationPoliciesDependencies = {
-  readonly store: Store;
-  readonly accesses: Accesses;
-  readonly usernames: Usernames;
-  readonly writers: ConversationWriters;
-  readonly hooks: { require(groupId: string, hookId: string): Promise<void> };
+type EscalationPoliciesDependencies = Pick<Core, 'context' | 'accesses' | 'usernames' | 'writers'> & {
+  readonly escalationHooks: EscalationHooks;
 };
 
 /** Who may send urgent messages in a group, and how they escalate. Members read it; owners change it. Guests don't learn its teams. */
@@ -29,17 +24,18 @@ export class EscalationPolicies {
   constructor(private readonly dependencies: EscalationPoliciesDependencies) {}
 
   async get(caller: Caller, groupId: string): Promise<EscalationPolicy> {
-    const { accesses, store } = this.dependencies;
+    const { context, accesses } = this.dependencies;
     const access = await accesses.requireGroup(caller, groupId);
-    return this.view(caller, access, await readPolicy(store, groupId));
+    return this.view(caller, access, await readPolicy(context.store, groupId));
   }
 
   /** Throws ESCALATION_POLICY_INVALID, ESCALATION_TEAMS_DENIED, MEMBER_NOT_FOUND, TEAM_NOT_FOUND or HOOK_NOT_FOUND. */
   async set(caller: Caller, groupId: string, policy: EscalationPolicy): Promise<EscalationPolicy> {
-    const { accesses, store, usernames, writers } = this.dependencies;
+    const { context, accesses, usernames, writers } = this.dependencies;
+    const { store } = context;
     const access = await accesses.requireGroup(caller, groupId);
     authorize(access.member, 'own');
-    await requireSchema(store, firstSchemaWith.urgent);
+    await requireSchema(store, tables.escalationPolicy.sinceSchema);
     if (policy.steps.some(({ teamsWithheld }) => teamsWithheld) || (caller.guest && hasTeams(policy)))
       throw new ChatError(escalationReasons.ESCALATION_TEAMS_DENIED);
     // Older clients send a step back without `teamsWithheld`, which would drop its teams.
@@ -78,12 +74,12 @@ export class EscalationPolicies {
   }
 
   private async requireTeamsAndHooks(groupId: string, steps: readonly EscalationStep[]): Promise<void> {
-    const { store, hooks } = this.dependencies;
+    const { context, escalationHooks } = this.dependencies;
     const names = [...new Set(steps.flatMap(({ teams }) => teams))];
-    const found = await readTeams(store, names);
+    const found = await readTeams(context.store, names);
     const missing = names.find((name) => !found.some((team) => team.name === name));
     if (missing !== undefined) throw new ChatError('TEAM_NOT_FOUND', { about: missing });
-    for (const { hookId } of steps) if (hookId) await hooks.require(groupId, hookId);
+    for (const { hookId } of steps) if (hookId) await escalationHooks.require(groupId, hookId);
   }
 
   /** Leaves out deleted accounts. */

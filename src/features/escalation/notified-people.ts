@@ -1,7 +1,9 @@
+import { readRows } from '../../chat/store-access/read-rows.js';
+import { transact } from '../../chat/store-access/transaction.js';
+import type { Transaction } from '../../chat/store-access/transaction.js';
+import type { RefOf } from '../../chat/tables/table.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Store, Write } from '../../storage/kv/store.js';
-import { readRange } from '../../chat/store-access/read-all.js';
+import type { Store } from '../../storage/kv/store.js';
 import { escalationTables } from './tables.js';
 
 const rowsPerCommit = 50;
@@ -11,45 +13,43 @@ export class NotifiedPeople {
   constructor(private readonly store: Store) {}
 
   async targets(): Promise<readonly UrgentTarget[]> {
-    return (await readRange(this.store, escalationTables.notified.range())).map(({ key }) => {
-      const [id, seq] = decodeKey(key).slice(-3);
-      return { conversationId: String(id), seq: Number(seq) };
-    });
+    const rows = await readRows(this.store, escalationTables.notified.range());
+    return rows.map(({ parts: [conversationId, seq] }) => ({ conversationId, seq }));
   }
 
   async of({ conversationId, seq }: UrgentTarget): Promise<readonly string[]> {
-    const rows = await readRange(this.store, escalationTables.notified.range(conversationId, seq));
-    return rows.map(({ key }) => String(decodeKey(key).at(-1)));
+    const rows = await readRows(this.store, escalationTables.notified.range(conversationId, seq));
+    return rows.map(({ parts: [, , accountId] }) => accountId);
   }
 
   async add(target: UrgentTarget, accountIds: readonly string[]): Promise<void> {
     const known = new Set(await this.of(target));
     await this.write(
-      accountIds
-        .filter((id) => !known.has(id))
-        .map((id) => ({
-          type: 'put',
-          key: escalationTables.notified.key(target.conversationId, target.seq, id),
-          value: escalationTables.notified.encode({}),
-        })),
+      target,
+      accountIds.filter((id) => !known.has(id)),
+      (tx, place) => tx.put(place, {}),
     );
   }
 
-  async remove({ conversationId, seq }: UrgentTarget, accountIds: readonly string[]): Promise<void> {
-    await this.write(
-      accountIds.map((id) => ({
-        type: 'delete',
-        key: escalationTables.notified.key(conversationId, seq, id),
-      })),
-    );
+  async remove(target: UrgentTarget, accountIds: readonly string[]): Promise<void> {
+    await this.write(target, accountIds, (tx, place) => tx.delete(place));
   }
 
-  private async write(writes: readonly Write[]): Promise<void> {
-    const commits: Promise<unknown>[] = [];
-    for (let i = 0; i < writes.length; i += rowsPerCommit)
-      commits.push(
-        this.store.commit({ reserve: true, checks: [], writes: writes.slice(i, i + rowsPerCommit) }),
-      );
+  /** All commits run at once, because pushes wait for them. */
+  private async write(
+    { conversationId, seq }: UrgentTarget,
+    accountIds: readonly string[],
+    change: (tx: Transaction, place: RefOf<typeof escalationTables.notified>) => void,
+  ): Promise<void> {
+    const commits: Promise<void>[] = [];
+    for (let at = 0; at < accountIds.length; at += rowsPerCommit) {
+      const commit = transact(this.store, (tx) => {
+        for (const id of accountIds.slice(at, at + rowsPerCommit))
+          change(tx, escalationTables.notified.at(conversationId, seq, id));
+        tx.useReserve();
+      });
+      commits.push(commit);
+    }
     await Promise.all(commits);
   }
 }

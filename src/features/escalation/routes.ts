@@ -1,18 +1,21 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
 import { abridgerFor } from '../../chat/message-views/abridged-teams.js';
-import { encodeUrgent } from '../../wire/content.js';
-import { urgentReaches } from '../../wire/urgent.js';
 import { session } from '../../server/auth/policies.js';
 import { decodeSeq } from '../../server/codec/decode.js';
 import { encodeMessage } from '../../server/codec/encode.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
+import { encodeUrgent } from '../../wire/content.js';
+import { encodePolicy, urgentReaches } from '../../wire/urgent.js';
+import type { EscalationPolicies } from './escalation-policies.js';
 import type { Reachability } from './reachability.js';
+
+type Services = { readonly escalationPolicies: EscalationPolicies; readonly reachability: Reachability };
 
 const { method } = UrgentService;
 
-export const escalationRoutes: Routes<{ readonly reachability: Reachability }> = [
+export const escalationRoutes: Routes<Services> = [
   unary(
     method.getUrgent,
     'read',
@@ -39,4 +42,13 @@ export const escalationRoutes: Routes<{ readonly reachability: Reachability }> =
       pending: pending.map(({ message, mayRing }) => ({ message: encodeMessage(abridge(message)), mayRing })),
     };
   }),
+
+  unary(
+    method.getEscalationPolicy,
+    'read',
+    { ...session, bots: 'read', breakGlass: true },
+    async (call, request, caller) => {
+      return { policy: encodePolicy(await call.chat.escalationPolicies.get(caller, request.conversationId)) };
+    },
+  ),
 ];

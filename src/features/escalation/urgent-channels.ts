@@ -1,24 +1,26 @@
+import type { Core } from '../../chat/chat-host.js';
+import type { Message } from '../../chat/context/types.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { readRewind } from '../../chat/store-access/rewind.js';
+import { tables } from '../../chat/tables/tables.js';
 import type { DeliveryResult } from '../../model/content/urgent-timeline.js';
 import type { UrgentTarget } from '../../model/content/urgent.js';
 import { permalink } from '../../model/permalink.js';
 import { acknowledgePath, urgentTag } from '../../model/push-payload.js';
 import type { PushPayload } from '../../model/push-payload.js';
 import type { EscalationHooks, HookOutcome } from '../bots/outgoing-hooks/escalation-hooks.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { Message } from '../../chat/context/types.js';
 import { senderName } from '../notifications/content/sender-name.js';
 import { urgentEmail } from '../notifications/email/email-templates.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
 import type { EmailContent, PageRound, Pager } from '../notifications/pager.js';
 import { pushContent } from '../notifications/push/push-content.js';
 import type { PushServices } from '../notifications/push/push-service.js';
-import type { ProfileStore } from '../../chat/people/profile-store.js';
-import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import type { MailOptions } from '../notifications/email/mail-service.js';
-import type { Attempt, Audience, Escalations } from './escalations.js';
+import { mayRing } from '../notifications/quiet-hours/may-ring.js';
 import type { AcknowledgeTokens } from './acknowledge-tokens.js';
 import type { Report } from './attempt-results.js';
-import type { Reachability } from './reachability.js';
+import type { Audience } from './audience.js';
+import type { Escalations } from './escalations.js';
+import type { Attempt } from './open-escalation.js';
 
 /** Seconds for which a push service keeps a notification. */
 const lifetime = 86_400;
@@ -36,22 +38,19 @@ export type Try = {
   readonly report: (report: Report) => void;
 };
 
-type Dependencies = {
-  readonly context: ChatContext;
-  readonly profiles: ProfileStore;
+type UrgentChannelsDependencies = Pick<Core, 'context' | 'profiles'> & {
   readonly pager: Pager;
   readonly escalations: Escalations;
   readonly escalationHooks: EscalationHooks;
-  readonly reachability: Reachability;
   readonly acknowledgeTokens: AcknowledgeTokens;
-  readonly services: PushServices | undefined;
+  readonly pushServices: PushServices | undefined;
   readonly pages: (() => readonly string[]) | undefined;
-  readonly mail: MailOptions | undefined;
+  readonly mailOptions: MailOptions | undefined;
 };
 
 /** Sends the pushes, emails and hooks of urgent messages. Methods return false if something needs a retry. */
 export class UrgentChannels {
-  constructor(private readonly parts: Dependencies) {}
+  constructor(private readonly parts: UrgentChannelsDependencies) {}
 
   async app(one: Try): Promise<boolean> {
     return this.parts.pager.app(this.roundOf(one));
@@ -82,7 +81,7 @@ export class UrgentChannels {
 
   /** Leaves out browsers that punish a push which shows nothing. `id`: the same for each retry. */
   async silence(id: string, target: UrgentTarget, accountIds: readonly string[]): Promise<boolean> {
-    const { pager, services } = this.parts;
+    const { pager, pushServices } = this.parts;
     const urgent = { conversationId: target.conversationId, seq: target.seq, token: '' };
     const payload = { ...(await this.subjectOf(target)), seq: 0, urgent };
     return pager.push(
@@ -90,22 +89,22 @@ export class UrgentChannels {
       {
         lifetime,
         payload: () => Promise.resolve(payload),
-        only: ({ endpoint }) => services?.mayWithdraw(endpoint) === true,
+        only: ({ endpoint }) => pushServices?.mayWithdraw(endpoint) === true,
       },
     );
   }
 
   async hook({ attempt, audience, signal, report }: Try): Promise<boolean> {
-    const { pager, reachability, escalationHooks } = this.parts;
+    const { context, pager, escalationHooks } = this.parts;
     const { id, hook: hookId, step } = attempt;
     if (hookId === undefined) return true;
     const { message, waiting } = audience;
     const { conversationId, seq } = message;
     // The sender may own the hook, so a missing person would reveal a block.
-    const mayRing = await Promise.all(
-      waiting.map(async ({ accountId }) => reachability.mayRing(accountId, message)),
+    const rings = await Promise.all(
+      waiting.map(async ({ accountId }) => mayRing(context, accountId, message)),
     );
-    const people = waiting.filter((_, i) => mayRing[i] === true);
+    const people = waiting.filter((_, i) => rings[i] === true);
     const call = { conversationId, seq, hookId, step, people, link: this.linkTo(message) };
     const result = await pager.once(id, async () => hookResults[await escalationHooks.send(call, signal)]);
     report({ recipient: hookId, method: 'hook', result, accountIds: people.map((one) => one.accountId) });
@@ -113,7 +112,7 @@ export class UrgentChannels {
   }
 
   async email(one: Try): Promise<boolean> {
-    const { pager, mail, acknowledgeTokens } = this.parts;
+    const { pager, mailOptions, acknowledgeTokens } = this.parts;
     const { message } = one.audience;
     const isWaiting = this.waitingCheck(message);
     // Read now: somebody who is removed while the email queues must not get a later title.
@@ -121,7 +120,7 @@ export class UrgentChannels {
     const content: EmailContent = async (accountId, to) => {
       if (!(await isWaiting(accountId))) return undefined;
       const token = await acknowledgeTokens.issue(accountId, message);
-      const links = (mail?.pages() ?? []).map(
+      const links = (mailOptions?.pages() ?? []).map(
         (page) => new URL(`${acknowledgePath}${token}?language=${to.language}`, page).href,
       );
       const { text } = pushContent(message, to.withText);
@@ -138,7 +137,7 @@ export class UrgentChannels {
       id: attempt.id,
       accountIds: [...numbers.keys()],
       muted,
-      mayRing: async (accountId) => this.parts.reachability.mayRing(accountId, message),
+      mayRing: async (accountId) => mayRing(this.parts.context, accountId, message),
       onResult: ({ accountId, method, result }) =>
         report({ recipient: numbers.get(accountId) ?? 0, method, result, accountIds: [accountId] }),
     };
@@ -147,10 +146,10 @@ export class UrgentChannels {
   /** An email can queue for minutes, and cannot be withdrawn. The check reads the audience once for each change. */
   private waitingCheck(target: UrgentTarget): (accountId: string) => Promise<boolean> {
     const { context, escalations } = this.parts;
-    const key = tables.escalation.key(target.conversationId, target.seq);
+    const place = tables.escalation.at(target.conversationId, target.seq);
     let last: { readonly revision: number; readonly audience: Promise<Audience | undefined> } | undefined;
     return async (id) => {
-      const row = await readRecord(context.store, key, tables.escalation);
+      const row = await readRow(context.store, place);
       if (!row) return false;
       if (last?.revision !== row.revision)
         last = { revision: row.revision, audience: escalations.audience(target) };
@@ -160,13 +159,12 @@ export class UrgentChannels {
 
   /** A device remembers the tags that have ended, and a rewind uses them again. */
   private async subjectOf(target: UrgentTarget): Promise<Pick<PushPayload, 'id' | 'generation'>> {
-    const rewind = await readRecord(this.parts.context.store, tables.rewind.key(), tables.rewind);
-    return { id: urgentTag(target), ...(rewind && { generation: rewind.record.generation }) };
+    const rewind = await readRewind(this.parts.context.store);
+    return { id: urgentTag(target), ...(rewind && { generation: rewind.generation }) };
   }
 
   private async groupTitle({ conversationId }: Message): Promise<string | undefined> {
-    return (await readRecord(this.parts.context.store, tables.group.key(conversationId), tables.group))
-      ?.record.title;
+    return (await readRow(this.parts.context.store, tables.group.at(conversationId)))?.record.title;
   }
 
   private linkTo(message: Message): string {

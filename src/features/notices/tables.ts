@@ -32,9 +32,6 @@ export type NoticeOutcomeRecord = {
   readonly time: Time;
 };
 
-/** Who is warned that a step reaches nobody. `isTold`: all of them have their notice. */
-export type EmptyStepRecord = { readonly accountIds: readonly string[]; readonly isTold: boolean };
-
 export const noticeTables = {
   notice: defineTable({
     key: keyIn.user<[subject: string]>('nt'),
@@ -75,14 +72,6 @@ export const noticeTables = {
       kind: text,
       state: oneOf('sending', 'unreached', 'reached'),
       time: number,
-    }),
-    sinceSchema: 7,
-  }),
-  emptyStep: defineTable({
-    key: keyIn.service<[groupId: string, step: number]>('nts'),
-    record: defineRecord<EmptyStepRecord>('warning about a step', 1, {
-      accountIds: listOf(text),
-      isTold: flag,
     }),
     sinceSchema: 7,
   }),

@@ -6,6 +6,7 @@ import { notificationsFeature } from '../notifications/feature.js';
 import { PolicyPreviews } from './policy-previews.js';
 import { PolicyWatch } from './policy-watch.js';
 import { policyReachRoutes } from './routes.js';
+import { policyReachTables } from './tables.js';
 
 type PolicyReachFeatureOptions = {
   /** Milliseconds from a change to the check of the escalation steps that depend on it. Default: 3,000. */
@@ -14,13 +15,10 @@ type PolicyReachFeatureOptions = {
 
 export const policyReachFeature = defineFeature({
   needs: [botsFeature, escalationFeature, noticesFeature, notificationsFeature],
+  tables: policyReachTables,
   routes: policyReachRoutes,
   create(parts, options: PolicyReachFeatureOptions) {
-    const withMethods = { ...parts, mail: parts.mailOptions, hooks: parts.hookOptions };
-    const policyWatch = new PolicyWatch({ ...withMethods, delay: options.policyDelay });
-    return {
-      services: { policyPreviews: new PolicyPreviews(withMethods), policyWatch },
-      jobs: [policyWatch],
-    };
+    const policyWatch = new PolicyWatch(parts, options.policyDelay);
+    return { services: { policyPreviews: new PolicyPreviews(parts), policyWatch }, jobs: [policyWatch] };
   },
 });

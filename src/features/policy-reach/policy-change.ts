@@ -1,6 +1,8 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Change, Key } from '../../storage/kv/store.js';
+import { tables } from '../../chat/tables/tables.js';
+import type { Change } from '../../storage/kv/store.js';
+import { botTables } from '../bots/tables.js';
 import { mailTables } from '../notifications/email/mail-tables.js';
+import { pushTables } from '../notifications/push/push-tables.js';
 
 /**
  * Something on which the reach of steps can depend. `topic`: the id of a channel or an account, `@` and the name of a
@@ -10,42 +12,24 @@ export type PolicyChange = { readonly topic: string; readonly onlyAdds?: boolean
 
 export const staffTopic = '@';
 
+const ofChannelOrAccount = [tables.member, tables.group, tables.profile];
+const devicesAndHooks = [pushTables.subscription, botTables.hook];
+
 /** Undefined for other changes. */
 export function policyChangeOf(change: Change): PolicyChange | undefined {
+  const { key } = change;
   const isPut = change.type === 'put';
-  const part = (index: number) => String(decodeKey(change.key)[index]);
-  switch (kindOf(change.key)) {
-    case 'c up':
-      return { topic: part(1), isPolicy: true };
-    // A channel's members and settings, and the state of an account.
-    case 'c p':
-    case 'c g':
-    case 'u p':
-      return { topic: part(1) };
-    // A device counts only as long as its session does.
-    case 'u s':
-      return isPut ? undefined : { topic: part(1) };
-    // Subscriptions of devices, and hooks.
-    case 'w s':
-    case 'b h':
-      return { topic: part(3), onlyAdds: isPut };
-    case 'w m':
-      return { topic: part(3), onlyAdds: isPut && mailTables.box.decode(change.value).address !== '' };
-    case 's tm':
-      return { topic: `@${part(3)}` };
-    // Roles in the workspace, and suspensions.
-    case 's r':
-    case 's u':
-      return { topic: staffTopic };
-    default:
-      return undefined;
+  if (tables.escalationPolicy.has(key))
+    return { topic: tables.escalationPolicy.partsOf(key)[0], isPolicy: true };
+  for (const table of ofChannelOrAccount) if (table.has(key)) return { topic: table.partsOf(key)[0] };
+  // A device counts only as long as its session does.
+  if (tables.session.has(key)) return isPut ? undefined : { topic: tables.session.partsOf(key)[0] };
+  for (const table of devicesAndHooks)
+    if (table.has(key)) return { topic: table.partsOf(key)[0], onlyAdds: isPut };
+  if (mailTables.box.has(key)) {
+    const onlyAdds = isPut && mailTables.box.decode(change.value).address !== '';
+    return { topic: mailTables.box.partsOf(key)[0], onlyAdds };
   }
-}
-
-/** The first and third part of a key. Every change passes through here, so it reads the bytes: 02, a text, 00 for each part. */
-function kindOf(key: Key): string {
-  const start = key.indexOf(0, 4) + 2;
-  const end = key.indexOf(0, start);
-  if (end < 0 || end - start > 2) return '';
-  return String.fromCharCode(key[1] ?? 0, 0x20, ...key.subarray(start, end));
+  if (tables.team.has(key)) return { topic: `@${tables.team.partsOf(key)[0]}` };
+  return tables.staff.has(key) || tables.suspension.has(key) ? { topic: staffTopic } : undefined;
 }

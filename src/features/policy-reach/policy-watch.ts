@@ -1,22 +1,22 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { JobResult } from '../../platform/jobs/job.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import { withReadBarrier } from '../../storage/kv/read-barrier.js';
-import type { ChangeBatch, Entry } from '../../storage/kv/store.js';
+import type { Core } from '../../chat/chat-host.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
-import type { Notices } from '../notices/notices.js';
-import type { EmptyStepRecord } from '../notices/tables.js';
-import type { PolicyStep } from '../../chat/tables/policy-tables.js';
-import { tables } from '../../chat/tables/tables.js';
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
 import { importUnfinished } from '../../chat/store-access/import-state.js';
-import { readAll, readRange } from '../../chat/store-access/read-all.js';
-import { firstSchemaWith, hasSchema } from '../../chat/store-access/schema.js';
+import { read, readRows } from '../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../chat/store-access/schema.js';
+import { deleteRows, transact } from '../../chat/store-access/transaction.js';
 import { groupRange } from '../../chat/tables/key-ranges.js';
-import { noticeTables } from '../notices/tables.js';
+import { tables } from '../../chat/tables/tables.js';
+import { SingletonJob } from '../../chat/tasks/singleton-job.js';
+import type { JobResult } from '../../platform/jobs/job.js';
+import { withReadBarrier } from '../../storage/kv/read-barrier.js';
+import type { ChangeBatch } from '../../storage/kv/store.js';
+import type { Notices } from '../notices/notices.js';
 import { policyChangeOf, staffTopic } from './policy-change.js';
 import { StepChecker } from './step-checker.js';
 import type { StepCheckerDependencies } from './step-checker.js';
+import { policyReachTables } from './tables.js';
+import type { EmptyStepRecord } from './tables.js';
 
 /** Milliseconds. The sweep finds what no change announces, such as an expired session. */
 const interval = 15_000;
@@ -24,11 +24,8 @@ const sweepInterval = 900_000;
 /** Milliseconds from a change to its check, so that a rotation in two quick requests warns nobody. */
 const defaultDelay = 3_000;
 
-type PolicyWatchDependencies = StepCheckerDependencies & {
-  readonly notices: Notices;
-  readonly isMyTurn: () => boolean;
-  readonly delay: number | undefined;
-};
+type PolicyWatchDependencies = StepCheckerDependencies &
+  Pick<Core, 'isMyTurn'> & { readonly notices: Notices };
 
 /** `topics`: the changes that concern the channel (policy-change.ts). */
 type Watched = { readonly topics: ReadonlySet<string>; readonly hasEmptyStep: boolean };
@@ -38,7 +35,7 @@ type Watched = { readonly topics: ReadonlySet<string>; readonly hasEmptyStep: bo
  * checks a channel again when one of those things changes. A row for each empty step keeps the warning from being repeated.
  */
 export class PolicyWatch {
-  private readonly job: Job;
+  private readonly job: SingletonJob;
   /** The channels with steps. Undefined until a sweep has begun. */
   private watched: Map<string, Watched> | undefined;
   private readonly toCheck = new Set<string>();
@@ -46,18 +43,17 @@ export class PolicyWatch {
   private changed = new Map<string, boolean>();
   private lastSweep = -Infinity;
 
-  constructor(private readonly dependencies: PolicyWatchDependencies) {
-    const { context, isMyTurn, delay = defaultDelay } = dependencies;
-    this.job = new Job({
+  constructor(
+    private readonly dependencies: PolicyWatchDependencies,
+    private readonly delay = defaultDelay,
+  ) {
+    const { context } = dependencies;
+    this.job = new SingletonJob(dependencies, {
       name: 'escalation_policies',
-      observer: context.jobObserver,
       interval,
       firstDelay: delay,
-      run: async (): Promise<JobResult> => {
-        if (isMyTurn()) return this.round();
-        this.watched = undefined;
-        return 'skipped';
-      },
+      run: async () => this.round(),
+      onSkip: () => (this.watched = undefined),
       onError: (err, failures) => {
         if (failures === 1) context.logger.warn({ err }, 'escalation policies could not be checked yet');
       },
@@ -82,7 +78,7 @@ export class PolicyWatch {
       const { topic, onlyAdds = false, isPolicy } = found;
       if (isPolicy) this.toCheck.add(topic);
       else this.changed.set(topic, onlyAdds && (this.changed.get(topic) ?? true));
-      this.job.wake(this.dependencies.delay ?? defaultDelay);
+      this.job.wake(this.delay);
     }
   }
 
@@ -91,7 +87,10 @@ export class PolicyWatch {
     const isSweepDue = !this.watched || elapsed() - this.lastSweep >= sweepInterval;
     this.findConcerned();
     if (!isSweepDue && this.toCheck.size === 0) return undefined;
-    if (!(await hasSchema(store, firstSchemaWith.notices)) || (await importUnfinished(store))) {
+    if (
+      !(await hasSchema(store, policyReachTables.emptyStep.sinceSchema)) ||
+      (await importUnfinished(store))
+    ) {
       this.watched = undefined;
       return 'skipped';
     }
@@ -133,35 +132,33 @@ export class PolicyWatch {
       if (this.job.closed) return;
       ids.push(id);
     }
-    const policies = await readAll(
+    const policies = await read(
       store,
-      ids.map((id) => ({ key: tables.escalationPolicy.key(id) })),
+      ids.map((id) => tables.escalationPolicy.at(id)),
     );
-    for (const [i, id] of ids.entries()) if (policies[i]?.[0]) this.toCheck.add(id);
-    for (const { key } of await readRange(store, noticeTables.emptyStep.range()))
-      this.toCheck.add(String(decodeKey(key)[3]));
+    for (const policy of policies) if (policy) this.toCheck.add(policy.parts[0]);
+    for (const { parts } of await readRows(store, policyReachTables.emptyStep.range()))
+      this.toCheck.add(parts[0]);
     this.lastSweep = elapsed();
   }
 
   private async check(id: string, devices: Map<string, Promise<boolean>>): Promise<void> {
     const { context, notices } = this.dependencies;
-    const { results } = await context.store.read([
-      { key: tables.escalationPolicy.key(id) },
-      { key: tables.group.key(id) },
-      { key: tables.groupHead.key(id) },
-      noticeTables.emptyStep.range(id),
+    const [policy, group, head, rows] = await read(context.store, [
+      tables.escalationPolicy.at(id),
+      tables.group.at(id),
+      tables.groupHead.at(id),
+      policyReachTables.emptyStep.range(id),
     ]);
-    const [[policy] = [], [group] = [], [head] = [], rows = []] = results;
-    const steps = stepsInUse(policy, group, head);
+    const takesUrgent = group && head && !head.record.closed && !group.record.readOnly;
+    const steps = policy && takesUrgent && policy.record.senders !== 'nobody' ? policy.record.steps : [];
     const checker = new StepChecker(this.dependencies, id, devices);
     const empty: number[] = [];
     for (const [i, step] of steps.entries())
       if (await checker.reachesNobody(await checker.named(step))) empty.push(i + 1);
     let owners = empty.length > 0 ? await notices.channelOwners(id) : [];
     if (empty.length > 0 && owners.length === 0) owners = await notices.workspaceOwners();
-    const warned = new Map(
-      rows.map(({ key, value }) => [Number(decodeKey(key)[4]), noticeTables.emptyStep.decode(value)]),
-    );
+    const warned = new Map(rows.map(({ parts: [, step], record }) => [step, record]));
     for (const [step, row] of warned) if (!empty.includes(step)) await this.endWarning(id, step, row);
     for (const step of empty) await this.warn(id, step, owners, warned.get(step));
     const teams = steps.flatMap((step) => step.teams.map((name) => `@${name}`));
@@ -182,25 +179,18 @@ export class PolicyWatch {
     step: number,
     owners: readonly string[],
     row: EmptyStepRecord | undefined,
-  ) {
-    const { context, notices } = this.dependencies;
+  ): Promise<void> {
+    const { notices } = this.dependencies;
     const about = { kind: 'step-emptied', conversationId, step } as const;
-    const put = async (isTold: boolean) => {
-      const [key, value] = [
-        noticeTables.emptyStep.key(conversationId, step),
-        noticeTables.emptyStep.encode({ accountIds: owners, isTold }),
-      ];
-      await context.store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
-    };
     const former = row?.accountIds.filter((id) => !owners.includes(id)) ?? [];
     const untold = owners.filter((id) => !row?.isTold || !row.accountIds.includes(id));
     // Without owners, each check renews the health condition.
     if (former.length + untold.length === 0 && owners.length > 0) return;
     if (former.length > 0 || (row?.accountIds.length === 0 && owners.length > 0))
       await notices.withdraw(former, about);
-    await put(false);
+    await this.save(conversationId, step, { accountIds: owners, isTold: false });
     if (untold.length > 0 || owners.length === 0) await notices.tell(untold, { ...about, id: 'emptied' });
-    await put(true);
+    await this.save(conversationId, step, { accountIds: owners, isTold: true });
   }
 
   private async endWarning(
@@ -209,23 +199,16 @@ export class PolicyWatch {
     { accountIds }: EmptyStepRecord,
   ): Promise<void> {
     const { context, notices } = this.dependencies;
-    const key = noticeTables.emptyStep.key(conversationId, step);
     // If the step is empty again after an interruption here, its owners must be told again.
-    const value = noticeTables.emptyStep.encode({ accountIds, isTold: false });
-    await context.store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
+    await this.save(conversationId, step, { accountIds, isTold: false });
     await notices.withdraw(accountIds, { kind: 'step-emptied', conversationId, step });
-    await context.store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
+    await deleteRows(context.store, [policyReachTables.emptyStep.at(conversationId, step)]);
   }
-}
 
-/** None if the channel takes no urgent messages. */
-function stepsInUse(
-  policy: Entry | undefined,
-  group: Entry | undefined,
-  head: Entry | undefined,
-): readonly PolicyStep[] {
-  if (!policy || !group || !head) return [];
-  if (tables.groupHead.decode(head.value).closed || tables.group.decode(group.value).readOnly) return [];
-  const { senders, steps } = tables.escalationPolicy.decode(policy.value);
-  return senders === 'nobody' ? [] : steps;
+  private async save(conversationId: string, step: number, record: EmptyStepRecord): Promise<void> {
+    await transact(this.dependencies.context.store, (tx) => {
+      tx.put(policyReachTables.emptyStep.at(conversationId, step), record);
+      tx.useReserve();
+    });
+  }
 }

@@ -1,29 +1,28 @@
-import type { EscalationStep } from '../../model/content/urgent.js';
-import { maxPreviewed } from '../../model/policy-reach.js';
-import type { HookState, StepReach } from '../../model/policy-reach.js';
-import type { HookOptions } from '../bots/create-bots.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Core } from '../../chat/chat-host.js';
 import { memberPages } from '../../chat/membership/member-pages.js';
-import type { DevicePush } from '../notifications/push/device-push.js';
-import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
 import { findProfile } from '../../chat/people/account-lookup.js';
 import { readTeams, teamInGroup, toTeam } from '../../chat/people/team-lookup.js';
 import { foldUsername } from '../../chat/people/username.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 import type { MemberRecord } from '../../chat/tables/group-tables.js';
 import type { PolicyStep } from '../../chat/tables/policy-tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
-import { readAll } from '../../chat/store-access/read-all.js';
-import { mailTables } from '../notifications/email/mail-tables.js';
+import type { TeamRecord } from '../../chat/tables/team-tables.js';
 import { activePeople, membersNamed } from '../../chat/urgent/recipients.js';
-import type { MailOptions } from '../notifications/email/mail-service.js';
+import type { EscalationStep } from '../../model/content/urgent.js';
+import { maxPreviewed } from '../../model/policy-reach.js';
+import type { HookState, StepReach } from '../../model/policy-reach.js';
+import type { HookClient } from '../bots/outgoing-hooks/hook-client.js';
 import { botTables } from '../bots/tables.js';
+import type { MailOptions } from '../notifications/email/mail-service.js';
+import { mailTables } from '../notifications/email/mail-tables.js';
+import type { DevicePush } from '../notifications/push/device-push.js';
+import { isQuiet } from '../notifications/quiet-hours/is-quiet.js';
 
-export type StepCheckerDependencies = {
-  readonly context: ChatContext;
+export type StepCheckerDependencies = Pick<Core, 'context'> & {
   readonly devicePush: DevicePush;
-  readonly mail: MailOptions | undefined;
-  readonly hooks: HookOptions | undefined;
+  readonly mailOptions: MailOptions | undefined;
+  readonly hookClient: HookClient;
 };
 
 /** `hasNames`: it names a person or a team, if only a deleted one. A step without names emails the earlier recipients. */
@@ -44,24 +43,27 @@ export class StepChecker {
   ) {}
 
   async named({ people, ...step }: PolicyStep): Promise<NamedStep> {
-    const rows = await readAll(
+    const rows = await read(
       this.dependencies.context.store,
-      people.map((number) => ({ key: tables.person.key(this.groupId, number) })),
+      people.map((number) => tables.person.at(this.groupId, number)),
     );
-    const named = rows.flat().map(({ value }) => tables.person.decode(value));
+    const named = rows.flatMap((row) => row?.record ?? []);
     for (const { accountId } of named) this.accountIds.add(accountId);
     const usernames = named.flatMap(({ username }) => username || []);
     return { ...step, people: usernames, hasNames: people.length + step.teams.length > 0 };
   }
 
-  /** Stops at the first way to reach somebody. The hook of a step with names counts only if one of them is a member. */
-  async reachesNobody(step: NamedStep): Promise<boolean> {
+  /**
+   * Stops at the first way to reach somebody. The hook of a step with names counts only if one of them is a member.
+   * `known`: the step's teams, if they have been read.
+   */
+  async reachesNobody(step: NamedStep, known?: readonly TeamRecord[]): Promise<boolean> {
     const { store } = this.dependencies.context;
     const hasHook = ((await this.hookOf(step)) ?? 'gone') !== 'gone';
     if (!step.hasNames) return !(hasHook || (step.email && (await this.hasAnyAddress())));
-    for (const { members } of await readTeams(store, step.teams))
-      for (const [accountId] of members) this.accountIds.add(accountId);
-    for (const { accountId } of await membersNamed(store, this.groupId, step))
+    const teams = known ?? (await readTeams(store, step.teams));
+    for (const { members } of teams) for (const [accountId] of members) this.accountIds.add(accountId);
+    for (const { accountId } of await membersNamed(store, this.groupId, step.people, teams))
       if (hasHook || (await this.hasDevice(accountId)) || (step.email && (await this.hasAddress(accountId))))
         return false;
     return true;
@@ -69,10 +71,12 @@ export class StepChecker {
 
   /** `withTeams`: false leaves the teams and their members out of the lists. */
   async describe(whole: NamedStep, withTeams: boolean): Promise<StepReach> {
-    const { context, mail } = this.dependencies;
+    const { context, mailOptions } = this.dependencies;
     const step = withTeams ? whole : { ...whole, teams: [] };
-    const members = await membersNamed(context.store, this.groupId, step);
-    const sendsEmail = step.email && mail !== undefined;
+    const allTeams = await readTeams(context.store, whole.teams);
+    const teams = withTeams ? allTeams : [];
+    const members = await membersNamed(context.store, this.groupId, step.people, teams);
+    const sendsEmail = step.email && mailOptions !== undefined;
     const people = await Promise.all(
       members.slice(0, maxPreviewed).map(async ({ accountId, username }) => ({
         username,
@@ -86,7 +90,7 @@ export class StepChecker {
     );
     const those = (test: (one: (typeof people)[number]) => boolean) =>
       people.filter(test).map(({ username }) => username);
-    const { absent, ...missing } = await this.missingIn(step, members);
+    const { absent, ...missing } = await this.missingIn(step, teams, members);
     const hook = await this.hookOf(step);
     return {
       push: those(({ push }) => push),
@@ -98,26 +102,22 @@ export class StepChecker {
       ...missing,
       omittedCount: members.length - people.length + Math.max(0, absent.length - maxPreviewed),
       ...(hook && { hook }),
-      reachesNobody: await this.reachesNobody(whole),
+      reachesNobody: await this.reachesNobody(whole, allTeams),
     };
   }
 
   /** A name without an account counts as absent, so that a preview does not tell who has one. */
-  private async missingIn(step: NamedStep, members: readonly MemberRecord[]) {
+  private async missingIn(step: NamedStep, teams: readonly TeamRecord[], members: readonly MemberRecord[]) {
     const { store } = this.dependencies.context;
     const [absent, inactive] = [new Map<string, string>(), [] as string[]];
     const active = new Set(members.map(({ username }) => foldUsername(username)));
     for (const name of step.people.filter((one) => !active.has(foldUsername(one)))) {
-      const member = await readRecord(
-        store,
-        tables.member.key(this.groupId, foldUsername(name)),
-        tables.member,
-      );
+      const member = await readRow(store, tables.member.at(this.groupId, foldUsername(name)));
       if (member?.record.state === 'in') inactive.push(member.record.username);
       else absent.set(foldUsername(name), name);
     }
     const staffed = new Set<string>();
-    for (const record of await readTeams(store, step.teams)) {
+    for (const record of teams) {
       const team = await teamInGroup(store, await toTeam(store, record), this.groupId);
       const outside = [...team.absent, ...team.banned];
       for (const { username } of outside) absent.set(foldUsername(username), username);
@@ -131,15 +131,14 @@ export class StepChecker {
   }
 
   private async hookOf({ hookId = '' }: NamedStep): Promise<HookState | undefined> {
-    const { context, hooks } = this.dependencies;
+    const { context, hookClient } = this.dependencies;
     if (hookId === '') return undefined;
-    const hook = (await readRecord(context.store, botTables.hook.key(this.groupId, hookId), botTables.hook))
-      ?.record;
-    if (!hook || hooks?.caller.accepts(hook.url) !== true) return 'gone';
+    const hook = (await readRow(context.store, botTables.hook.at(this.groupId, hookId)))?.record;
+    if (!hook || !hookClient.accepts(hook.url)) return 'gone';
     this.accountIds.add(hook.accountId);
     const bot = (await findProfile(context.store, hook.accountId))?.record;
-    const key = tables.member.key(this.groupId, foldUsername(bot?.username ?? ''));
-    const member = (await readRecord(context.store, key, tables.member))?.record;
+    const place = tables.member.at(this.groupId, foldUsername(bot?.username ?? ''));
+    const member = (await readRow(context.store, place))?.record;
     if (member?.accountId !== hook.accountId || member.state !== 'in') return 'gone';
     return hook.problem === '' ? 'working' : 'failing';
   }
@@ -157,8 +156,8 @@ export class StepChecker {
   }
 
   private async hasAnyAddress(): Promise<boolean> {
-    const { context, mail } = this.dependencies;
-    if (!mail) return false;
+    const { context, mailOptions } = this.dependencies;
+    if (!mailOptions) return false;
     for await (const members of memberPages(context.store, this.groupId)) {
       for (const { accountId } of members) this.accountIds.add(accountId);
       if ((await activePeople(context.store, await this.withAddress(members))).length > 0) return true;
@@ -169,11 +168,12 @@ export class StepChecker {
   private async withAddress<T extends { readonly accountId: string }>(
     people: readonly T[],
   ): Promise<readonly T[]> {
-    const { context, mail } = this.dependencies;
-    const requests = mail ? people.map(({ accountId }) => ({ key: mailTables.box.key(accountId) })) : [];
-    const boxes = await readAll(context.store, requests);
-    return people.filter((_, i) =>
-      boxes[i]?.some(({ value }) => mailTables.box.decode(value).address !== ''),
+    const { context, mailOptions } = this.dependencies;
+    if (!mailOptions) return [];
+    const boxes = await read(
+      context.store,
+      people.map(({ accountId }) => mailTables.box.at(accountId)),
     );
+    return people.filter((_, i) => (boxes[i]?.record.address ?? '') !== '');
   }
 }

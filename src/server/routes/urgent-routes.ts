@@ -1,7 +1,6 @@
 import { UrgentService } from '../../api/holdfast/v1/urgent_pb.js';
 import type { Chat } from '../../features/create-chat.js';
 import { encodeTimelineEntry } from '../../wire/urgent-timeline.js';
-import { encodePolicy } from '../../wire/urgent.js';
 import { session } from '../auth/policies.js';
 import { decodeSeq } from '../codec/decode.js';
 import { encodeMessage } from '../codec/encode.js';
@@ -50,13 +49,4 @@ export const urgentRoutes: Routes<Chat> = [
     );
     return { recipients: people.map(({ accountId, username }) => ({ accountId, username })), count };
   }),
-
-  unary(
-    method.getEscalationPolicy,
-    'read',
-    { ...session, bots: 'read', breakGlass: true },
-    async (call, request, caller) => {
-      return { policy: encodePolicy(await call.chat.escalationPolicies.get(caller, request.conversationId)) };
-    },
-  ),
 ];

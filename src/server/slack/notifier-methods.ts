@@ -20,7 +20,8 @@ export async function postOrAlert(request: SlackCall): Promise<object> {
   const { call, caller, args } = request;
   const conversation = await channelOf(request);
   const post = await webhookRequestOf(request);
-  const { isAlert, mayPage } = await call.chat.webhooks.inspect(caller, post);
+  const inspected = await call.chat.webhooks.inspect(caller, post);
+  const { isAlert, mayPage } = inspected;
   // A webhook's message can't have buttons.
   const fitsWebhook = async () => isAlert || (await parsePost(request)).buttons.length === 0;
   if (caller.scope !== 'post' && !(mayPage && conversation.group && (await fitsWebhook()))) {
@@ -32,7 +33,7 @@ export async function postOrAlert(request: SlackCall): Promise<object> {
     thread: await parentOf(request, conversation),
     requestId: args.text('client_msg_id'),
   };
-  const seq = await call.chat.webhooks.post(caller, { ...post, ...more }).catch(inSlackForm);
+  const seq = await call.chat.webhooks.post(caller, { ...post, ...more }, inspected).catch(inSlackForm);
   const [message] = await afterCommit(async () =>
     call.chat.changes.get(caller, { conversationId: conversation.id, seqs: [seq] }),
   );
@@ -45,10 +46,13 @@ export async function updateOrAlert(request: SlackCall): Promise<object> {
   const { webhooks, botGuard } = call.chat;
   const message = await messageAt(request, 'ts');
   const post = await webhookRequestOf(request);
-  const { isTracked, mayPage } = await webhooks.inspect(caller, post);
+  const inspected = await webhooks.inspect(caller, post);
+  const { isTracked, mayPage } = inspected;
   const isOwn = message.senderId === caller.accountId && isGroupId(message.conversationId);
   if (isTracked && isOwn && (mayPage || caller.scope === 'post'))
-    await webhooks.post(caller, { ...post, conversationId: message.conversationId }).catch(inSlackForm);
+    await webhooks
+      .post(caller, { ...post, conversationId: message.conversationId }, inspected)
+      .catch(inSlackForm);
   else if (caller.scope === 'post') await webhooks.edit(caller, message.seq, post.payload).catch(inSlackForm);
   else {
     await botGuard.countPost(caller);

@@ -1,15 +1,15 @@
-import { maxBotName, botMark, unmarked } from '../../../model/bots.js';
-import { namePattern } from '../../../model/limits.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { newAccountId } from '../../../chat/context/ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { encodeAccount } from '../../../chat/people/account-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
+import { optimistically } from '../../../chat/store-access/optimistic.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
+import { transact, tryTransact } from '../../../chat/store-access/transaction.js';
 import type { BotRecord } from '../../../chat/tables/bot-tables.js';
-import { tables } from '../../../chat/tables/tables.js';
-import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
+import { plainAccount, tables } from '../../../chat/tables/tables.js';
+import { maxBotName, botMark, unmarked } from '../../../model/bots.js';
+import { namePattern } from '../../../model/limits.js';
 import { botReasons } from '../reasons.js';
-import { storedBot } from '../tables.js';
 
 export const maxBots = 100;
 
@@ -32,39 +32,42 @@ export async function provideBot(
 ): Promise<BotRecord> {
   const { store, now, random } = context;
   const folded = foldUsername(username);
-  const [key, accountKey] = [tables.bot.key(groupId, folded), tables.account.key(folded)];
+  const [place, accountPlace] = [tables.bot.at(groupId, folded), tables.account.at(folded)];
   return optimistically(async () => {
-    const { results } = await store.read([{ key }, { key: accountKey }, tables.bot.range(groupId)]);
-    const [[row] = [], [stored] = [], all = []] = results;
-    const bot = row && tables.bot.decode(row.value);
-    if (stored) {
-      const account = tables.account.decode(stored.value);
-      if (account.id !== bot?.accountId || bot.external || account.state !== 'active')
+    const [row, account, all] = await read(store, [place, accountPlace, tables.bot.range(groupId)]);
+    const bot = row?.record;
+    if (account) {
+      if (account.record.id !== bot?.accountId || bot.external || account.record.state !== 'active')
         throw new ChatError(botReasons.BOT_NAME_TAKEN);
       return bot;
     }
     if (!row && all.length >= maxBots) throw new ChatError(botReasons.BOTS_TOO_MANY);
-    const profile = bot && (await readRecord(store, tables.profile.key(bot.accountId), tables.profile));
+    const profile = bot && (await readRow(store, tables.profile.at(bot.accountId)));
     // Without a profile, the id may be that of an account which an administrator has deleted.
     const isBegun = bot !== undefined && !bot.external && profile?.record.state === 'active';
     const made = isBegun
       ? bot
       : { accountId: newAccountId(random), username, createTime: now(), resolves: false };
-    const { accountId: id, createTime } = made;
+    const active = { username: made.username, createTime: made.createTime, state: 'active' } as const;
     if (!isBegun) {
-      const checks = [{ key, revision: row?.revision ?? null }];
-      const noted = await store.commit({
-        checks,
-        writes: [{ type: 'put', key, value: tables.bot.encode(storedBot(made)) }],
+      const noted = await tryTransact(store, (tx) => {
+        tx.check(place, row);
+        tx.put(place, made);
       });
       if (!noted.ok) return undefined;
-      const value = tables.profile.encode({ username, createTime, state: 'active' });
-      await store.commit({ checks: [], writes: [{ type: 'put', key: tables.profile.key(id), value }] });
+      await transact(store, (tx) => tx.put(tables.profile.at(made.accountId), active));
     }
-    // A guest can't inherit a group.
-    const account = { id, username: made.username, createTime, passwordHash: '', role: 'guest' } as const;
-    const value = encodeAccount({ ...account, state: 'active' });
-    const checks = [{ key: accountKey, revision: null }];
-    return applied(await store.commit({ checks, writes: [{ type: 'put', key: accountKey, value }] })) && made;
+    const created = await tryTransact(store, (tx) => {
+      tx.check(accountPlace, undefined);
+      // A guest can't inherit a group.
+      tx.put(accountPlace, {
+        ...plainAccount,
+        ...active,
+        id: made.accountId,
+        passwordHash: '',
+        role: 'guest',
+      });
+    });
+    return created.ok ? made : undefined;
   });
 }

@@ -1,10 +1,12 @@
+import type { Core } from '../../../chat/chat-host.js';
+import type { Caller } from '../../../chat/context/types.js';
+import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { shortTokenId } from '../../../model/bots.js';
 import type { BotToken, Hook } from '../../../model/bots.js';
 import { readGroupName } from '../../admin/group-name.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { callerProfile } from '../../../chat/people/account-lookup.js';
-import type { ServiceStore } from '../../../chat/service/service-store.js';
-import type { BotOwner } from './bots.js';
+
+/** `address`: where the call comes from, for the audit log. */
+export type BotOwner = Caller & { readonly address?: string };
 
 /** Actions that give access. A full store refuses them, and takes the others. */
 const giving = ['create', 'token', 'hook', 'hook-resume', 'add', 'share'] as const;
@@ -22,10 +24,7 @@ export type BotAction =
  * before the change: a node that dies between them leaves an entry too many, never a change without one.
  */
 export class BotAuditLog {
-  constructor(
-    private readonly context: Pick<ChatContext, 'store'>,
-    private readonly service: ServiceStore,
-  ) {}
+  constructor(private readonly core: Pick<Core, 'context' | 'service'>) {}
 
   /** `what`: the token or the hook, without anything secret. */
   async write(
@@ -35,14 +34,14 @@ export class BotAuditLog {
     bot: { readonly accountId: string; readonly username: string },
     what = '',
   ): Promise<void> {
-    const { store } = this.context;
+    const { store } = this.core.context;
     const [profile, group] = await Promise.all([
       callerProfile(store, accountId),
       readGroupName(store, groupId),
     ]);
     const actor = profile.record.username;
     const about = { subjectId: bot.accountId, subject: bot.username, before: what, after: group };
-    await this.service.change({
+    await this.core.service.change({
       adds: giving.some((one) => one === action),
       apply: (draft) =>
         draft.log({ kind: 'account', accountId, address }, { ...about, actor, action: `bot.${action}` }),

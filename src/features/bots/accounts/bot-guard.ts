@@ -1,13 +1,10 @@
-import { botLimits, isBot } from '../../../model/bots.js';
-import type { Bot, Hook } from '../../../model/bots.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { RateLimit } from '../../../chat/concurrency/rate-limit.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Caller, Message, Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import type { Accesses } from '../../../chat/membership/access.js';
-import type { MessageChanges } from '../../../chat/messages/message-changes.js';
-import type { Messages } from '../../../chat/messages/messages.js';
+import { botLimits, isBot } from '../../../model/bots.js';
+import type { Bot, Hook } from '../../../model/bots.js';
 import { botReasons } from '../reasons.js';
 import type { BotReads } from './bot-reads.js';
 import { groupBots, hasReadingToken } from './group-bots.js';
@@ -20,22 +17,17 @@ const floodNotice =
   '⚠️ This bot is posting too fast, so some of its posts are being refused. ' +
   "Alerts may be late, or missing if their sender doesn't retry. Check your monitoring tool.";
 
-type Dependencies = {
-  readonly context: ChatContext;
-  readonly accesses: Accesses;
-  readonly messages: Pick<Messages, 'send'>;
-  readonly changes: Pick<MessageChanges, 'get'>;
-  readonly reads: BotReads;
-};
-
 /** Keeps bots from flooding their groups. */
 export class BotGuard {
   private readonly changes: RateLimit;
   private readonly posts: RateLimit;
   private readonly notices: RateLimit;
 
-  constructor(private readonly parts: Dependencies) {
-    const { elapsed } = parts.context;
+  constructor(
+    private readonly core: Pick<Core, 'context' | 'accesses' | 'messages' | 'changes'>,
+    private readonly reads: BotReads,
+  ) {
+    const { elapsed } = core.context;
     this.changes = new RateLimit(botLimits.changes, elapsed);
     this.posts = new RateLimit(botLimits.posts, elapsed);
     this.notices = new RateLimit({ burst: 1, perMinute: 0.1 }, elapsed);
@@ -64,7 +56,7 @@ export class BotGuard {
    * Throws BOT_LOOP.
    */
   async requireNoLoop(caller: Caller, groupId: string, clientMessageId: string): Promise<void> {
-    const { context, accesses, changes } = this.parts;
+    const { context, accesses, changes } = this.core;
     // A bot's direct conversations are all with people.
     if (!isGroupId(groupId)) return;
     const { head } = await accesses.require(caller, groupId);
@@ -87,12 +79,12 @@ export class BotGuard {
 
   private async isReading(bot: Bot, groupId: string): Promise<boolean> {
     if (bot.hooks.some(hearsBots)) return true;
-    const hasRead = await this.parts.reads.hasRead(bot.accountId, groupId, pause);
+    const hasRead = await this.reads.hasRead(bot.accountId, groupId, pause);
     return hasRead ?? bot.external ?? hasReadingToken(bot);
   }
 
   private async reportFlood(bot: Caller): Promise<void> {
-    const { context, accesses, messages } = this.parts;
+    const { context, accesses, messages } = this.core;
     const conversationId = bot.homeId ?? '';
     try {
       const knownSeq = (await accesses.require(bot, conversationId)).head.seq;

@@ -1,27 +1,21 @@
-import type { Bot } from '../../../model/bots.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { admit, dismiss } from '../../../chat/commits/groups/group-roster.js';
 import type { Caller } from '../../../chat/context/types.js';
-import type { GroupMembers } from '../../../chat/groups/group-members.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { Usernames } from '../../../chat/people/usernames.js';
 import { changeGroup } from '../../../chat/writer/change-group.js';
-import type { ConversationWriters } from '../../../chat/writer/conversation-writers.js';
+import type { Bot } from '../../../model/bots.js';
 
 /** Adds bots to their groups and removes them. The members see both, as they do with people. */
 export class BotMembers {
-  constructor(
-    private readonly writers: ConversationWriters,
-    private readonly usernames: Usernames,
-    private readonly members: Pick<GroupMembers, 'enter' | 'requireActive' | 'noteLeft'>,
-  ) {}
+  constructor(private readonly core: Pick<Core, 'writers' | 'usernames' | 'members'>) {}
 
   /** The bot can read the older messages that every newcomer can. */
   async add(owner: Caller, groupId: string, accountId: string): Promise<void> {
-    const actor = await this.usernames.writer(owner);
-    const newcomers = await this.members.enter([accountId], groupId);
-    await changeGroup(this.writers.group(groupId), {
+    const actor = await this.core.usernames.writer(owner);
+    const newcomers = await this.core.members.enter([accountId], groupId);
+    await changeGroup(this.core.writers.group(groupId), {
       names: [actor.folded, ...newcomers.map(({ folded }) => folded)],
-      prepare: async () => this.members.requireActive(newcomers),
+      prepare: async () => this.core.members.requireActive(newcomers),
       apply: (draft) => {
         const { number } = draft.actor(actor, 'own');
         const subjects = admit(draft, newcomers, []);
@@ -31,9 +25,9 @@ export class BotMembers {
   }
 
   async remove(owner: Caller, groupId: string, { accountId, username }: Bot): Promise<void> {
-    const actor = await this.usernames.writer(owner);
+    const actor = await this.core.usernames.writer(owner);
     const folded = foldUsername(username);
-    const gone = await changeGroup(this.writers.group(groupId), {
+    const gone = await changeGroup(this.core.writers.group(groupId), {
       names: [actor.folded, folded],
       frees: true,
       apply: (draft) => {
@@ -45,6 +39,6 @@ export class BotMembers {
         return dismissed;
       },
     });
-    if (gone) await this.members.noteLeft(gone, groupId);
+    if (gone) await this.core.members.noteLeft(gone, groupId);
   }
 }

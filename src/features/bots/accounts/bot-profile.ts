@@ -1,20 +1,13 @@
 import { Readable } from 'node:stream';
+import type { Core } from '../../../chat/chat-host.js';
+import type { Caller } from '../../../chat/context/types.js';
 import { botMark, unmarked } from '../../../model/bots.js';
 import type { BotChange } from '../../../model/bots.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
-import type { Caller } from '../../../chat/context/types.js';
-import type { Profiles } from '../../../chat/people/profiles.js';
 import type { FileStore } from '../../files/file-store.js';
-
-export type BotProfileDependencies = {
-  readonly context: ChatContext;
-  readonly files: Pick<FileStore, 'create' | 'upload'>;
-  readonly profiles: Pick<Profiles, 'set'>;
-};
 
 /** Sets the display names and pictures of bots. */
 export class BotProfiles {
-  constructor(private readonly parts: BotProfileDependencies) {}
+  constructor(private readonly parts: Pick<Core, 'context' | 'profiles'> & { readonly files: FileStore }) {}
 
   /** The display name gets the mark, because clients show it in place of the username. */
   async set(accountId: string, { displayName, picture }: BotChange): Promise<void> {

@@ -1,11 +1,13 @@
+import type { Core } from '../../../chat/chat-host.js';
 import { lruCache } from '../../../chat/concurrency/lru-cache.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import { onlyGroupOf } from '../../../chat/context/reach.js';
 import type { Caller } from '../../../chat/context/types.js';
-import type { Accesses } from '../../../chat/membership/access.js';
-import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
+import { callerProfile } from '../../../chat/people/account-lookup.js';
+import { read } from '../../../chat/store-access/read-rows.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { botTables } from '../tables.js';
 
 /** Milliseconds between a node's writes for one bot and group. */
@@ -19,27 +21,22 @@ export class BotReads {
   private readonly subscribers = new Set<{ readonly bot: Caller }>();
   private refreshed = -Infinity;
 
-  constructor(
-    private readonly context: ChatContext,
-    private readonly accesses: Accesses,
-  ) {}
+  constructor(private readonly core: Pick<Core, 'context' | 'accesses'>) {}
 
   /** Does nothing for people. Without `groupId`, the bot has read all groups in its token's reach. Never rejects. */
   async note(bot: Caller, groupId: string = onlyGroupOf(bot) ?? allGroups): Promise<void> {
-    const { store, now, elapsed, logger } = this.context;
+    const { store, now, elapsed, logger } = this.core.context;
     if (bot.scope === undefined || (groupId !== allGroups && !isGroupId(groupId))) return;
     const name = `${bot.accountId} ${groupId}`;
     if (elapsed() - (this.noted.get(name) ?? -Infinity) < interval) return;
     this.noted.set(name, elapsed());
     try {
-      if (!(await hasSchema(store, firstSchemaWith.botReads))) return;
-      if (groupId !== allGroups) await this.accesses.require(bot, groupId);
-      const [key, value] = [
-        botTables.lastRead.key(bot.accountId, groupId),
-        botTables.lastUse.encode({ time: now() }),
-      ];
-      const checks = [profileCheck(bot.accountId, await callerProfile(store, bot.accountId))];
-      await store.commit({ checks, writes: [{ type: 'put', key, value }] });
+      if (!(await hasSchema(store, botTables.lastRead.sinceSchema))) return;
+      if (groupId !== allGroups) await this.core.accesses.require(bot, groupId);
+      await tryTransact(store, async (tx) => {
+        tx.check(tables.profile.at(bot.accountId), await callerProfile(store, bot.accountId));
+        tx.put(botTables.lastRead.at(bot.accountId, groupId), { time: now() });
+      });
     } catch (err) {
       this.noted.delete(name);
       logger.info({ err }, 'the read of a bot was not noted');
@@ -56,7 +53,7 @@ export class BotReads {
 
   /** Call this when a conversation has changed. Subscribers read nothing in between. */
   refresh(): void {
-    const now = this.context.elapsed();
+    const now = this.core.context.elapsed();
     if (now - this.refreshed < interval / 5) return;
     this.refreshed = now;
     for (const { bot } of this.subscribers) void this.note(bot);
@@ -64,13 +61,12 @@ export class BotReads {
 
   /** Whether the bot may have read the group in the last `within` milliseconds. Undefined: older nodes don't record it. */
   async hasRead(botId: string, groupId: string, within: number): Promise<boolean | undefined> {
-    const { store, now } = this.context;
-    if (!(await hasSchema(store, firstSchemaWith.botReads))) return undefined;
-    const { results } = await store.read(
-      [groupId, allGroups].map((id) => ({ key: botTables.lastRead.key(botId, id) })),
-    );
-    return results
-      .flat()
-      .some(({ value }) => now() - botTables.lastUse.decode(value).time < within + interval);
+    const { store, now } = this.core.context;
+    if (!(await hasSchema(store, botTables.lastRead.sinceSchema))) return undefined;
+    const rows = await read(store, [
+      botTables.lastRead.at(botId, groupId),
+      botTables.lastRead.at(botId, allGroups),
+    ]);
+    return rows.some((row) => row && now() - row.record.time < within + interval);
   }
 }

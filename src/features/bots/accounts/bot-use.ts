@@ -1,7 +1,9 @@
 import { lruCache } from '../../../chat/concurrency/lru-cache.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { findProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
+import { findProfile } from '../../../chat/people/account-lookup.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import { tables } from '../../../chat/tables/tables.js';
 import { botTables } from '../tables.js';
 
 /** Milliseconds between a node's writes for one bot. */
@@ -22,14 +24,12 @@ export class BotUse {
 
   private async write(botId: string): Promise<void> {
     const { store, now } = this.context;
-    if (!(await hasSchema(store, firstSchemaWith.botAdministration))) return;
+    if (!(await hasSchema(store, botTables.lastUse.sinceSchema))) return;
     const profile = await findProfile(store, botId);
     if (!profile) return;
-    await store.commit({
-      checks: [profileCheck(botId, profile)],
-      writes: [
-        { type: 'put', key: botTables.lastUse.key(botId), value: botTables.lastUse.encode({ time: now() }) },
-      ],
+    await tryTransact(store, (tx) => {
+      tx.check(tables.profile.at(botId), profile);
+      tx.put(botTables.lastUse.at(botId), { time: now() });
     });
   }
 }

@@ -1,24 +1,20 @@
-import type { BotCredential, BotMaker, ManagedBot } from '../../../model/managed-bots.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Store } from '../../../storage/kv/store.js';
-import { readGroupName } from '../../admin/group-name.js';
 import { foldUsername } from '../../../chat/people/username.js';
+import { read, readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import type { BotRecord } from '../../../chat/tables/bot-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
-import { readRange, readAll } from '../../../chat/store-access/read-all.js';
-import { botKeys } from '../bot-keys.js';
+import type { BotCredential, BotMaker, ManagedBot } from '../../../model/managed-bots.js';
+import type { Store } from '../../../storage/kv/store.js';
+import { readGroupName } from '../../admin/group-name.js';
 import { botTables } from '../tables.js';
+import type { HookRow } from '../tables.js';
 import { tokenName, hookName } from './bot-audit-log.js';
 import { tokensIn } from './bot-tokens.js';
-import { storedHook } from './group-bots.js';
-import type { StoredHook } from './group-bots.js';
 
 /** `id`: of the token or the hook. */
 export type StoredCredential = {
   readonly view: BotCredential;
   readonly id: string;
-  readonly hook?: StoredHook;
+  readonly hook?: HookRow;
 };
 export type StoredManagedBot = Omit<ManagedBot, 'credentials'> & {
   readonly accountId: string;
@@ -30,12 +26,11 @@ const batchSize = 20;
 
 /** All bots of the service, by name. */
 export async function readManagedBots(store: Store): Promise<readonly StoredManagedBot[]> {
-  const [rows, hookRows] = await Promise.all([
-    readRange(store, tables.bot.range()),
-    readRange(store, botTables.hook.range()),
+  const [rows, hooks] = await Promise.all([
+    readRows(store, tables.bot.range()),
+    readRows(store, botTables.hook.range()),
   ]);
-  const hooks = hookRows.map(storedHook);
-  const bots = rows.map(({ value }) => tables.bot.decode(value)).filter((bot) => !bot.external);
+  const bots = rows.map(({ record }) => record).filter((bot) => !bot.external);
   const found: (StoredManagedBot | undefined)[] = [];
   for (let i = 0; i < bots.length; i += batchSize)
     found.push(
@@ -45,27 +40,27 @@ export async function readManagedBots(store: Store): Promise<readonly StoredMana
 }
 
 export async function readMaker(store: Store, accountId: string): Promise<BotMaker> {
-  const profile = await readRecord(store, tables.profile.key(accountId), tables.profile);
+  const profile = await readRow(store, tables.profile.at(accountId));
   return { accountId, username: profile?.record.username ?? '' };
 }
 
 async function readBot(
   store: Store,
   bot: BotRecord,
-  hooks: readonly StoredHook[],
+  hooks: readonly HookRow[],
 ): Promise<StoredManagedBot | undefined> {
   const { accountId, username } = bot;
-  const [[profiles, sessions, uses], groups] = await Promise.all([
-    readAll(store, [
-      { key: tables.profile.key(accountId) },
+  const [[profile, sessions, lastUse], groups] = await Promise.all([
+    read(store, [
+      tables.profile.at(accountId),
       tables.session.range(accountId),
-      { key: botTables.lastUse.key(accountId) },
+      botTables.lastUse.at(accountId),
     ]),
     groupNames(store, bot),
   ]);
-  if (!profiles?.[0]) return undefined;
+  if (!profile) return undefined;
   const makerOf = async (id: string, createTime: number): Promise<{ maker?: BotMaker }> => {
-    const row = await readRecord(store, botKeys.maker(accountId, id, createTime), botTables.maker);
+    const row = await readRow(store, botTables.maker.at(accountId, id, String(createTime)));
     return row ? { maker: await readMaker(store, row.record.makerId) } : {};
   };
   const [made, credentials] = await Promise.all([
@@ -83,27 +78,25 @@ async function readBot(
       ...hooks
         .filter(({ record }) => record.accountId === accountId)
         .map(async (hook): Promise<StoredCredential> => ({
-          id: hook.id,
+          id: hook.parts[1],
           hook,
           view: {
             bot: username,
             isHook: true,
             name: hookName(hook.record),
-            ...(await makerOf(hook.id, hook.record.createTime)),
+            ...(await makerOf(hook.parts[1], hook.record.createTime)),
           },
         })),
     ]),
   ]);
-  const useTime = storedRecord(uses?.[0], botTables.lastUse)?.record.time ?? null;
-  return { accountId, username, ...made, groups, useTime, credentials };
+  return { accountId, username, ...made, groups, useTime: lastUse?.record.time ?? null, credentials };
 }
 
 async function groupNames(store: Store, { accountId, username }: BotRecord): Promise<readonly string[]> {
-  const entries = await readRange(store, tables.groupEntry.range(accountId));
+  const entries = await readRows(store, tables.groupEntry.range(accountId));
   const names = await Promise.all(
-    entries.map(async ({ key }) => {
-      const id = String(decodeKey(key)[3]);
-      const member = await readRecord(store, tables.member.key(id, foldUsername(username)), tables.member);
+    entries.map(async ({ parts: [, id] }) => {
+      const member = await readRow(store, tables.member.at(id, foldUsername(username)));
       return member?.record.accountId === accountId && member.record.state === 'in'
         ? readGroupName(store, id)
         : '';

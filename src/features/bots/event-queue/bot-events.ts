@@ -1,7 +1,8 @@
 import { SignedTokens } from '../../../chat/auth/secrets/signed-tokens.js';
-import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Caller } from '../../../chat/context/types.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
+import { requireSchema } from '../../../chat/store-access/schema.js';
+import { botEventTables } from './bot-event-tables.js';
 import { EventQueue } from './event-queue.js';
 import type { QueueDependencies } from './event-queue.js';
 
@@ -13,9 +14,7 @@ type Purpose = keyof typeof ticketLifetimes;
 export class BotEvents {
   private readonly tokens: SignedTokens;
 
-  constructor(
-    private readonly parts: QueueDependencies & { readonly sessions: Pick<SessionStore, 'current'> },
-  ) {
+  constructor(private readonly parts: QueueDependencies & Pick<Core, 'sessions'>) {
     this.tokens = new SignedTokens(parts.context);
   }
 
@@ -30,7 +29,7 @@ export class BotEvents {
     details: readonly string[],
   ): Promise<string> {
     const { store, now } = this.parts.context;
-    await requireSchema(store, firstSchemaWith.interactions);
+    await requireSchema(store, botEventTables.queue.sinceSchema);
     return this.tokens.seal(purpose, [now() + ticketLifetimes[purpose], accountId, sessionId, ...details]);
   }
 

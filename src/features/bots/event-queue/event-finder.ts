@@ -1,37 +1,34 @@
 import { createHash } from 'node:crypto';
-import { isBot } from '../../../model/bots.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Write } from '../../../storage/kv/store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Caller, Message } from '../../../chat/context/types.js';
 import type { Access } from '../../../chat/membership/access.js';
 import { oldestLogged, readWholeLog } from '../../../chat/message-log/change-log.js';
 import { isVoteKey } from '../../../chat/message-log/votes.js';
-import type { MessageChanges } from '../../../chat/messages/message-changes.js';
-import type { BotEventRecord, EventCursorRecord } from './bot-event-tables.js';
+import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
+import type { RefOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { readRange } from '../../../chat/store-access/read-all.js';
-import { botEventKeys } from './bot-event-keys.js';
-import { botEventTables } from './bot-event-tables.js';
+import { isBot } from '../../../model/bots.js';
+import { commandIn } from '../interactions/slash-commands.js';
 import type { SlashCommands } from '../interactions/slash-commands.js';
-import { commandIn } from '../outgoing-hooks/hook-events.js';
+import { botEventTables } from './bot-event-tables.js';
+import type { BotEventRecord, EventCursorRecord } from './bot-event-tables.js';
 
-export type FinderDependencies = {
-  readonly context: ChatContext;
-  readonly changes: Pick<MessageChanges, 'get' | 'list'>;
-  readonly commands: Pick<SlashCommands, 'list'>;
+export type FinderDependencies = Pick<Core, 'context' | 'changes'> & { readonly commands: SlashCommands };
+
+/** A row of seen changes to write, or without `seen` to delete, and the event that reports it. */
+type Difference = {
+  readonly place: RefOf<typeof botEventTables.seenChange>;
+  readonly seen: BotEventRecord | undefined;
+  readonly event: BotEventRecord | undefined;
 };
 
 /** To be committed together. */
 type Found = {
-  readonly events: BotEventRecord[];
-  readonly writes: Write[];
+  readonly events: readonly BotEventRecord[];
+  readonly differences?: readonly Difference[];
   readonly cursor: EventCursorRecord;
 };
-
-type Difference = { readonly write: Write; readonly event: BotEventRecord | undefined };
 
 export function sinceOf(access: Access): number {
   return access.kind === 'group' ? access.member.since : 0;
@@ -51,7 +48,7 @@ export class EventFinder {
     if (since === 0) return { seq: 0, change: 0, since, startRevision: 0, startTime: 0 };
     const { store } = this.parts.context;
     // The member's own row changes with its role.
-    const joining = await readRecord(store, tables.message.key(id, since), tables.message);
+    const joining = await readRow(store, tables.message.at(id, since));
     const startRevision = joining ? (joining.record.appended ?? joining.revision) : memberRevision;
     const first = (await readWholeLog(store, id, head.deletions)).find(
       ({ revision }) => revision > startRevision,
@@ -78,9 +75,9 @@ export class EventFinder {
     const events: BotEventRecord[] = [];
     for (const message of messages) {
       events.push(...(await this.eventsOf(message)));
-      if (events.length >= room) return { events, writes: [], cursor: { ...cursor, seq: message.seq } };
+      if (events.length >= room) return { events, cursor: { ...cursor, seq: message.seq } };
     }
-    return { events, writes: [], cursor: { ...cursor, seq: cursor.seq + seqs.length } };
+    return { events, cursor: { ...cursor, seq: cursor.seq + seqs.length } };
   }
 
   private async eventsOf(message: Message): Promise<BotEventRecord[]> {
@@ -115,7 +112,7 @@ export class EventFinder {
     const isComplete = known.length === messages.length && taken.length === all.length;
     return {
       events: taken.flatMap(({ event }) => event ?? []),
-      writes: taken.map(({ write }) => write),
+      differences: taken,
       cursor: isComplete ? { ...cursor, change: next } : cursor,
     };
   }
@@ -123,22 +120,28 @@ export class EventFinder {
   /** The log does not say how a message has changed, so this compares it with the changes seen before. */
   private async differences(message: Message, cursor: EventCursorRecord): Promise<Difference[]> {
     const { store, now } = this.parts.context;
-    const place = [this.bot, message.conversationId, cursor.since, message.seq] as const;
-    const rows = await readRange(store, botEventKeys.changes(...place));
-    const gone = new Map(
-      rows.map(({ value }) => botEventTables.seenChange.decode(value)).map((one) => [one.id, one]),
-    );
+    const { seenChange } = botEventTables;
+    const prefix = [
+      this.bot.accountId,
+      this.bot.sessionId,
+      message.conversationId,
+      cursor.since,
+      message.seq,
+    ] as const;
+    const rows = await readRows(store, seenChange.range(...prefix));
+    const gone = new Map(rows.map(({ record }) => [record.id, record]));
     const added: Difference[] = [];
     for (const { event, isNews } of await this.changesOf(message, cursor)) {
       if (gone.delete(event.id) || event.accountId === this.bot.accountId) continue;
-      const key = botEventKeys.change(...place, event.id);
       added.push({
-        write: { type: 'put', key, value: botEventTables.seenChange.encode(event) },
+        place: seenChange.at(...prefix, event.id),
+        seen: event,
         event: isNews ? event : undefined,
       });
     }
     const removed = [...gone.values()].map(({ id, type, accountId, emoji }): Difference => ({
-      write: { type: 'delete', key: botEventKeys.change(...place, id) },
+      place: seenChange.at(...prefix, id),
+      seen: undefined,
       event:
         type === 'reacted' && !message.deleted
           ? eventOf('unreacted', message, { accountId, emoji, time: now() }, id)
@@ -155,14 +158,12 @@ export class EventFinder {
     const { store, now } = this.parts.context;
     const { conversationId, seq, editTime, content } = message;
     if (message.deleted) return [{ event: eventOf('deleted', message, { time: now() }), isNews: true }];
-    const reactions = (await readRange(store, tables.reaction.range(conversationId, seq))).flatMap(
-      ({ key, revision }) => {
-        const [emoji = '', order, accountId = ''] = decodeKey(key).slice(4).map(String);
-        if (content?.type === 'poll' && isVoteKey(emoji)) return [];
-        const event = eventOf('reacted', message, { accountId, emoji, time: now() }, order);
-        return [{ event, isNews: revision > startRevision }];
-      },
-    );
+    const rows = await readRows(store, tables.reaction.range(conversationId, seq));
+    const reactions = rows.flatMap(({ parts: [, , emoji, order, accountId], revision }) => {
+      if (content?.type === 'poll' && isVoteKey(emoji)) return [];
+      const event = eventOf('reacted', message, { accountId, emoji, time: now() }, String(order));
+      return [{ event, isNews: revision > startRevision }];
+    });
     if (editTime === undefined || editTime < startTime || isImported(message)) return reactions;
     return [{ event: eventOf('edited', message, { time: editTime }, editTime), isNews: true }, ...reactions];
   }

@@ -1,19 +1,19 @@
-import type { ButtonPress } from '../../../model/content/interactions.js';
-import type { Commit, Key, Write } from '../../../storage/kv/store.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { reaches } from '../../../chat/context/reach.js';
 import type { Caller, Conversation, EventBody, Message } from '../../../chat/context/types.js';
-import type { Conversations } from '../../../chat/conversations/conversations.js';
-import { isRefusal } from '../../../chat/errors/chat-error.js';
-import type { Accesses } from '../../../chat/membership/access.js';
 import { readEntryPages } from '../../../chat/membership/conversation-entries.js';
-import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import type { BotEventRecord, QueuedEventRecord } from './bot-event-tables.js';
+import { callerProfile } from '../../../chat/people/account-lookup.js';
+import { optimistically } from '../../../chat/store-access/optimistic.js';
+import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
+import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
+import type { Transaction } from '../../../chat/store-access/transaction.js';
+import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
-import { readRange } from '../../../chat/store-access/read-all.js';
-import { botEventKeys } from './bot-event-keys.js';
-import { botEventTables } from './bot-event-tables.js';
+import type { ButtonPress } from '../../../model/content/interactions.js';
+import { ifMember } from '../accounts/if-member.js';
 import type { ButtonPresses } from '../interactions/button-presses.js';
+import { botEventTables } from './bot-event-tables.js';
+import type { BotEventRecord, EventCursorRecord, QueuedEventRecord } from './bot-event-tables.js';
 import { EventFinder, sinceOf } from './event-finder.js';
 import type { FinderDependencies } from './event-finder.js';
 import { HeldEvents } from './held-events.js';
@@ -21,17 +21,15 @@ import { HeldEvents } from './held-events.js';
 /** With this many unconfirmed events of a token, no more are queued. */
 export const maxUnconfirmed = 200;
 const batchSize = 50;
+const cursorsPerCommit = 200;
 /** Milliseconds after which any connection can take an unconfirmed event, unless its connection renews the lease. */
 const leaseTime = 5_000;
 const renewalAge = 1_000;
 /** Milliseconds after which nobody wants a command to be carried out any more. */
 export const commandLifetime = 600_000;
 
-export type QueueDependencies = FinderDependencies & {
-  readonly accesses: Accesses;
-  readonly conversations: Pick<Conversations, 'get'>;
-  readonly presses: Pick<ButtonPresses, 'list' | 'confirm'>;
-};
+export type QueueDependencies = FinderDependencies &
+  Pick<Core, 'accesses' | 'conversations'> & { readonly presses: ButtonPresses };
 
 /** `root`: of the thread. Only the press on an ephemeral reply has no `message`. */
 export type BotEvent = QueuedEventRecord & {
@@ -41,13 +39,15 @@ export type BotEvent = QueuedEventRecord & {
   readonly press: ButtonPress | undefined;
 };
 
-type Row = { readonly key: Key; readonly revision: number; readonly event: QueuedEventRecord };
+type EventRow = RowOf<typeof botEventTables.event>;
 
 /**
  * One connection's end of a token's queue. A commit moves a cursor and stores the events that it passes, and the connection
  * whose commit succeeds sends them. They stay stored until they are confirmed.
  */
 export class EventQueue {
+  /** The first parts of the keys of the token's rows. */
+  private readonly token: readonly [accountId: string, sessionId: string];
   private readonly finder: EventFinder;
   private readonly held: HeldEvents;
   /** The conversations that may have news, in the order of their turns. */
@@ -59,6 +59,7 @@ export class EventQueue {
     private readonly parts: QueueDependencies,
     private readonly bot: Caller,
   ) {
+    this.token = [bot.accountId, bot.sessionId];
     this.finder = new EventFinder(parts, bot);
     this.held = new HeldEvents(parts.context.now);
   }
@@ -66,31 +67,27 @@ export class EventQueue {
   /** A token's first connection starts at the present. */
   async start(): Promise<void> {
     const { context, accesses } = this.parts;
-    const key = botEventKeys.queue(this.bot);
-    if (await readRecord(context.store, key, botEventTables.queue)) return;
+    const queue = botEventTables.queue.at(...this.token);
+    if (await readRow(context.store, queue)) return;
     const startTime = context.now();
-    const writes: Write[] = [];
+    const cursors: (readonly [id: string, cursor: EventCursorRecord])[] = [];
     for (const id of await this.conversationIds()) {
       const access = await ifMember(accesses.require(this.bot, id));
       if (!access) continue;
       const { seq, deletions: change } = access.head;
-      const value = botEventTables.cursor.encode({
-        seq,
-        change,
-        since: sinceOf(access),
-        startRevision: access.headRevision,
-        startTime,
-      });
-      writes.push({ type: 'put', key: botEventKeys.cursor(this.bot, id), value });
+      cursors.push([
+        id,
+        { seq, change, since: sinceOf(access), startRevision: access.headRevision, startTime },
+      ]);
     }
-    writes.push({ type: 'put', key, value: botEventTables.queue.encode({}) });
-    while (writes.length > 0) {
-      const part = writes.splice(0, 200);
-      await optimistically<unknown>(
-        async () =>
-          (await this.commit([{ key, revision: null }], part)) ||
-          readRecord(context.store, key, botEventTables.queue),
-      );
+    for (let at = 0; at <= cursors.length; at += cursorsPerCommit) {
+      const some = cursors.slice(at, at + cursorsPerCommit);
+      const write = (tx: Transaction): void => {
+        tx.check(queue, undefined);
+        for (const [id, cursor] of some) tx.put(botEventTables.cursor.at(...this.token, id), cursor);
+        if (some.length < cursorsPerCommit) tx.put(queue, {});
+      };
+      await optimistically<unknown>(async () => (await this.commit(write)) || readRow(context.store, queue));
     }
   }
 
@@ -115,14 +112,14 @@ export class EventQueue {
    */
   async take(): Promise<readonly QueuedEventRecord[] | undefined> {
     const { store, now } = this.parts.context;
-    const rows = (await readRange(store, botEventKeys.events(this.bot)))
-      .map(({ key, value, revision }) => ({ key, revision, event: botEventTables.event.decode(value) }))
-      .sort((a, b) => a.revision - b.revision || a.event.position - b.event.position);
+    const rows = (await readRows(store, botEventTables.event.range(...this.token))).toSorted(
+      (a, b) => a.revision - b.revision || a.record.position - b.record.position,
+    );
     const { held } = this;
-    const open = rows.filter(({ event }) => !event.givenUp);
-    held.keepOnly(open.map(({ event }) => event));
-    const where = (test: (event: QueuedEventRecord) => boolean): Row[] =>
-      open.filter(({ event }) => test(event)).slice(0, maxUnconfirmed);
+    const open = rows.filter(({ record }) => !record.givenUp);
+    held.keepOnly(open.map(({ record }) => record));
+    const where = (test: (event: QueuedEventRecord) => boolean): EventRow[] =>
+      open.filter(({ record }) => test(record)).slice(0, maxUnconfirmed);
     // Without a handler, Slack's libraries confirm no command or press.
     const spent = where(
       ({ id, type, attempt }) =>
@@ -139,11 +136,11 @@ export class EventQueue {
     );
     if (overdue.length > 0) return this.rewrite(overdue, ({ attempt }) => ({ attempt: attempt + 1 }));
     const own = where(({ id }) => held.has(id));
-    if (own.some(({ event }) => age(event) >= renewalAge)) await this.rewrite(own, () => ({}));
+    if (own.some(({ record }) => age(record) >= renewalAge)) await this.rewrite(own, () => ({}));
     if (open.length >= maxUnconfirmed) return undefined;
     try {
       return await this.takeNew(
-        rows.map(({ event }) => event),
+        rows.map(({ record }) => record),
         Math.min(batchSize, maxUnconfirmed - open.length),
       );
     } catch (error) {
@@ -184,19 +181,23 @@ export class EventQueue {
   }
 
   /** A press stays for the bot's hooks and other tokens, unless it has done its job by opening a link. */
-  private async giveUp(rows: readonly Row[]): Promise<void> {
+  private async giveUp(rows: readonly EventRow[]): Promise<void> {
     const presses = await this.parts.presses.list(this.bot);
-    const kept = rows.filter(({ event }) => presses.some(({ id, button }) => id === event.id && !button.url));
+    const kept = rows.filter(({ record }) =>
+      presses.some(({ id, button }) => id === record.id && !button.url),
+    );
     if (kept.length > 0) await this.rewrite(kept, () => ({ givenUp: true }));
-    await this.remove(rows.filter((row) => !kept.includes(row)).map(({ event }) => event));
+    await this.remove(rows.filter((row) => !kept.includes(row)).map(({ record }) => record));
   }
 
   private async remove(events: readonly BotEventRecord[]): Promise<void> {
     if (events.length === 0) return;
     const pressIds = events.filter(({ type }) => type === 'press').map(({ id }) => id);
     if (pressIds.length > 0) await this.parts.presses.confirm(this.bot, pressIds);
-    const writes = events.map(({ id }): Write => ({ type: 'delete', key: botEventKeys.event(this.bot, id) }));
-    await this.parts.context.store.commit({ reserve: true, checks: [], writes });
+    await deleteRows(
+      this.parts.context.store,
+      events.map(({ id }) => botEventTables.event.at(...this.token, id)),
+    );
   }
 
   private async takeNew(
@@ -240,40 +241,43 @@ export class EventQueue {
       emoji: '',
       time,
     }));
-    return this.claim(
-      events,
-      events.map(({ id }) => ({ key: botEventKeys.event(this.bot, id), revision: null })),
-    );
+    return this.claim(events, (tx) => {
+      for (const { id } of events) tx.check(botEventTables.event.at(...this.token, id), undefined);
+    });
   }
 
   private async takeFrom(id: string, room: number): Promise<readonly QueuedEventRecord[] | undefined> {
-    const key = botEventKeys.cursor(this.bot, id);
-    const stored = await readRecord(this.parts.context.store, key, botEventTables.cursor);
+    const place = botEventTables.cursor.at(...this.token, id);
+    const stored = await readRow(this.parts.context.store, place);
     const access = await this.parts.accesses.require(this.bot, id);
     const cursor =
       stored?.record.since === sinceOf(access) ? stored.record : await this.finder.cursorAtJoining(access);
     const found = await this.finder.next(access, cursor, room);
     if (!found) return undefined;
-    const moved: Write = { type: 'put', key, value: botEventTables.cursor.encode(found.cursor) };
-    return this.claim(found.events, [{ key, revision: stored?.revision ?? null }], [moved, ...found.writes]);
+    return this.claim(found.events, (tx) => {
+      tx.check(place, stored);
+      tx.put(place, found.cursor);
+      for (const difference of found.differences ?? []) {
+        if (difference.seen) tx.put(difference.place, difference.seen);
+        else tx.delete(difference.place);
+      }
+    });
   }
 
   private async rewrite(
-    rows: readonly Row[],
+    rows: readonly EventRow[],
     change: (event: QueuedEventRecord) => Partial<QueuedEventRecord>,
   ): Promise<readonly QueuedEventRecord[]> {
-    const events = rows.map(({ event }) => ({ ...event, ...change(event) }));
-    return this.claim(
-      events,
-      rows.map(({ key, revision }) => ({ key, revision })),
-    );
+    const events = rows.map(({ record }) => ({ ...record, ...change(record) }));
+    return this.claim(events, (tx) => {
+      for (const row of rows) tx.check(row, row);
+    });
   }
 
-  /** Empty if another connection was faster. */
+  /** Stores the events in one commit with the checks and writes of `prepare`. Empty if another connection was faster. */
   private async claim(
     events: readonly BotEventRecord[],
-    checks: Commit['checks'],
-    writes: readonly Write[] = [],
+    prepare: (tx: Transaction) => void,
   ): Promise<readonly QueuedEventRecord[]> {
     const sendTime = this.parts.context.now();
     const queued = events.map((event, position) => ({
@@ -283,20 +287,23 @@ export class EventQueue {
       sendTime,
       position,
     }));
-    const puts = queued.map((event): Write => ({
-      type: 'put',
-      key: botEventKeys.event(this.bot, event.id),
-      value: botEventTables.event.encode(event),
-    }));
-    return (await this.commit(checks, [...writes, ...puts])) ? queued : [];
+    const isClaimed = await this.commit((tx) => {
+      prepare(tx);
+      for (const event of queued) tx.put(botEventTables.event.at(...this.token, event.id), event);
+    });
+    return isClaimed ? queued : [];
   }
 
   /** Leaves no row behind a deleted account. */
-  private async commit(checks: Commit['checks'], writes: readonly Write[]): Promise<boolean> {
+  private async commit(work: (tx: Transaction) => void): Promise<boolean> {
     const { store } = this.parts.context;
     const { accountId } = this.bot;
-    const exists = profileCheck(accountId, await callerProfile(store, accountId));
-    return (await store.commit({ reserve: true, checks: [exists, ...checks], writes })).ok;
+    const { ok } = await tryTransact(store, async (tx) => {
+      tx.check(tables.profile.at(accountId), await callerProfile(store, accountId));
+      work(tx);
+      tx.useReserve();
+    });
+    return ok;
   }
 
   private async conversationIds(): Promise<readonly string[]> {
@@ -305,11 +312,4 @@ export class EventQueue {
       for await (const { ids } of readEntryPages(this.parts.context.store, range)) all.push(...ids);
     return all.filter((id) => reaches(this.bot, id));
   }
-}
-
-async function ifMember<T>(work: Promise<T>): Promise<T | undefined> {
-  return work.catch((error: unknown) => {
-    if (isRefusal(error, 'CONVERSATION_NOT_FOUND')) return undefined;
-    throw error;
-  });
 }

@@ -1,25 +1,26 @@
-import { stormLimits } from '../../../model/bots.js';
-import type { UrgentState } from '../../../model/content/urgent.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Entry, Write } from '../../../storage/kv/store.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Message } from '../../../chat/context/types.js';
-import { applied, optimistically } from '../../../chat/store-access/optimistic.js';
-import { readAll, readRange } from '../../../chat/store-access/read-all.js';
-import { botKeys } from '../bot-keys.js';
-import type { StormId } from '../bot-keys.js';
+import { read, readRows } from '../../../chat/store-access/read-rows.js';
+import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
+import type { RowOf, RowRange } from '../../../chat/tables/table.js';
+import { stormLimits } from '../../../model/bots.js';
+import type { UrgentState } from '../../../model/content/urgent.js';
 import { hashOf, hour } from './post-steps.js';
 import { webhookTables } from './webhook-tables.js';
-import type { StormRecord } from './webhook-tables.js';
+import type { StormId } from './webhook-tables.js';
 
-export type Storm = { readonly id: StormId; readonly record: StormRecord; readonly revision: number };
+export type Storm = RowOf<typeof webhookTables.storm>;
 
 /** The fields of a storm between two pages. */
 export const noPage = { knownSeq: 0, pageSeq: 0, lastSeq: 0, count: 0, firing: 0 } as const;
 
-export function storedStorm({ key, value, revision }: Entry): Storm {
-  const [groupId = '', botId = '', audience = ''] = decodeKey(key).slice(3).map(String);
-  return { id: [groupId, botId, audience], record: webhookTables.storm.decode(value), revision };
+/** The storm's alerts with after < seq <= last. */
+export function mergedBetween(
+  id: StormId,
+  after = 0,
+  last = Number.MAX_SAFE_INTEGER - 1,
+): RowRange<[...StormId, seq: number], object> {
+  return webhookTables.merged.between([...id, after + 1], [...id, last + 1]);
 }
 
 /**
@@ -34,22 +35,19 @@ export class MergedAlerts {
     const { store, now } = this.context;
     const people = mentions.flatMap(({ accountId }) => accountId || []).sort();
     const wanted = people.length > 0 ? hashOf(people.join()) : '';
-    await optimistically(async () => {
+    await transact(store, async (tx) => {
       const storms = await this.storms(conversationId, senderId);
-      const hasRoom = storms.length < stormLimits.maxAudiences || storms.some(({ id }) => id[2] === wanted);
-      const id = [conversationId, senderId, hasRoom ? wanted : ''] as const;
-      const storm = storms.find((one) => one.id[2] === id[2]);
-      const key = botKeys.storm(id);
-      const writes: Write[] = [
-        { type: 'put', key: botKeys.merged(id, seq), value: webhookTables.merged.encode({}) },
-      ];
+      const stormFor = (audience: string): Storm | undefined =>
+        storms.find(({ parts }) => parts[2] === audience);
+      const audience = storms.length < stormLimits.maxAudiences || stormFor(wanted) ? wanted : '';
+      const storm = stormFor(audience);
+      const place = webhookTables.storm.at(conversationId, senderId, audience);
+      tx.check(place, storm);
+      tx.put(webhookTables.merged.at(conversationId, senderId, audience, seq), {});
       // The job may be about to delete a storm that has been idle for days.
-      if (!storm || now() - storm.record.time > 24 * hour) {
-        const record = { ...noPage, pageTime: 0, expiredSeq: 0, ...storm?.record, time: now() };
-        writes.push({ type: 'put', key, value: webhookTables.storm.encode(record) });
-      }
-      const checks = [{ key, revision: storm?.revision ?? null }];
-      return applied(await store.commit({ checks, writes, reserve: true }));
+      if (!storm || now() - storm.record.time > 24 * hour)
+        tx.put(place, { ...noPage, pageTime: 0, expiredSeq: 0, ...storm?.record, time: now() });
+      tx.useReserve();
     });
   }
 
@@ -61,17 +59,18 @@ export class MergedAlerts {
   }
 
   async remove(groupId: string, botId: string, seq: number): Promise<void> {
-    const rows = await this.rows(await this.storms(groupId, botId), seq);
-    const writes = rows.map(({ key }) => ({ type: 'delete' as const, key }));
-    if (writes.length > 0) await this.context.store.commit({ checks: [], writes, reserve: true });
+    await deleteRows(this.context.store, await this.rows(await this.storms(groupId, botId), seq));
   }
 
   private async storms(groupId: string, botId: string): Promise<readonly Storm[]> {
-    return (await readRange(this.context.store, webhookTables.storm.range(groupId, botId))).map(storedStorm);
+    return readRows(this.context.store, webhookTables.storm.range(groupId, botId));
   }
 
-  private async rows(storms: readonly Storm[], seq: number): Promise<readonly Entry[]> {
-    const requests = storms.map(({ id }) => ({ key: botKeys.merged(id, seq) }));
-    return (await readAll(this.context.store, requests)).flat();
+  private async rows(
+    storms: readonly Storm[],
+    seq: number,
+  ): Promise<readonly RowOf<typeof webhookTables.merged>[]> {
+    const places = storms.map(({ parts }) => webhookTables.merged.at(...parts, seq));
+    return (await read(this.context.store, places)).filter((row) => row !== undefined);
   }
 }

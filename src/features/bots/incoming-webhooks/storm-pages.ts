@@ -1,25 +1,24 @@
 // A storm goes round: plan a page for the waiting alerts, send it, keep its count current, and close it when it has ended. The
 // record and the page are in different partitions, so each step is stored before the next begins, and can be repeated by any node.
 
-import { stormLimits } from '../../../model/bots.js';
-import { urgentLimits } from '../../../model/content/urgent.js';
-import type { UrgentState } from '../../../model/content/urgent.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Write } from '../../../storage/kv/store.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import type { Caller, Message } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { UnreadablePack, unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
-import { botKeys } from '../bot-keys.js';
+import { read } from '../../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
 import { isUrgencyRefused } from '../../../chat/urgent/urgent-messages.js';
+import { stormLimits } from '../../../model/bots.js';
+import { urgentLimits } from '../../../model/content/urgent.js';
+import type { UrgentState } from '../../../model/content/urgent.js';
+import type { KeyRange } from '../../../storage/kv/store.js';
 import type { Notices } from '../../notices/notices.js';
 import { botCaller } from '../accounts/bot-caller.js';
-import { noPage } from './merged-alerts.js';
+import { mergedBetween, noPage } from './merged-alerts.js';
 import type { Storm } from './merged-alerts.js';
 import { postLifetime } from './post-steps.js';
-import type { WebhookDependencies } from './tracked-posts.js';
 import { isLimit, sendWarning } from './urgent-alerts.js';
-import { webhookTables } from './webhook-tables.js';
 import type { StormRecord } from './webhook-tables.js';
 
 /** Milliseconds between edits of a new page. The interval grows with the page's age, so that it never runs out of edits. */
@@ -27,7 +26,7 @@ const editInterval = 2_000;
 /** After one of these, the bot can't post in the group. */
 const lockedOut = ['CONVERSATION_NOT_FOUND', 'CONVERSATION_CLOSED', 'GROUP_ARCHIVED', 'SILENCED'];
 
-export type StormDependencies = Omit<WebhookDependencies, 'guard' | 'threads'> & {
+export type StormDependencies = Pick<Core, 'context' | 'accesses' | 'messages' | 'changes' | 'urgent'> & {
   readonly notices: Notices;
 };
 
@@ -38,8 +37,8 @@ export class StormPages {
   /** Does what is due. Returns false if the storm has neither alerts nor a page. */
   async advance(storm: Storm): Promise<boolean> {
     const { context } = this.parts;
-    const { id, record } = storm;
-    if (record.lastSeq === 0 && (await context.store.count(botKeys.mergedBetween(id))) === 0) {
+    const { parts: id, record } = storm;
+    if (record.lastSeq === 0 && (await context.store.count(mergedBetween(id))) === 0) {
       if (confirmedTime(context) - record.time > postLifetime) await this.drop(storm);
       return false;
     }
@@ -70,7 +69,7 @@ export class StormPages {
 
   private async send(bot: Caller, storm: Storm): Promise<void> {
     const { context, messages } = this.parts;
-    const { id, record } = storm;
+    const { parts: id, record } = storm;
     const [conversationId, , audience] = id;
     const { knownSeq } = record;
     const first = await this.firstAlert(bot, storm);
@@ -107,7 +106,7 @@ export class StormPages {
 
   private async follow(bot: Caller, storm: Storm): Promise<void> {
     const { context, changes, urgent } = this.parts;
-    const { id, record } = storm;
+    const { parts: id, record } = storm;
     const target = { conversationId: id[0], seq: record.pageSeq };
     const state = stateOf((await unlessUnreadable(changes.get(bot, { ...target, seqs: [target.seq] })))?.[0]);
     if (state !== 'open') return this.close(storm, state);
@@ -126,69 +125,69 @@ export class StormPages {
   /** Rows that are left after this wait for the next page. */
   private async close(storm: Storm, state: UrgentState): Promise<void> {
     const { lastSeq } = storm.record;
-    const covered: Write = { type: 'deleteRange', ...botKeys.mergedBetween(storm.id, 0, lastSeq) };
     const change = { ...noPage, ...(state === 'expired' && { expiredSeq: lastSeq }) };
-    await this.save(storm, change, state === 'resolved' ? [] : [covered]);
+    await this.save(storm, change, state === 'resolved' ? undefined : mergedBetween(storm.parts, 0, lastSeq));
   }
 
   /** Counts the storm's alerts up to the group's last message. */
   private async count(
     bot: Caller,
-    { id, record }: Storm,
+    { parts: id, record }: Storm,
   ): Promise<Pick<StormRecord, 'lastSeq' | 'count' | 'firing'>> {
     const { context, accesses } = this.parts;
     const lastSeq = (await accesses.require(bot, id[0])).head.seq;
     const added =
-      lastSeq > record.lastSeq
-        ? await context.store.count(botKeys.mergedBetween(id, record.lastSeq, lastSeq))
-        : 0;
+      lastSeq > record.lastSeq ? await context.store.count(mergedBetween(id, record.lastSeq, lastSeq)) : 0;
     // A row follows its message, so it can appear below the last count, or between these two. It must not count twice.
-    const firing = await context.store.count(botKeys.mergedBetween(id, 0, lastSeq));
+    const firing = await context.store.count(mergedBetween(id, 0, lastSeq));
     return { lastSeq, firing, count: record.count + Math.max(added, firing - record.firing) };
   }
 
-  private async firstAlert(bot: Caller, { id }: Storm): Promise<Message | undefined> {
+  private async firstAlert(bot: Caller, { parts: id }: Storm): Promise<Message | undefined> {
     const { context, changes } = this.parts;
-    const [rows = []] = (await context.store.read([{ ...botKeys.mergedBetween(id), limit: 10 }])).results;
-    const seqs = rows.map(({ key }) => Number(decodeKey(key).at(-1)));
+    const [rows] = await read(context.store, [mergedBetween(id).first(10)]);
+    const seqs = rows.map(({ parts }) => parts[3]);
     const alerts =
       seqs.length > 0 ? await unlessUnreadable(changes.get(bot, { conversationId: id[0], seqs })) : [];
     return alerts?.find(({ deleted }) => !deleted);
   }
 
-  /** Undefined if another node was faster. */
+  /** Undefined if another node was faster. `covered`: rows to delete. */
   private async save(
-    { id, record: before, revision }: Storm,
+    storm: Storm,
     change: Partial<StormRecord>,
-    more: readonly Write[] = [],
+    covered?: KeyRange,
   ): Promise<Storm | undefined> {
     const { store, now } = this.parts.context;
-    const [key, record] = [botKeys.storm(id), { ...before, ...change, time: now() }];
-    const writes = [{ type: 'put' as const, key, value: webhookTables.storm.encode(record) }, ...more];
-    const result = await store.commit({ checks: [{ key, revision }], writes, reserve: true });
-    return result.ok ? { id, record, revision: result.revision } : undefined;
+    const record = { ...storm.record, ...change, time: now() };
+    const result = await tryTransact(store, (tx) => {
+      tx.check(storm, storm);
+      tx.put(storm, record);
+      if (covered) tx.delete(covered);
+      tx.useReserve();
+    });
+    return result.ok ? storm.table.row({ ...storm.with(record), revision: result.revision }) : undefined;
   }
 
   /** Reports the alerts that no page has covered. */
-  private async tellOwners({ id, record }: Storm): Promise<void> {
+  private async tellOwners({ parts: id, record }: Storm): Promise<void> {
     const { context, notices } = this.parts;
-    const waiting = botKeys.mergedBetween(id, record.pageSeq === 0 ? 0 : record.lastSeq);
-    const [first] = (await context.store.read([{ ...waiting, limit: 1 }])).results.flat();
+    const waiting = mergedBetween(id, record.pageSeq === 0 ? 0 : record.lastSeq);
+    const [[first]] = await read(context.store, [waiting.first(1)]);
     if (!first) return;
-    const [conversationId] = id;
-    const seq = Number(decodeKey(first.key).at(-1));
+    const [conversationId, , , seq] = first.parts;
     const owners = [...(await notices.channelOwners(conversationId)), ...(await notices.workspaceOwners())];
     const notice = { id: `storm-${conversationId}-${seq}`, conversationId, seq, isPersonal: false };
     await notices.tell(owners, { ...notice, kind: 'page-unreached' });
   }
 
-  private async drop({ id, revision }: Storm): Promise<void> {
-    const key = botKeys.storm(id);
-    const writes: Write[] = [
-      { type: 'delete', key },
-      { type: 'deleteRange', ...botKeys.mergedBetween(id) },
-    ];
-    await this.parts.context.store.commit({ checks: [{ key, revision }], writes, reserve: true });
+  private async drop(storm: Storm): Promise<void> {
+    await tryTransact(this.parts.context.store, (tx) => {
+      tx.check(storm, storm);
+      tx.delete(storm);
+      tx.delete(mergedBetween(storm.parts));
+      tx.useReserve();
+    });
   }
 }
 

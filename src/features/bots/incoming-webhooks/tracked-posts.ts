@@ -1,16 +1,12 @@
-import type { Key } from '../../../storage/kv/store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { UnreadablePack, unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
-import type { Accesses } from '../../../chat/membership/access.js';
-import type { MessageChanges } from '../../../chat/messages/message-changes.js';
-import type { Messages } from '../../../chat/messages/messages.js';
-import { callerProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
-import { readRange } from '../../../chat/store-access/read-all.js';
-import type { Threads } from '../../../chat/threads/threads.js';
-import type { UrgentMessages } from '../../../chat/urgent/urgent-messages.js';
+import { callerProfile, transactAs } from '../../../chat/people/account-lookup.js';
+import { optimistically } from '../../../chat/store-access/optimistic.js';
+import { readRow, readRows } from '../../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import { tables } from '../../../chat/tables/tables.js';
 import type { BotGuard } from '../accounts/bot-guard.js';
 import { never } from '../accounts/bot-tokens.js';
 import { unannounced, urgencyFor } from './alert-urgency.js';
@@ -21,17 +17,12 @@ import { hashOf, hour, isAbout, postLifetime, stepFor } from './post-steps.js';
 import type { Step, Tracking } from './post-steps.js';
 import { UrgentAlerts } from './urgent-alerts.js';
 import { webhookTables } from './webhook-tables.js';
-import type { PostRecord } from './webhook-tables.js';
+import type { PostRecord, PostRow } from './webhook-tables.js';
 
-export type WebhookDependencies = {
-  readonly context: ChatContext;
-  readonly accesses: Accesses;
-  readonly messages: Pick<Messages, 'send' | 'delete'>;
-  readonly changes: Pick<MessageChanges, 'edit' | 'get'>;
-  readonly threads: Pick<Threads, 'get'>;
-  readonly urgent: Pick<UrgentMessages, 'resolve' | 'acknowledgeAtSource'>;
-  readonly guard: BotGuard;
-};
+export type WebhookDependencies = Pick<
+  Core,
+  'context' | 'accesses' | 'messages' | 'changes' | 'threads' | 'urgent'
+> & { readonly botGuard: BotGuard };
 
 /** A bot and its group. `resolves`: see BotRecord. `pages`: the request pages unless it is a repeat or a resolution. */
 export type Poster = {
@@ -40,8 +31,6 @@ export type Poster = {
   readonly resolves: boolean;
   readonly pages: boolean;
 };
-
-type Row = { readonly key: Key; readonly record: PostRecord; readonly revision: number };
 
 /** An edit that is refused for one of these becomes a new message. */
 const unchangeable = ['EDIT_TOO_LATE', 'EDITS_TOO_MANY', 'MESSAGE_DELETED', 'MESSAGE_NOT_FOUND'];
@@ -70,7 +59,7 @@ export class TrackedPosts {
 
   private async apply(poster: Poster, post: IncomingPost, tracking: Tracking): Promise<number> {
     const { text, thread } = post;
-    const { context, accesses, guard } = this.parts;
+    const { context, accesses, botGuard } = this.parts;
     const { store, now, random } = context;
     const { caller, groupId, resolves } = poster;
     return optimistically(async () => {
@@ -85,7 +74,7 @@ export class TrackedPosts {
       if (!step) return before?.seq;
       const { isNew, ...state } = step;
       if (isNew && !poster.pages && !post.alert && !post.monitoring)
-        await guard.requireNoLoop(caller, groupId, '');
+        await botGuard.requireNoLoop(caller, groupId, '');
       // A step that can never be done would block its subject.
       if (isNew && thread > 0) await unlessUnreadable(this.requireThread(poster, thread));
       const knownSeq = (await accesses.require(caller, groupId)).head.seq;
@@ -96,13 +85,14 @@ export class TrackedPosts {
       const urgency = await this.planUrgency(poster, post, row?.record, step);
       const wakeTime = isNew || (urgency?.reply ?? state.reply) !== '' ? now() : (before?.wakeTime ?? 0);
       const record = { ...kept, ...state, ...urgency, step: kept.step + 1, knownSeq, time: now(), wakeTime };
-      const key = row?.key ?? free;
-      const profile = profileCheck(caller.accountId, await callerProfile(store, caller.accountId));
-      const result = await store.commit({
-        checks: [profile, { key, revision: row?.revision ?? null }],
-        writes: [{ type: 'put', key, value: webhookTables.post.encode(record) }],
+      const place = row ?? free;
+      const result = await tryTransact(store, async (tx) => {
+        tx.check(tables.profile.at(caller.accountId), await callerProfile(store, caller.accountId));
+        tx.check(place, row);
+        tx.put(place, record);
       });
-      return result.ok ? this.finish(poster, { key, record, revision: result.revision }) : undefined;
+      if (!result.ok) return undefined;
+      return this.finish(poster, place.table.row({ ...place.with(record), revision: result.revision }));
     });
   }
 
@@ -132,18 +122,16 @@ export class TrackedPosts {
     isPermanent = false,
   ): Promise<number> {
     const { store, now } = this.parts.context;
-    const key = webhookTables.post.key(caller.accountId, hashOf(`done ${requestId}`), '');
-    const done = (await readRecord(store, key, webhookTables.post))?.record;
+    const place = webhookTables.post.at(caller.accountId, hashOf(`done ${requestId}`), '');
+    const done = (await readRow(store, place))?.record;
     if (done && now() - done.time <= requestLifetime) return done.seq;
     const seq = await work();
-    const value = webhookTables.post.encode({
+    const record = {
       ...{ id: '', step: 0, seq, knownSeq: 0, thread: 0, text: '', reply: '', hash: '' },
       ...{ resolved: false, labels: [], count: 0, known: [], time: isPermanent ? never : now(), wakeTime: 0 },
-    });
-    return optimistically(async () => {
-      const checks = [profileCheck(caller.accountId, await callerProfile(store, caller.accountId))];
-      return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] })) && seq;
-    });
+    };
+    await transactAs(store, caller.accountId, (tx) => tx.put(place, record));
+    return seq;
   }
 
   /** An edit cannot ring, so news about an existing message rings as a reply, which repeats the alert and its mentions. */
@@ -194,31 +182,28 @@ export class TrackedPosts {
     return record;
   }
 
-  /** The record that a request concerns, and the key for a new one. Equal requests choose the same key. */
+  /** The record that a request concerns, and the place for a new one. Equal requests choose the same place. */
   private async find({ caller: { accountId, homeId }, groupId }: Poster, tracking: Tracking) {
     const name = `${tracking.kind} ${tracking.kind === 'alert' ? tracking.alert.subject : tracking.subject}`;
     const subject = hashOf(groupId === homeId ? name : `${groupId} ${name}`);
-    const entries = await readRange(this.parts.context.store, webhookTables.post.range(accountId, subject));
-    const rows = entries.map(({ key, value, revision }) => ({
-      key,
-      revision,
-      record: webhookTables.post.decode(value),
-    }));
+    const stored = await readRows(this.parts.context.store, webhookTables.post.range(accountId, subject));
     if (tracking.kind !== 'alert')
-      return { row: rows[0], free: webhookTables.post.key(accountId, subject, '') };
+      return { row: stored[0], free: webhookTables.post.at(accountId, subject, '') };
     const { alert } = tracking;
-    rows.sort((one, other) => other.record.time - one.record.time);
+    const rows = stored.toSorted((one, other) => other.record.time - one.record.time);
     const exact = rows.find(({ record }) => isAbout(record, alert, true));
     const near = rows.find(({ record }) => isAbout(record, alert, false));
     const row = exact && (!exact.record.resolved || !near) ? exact : near;
     for (let i = 0; ; i += 1) {
-      const free = webhookTables.post.key(accountId, subject, hashOf(`${i} ${alert.labels.join(' ')}`));
-      if (!rows.some(({ key }) => Buffer.compare(key, free) === 0)) return { row, free };
+      const id = hashOf(`${i} ${alert.labels.join(' ')}`);
+      if (!rows.some(({ parts }) => parts[2] === id))
+        return { row, free: webhookTables.post.at(accountId, subject, id) };
     }
   }
 
   /** Carries out the record's step. Returns the number of the message. */
-  private async finish(poster: Poster, { key, record, revision }: Row): Promise<number> {
+  private async finish(poster: Poster, row: PostRow): Promise<number> {
+    const { record } = row;
     const { text, reply, knownSeq, thread, urgentAction } = record;
     const { caller, groupId } = poster;
     if (!isUnfinished(record)) return record.seq;
@@ -250,11 +235,10 @@ export class TrackedPosts {
     let { seq } = record;
     if (text !== '' && !(seq > 0 && (await this.edit(poster, seq, text, id)))) seq = await send(text, id);
     else if (reply !== '') await send(reply, `${id}:reply`, seq);
-    const value = webhookTables.post.encode({ ...record, ...urgency, seq, text: '', reply: '' });
-    await this.parts.context.store.commit({
-      reserve: true,
-      checks: [{ key, revision }],
-      writes: [{ type: 'put', key, value, erase: true }],
+    await tryTransact(this.parts.context.store, (tx) => {
+      tx.check(row, row);
+      tx.put(row, { ...record, ...urgency, seq, text: '', reply: '' }, { erase: true });
+      tx.useReserve();
     });
     return seq;
   }

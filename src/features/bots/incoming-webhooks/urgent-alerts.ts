@@ -1,24 +1,16 @@
-import { stormLimits } from '../../../model/bots.js';
-import type { UrgentState } from '../../../model/content/urgent.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Caller, Message } from '../../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { unlessUnreadable } from '../../../chat/errors/unreadable-pack.js';
-import type { MessageChanges } from '../../../chat/messages/message-changes.js';
 import type { Messages, SendRequest } from '../../../chat/messages/messages.js';
+import { hasSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { firstSchemaWith, hasSchema } from '../../../chat/store-access/schema.js';
 import { isUrgencyRefused } from '../../../chat/urgent/urgent-messages.js';
-import type { UrgentMessages } from '../../../chat/urgent/urgent-messages.js';
 import { chargeUrgentSend, urgentSendName } from '../../../chat/urgent/urgent-rate.js';
+import { stormLimits } from '../../../model/bots.js';
+import type { UrgentState } from '../../../model/content/urgent.js';
 import { MergedAlerts } from './merged-alerts.js';
-
-type UrgentAlertsDependencies = {
-  readonly context: ChatContext;
-  readonly messages: Pick<Messages, 'send'>;
-  readonly changes: Pick<MessageChanges, 'get'>;
-  readonly urgent: Pick<UrgentMessages, 'resolve' | 'acknowledgeAtSource'>;
-};
+import { webhookTables } from './webhook-tables.js';
 
 type AlertRequest = SendRequest & { readonly target: { readonly conversationId: string } };
 
@@ -43,14 +35,14 @@ export class UrgentAlerts {
   /** By bot: the sends that are being counted on this node. */
   private readonly charging = new Map<string, Set<string>>();
 
-  constructor(private readonly parts: UrgentAlertsDependencies) {
-    this.merged = new MergedAlerts(parts.context);
+  constructor(private readonly core: Pick<Core, 'context' | 'messages' | 'changes' | 'urgent'>) {
+    this.merged = new MergedAlerts(core.context);
   }
 
   /** In a storm, merges the alert. If its urgency is refused for another reason, a warning follows the ordinary message. */
   async send(bot: Caller, request: AlertRequest): Promise<SentAlert> {
-    const { context, messages } = this.parts;
-    const canMerge = await hasSchema(context.store, firstSchemaWith.alertStorms);
+    const { context, messages } = this.core;
+    const canMerge = await hasSchema(context.store, webhookTables.storm.sinceSchema);
     let message: Message;
     try {
       const isAlone = !canMerge || (await this.reservePage(bot, request));
@@ -110,7 +102,7 @@ export class UrgentAlerts {
     const [message] = (await this.find(bot, conversationId, seq)) ?? [];
     if (message?.content?.type !== 'urgent') await this.merged.remove(conversationId, bot.accountId, seq);
     else if (message.content.state === 'open' && !message.deleted)
-      await this.parts.urgent[action](bot, { conversationId, seq });
+      await this.core.urgent[action](bot, { conversationId, seq });
   }
 
   private async find(
@@ -118,12 +110,12 @@ export class UrgentAlerts {
     conversationId: string,
     seq: number,
   ): Promise<readonly Message[] | undefined> {
-    return unlessUnreadable(this.parts.changes.get(bot, { conversationId, seqs: [seq] }));
+    return unlessUnreadable(this.core.changes.get(bot, { conversationId, seqs: [seq] }));
   }
 
   /** Whether the alert gets a page of its own. Throws URGENT_RATE_EXCEEDED if other sends have used up the bot's pages. */
   private async reservePage({ accountId }: Caller, request: AlertRequest): Promise<boolean> {
-    const { context } = this.parts;
+    const { context } = this.core;
     const { conversationId } = request.target;
     if ((await context.store.count(tables.escalation.range(conversationId))) >= stormLimits.maxOpen)
       return false;
@@ -147,12 +139,7 @@ export class UrgentAlerts {
     reason?: string,
   ): Promise<SentAlert> {
     if (lacksUrgency(message))
-      await sendWarning(
-        this.parts.messages,
-        bot,
-        { ...request, text: warning, replyTo: message.seq },
-        reason,
-      );
+      await sendWarning(this.core.messages, bot, { ...request, text: warning, replyTo: message.seq }, reason);
     return { message, pages: message.content?.type === 'urgent' };
   }
 }

@@ -1,17 +1,14 @@
-import type { BotToken } from '../../../model/bots.js';
-import type { Key } from '../../../storage/kv/store.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { BotRecord } from '../../../chat/tables/bot-tables.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../../chat/store-access/schema.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import type { RowOf } from '../../../chat/tables/table.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
-import type { Stored } from '../../../chat/store-access/optimistic.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
-import { tokensIn } from '../accounts/bot-tokens.js';
-import { storedBot } from '../tables.js';
+import type { BotToken } from '../../../model/bots.js';
 import { alertmanagerPost, isAlertmanagers } from './alertmanager-post.js';
 import { payloadOf } from './incoming-post.js';
 import type { Alert, IncomingPost } from './incoming-post.js';
@@ -46,12 +43,25 @@ export type WebhookRequest = {
   readonly conversationId?: string;
 };
 
-/** The token of a request, with its bot's record and the group to post to. */
+type UrgentSettings = Pick<BotToken, 'urgent' | 'urgentAlerts'>;
+
+/** What `Webhooks.post` would make of a request. */
+type Inspection = {
+  /** A monitoring tool has sent it, or every post of the token pages. */
+  readonly isAlert: boolean;
+  /** It names its alert, so it finds that alert's message. */
+  readonly isTracked: boolean;
+  /** The token has an urgent setting. */
+  readonly mayPage: boolean;
+  readonly settings: UrgentSettings;
+  /** Undefined if the payload is invalid. */
+  readonly post: IncomingPost | undefined;
+};
+
+/** The caller of a request, with its bot's row and the group to post to. */
 type Webhook = {
   readonly caller: Caller;
-  readonly token: BotToken | undefined;
-  readonly key: Key;
-  readonly bot: Stored<BotRecord>;
+  readonly bot: RowOf<typeof tables.bot>;
   readonly groupId: string;
   readonly headSeq: number;
 };
@@ -64,13 +74,13 @@ export class Webhooks {
     this.tracked = new TrackedPosts(parts);
   }
 
-  /** Returns the number of the message that the request has posted or changed. */
-  async post(caller: Caller, request: WebhookRequest): Promise<number> {
+  /** Returns the number of the message that the request has posted or changed. `inspected`: saves a read and the parsing. */
+  async post(caller: Caller, request: WebhookRequest, inspected?: Inspection): Promise<number> {
     const webhook = await this.begin(caller, request.conversationId);
-    const { urgent = false, urgentAlerts = false } = webhook.token ?? {};
-    const read = await postIn(request.payload, request.userAgent);
+    const { urgent = false, urgentAlerts = false } = inspected?.settings ?? (await this.settingsOf(caller));
+    const parsed = inspected?.post ?? (await postIn(request.payload, request.userAgent));
     const { thread = 0, requestId = '' } = request;
-    const post = thread > 0 ? { ...read, thread } : read;
+    const post = thread > 0 ? { ...parsed, thread } : parsed;
     const { alert, monitoring = false } = post;
     const mayPage = urgent || (urgentAlerts && (alert !== undefined || monitoring));
     const poster = await this.posterOf(webhook, mayPage && !alert?.acknowledged, alert);
@@ -91,7 +101,7 @@ export class Webhooks {
   /** Applies an event of PagerDuty's Events API. Its severity decides whether it pages, whatever the token's settings. */
   async enqueue(caller: Caller, { alert: sent, text }: PagerDutyEvent): Promise<void> {
     const webhook = await this.begin(caller);
-    await requireSchema(this.parts.context.store, firstSchemaWith.urgent);
+    await requireSchema(this.parts.context.store, tables.escalation.sinceSchema);
     // Two tools can use the same key, so a key belongs to its token, as in PagerDuty.
     const alert = { ...sent, subject: `pagerduty ${caller.sessionId} ${sent.subject}` };
     const poster = await this.posterOf(webhook, true, alert);
@@ -104,22 +114,13 @@ export class Webhooks {
     });
   }
 
-  /**
-   * What `post` would make of a request. `isAlert`: a monitoring tool has sent it, or every post of the token pages.
-   * `isTracked`: it names its alert, so it finds that alert's message. `mayPage`: the token has an urgent setting.
-   */
-  async inspect(
-    { accountId, sessionId }: Caller,
-    request: WebhookRequest,
-  ): Promise<{ isAlert: boolean; isTracked: boolean; mayPage: boolean }> {
-    const { results } = await this.parts.context.store.read([
-      { key: tables.session.key(accountId, sessionId) },
-    ]);
+  async inspect(caller: Caller, request: WebhookRequest): Promise<Inspection> {
+    const settings = await this.settingsOf(caller);
     // The method that takes the request reports what is wrong with it.
     const post = await postIn(request.payload, request.userAgent).catch(() => undefined);
     const isTracked = post?.alert !== undefined;
-    const { urgent = false, urgentAlerts: mayPage = false } = tokensIn(results[0])[0] ?? {};
-    return { isAlert: urgent || isTracked || post?.monitoring === true, isTracked, mayPage };
+    const { urgent = false, urgentAlerts: mayPage = false } = settings;
+    return { isAlert: urgent || isTracked || post?.monitoring === true, isTracked, mayPage, settings, post };
   }
 
   /** Replaces the text of one of the bot's messages. */
@@ -148,8 +149,8 @@ export class Webhooks {
     { caller, groupId, headSeq }: Webhook,
     { text, thread, monitoring }: IncomingPost,
   ): Promise<number> {
-    const { messages, guard } = this.parts;
-    if (!monitoring) await guard.requireNoLoop(caller, groupId, '');
+    const { messages, botGuard } = this.parts;
+    if (!monitoring) await botGuard.requireNoLoop(caller, groupId, '');
     const sent = {
       text,
       clientMessageId: this.newId(),
@@ -175,16 +176,15 @@ export class Webhooks {
 
   /** Also notes that the bot reports resolutions, if this request is its first. */
   private async posterOf(
-    { caller, groupId, key, bot }: Webhook,
+    { caller, groupId, bot }: Webhook,
     pages: boolean,
     alert: Alert | undefined,
   ): Promise<Poster> {
     const { resolves } = bot.record;
     if (alert?.resolved && !resolves) {
-      const value = tables.bot.encode(storedBot({ ...bot.record, resolves: true }));
-      await this.parts.context.store.commit({
-        checks: [{ key, revision: bot.revision }],
-        writes: [{ type: 'put', key, value }],
+      await tryTransact(this.parts.context.store, (tx) => {
+        tx.check(bot, bot);
+        tx.put(bot, { ...bot.record, resolves: true });
       });
     }
     return { caller, groupId, resolves, pages };
@@ -195,17 +195,18 @@ export class Webhooks {
     const { store } = this.parts.context;
     if (caller.scope === undefined || caller.scope === 'read') throw new ChatError('BOT_SCOPE_DENIED');
     assertNotSilenced(caller);
-    await this.parts.guard.countPost(caller);
+    await this.parts.botGuard.countPost(caller);
     const profile = await callerProfile(store, caller.accountId);
-    const [session] = (await store.read([{ key: tables.session.key(caller.accountId, caller.sessionId) }]))
-      .results;
     const { homeId = '' } = caller;
     const groupId = conversationId ?? homeId;
-    const key = tables.bot.key(homeId, foldUsername(profile.record.username));
-    const bot = await readRecord(store, key, tables.bot);
+    const bot = await readRow(store, tables.bot.at(homeId, foldUsername(profile.record.username)));
     if (!bot) throw new ChatError('CONVERSATION_NOT_FOUND');
     const { head } = await this.parts.accesses.require(caller, groupId);
-    return { caller, groupId, key, bot, headSeq: head.seq, token: tokensIn(session)[0] };
+    return { caller, groupId, bot, headSeq: head.seq };
+  }
+
+  private async settingsOf({ accountId, sessionId }: Caller): Promise<UrgentSettings> {
+    return (await readRow(this.parts.context.store, tables.session.at(accountId, sessionId)))?.record ?? {};
   }
 
   /** For a page that no other request concerns. */

@@ -1,21 +1,21 @@
-import { isBot } from '../../../model/bots.js';
-import { interactionLimits } from '../../../model/content/interactions.js';
-import type { ButtonPress, PressRequest } from '../../../model/content/interactions.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { requireBotName } from '../../../chat/message-log/buttons.js';
-import { activeProfile } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
-import type { PressRecord } from './interaction-tables.js';
+import { read } from '../../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../../chat/store-access/schema.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readAll } from '../../../chat/store-access/read-all.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
+import { isBot } from '../../../model/bots.js';
+import { interactionLimits } from '../../../model/content/interactions.js';
+import type { ButtonPress, PressRequest } from '../../../model/content/interactions.js';
 import { botReasons } from '../reasons.js';
 import type { EphemeralReplies } from './ephemeral-replies.js';
 import { ExpiringRows, rowId } from './expiring-rows.js';
+import type { InteractionTimers } from './expiring-rows.js';
 import { memberName, visibleRows } from './interaction-access.js';
 import type { InteractionDependencies } from './interaction-access.js';
 import { interactionTables } from './interaction-tables.js';
+import type { PressRecord } from './interaction-tables.js';
 
 /** Keeps each press for its bot, until the bot confirms it or it expires. */
 export class ButtonPresses {
@@ -23,18 +23,11 @@ export class ButtonPresses {
 
   constructor(
     private readonly parts: InteractionDependencies,
+    timers: InteractionTimers,
     private readonly ephemeral: EphemeralReplies,
   ) {
-    const key = interactionTables.press.key.bind(interactionTables.press);
-    const range = (id: string) => interactionTables.press.range(id);
-    const head = (id: string) => interactionTables.pressHead.key(id);
-    this.rows = new ExpiringRows(parts.context, {
-      record: interactionTables.press,
-      key,
-      range,
-      head,
-      announcesRemovals: false,
-    });
+    const { press: table, pressHead: head } = interactionTables;
+    this.rows = new ExpiringRows(parts.context, timers, { table, head, announcesRemovals: false });
   }
 
   async press(caller: Caller, request: PressRequest): Promise<void> {
@@ -45,7 +38,7 @@ export class ButtonPresses {
     assertNotSilenced(caller);
     if (isBot(await usernames.of(accountId))) throw new ChatError('BOT_SCOPE_DENIED');
     await accesses.requireWritable(caller, conversationId);
-    await requireSchema(context.store, firstSchemaWith.interactions);
+    await requireSchema(context.store, interactionTables.press.sinceSchema);
     const id = rowId(request.clientPressId, [accountId, conversationId, seq, ephemeralId, row, buttonId]);
     const source = await this.sourceOf(caller, request);
     if (!source) throw new ChatError(botReasons.BUTTON_NOT_FOUND);
@@ -79,14 +72,13 @@ export class ButtonPresses {
   /** Oldest first. Leaves out the presses of people who have been deleted or disabled since. */
   async list(bot: Caller): Promise<readonly ButtonPress[]> {
     const rows = await this.waiting(bot);
-    const profiles = await readAll(
+    const profiles = await read(
       this.parts.context.store,
-      rows.map(({ accountId }) => ({ key: tables.profile.key(accountId) })),
+      rows.map(({ accountId }) => tables.profile.at(accountId)),
     );
     return rows.flatMap((row, i) => {
-      const entry = profiles[i]?.[0];
-      const profile = entry && activeProfile(entry);
-      return profile ? [toPress(row, profile.record.username)] : [];
+      const profile = profiles[i]?.record;
+      return profile?.state === 'active' ? [toPress(row, profile.username)] : [];
     });
   }
 

@@ -1,11 +1,3 @@
-import { isBot } from '../../../model/bots.js';
-import { interactionLimits } from '../../../model/content/interactions.js';
-import type {
-  EphemeralChange,
-  EphemeralPost,
-  EphemeralReply,
-  EphemeralTarget,
-} from '../../../model/content/interactions.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
@@ -14,31 +6,35 @@ import { checkText } from '../../../chat/message-log/message-text.js';
 import { callerProfile } from '../../../chat/people/account-lookup.js';
 import { assertNotSilenced } from '../../../chat/people/restrictions.js';
 import { readRows } from '../../../chat/store-access/read-rows.js';
-import type { EphemeralRecord } from './interaction-tables.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
+import { requireSchema } from '../../../chat/store-access/schema.js';
 import type { RowOf } from '../../../chat/tables/table.js';
+import { isBot } from '../../../model/bots.js';
+import { interactionLimits } from '../../../model/content/interactions.js';
+import type {
+  EphemeralChange,
+  EphemeralPost,
+  EphemeralReply,
+  EphemeralTarget,
+} from '../../../model/content/interactions.js';
 import type { Revision } from '../../../storage/kv/store.js';
 import { botReasons } from '../reasons.js';
 import { ExpiringRows, rowId } from './expiring-rows.js';
+import type { InteractionTimers } from './expiring-rows.js';
 import { memberName, visibleRows } from './interaction-access.js';
 import type { InteractionDependencies } from './interaction-access.js';
 import { interactionTables } from './interaction-tables.js';
+import type { EphemeralRecord } from './interaction-tables.js';
 
 /** Texts of bots that only one person sees. They never enter a conversation's log. */
 export class EphemeralReplies {
   private readonly rows: ExpiringRows<EphemeralRecord>;
 
-  constructor(private readonly parts: InteractionDependencies) {
-    const key = interactionTables.ephemeral.key.bind(interactionTables.ephemeral);
-    const range = (id: string) => interactionTables.ephemeral.range(id);
-    const head = (id: string) => interactionTables.replyHead.key(id);
-    this.rows = new ExpiringRows(parts.context, {
-      record: interactionTables.ephemeral,
-      key,
-      range,
-      head,
-      announcesRemovals: true,
-    });
+  constructor(
+    private readonly parts: InteractionDependencies,
+    timers: InteractionTimers,
+  ) {
+    const { ephemeral: table, replyHead: head } = interactionTables;
+    this.rows = new ExpiringRows(parts.context, timers, { table, head, announcesRemovals: true });
   }
 
   async post(caller: Caller, post: EphemeralPost): Promise<EphemeralReply> {
@@ -50,7 +46,7 @@ export class EphemeralReplies {
     const body = checkedBody(caller, post);
     const id = replyId(botId, post);
     await accesses.requireWritable(caller, conversationId);
-    await requireSchema(context.store, firstSchemaWith.interactions);
+    await requireSchema(context.store, interactionTables.ephemeral.sinceSchema);
     const recipient = await memberName(this.parts, accountId, conversationId);
     if (recipient === undefined || isBot(recipient))
       throw new ChatError(botReasons.EPHEMERAL_RECIPIENT_INVALID);

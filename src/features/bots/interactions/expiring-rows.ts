@@ -1,33 +1,35 @@
 import { createHash } from 'node:crypto';
-import { clientIdPattern } from '../../../model/limits.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Key, KeyRange, Write } from '../../../storage/kv/store.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import { isId } from '../../../chat/context/ids.js';
+import type { Time } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import { findProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import type { Expiring } from './interaction-tables.js';
-import type { RecordType } from '../../../chat/tables/record.js';
-import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
-import { readRange } from '../../../chat/store-access/read-all.js';
-import { readPages } from '../../../chat/store-access/read-pages.js';
+import { read, readRow, readRowPages, readRows } from '../../../chat/store-access/read-rows.js';
+import { deleteRows, transact } from '../../../chat/store-access/transaction.js';
+import type { Transaction } from '../../../chat/store-access/transaction.js';
+import type { Row, RowRef, Table } from '../../../chat/tables/table.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { DurableTimers } from '../../../chat/tasks/durable-timers.js';
+import type { TimerOutcome } from '../../../chat/tasks/durable-timers.js';
+import { clientIdPattern } from '../../../model/limits.js';
 import { botReasons } from '../reasons.js';
 import { interactionTables } from './interaction-tables.js';
+import type { Expiring } from './interaction-tables.js';
 
 const hour = 3_600_000;
 const rowsPerCommit = 50;
 
-type Row = Expiring & { readonly id: string };
+type Item = Expiring & { readonly id: string };
 
-type RowKind<T extends Row> = {
-  readonly record: RecordType<T>;
-  readonly key: (accountId: string, id: string) => Key;
-  readonly range: (accountId: string) => KeyRange;
+type ListKind<T extends Item> = {
+  readonly table: Table<[accountId: string, id: string], T>;
   /** Writing it wakes the account's streams. */
-  readonly head: (accountId: string) => Key;
+  readonly head: Table<[accountId: string], object>;
   readonly announcesRemovals: boolean;
 };
+
+export type InteractionTimers = DurableTimers<[time: Time, accountId: string]>;
 
 /** The same for each retry. `scope`: within which the client's id is unique. */
 export function rowId(clientId: string, scope: readonly (string | number)[]): string {
@@ -40,149 +42,108 @@ export function rowId(clientId: string, scope: readonly (string | number)[]): st
 }
 
 /** A short list in an account's partition. Each row is added once, and lasts until it is removed or expires. */
-export class ExpiringRows<T extends Row> {
+export class ExpiringRows<T extends Item> {
   constructor(
     private readonly context: ChatContext,
-    private readonly kind: RowKind<T>,
+    private readonly timers: InteractionTimers,
+    private readonly kind: ListKind<T>,
   ) {}
 
   /** Oldest first. */
   async list(accountId: string): Promise<readonly T[]> {
-    const entries = await readRange(this.context.store, this.kind.range(accountId));
-    return entries
-      .map(({ value, revision }) => ({ row: this.kind.record.decode(value), revision }))
-      .filter(({ row }) => row.expireTime > this.context.now())
-      .sort((a, b) => a.row.expireTime - b.row.expireTime || a.revision - b.revision)
-      .map(({ row }) => row);
+    return (await readRows(this.context.store, this.kind.table.range(accountId)))
+      .filter(({ record }) => record.expireTime > this.context.now())
+      .sort((a, b) => a.record.expireTime - b.record.expireTime || a.revision - b.revision)
+      .map(({ record }) => record);
   }
 
   async get(accountId: string, id: string): Promise<T | undefined> {
-    return (await this.read(accountId, id))?.record;
+    return (await this.find(accountId, id))?.record;
   }
 
   /** Also true if the row has been removed since. */
   async wasAdded(accountId: string, id: string): Promise<boolean> {
-    const { results } = await this.context.store.read(this.keysOf(accountId, id).map((key) => ({ key })));
-    return results.some((entries) => entries.length > 0);
+    return (await read(this.context.store, this.placesOf(accountId, id))).some(Boolean);
   }
 
   /** Does nothing if it was added before. False if the account is not active. */
-  async add(accountId: string, row: T, evicted: readonly T[] = []): Promise<boolean> {
-    const { store } = this.context;
-    // The timer comes first, so that no interruption leaves a row without one.
-    const timer = interactionTables.timer.key(Math.ceil(row.expireTime / hour) * hour, accountId);
-    if (!(await readRecord(store, timer, interactionTables.timer)))
-      await store.commit({
-        checks: [],
-        writes: [{ type: 'put', key: timer, value: interactionTables.timer.encode({}) }],
-      });
-    return optimistically(async () => {
-      const profile = await findProfile(store, accountId);
-      if (!profile) return false;
-      if (await this.wasAdded(accountId, row.id)) return true;
-      const absent = this.keysOf(accountId, row.id).map((key) => ({ key, revision: null }));
-      const writes = [
-        ...this.puts(accountId, row),
-        ...this.removals(accountId, evicted.slice(0, rowsPerCommit)),
-      ];
-      return applied(await store.commit({ checks: [profileCheck(accountId, profile), ...absent], writes }));
+  async add(accountId: string, item: T, evicted: readonly T[] = []): Promise<boolean> {
+    await this.timers.setIfAbsent(Math.ceil(item.expireTime / hour) * hour, accountId);
+    return transact(this.context.store, async (tx) => {
+      if (!(await this.isActive(tx, accountId))) return false;
+      if ((await tx.read(this.placesOf(accountId, item.id))).some(Boolean)) return true;
+      this.put(tx, accountId, item);
+      this.delete(tx, accountId, evicted.slice(0, rowsPerCommit));
+      return true;
     });
   }
 
   /** False if the row is gone. */
-  async replace(accountId: string, row: T): Promise<boolean> {
-    const { store } = this.context;
-    return optimistically(async () => {
-      const [profile, stored] = await Promise.all([
-        findProfile(store, accountId),
-        this.read(accountId, row.id),
+  async replace(accountId: string, item: T): Promise<boolean> {
+    return transact(this.context.store, async (tx) => {
+      const [isActive, row] = await Promise.all([
+        this.isActive(tx, accountId),
+        this.find(accountId, item.id),
       ]);
-      if (!profile || !stored) return false;
-      const checks = [
-        profileCheck(accountId, profile),
-        { key: this.kind.key(accountId, row.id), revision: stored.revision },
-      ];
-      return applied(await store.commit({ checks, writes: this.puts(accountId, row) }));
+      if (!isActive || !row) return false;
+      tx.check(row, row);
+      this.put(tx, accountId, item);
+      return true;
     });
   }
 
-  async remove(accountId: string, rows: readonly T[]): Promise<void> {
-    const { store } = this.context;
-    for (let at = 0; at < rows.length; at += rowsPerCommit) {
-      const writes = this.removals(accountId, rows.slice(at, at + rowsPerCommit));
-      if (this.kind.announcesRemovals) writes.push(this.headWrite(accountId));
-      await optimistically(async () => {
-        const profile = await findProfile(store, accountId);
-        if (!profile) return false;
-        return applied(
-          await store.commit({ reserve: true, checks: [profileCheck(accountId, profile)], writes }),
-        );
+  async remove(accountId: string, items: readonly T[]): Promise<void> {
+    for (let at = 0; at < items.length; at += rowsPerCommit) {
+      await transact(this.context.store, async (tx) => {
+        if (!(await this.isActive(tx, accountId))) return;
+        this.delete(tx, accountId, items.slice(at, at + rowsPerCommit));
+        if (this.kind.announcesRemovals) tx.put(this.kind.head.at(accountId), {});
+        tx.useReserve();
       });
     }
   }
 
-  private async read(accountId: string, id: string) {
+  private async find(accountId: string, id: string): Promise<Row<[string, string], T> | undefined> {
     if (!isId(accountId) || !isId(id)) return undefined;
-    const stored = await readRecord(this.context.store, this.kind.key(accountId, id), this.kind.record);
-    return stored && stored.record.expireTime > this.context.now() ? stored : undefined;
+    const row = await readRow(this.context.store, this.kind.table.at(accountId, id));
+    return row && row.record.expireTime > this.context.now() ? row : undefined;
   }
 
-  private keysOf(accountId: string, id: string): Key[] {
-    return [this.kind.key(accountId, id), interactionTables.tombstone.key(accountId, id)];
+  private async isActive(tx: Transaction, accountId: string): Promise<boolean> {
+    return (await tx.readRow(tables.profile.at(accountId)))?.record.state === 'active';
   }
 
-  private puts(accountId: string, row: T): Write[] {
-    return [
-      {
-        type: 'put',
-        key: this.kind.key(accountId, row.id),
-        value: this.kind.record.encode(row),
-        erase: true,
-      },
-      this.headWrite(accountId),
-    ];
+  private placesOf(accountId: string, id: string): readonly RowRef<[string, string], Expiring>[] {
+    return [this.kind.table.at(accountId, id), interactionTables.tombstone.at(accountId, id)];
   }
 
-  private removals(accountId: string, rows: readonly T[]): Write[] {
-    return rows.flatMap(({ id, expireTime }): Write[] => [
-      { type: 'delete', key: this.kind.key(accountId, id) },
-      {
-        type: 'put',
-        key: interactionTables.tombstone.key(accountId, id),
-        value: interactionTables.tombstone.encode({ expireTime }),
-      },
-    ]);
+  private put(tx: Transaction, accountId: string, item: T): void {
+    tx.put(this.kind.table.at(accountId, item.id), item, { erase: true });
+    tx.put(this.kind.head.at(accountId), {});
   }
 
-  private headWrite(accountId: string): Write {
-    return { type: 'put', key: this.kind.head(accountId), value: interactionTables.pressHead.encode({}) };
-  }
-}
-
-/** Deletes the expired presses, replies and tombstones of all accounts. */
-export async function sweepInteractions(context: ChatContext, signal: AbortSignal): Promise<void> {
-  const { store } = context;
-  for await (const { entries } of readPages(store, interactionTables.timer.range(), rowsPerCommit)) {
-    for (const { key } of entries) {
-      const [, , , time, accountId = ''] = decodeKey(key).map(String);
-      if (signal.aborted || Number(time) > confirmedTime(context)) return;
-      await deleteExpired(context, interactionTables.press.range(accountId), interactionTables.press);
-      await deleteExpired(context, interactionTables.ephemeral.range(accountId), interactionTables.ephemeral);
-      await deleteExpired(context, interactionTables.tombstone.range(accountId), interactionTables.tombstone);
-      await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
+  private delete(tx: Transaction, accountId: string, items: readonly T[]): void {
+    for (const { id, expireTime } of items) {
+      tx.delete(this.kind.table.at(accountId, id));
+      tx.put(interactionTables.tombstone.at(accountId, id), { expireTime });
     }
   }
 }
 
-async function deleteExpired<T extends Expiring>(
-  context: ChatContext,
-  range: KeyRange,
-  type: RecordType<T>,
-): Promise<void> {
-  for await (const { entries } of readPages(context.store, range, rowsPerCommit)) {
-    const writes = entries
-      .filter(({ value }) => type.decode(value).expireTime <= confirmedTime(context))
-      .map(({ key }): Write => ({ type: 'delete', key }));
-    if (writes.length > 0) await context.store.commit({ reserve: true, checks: [], writes });
-  }
+/** Each deletes the expired presses, replies and tombstones of an account. `BotSweep` runs their rounds. */
+export function interactionTimers(core: Pick<Core, 'context' | 'isMyTurn'>): InteractionTimers {
+  const { context } = core;
+  const { press, ephemeral, tombstone, timer } = interactionTables;
+  const expiring: readonly Table<[accountId: string, id: string], Expiring>[] = [press, ephemeral, tombstone];
+  const fire = async (time: Time, accountId: string): Promise<TimerOutcome> => {
+    if (time > confirmedTime(context)) return 'later';
+    for (const table of expiring) {
+      for await (const rows of readRowPages(context.store, table.range(accountId), rowsPerCommit)) {
+        const expired = rows.filter(({ record }) => record.expireTime <= confirmedTime(context));
+        await deleteRows(context.store, expired);
+      }
+    }
+    return 'done';
+  };
+  return new DurableTimers({ ...core, name: 'interactions', table: timer, fire, inOrder: true });
 }

@@ -1,16 +1,15 @@
+import type { Caller, Message } from '../../../chat/context/types.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { Access } from '../../../chat/membership/access.js';
+import { isShortLine, requireBotName } from '../../../chat/message-log/buttons.js';
+import { findProfile, transactAs } from '../../../chat/people/account-lookup.js';
+import { assertNotSilenced } from '../../../chat/people/restrictions.js';
+import { read } from '../../../chat/store-access/read-rows.js';
+import { requireSchema } from '../../../chat/store-access/schema.js';
 import { commandPattern, isBot } from '../../../model/bots.js';
 import type { Bot } from '../../../model/bots.js';
 import { interactionLimits } from '../../../model/content/interactions.js';
 import type { CommandInput, SlashCommand } from '../../../model/content/interactions.js';
-import type { Caller } from '../../../chat/context/types.js';
-import { ChatError } from '../../../chat/errors/chat-error.js';
-import type { Access } from '../../../chat/membership/access.js';
-import { isShortLine, requireBotName } from '../../../chat/message-log/buttons.js';
-import { callerProfile, findProfile, profileCheck } from '../../../chat/people/account-lookup.js';
-import { assertNotSilenced } from '../../../chat/people/restrictions.js';
-import { applied, optimistically, readRecord, storedRecord } from '../../../chat/store-access/optimistic.js';
-import { readAll } from '../../../chat/store-access/read-all.js';
-import { firstSchemaWith, requireSchema } from '../../../chat/store-access/schema.js';
 import { groupBots } from '../accounts/group-bots.js';
 import { botReasons } from '../reasons.js';
 import type { InteractionDependencies } from './interaction-access.js';
@@ -30,30 +29,25 @@ export class SlashCommands {
     if (!commands.every(({ name }) => commandPattern.test(name)))
       throw new ChatError(botReasons.HOOK_COMMAND_INVALID);
     if (!areValidCommands(commands)) throw new ChatError(botReasons.COMMANDS_INVALID);
-    await requireSchema(store, firstSchemaWith.interactions);
-    const key = interactionTables.commands.key(accountId);
-    await optimistically(async () => {
-      const [profile, before] = await Promise.all([
-        callerProfile(store, accountId),
-        readRecord(store, key, interactionTables.commands),
-      ]);
+    await requireSchema(store, interactionTables.commands.sinceSchema);
+    const place = interactionTables.commands.at(accountId);
+    await transactAs(store, accountId, async (tx) => {
+      const before = await tx.readRow(place);
       const sharedCommands = bot.reach === 'all' ? commands : (before?.record.sharedCommands ?? []);
-      const value = interactionTables.commands.encode({ commands, sharedCommands });
-      const checks = [profileCheck(accountId, profile), { key, revision: before?.revision ?? null }];
-      return applied(await store.commit({ checks, writes: [{ type: 'put', key, value }] }));
+      tx.put(place, { commands, sharedCommands });
     });
   }
 
   /** By name. Includes the commands of outgoing hooks. */
   async list(caller: Caller, conversationId: string): Promise<readonly SlashCommand[]> {
     const bots = await this.botsIn(await this.parts.accesses.require(caller, conversationId));
-    const rows = await readAll(
+    const rows = await read(
       this.parts.context.store,
-      bots.map(({ accountId }) => ({ key: interactionTables.commands.key(accountId) })),
+      bots.map(({ accountId }) => interactionTables.commands.at(accountId)),
     );
     const all = bots.flatMap(({ accountId: botId, username: bot, commands: ofHooks, external }, i) => {
       const descriptions = new Map(ofHooks.map((name): [string, string] => [name, '']));
-      const lists = storedRecord(rows[i]?.[0], interactionTables.commands)?.record;
+      const lists = rows[i]?.record;
       for (const { name, description } of (external ? lists?.sharedCommands : lists?.commands) ?? [])
         descriptions.set(name, description);
       return [...descriptions].map(([name, description]) => ({ name, description, botId, bot }));
@@ -84,4 +78,13 @@ export function areValidCommands(commands: readonly CommandInput[]): boolean {
     new Set(commands.map(({ name }) => name)).size === commands.length &&
     commands.every(({ description }) => isShortLine(description, interactionLimits.maxDescriptionLength))
   );
+}
+
+/** `name`: in lower case, without the slash. */
+export function commandIn(message: Message): { name: string; text: string } | undefined {
+  if (message.forwardedFrom !== undefined || message.withoutText) return undefined;
+  const [typed, name = ''] = /^\/([\w-]+)(?:\s+|$)/.exec(message.text) ?? [];
+  return typed === undefined
+    ? undefined
+    : { name: name.toLowerCase(), text: message.text.slice(typed.length) };
 }

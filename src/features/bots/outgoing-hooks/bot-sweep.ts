@@ -1,22 +1,19 @@
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Entry } from '../../../storage/kv/store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import { isGroupId } from '../../../chat/context/ids.js';
 import { decodeGroupAccess } from '../../../chat/membership/access.js';
-import { foldUsername } from '../../../chat/people/username.js';
-import { tables } from '../../../chat/tables/tables.js';
 import { LegalHoldList } from '../../../chat/service/legal-hold-list.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { readAll } from '../../../chat/store-access/read-all.js';
-import { readPages } from '../../../chat/store-access/read-pages.js';
-import { botEventKeys } from '../event-queue/bot-event-keys.js';
+import { read, readRowPages, readRows } from '../../../chat/store-access/read-rows.js';
+import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
+import type { Row, RowOf, RowRange } from '../../../chat/tables/table.js';
+import { tables } from '../../../chat/tables/tables.js';
+import type { KeyPart } from '../../../storage/kv/key-codec.js';
+import type { Entry } from '../../../storage/kv/store.js';
 import { botEventTables } from '../event-queue/bot-event-tables.js';
-import type { UnfinishedTasks } from '../../../chat/tasks/unfinished-tasks.js';
-import { storedHook } from '../accounts/group-bots.js';
 import { postLifetime } from '../incoming-webhooks/post-steps.js';
 import { webhookTables } from '../incoming-webhooks/webhook-tables.js';
-import { sweepInteractions } from '../interactions/expiring-rows.js';
+import type { InteractionTimers } from '../interactions/expiring-rows.js';
 import { botTables } from '../tables.js';
 
 /** Milliseconds after which a bot without an account is not being created any more. */
@@ -30,36 +27,31 @@ export class BotSweep {
   readonly groups = new Set<string>();
 
   constructor(
-    private readonly context: ChatContext,
-    private readonly tasks: Pick<UnfinishedTasks, 'delete'>,
+    private readonly core: Pick<Core, 'context' | 'tasks'>,
+    private readonly timers: InteractionTimers,
   ) {}
 
   async run(signal: AbortSignal): Promise<void> {
-    await sweepInteractions(this.context, signal);
-    for await (const { entries } of readPages(this.context.store, tables.bot.range(), 200)) {
-      for (const entry of entries) {
+    await this.timers.round(signal);
+    for await (const rows of readRowPages(this.core.context.store, tables.bot.range(), 200)) {
+      for (const row of rows) {
         if (signal.aborted) return;
-        await this.look(entry);
+        await this.look(row);
       }
     }
   }
 
-  private async look(row: Entry): Promise<void> {
-    const { store } = this.context;
-    const groupId = String(decodeKey(row.key)[3]);
+  private async look(row: RowOf<typeof tables.bot>): Promise<void> {
+    const { context, tasks } = this.core;
+    const { store } = context;
+    const [groupId, folded] = row.parts;
     this.groups.add(groupId);
-    const { accountId, username, createTime, external } = tables.bot.decode(row.value);
-    const folded = foldUsername(username);
-    const { results } = await store.read([
-      { key: tables.groupHead.key(groupId) },
-      { key: tables.account.key(folded) },
-    ]);
-    const [[head] = [], [stored] = []] = results;
-    const account = stored && tables.account.decode(stored.value);
-    const exists = account?.id === accountId && account.state !== 'reserved';
+    const { accountId, createTime, external } = row.record;
+    const [head, account] = await read(store, [tables.groupHead.at(groupId), tables.account.at(folded)]);
+    const exists = account?.record.id === accountId && account.record.state !== 'reserved';
     // The head of a deleted group stays.
-    const isGroupGone = head !== undefined && tables.groupHead.decode(head.value).closed;
-    if (!isGroupGone && (exists || confirmedTime(this.context) - createTime < creationTime)) {
+    const isGroupGone = head?.record.closed === true;
+    if (!isGroupGone && (exists || confirmedTime(context) - createTime < creationTime)) {
       if (!external) await Promise.all([this.forgetPosts(accountId), this.forgetEvents(accountId, folded)]);
       return;
     }
@@ -69,67 +61,70 @@ export class BotSweep {
       return;
     }
     // Nobody is left to revoke its tokens, which may reach other groups.
-    const [tokens = []] = (await store.read([tables.session.range(accountId)])).results;
-    if (tokens.length > 0) await this.delete([], tokens);
+    await deleteRows(store, await readRows(store, tables.session.range(accountId)));
     // A legal hold keeps the names of those who have written in the group.
     if (isGroupGone && (await (await LegalHoldList.read(store)).inConversation(store, groupId)) !== undefined)
       return;
     // Also if only its profile was written.
-    await this.tasks.delete(accountId, folded);
-    const [hooks = []] = (await store.read([botTables.hook.range(groupId)])).results;
+    await tasks.delete(accountId, folded);
+    const hooks = await readRows(store, botTables.hook.range(groupId));
     await this.delete(
       [row],
-      hooks.filter((hook) => storedHook(hook).record.accountId === accountId),
+      hooks.filter(({ record }) => record.accountId === accountId),
     );
   }
 
   private async forgetPosts(accountId: string): Promise<void> {
-    const { store } = this.context;
-    for await (const { entries } of readPages(store, webhookTables.post.range(accountId), 200)) {
-      const old = entries.filter(
-        ({ value }) => confirmedTime(this.context) - webhookTables.post.decode(value).time > postLifetime,
-      );
-      if (old.length > 0) await this.delete(old);
-    }
+    const { context } = this.core;
+    for await (const rows of readRowPages(context.store, webhookTables.post.range(accountId), 200))
+      await this.delete(rows.filter(({ record }) => confirmedTime(context) - record.time > postLifetime));
   }
 
   /** Deletes the event queues of revoked tokens, and what the others remember of former groups and old deletions. */
   private async forgetEvents(accountId: string, folded: string): Promise<void> {
-    const { store } = this.context;
-    for (const range of botEventKeys.all(accountId)) {
-      for await (const { entries } of readPages(store, range, 100)) {
-        const places = entries.map(({ key }) => botEventKeys.placeOf(key));
-        const results = await readAll(
-          store,
-          places.flatMap(({ sessionId, conversationId: id }) =>
-            [
-              tables.session.key(accountId, sessionId),
-              tables.member.key(id, folded),
-              tables.groupHead.key(id),
-            ].map((key) => ({
-              key,
-            })),
-          ),
+    const { queue, event, cursor, seenChange } = botEventTables;
+    const isOldDeletion = ({ record }: RowOf<typeof seenChange>): boolean =>
+      record.type === 'deleted' && confirmedTime(this.core.context) - record.time > deletionLifetime;
+    await this.forgetUnused(folded, queue.range(accountId));
+    await this.forgetUnused(folded, event.range(accountId));
+    await this.forgetUnused(folded, cursor.range(accountId), ([, , id]) => id);
+    await this.forgetUnused(folded, seenChange.range(accountId), ([, , id]) => id, isOldDeletion);
+  }
+
+  private async forgetUnused<K extends [accountId: string, sessionId: string, ...KeyPart[]], T>(
+    folded: string,
+    range: RowRange<K, T>,
+    conversationOf: (parts: K) => string = () => '',
+    isOld: (row: Row<K, T>) => boolean = () => false,
+  ): Promise<void> {
+    const { store } = this.core.context;
+    for await (const rows of readRowPages(store, range, 100)) {
+      const queries = rows.map(({ parts }) => {
+        const id = conversationOf(parts);
+        return [
+          tables.session.at(parts[0], parts[1]),
+          tables.member.at(id, folded),
+          tables.groupHead.at(id),
+        ] as const;
+      });
+      const found = await read(store, queries);
+      const unused = rows.filter((row, i) => {
+        const [session, member, head] = found[i] ?? [];
+        const id = conversationOf(row.parts);
+        return (
+          isOld(row) || !session || (isGroupId(id) && !decodeGroupAccess(row.parts[0], id, member, head))
         );
-        const unused = entries.filter(({ value }, i) => {
-          const change = places[i]?.isChange ? botEventTables.seenChange.decode(value) : undefined;
-          if (change?.type === 'deleted' && confirmedTime(this.context) - change.time > deletionLifetime)
-            return true;
-          const id = places[i]?.conversationId ?? '';
-          const [session, member, head] = results.slice(3 * i, 3 * i + 3).map(([entry]) => entry);
-          return !session || (isGroupId(id) && !decodeGroupAccess(accountId, id, member, head));
-        });
-        if (unused.length > 0) await this.delete(unused);
-      }
+      });
+      await this.delete(unused);
     }
   }
 
-  /** Deletes nothing if one of the `checked` entries has changed. The next run looks again. */
+  /** Deletes nothing if one of the `checked` rows has changed. The next run looks again. */
   private async delete(checked: readonly Entry[], others: readonly Entry[] = []): Promise<void> {
-    await this.context.store.commit({
-      reserve: true,
-      checks: checked.map(({ key, revision }) => ({ key, revision })),
-      writes: [...checked, ...others].map(({ key }) => ({ type: 'delete', key })),
+    await tryTransact(this.core.context.store, (tx) => {
+      for (const row of checked) tx.check(row, row);
+      for (const row of [...checked, ...others]) tx.delete(row);
+      tx.useReserve();
     });
   }
 }

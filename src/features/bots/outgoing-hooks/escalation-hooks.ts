@@ -1,14 +1,17 @@
 import { createHash } from 'node:crypto';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Message } from '../../../chat/context/types.js';
-import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { ChatError } from '../../../chat/errors/chat-error.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import { botCaller } from '../accounts/bot-caller.js';
-import type { StoredHook } from '../accounts/group-bots.js';
+import { ifMember } from '../accounts/if-member.js';
 import { botReasons } from '../reasons.js';
 import { botTables } from '../tables.js';
+import type { HookRow } from '../tables.js';
+import { isTaken, problemOf } from './hook-client.js';
+import type { HookClient } from './hook-client.js';
 import { messageJson, signedRequest } from './hook-events.js';
-import { asReader, problemOf, saveHook } from './hook-sender.js';
-import type { HookSenderDependencies } from './hook-sender.js';
+import { asReader, saveHook } from './hook-sender.js';
 
 /** A step of an urgent message's escalation that names a hook. */
 export type HookEscalation = {
@@ -28,7 +31,9 @@ export type HookOutcome = 'sent' | 'failed' | 'dropped';
 
 /** Calls the hooks of escalation steps at once: beside a hook's queue of events, and also if that has stopped. */
 export class EscalationHooks {
-  constructor(private readonly parts: Pick<HookSenderDependencies, 'context' | 'caller' | 'changes'>) {}
+  constructor(
+    private readonly parts: Pick<Core, 'context' | 'changes'> & { readonly hookClient: HookClient },
+  ) {}
 
   /** Throws HOOK_NOT_FOUND unless a step of this group can name the hook. */
   async require(groupId: string, hookId: string): Promise<void> {
@@ -37,7 +42,7 @@ export class EscalationHooks {
 
   /** Makes one request, whose id is the same for each try on each node. Throws only if the store fails. */
   async send(escalation: HookEscalation, signal: AbortSignal): Promise<HookOutcome> {
-    const { context, caller } = this.parts;
+    const { context, hookClient } = this.parts;
     const { conversationId, seq, hookId, step, people, link } = escalation;
     const hook = await this.find(conversationId, hookId);
     const message = hook && (await this.read(hook, seq));
@@ -54,39 +59,32 @@ export class EscalationHooks {
       link,
       message: messageJson(message),
     };
-    const answer = await caller.call(signedRequest(hook.record, event, context.now()), signal);
+    const answer = await hookClient.call(signedRequest(hook.record, event, context.now()), signal);
     const { status } = answer;
-    const isTaken = status >= 200 && status < 300;
-    if (!signal.aborted) await this.noteProblem(hook, isTaken ? '' : problemOf(answer));
-    if (isTaken) return 'sent';
+    if (!signal.aborted) await this.noteProblem(hook, isTaken(answer) ? '' : problemOf(answer));
+    if (isTaken(answer)) return 'sent';
     return status >= 500 || [0, 408, 429].includes(status) ? 'failed' : 'dropped';
   }
 
   /** Finds no slash commands, whose ids begin with a slash. */
-  private async find(groupId: string, id: string): Promise<StoredHook | undefined> {
-    if (!/^[\w-]{1,32}$/.test(id)) return undefined;
-    const stored = await readRecord(
-      this.parts.context.store,
-      botTables.hook.key(groupId, id),
-      botTables.hook,
-    );
-    return stored && { groupId, id, ...stored };
+  private async find(groupId: string, id: string): Promise<HookRow | undefined> {
+    return /^[\w-]{1,32}$/.test(id)
+      ? readRow(this.parts.context.store, botTables.hook.at(groupId, id))
+      : undefined;
   }
 
   /** A hook gets only what its bot may read. */
-  private async read({ groupId, record }: StoredHook, seq: number): Promise<Message | undefined> {
-    const bot = await botCaller(this.parts.context.store, record.accountId);
-    if (!bot) return undefined;
-    try {
-      return (await this.parts.changes.get(asReader(bot), { conversationId: groupId, seqs: [seq] }))[0];
-    } catch (error) {
-      if (isRefusal(error, 'CONVERSATION_NOT_FOUND')) return undefined;
-      throw error;
-    }
+  private async read(
+    { parts: [conversationId], record }: HookRow,
+    seq: number,
+  ): Promise<Message | undefined> {
+    const { context, changes } = this.parts;
+    const bot = await botCaller(context.store, record.accountId);
+    return bot && (await ifMember(changes.get(asReader(bot), { conversationId, seqs: [seq] })))?.[0];
   }
 
   /** Shows owners a failing gateway. While ordinary events wait, the hook's state is theirs. */
-  private async noteProblem(hook: StoredHook, problem: string): Promise<void> {
+  private async noteProblem(hook: HookRow, problem: string): Promise<void> {
     const { store, logger } = this.parts.context;
     if (problem === hook.record.problem || hook.record.queue.length > 0) return;
     await saveHook(store, hook, { problem }).catch((err: unknown) =>

@@ -27,3 +27,11 @@ export const noHookClient: HookClient = {
   call: () =>
     Promise.resolve({ status: 0, problem: 'this server calls nobody', wait: 0, type: '', body: '' }),
 };
+
+export function isTaken({ status }: HookResponse): boolean {
+  return status >= 200 && status < 300;
+}
+
+export function problemOf({ status, problem }: HookResponse): string {
+  return status === 0 ? problem : `the receiver answers with status ${status}`;
+}

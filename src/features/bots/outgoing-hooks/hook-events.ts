@@ -1,11 +1,11 @@
 import { createHash, createHmac } from 'node:crypto';
-import { isBot } from '../../../model/bots.js';
-import type { ButtonPress } from '../../../model/content/interactions.js';
-import type { Button, Content } from '../../../model/content/content.js';
 import type { Message, Time } from '../../../chat/context/types.js';
 import { isImported } from '../../../chat/tables/imported-id.js';
-import type { StoredHook } from '../accounts/group-bots.js';
-import type { HookRecord } from '../tables.js';
+import { isBot } from '../../../model/bots.js';
+import type { Button, Content } from '../../../model/content/content.js';
+import type { ButtonPress } from '../../../model/content/interactions.js';
+import { commandIn } from '../interactions/slash-commands.js';
+import type { HookRecord, HookRow } from '../tables.js';
 import type { HookHttpRequest } from './hook-client.js';
 
 // Decides which messages a hook reports, and builds its requests (docs/api/bots.md).
@@ -14,15 +14,6 @@ import type { HookHttpRequest } from './hook-client.js';
 export function argumentsIn({ command }: HookRecord, message: Message): string | undefined {
   const typed = commandIn(message);
   return typed?.name === command ? typed.text : undefined;
-}
-
-/** `name`: in lower case, without the slash. */
-export function commandIn(message: Message): { name: string; text: string } | undefined {
-  if (message.forwardedFrom !== undefined || message.withoutText) return undefined;
-  const [typed, name = ''] = /^\/([\w-]+)(?:\s+|$)/.exec(message.text) ?? [];
-  return typed === undefined
-    ? undefined
-    : { name: name.toLowerCase(), text: message.text.slice(typed.length) };
 }
 
 /** `isChange`: the message is not new but has changed. */
@@ -51,7 +42,7 @@ export function eventId({ secret, lastNumber }: HookRecord, message?: Message, g
 
 /** The request for the hook's next event. */
 export function requestFor(
-  { groupId, record }: StoredHook,
+  { parts: [groupId], record }: HookRow,
   message: Message,
   now: Time,
   generation?: number,

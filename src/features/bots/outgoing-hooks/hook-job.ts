@@ -1,11 +1,10 @@
-import { Job } from '../../../platform/jobs/job.js';
-import type { JobResult } from '../../../platform/jobs/job.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
-import type { ChangeBatch } from '../../../storage/kv/store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Time } from '../../../chat/context/types.js';
-import { readPages } from '../../../chat/store-access/read-pages.js';
+import { readRowPages } from '../../../chat/store-access/read-rows.js';
+import { tables } from '../../../chat/tables/tables.js';
+import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
+import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
+import type { Change, ChangeBatch } from '../../../storage/kv/store.js';
 import { interactionTables } from '../interactions/interaction-tables.js';
 import { botTables } from '../tables.js';
 import type { BotSweep } from './bot-sweep.js';
@@ -18,17 +17,6 @@ const sweepInterval = 3_600_000;
 const pause = 2_000;
 /** Maximum number of hooks that work at a time. */
 const width = 64;
-/** The second byte of a key is the first letter of its partition. */
-const partitions = { bots: 0x62, conversations: 0x63, users: 0x75 };
-
-export type HookJobDependencies = {
-  readonly context: ChatContext;
-  readonly sender: HookSender;
-  readonly sweep: BotSweep;
-  /** Whether it is this node's turn. Two nodes can think so for a moment. */
-  readonly isMyTurn: () => boolean;
-  readonly interval?: number | undefined;
-};
 
 /** `isWoken`: the hook or its group has changed since its last step began. */
 type Followed = {
@@ -50,18 +38,23 @@ export class HookJob {
   private readonly working = new Set<Promise<void>>();
   private isFollowing = false;
   private sweepTime = 0;
-  private readonly job: Job;
+  private readonly job: SingletonJob;
 
-  constructor(private readonly parts: HookJobDependencies) {
-    this.job = new Job({
+  constructor(
+    private readonly core: Pick<Core, 'context' | 'isMyTurn'>,
+    private readonly sender: HookSender,
+    private readonly sweep: BotSweep,
+    interval = defaultInterval,
+  ) {
+    this.job = new SingletonJob(core, {
       name: 'bot_hooks',
-      observer: parts.context.jobObserver,
       firstDelay: 0,
-      interval: (failures) => (failures > 0 ? pause : (parts.interval ?? defaultInterval)),
+      interval: (failures) => (failures > 0 ? pause : interval),
       run: async () => this.serve(),
+      onSkip: () => (this.isFollowing = false),
       onError: (err) => {
         this.isFollowing = false;
-        parts.context.logger.warn({ err }, 'bots cannot be served for the moment');
+        core.context.logger.warn({ err }, 'bots cannot be served for the moment');
       },
     });
   }
@@ -80,43 +73,34 @@ export class HookJob {
   take(batch: ChangeBatch | undefined): void {
     if (!batch) this.isFollowing = false;
     if (!batch || !this.isFollowing) return;
-    for (const change of batch.changes) {
-      const { key, type } = change;
-      if (key[1] === partitions.bots) {
-        const [, , kind, groupId, id] = decodeKey(key);
-        if (kind === 'h') this.wake(this.follow(String(groupId), String(id)));
-        else if (type === 'put') this.parts.sweep.groups.add(String(groupId));
-      } else if (key[1] === partitions.users && this.hooks.size > 0) {
-        if (change.type === 'put' && decodeKey(key)[2] === 'ip')
-          this.hooks
-            .get(interactionTables.press.decode(change.value).conversationId)
-            ?.forEach((hook) => this.wake(hook));
-      } else if (key[1] === partitions.conversations && this.parts.sweep.groups.size > 0) {
-        const [, groupId, kind] = decodeKey(key);
-        if (kind === 'hg') this.hooks.get(String(groupId))?.forEach((hook) => this.wake(hook));
-        // The deletion of a group frees the names of its bots.
-        else if (kind === 'g' && type === 'delete' && this.parts.sweep.groups.has(String(groupId)))
-          this.sweepTime = 0;
-      }
-    }
+    for (const change of batch.changes) this.notice(change);
     this.next();
   }
 
-  private async serve(): Promise<JobResult> {
-    const { context, sweep, isMyTurn } = this.parts;
-    if (!isMyTurn()) {
-      this.isFollowing = false;
-      return 'skipped';
-    }
+  private notice(change: Change): void {
+    const { key } = change;
+    const { groups } = this.sweep;
+    if (botTables.hook.has(key)) this.wake(this.follow(...botTables.hook.partsOf(key)));
+    else if (change.type === 'delete') {
+      // The deletion of a group frees the names of its bots.
+      if (tables.group.has(key) && groups.has(tables.group.partsOf(key)[0])) this.sweepTime = 0;
+    } else if (tables.bot.has(key)) groups.add(tables.bot.partsOf(key)[0]);
+    else if (this.hooks.size === 0) return;
+    else if (tables.groupHead.has(key)) this.wakeGroup(tables.groupHead.partsOf(key)[0]);
+    else if (interactionTables.press.has(key))
+      this.wakeGroup(interactionTables.press.decode(change.value).conversationId);
+  }
+
+  private async serve(): Promise<void> {
+    const { context } = this.core;
     if (!this.isFollowing) {
       // From here on, the feed brings what is new.
       this.isFollowing = true;
       this.sweepTime = 0;
-      for await (const { entries } of readPages(context.store, botTables.hook.range(), 200)) {
-        for (const { key } of entries) {
-          const [groupId = '', id = ''] = decodeKey(key).slice(3).map(String);
-          sweep.groups.add(groupId);
-          this.wake(this.follow(groupId, id));
+      for await (const rows of readRowPages(context.store, botTables.hook.range(), 200)) {
+        for (const { parts } of rows) {
+          this.sweep.groups.add(parts[0]);
+          this.wake(this.follow(...parts));
         }
       }
     }
@@ -126,7 +110,7 @@ export class HookJob {
     this.next();
     if (now < this.sweepTime) return;
     this.sweepTime = now + sweepInterval;
-    await sweep.run(this.job.signal);
+    await this.sweep.run(this.job.signal);
   }
 
   private follow(groupId: string, id: string): Followed {
@@ -134,6 +118,10 @@ export class HookJob {
     const hook = hooks.get(id) ?? { groupId, id, due: Infinity, isWoken: false, isBusy: false };
     this.hooks.set(groupId, hooks.set(id, hook));
     return hook;
+  }
+
+  private wakeGroup(groupId: string): void {
+    for (const hook of this.hooks.get(groupId)?.values() ?? []) this.wake(hook);
   }
 
   private wake(hook: Followed): void {
@@ -157,9 +145,9 @@ export class HookJob {
   }
 
   private async work(hook: Followed): Promise<void> {
-    const { context, sender } = this.parts;
+    const { context } = this.core;
     const { groupId, id } = hook;
-    const step = withReadBarrier(() => sender.step(groupId, id, this.job.signal));
+    const step = withReadBarrier(() => this.sender.step(groupId, id, this.job.signal));
     const due = await step.catch((error: unknown) => {
       if (!this.job.closed) context.logger.warn({ err: error }, 'a hook cannot be served for the moment');
       return context.now() + pause;

@@ -1,23 +1,21 @@
-import { isBot } from '../../../model/bots.js';
-import type { Store } from '../../../storage/kv/store.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { lruCache } from '../../../chat/concurrency/lru-cache.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { Caller, Message, Time } from '../../../chat/context/types.js';
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
-import type { Accesses } from '../../../chat/membership/access.js';
-import type { MessageChanges } from '../../../chat/messages/message-changes.js';
-import type { Messages } from '../../../chat/messages/messages.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import { readRewind } from '../../../chat/store-access/rewind.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
+import { isBot } from '../../../model/bots.js';
+import type { Store } from '../../../storage/kv/store.js';
 import { botCaller } from '../accounts/bot-caller.js';
-import type { StoredHook } from '../accounts/group-bots.js';
 import { isEphemeralResponse, responseText } from '../incoming-webhooks/slack-post.js';
 import type { ButtonPresses } from '../interactions/button-presses.js';
 import type { EphemeralReplies } from '../interactions/ephemeral-replies.js';
 import { botReasons } from '../reasons.js';
 import { botTables } from '../tables.js';
-import type { HookRecord } from '../tables.js';
+import type { HookRecord, HookRow } from '../tables.js';
+import { isTaken, problemOf } from './hook-client.js';
 import type { HookResponse, HookClient } from './hook-client.js';
 import { argumentsIn, eventId, isReported, pressRequest, requestFor } from './hook-events.js';
 
@@ -33,14 +31,10 @@ const together = 100;
 export const maxHookBotRun = 100;
 const notShown = 'The answer is not shown: it is marked as "ephemeral", and the whole group would see it.';
 
-export type HookSenderDependencies = {
-  readonly context: ChatContext;
-  readonly caller: HookClient;
-  readonly accesses: Accesses;
-  readonly messages: Pick<Messages, 'send'>;
-  readonly changes: Pick<MessageChanges, 'get' | 'list'>;
-  readonly presses: Pick<ButtonPresses, 'list' | 'confirm'>;
-  readonly ephemeral: Pick<EphemeralReplies, 'post'>;
+type HookSenderDependencies = Pick<Core, 'context' | 'accesses' | 'messages' | 'changes'> & {
+  readonly hookClient: HookClient;
+  readonly presses: ButtonPresses;
+  readonly ephemeral: EphemeralReplies;
 };
 
 /**
@@ -57,13 +51,10 @@ export class HookSender {
   /** Does one step. Returns when the next one is due: 0 at once, Infinity when the group changes, undefined never. */
   async step(groupId: string, id: string, signal: AbortSignal): Promise<Time | undefined> {
     const { store, now } = this.parts.context;
-    const stored = await readRecord(store, botTables.hook.key(groupId, id), botTables.hook);
-    if (!stored) return undefined;
-    const hook = { groupId, id, ...stored };
-    const { stopped, retryTime, queue, accountId } = hook.record;
-    if (stopped) return Infinity;
-    const { command, events } = hook.record;
-    if (command === '' && events.every((one) => one === 'escalations')) return Infinity;
+    const hook = await readRow(store, botTables.hook.at(groupId, id));
+    if (!hook) return undefined;
+    const { stopped, retryTime, queue, accountId, command, events } = hook.record;
+    if (stopped || (command === '' && events.every((one) => one === 'escalations'))) return Infinity;
     // The clock of the last node may have been ahead.
     if (retryTime > now() && retryTime - now() <= longestPause) return retryTime;
     if (await importUnfinished(store)) return now() + minute;
@@ -81,11 +72,12 @@ export class HookSender {
   }
 
   /** Finds the next events: all new messages first, so that no change comes before its message. */
-  private async plan(hook: StoredHook, bot: Caller): Promise<Time> {
-    const { groupId: conversationId, record } = hook;
+  private async plan(hook: HookRow, bot: Caller): Promise<Time> {
+    const { record } = hook;
+    const [conversationId] = hook.parts;
     const { accesses, changes } = this.parts;
     const { head } = await accesses.require(bot, conversationId);
-    const name = `${conversationId} ${hook.id}`;
+    const name = hook.parts.join(' ');
     const looked = this.looked.get(name);
     const from = looked?.revision === hook.revision ? looked.seq : record.seq;
     if (head.seq > from) {
@@ -119,7 +111,7 @@ export class HookSender {
   }
 
   /** The new messages to report. Leaves out long runs of other bots, which may be answers to this hook. */
-  private async choose(hook: StoredHook, bot: Caller, messages: readonly Message[]) {
+  private async choose(hook: HookRow, bot: Caller, messages: readonly Message[]) {
     const { record } = hook;
     let { botRun, botTime } = record;
     const queue: number[] = [];
@@ -138,9 +130,10 @@ export class HookSender {
     return { queue, botRun, botTime };
   }
 
-  private async send(hook: StoredHook, bot: Caller, signal: AbortSignal): Promise<Time> {
-    const { context, changes, caller } = this.parts;
-    const { groupId: conversationId, record } = hook;
+  private async send(hook: HookRow, bot: Caller, signal: AbortSignal): Promise<Time> {
+    const { context, changes, hookClient } = this.parts;
+    const { record } = hook;
+    const [conversationId] = hook.parts;
     const [next = 0, ...queue] = record.queue;
     const done = { queue, lastNumber: record.lastNumber + 1, failTime: 0, retryTime: 0 };
     const [message] = await changes.get(asReader(bot), { conversationId, seqs: [Math.abs(next)] });
@@ -163,17 +156,20 @@ export class HookSender {
       await this.save(hook, done);
       return 0;
     }
-    const answer = await caller.call(requestFor(hook, message, context.now(), rewind?.generation), signal);
-    const isTaken = answer.status >= 200 && answer.status < 300;
-    if (!isTaken && signal.aborted) return 0;
-    const problem = isTaken ? '' : problemOf(answer);
+    const answer = await hookClient.call(
+      requestFor(hook, message, context.now(), rewind?.generation),
+      signal,
+    );
+    const wasTaken = isTaken(answer);
+    if (!wasTaken && signal.aborted) return 0;
+    const problem = wasTaken ? '' : problemOf(answer);
     // A receiver that refuses a command has decided.
     const isRefused =
       isCommand && answer.status >= 300 && answer.status < 500 && ![408, 429].includes(answer.status);
-    if (!isTaken && !isRefused) return this.fail(hook, bot, answer);
+    if (!wasTaken && !isRefused) return this.fail(hook, bot, answer);
     if (isCommand) {
-      const text = isTaken ? await responseText(answer) : `/${record.command} was refused: ${problem}.`;
-      if (text !== '' && isTaken && isEphemeralResponse(answer))
+      const text = wasTaken ? await responseText(answer) : `/${record.command} was refused: ${problem}.`;
+      if (text !== '' && wasTaken && isEphemeralResponse(answer))
         await this.tellSender(hook, bot, text, message);
       else if (text !== '') await this.tell(hook, bot, 'answer', text, message);
     }
@@ -182,17 +178,17 @@ export class HookSender {
   }
 
   /** Tries to deliver the group's oldest press. False if there was nothing to do. */
-  private async sendPress(hook: StoredHook, bot: Caller, signal: AbortSignal): Promise<boolean> {
-    const { context, caller, presses } = this.parts;
-    const press = (await presses.list(bot)).find(({ conversationId }) => conversationId === hook.groupId);
+  private async sendPress(hook: HookRow, bot: Caller, signal: AbortSignal): Promise<boolean> {
+    const { context, hookClient, presses } = this.parts;
+    const press = (await presses.list(bot)).find(({ conversationId }) => conversationId === hook.parts[0]);
     const recovered = { failTime: 0, retryTime: 0, problem: '' };
     if (!press) {
       // The press that failed has expired, or another program has confirmed it. The next event gets its full time.
       if (hook.record.failTime > 0) await this.save(hook, recovered);
       return hook.record.failTime > 0;
     }
-    const answer = await caller.call(pressRequest(hook.record, press, context.now()), signal);
-    if (answer.status >= 200 && answer.status < 300) {
+    const answer = await hookClient.call(pressRequest(hook.record, press, context.now()), signal);
+    if (isTaken(answer)) {
       await presses.confirm(bot, [press.id]);
       if (hook.record.failTime > 0) await this.save(hook, recovered);
     } else if (!signal.aborted) await this.fail(hook, bot, answer);
@@ -200,8 +196,8 @@ export class HookSender {
   }
 
   /** Answers a command so that only its sender sees it. */
-  private async tellSender(hook: StoredHook, bot: Caller, text: string, to: Message): Promise<void> {
-    const place = { conversationId: hook.groupId, accountId: to.senderId, threadSeq: to.threadSeq };
+  private async tellSender(hook: HookRow, bot: Caller, text: string, to: Message): Promise<void> {
+    const place = { conversationId: hook.parts[0], accountId: to.senderId, threadSeq: to.threadSeq };
     try {
       await this.parts.ephemeral.post(bot, { ...place, text, clientReplyId: eventId(hook.record, to) });
     } catch (error) {
@@ -214,7 +210,7 @@ export class HookSender {
   }
 
   /** Waits half as long as the event has failed so far. */
-  private async fail(hook: StoredHook, bot: Caller, answer: HookResponse): Promise<Time> {
+  private async fail(hook: HookRow, bot: Caller, answer: HookResponse): Promise<Time> {
     const { record } = hook;
     const now = this.parts.context.now();
     const failTime = record.failTime || now;
@@ -234,7 +230,7 @@ export class HookSender {
 
   /** Posts as the bot, once for each `occasion` of the next event. */
   private async tell(
-    { groupId, record }: StoredHook,
+    { parts: [groupId], record }: HookRow,
     bot: Caller,
     occasion: string,
     text: string,
@@ -260,33 +256,23 @@ export class HookSender {
     }
   }
 
-  private async save(hook: StoredHook, change: Partial<HookRecord>): Promise<void> {
+  private async save(hook: HookRow, change: Partial<HookRecord>): Promise<void> {
     await saveHook(this.parts.context.store, hook, change);
   }
 }
 
 /** Does nothing if an owner or another node has changed the hook meanwhile. The next step reads it again. */
-export async function saveHook(
-  store: Store,
-  { groupId, id, record, revision }: StoredHook,
-  change: Partial<HookRecord>,
-): Promise<void> {
-  const key = botTables.hook.key(groupId, id);
-  const value = botTables.hook.encode({ ...record, ...change });
-  await store.commit({
-    reserve: true,
-    checks: [{ key, revision }],
-    writes: [{ type: 'put', key, value }],
+export async function saveHook(store: Store, hook: HookRow, change: Partial<HookRecord>): Promise<void> {
+  await tryTransact(store, (tx) => {
+    tx.check(hook, hook);
+    tx.put(hook, { ...hook.record, ...change });
+    tx.useReserve();
   });
 }
 
 /** Without the path, which can be a secret. */
 function nameOf({ url }: HookRecord): string {
   return `The hook to \`${new URL(url).host}\``;
-}
-
-export function problemOf({ status, problem }: HookResponse): string {
-  return status === 0 ? problem : `the receiver answers with status ${status}`;
 }
 
 /** The scope marks the caller as a bot, which gets no preview after its removal. */

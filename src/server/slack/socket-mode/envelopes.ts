@@ -1,6 +1,6 @@
 import type { BotEvent } from '../../../features/bots/event-queue/event-queue.js';
-import { commandIn } from '../../../features/bots/outgoing-hooks/hook-events.js';
 import type { Caller, Conversation, Message } from '../../../chat/context/types.js';
+import { commandIn } from '../../../features/bots/interactions/slash-commands.js';
 import type { Chat } from '../../../features/create-chat.js';
 import type { ButtonPress } from '../../../model/content/interactions.js';
 import { loadNameOfEmoji } from '../../../model/slack/emoji-names.js';

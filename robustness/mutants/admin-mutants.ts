@@ -12,7 +12,7 @@ export const adminMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'features/admin/account-orders.js',
-        find: "await this.sessions.endAll(accountId, '');",
+        find: "await this.parts.sessions.endAll(accountId, '');",
         replace: ';',
       },
     ],
@@ -24,7 +24,7 @@ export const adminMutants: readonly Mutant[] = [
     faults,
     edits: [
       {
-        file: 'features/admin/admin-store.js',
+        file: 'features/admin/administration.js',
         find: 'if (runs || tx.staff.roleOf(id))',
         replace: 'if (runs)',
       },

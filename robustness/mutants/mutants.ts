@@ -134,7 +134,7 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'features/accounts/account-store.js',
+        file: 'features/accounts/accounts.js',
         find: 'id: newAccountId(random),',
         replace: "id: Buffer.from(folded.padEnd(16, '.').slice(0, 16)).toString('base64url'),",
       },
@@ -147,9 +147,9 @@ export const mutants: readonly Mutant[] = [
     faults: calm,
     edits: [
       {
-        file: 'features/accounts/account-store.js',
-        find: "checks: [{ key, revision: null }],\n            writes: [{ type: 'put', key, value: encodeAccount(account) }],",
-        replace: "checks: [],\n            writes: [{ type: 'put', key, value: encodeAccount(account) }],",
+        file: 'features/admin/insert-account.js',
+        find: 'tx.check(place, undefined);',
+        replace: '',
       },
     ],
   },

@@ -106,10 +106,10 @@ describe('the audit log', () => {
     const machine = { wall: () => clock.now, monotonic: () => passed.now };
     const { now, confirmedNow } = new ServiceClock(machine, true, { time: clock.now, jump: 0 });
     const context = { store, hasher: plainHasher, now, confirmedNow, elapsed: machine.monotonic };
-    const log = new AuditLog(
-      { ...context, random: (count) => Buffer.alloc(count), logger: silentLogger },
-      () => true,
-    );
+    const log = new AuditLog({
+      context: { ...context, random: (count) => Buffer.alloc(count), logger: silentLogger },
+      isMyTurn: () => true,
+    });
     await chat.administration.setRole(operator, { username: 'ann', role: 'owner' });
     const acts = async () => store.count(tables.log.range());
     clock.now += 366 * day;

@@ -22,8 +22,7 @@ const none: Blocks = { blockers: [], readable: [] };
 export function encodeHead(
   record: Omit<HeadRecord, keyof Blocks | 'epoch'> & Partial<HeadRecord>,
 ): Uint8Array {
-  const whole = { ...none, epoch: 0, ...record };
-  return tables.head.encode(whole, whole.epoch > 0 ? 3 : whole.blockers.length === 0 ? 1 : 2);
+  return tables.head.encode({ ...none, epoch: 0, ...record });
 }
 
 export function emptyHead(members: number): HeadRecord {

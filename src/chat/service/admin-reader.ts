@@ -1,6 +1,6 @@
 import type { Store } from '../../storage/kv/store.js';
 import { tables } from '../tables/tables.js';
-import { Staff } from './staff.js';
+import { Staff, readStaff } from './staff.js';
 import type { Actor } from './staff.js';
 
 /** A view of the store that throws ADMINISTRATORS_ONLY at each read unless the actor is an administrator. */
@@ -12,4 +12,11 @@ export function adminReader(store: Store, actor: Actor): Pick<Store, 'read'> {
       return { revision, results: results.slice(0, -1) };
     },
   };
+}
+
+/** Throws ADMINISTRATORS_ONLY. */
+export async function requireAdministrator(store: Pick<Store, 'read'>, actor: Actor): Promise<Staff> {
+  const staff = await readStaff(store);
+  staff.requireAdministrator(actor);
+  return staff;
 }

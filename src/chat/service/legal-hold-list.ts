@@ -5,7 +5,7 @@ import { foldUsername } from '../people/username.js';
 import { tables } from '../tables/tables.js';
 import type { HoldsRecord } from '../tables/service-tables.js';
 import { serviceTables } from '../tables/service-tables.js';
-import { readAll } from '../store-access/read-all.js';
+import { read, readRow } from '../store-access/read-rows.js';
 
 /** Whether a legal hold covers a sender's messages. `sender`: the person's number in the conversation. */
 export type IsHeld = (sender: number) => boolean;
@@ -26,7 +26,7 @@ export class LegalHoldList {
   }
 
   static async read(store: Pick<Store, 'read'>): Promise<LegalHoldList> {
-    return LegalHoldList.from((await store.read([LegalHoldList.request])).results[0]?.[0]);
+    return new LegalHoldList((await readRow(store, tables.holds.at()))?.record);
   }
 
   /** Whether an account or a group is under a legal hold. */
@@ -52,18 +52,16 @@ export class LegalHoldList {
     if (people.length === 0) return undefined;
     const numbers = new Set<number>();
     if (isGroupId(id)) {
-      const rows = await readAll(
+      const rows = await read(
         store,
-        people.map(({ folded }) => ({ key: tables.member.key(id, folded) })),
+        people.map(({ folded }) => tables.member.at(id, folded)),
       );
       people.forEach((person, i) => {
-        const entry = rows[i]?.[0];
-        const member = entry && tables.member.decode(entry.value);
+        const member = rows[i]?.record;
         if (member?.accountId === person.id) numbers.add(member.number);
       });
     } else {
-      const info = (await store.read([{ key: tables.info.key(id) }])).results[0]?.[0];
-      const members = info ? tables.info.decode(info.value).memberIds : [];
+      const members = (await readRow(store, tables.info.at(id)))?.record.memberIds ?? [];
       for (const person of people) numbers.add(members.indexOf(person.id));
       numbers.delete(-1);
     }
@@ -81,10 +79,10 @@ export class LegalHoldList {
    */
   static async isFree(store: Pick<Store, 'read'>, accountId: string): Promise<boolean> {
     const holds = await LegalHoldList.read(store);
-    const entries = await readAll(
+    const entries = await read(
       store,
-      holds.groups.map((id) => ({ key: tables.groupEntry.key(accountId, id) })),
+      holds.groups.map((id) => tables.groupEntry.at(accountId, id)),
     );
-    return !holds.has(accountId) && entries.every((found) => found.length === 0);
+    return !holds.has(accountId) && entries.every((entry) => !entry);
   }
 }

@@ -2,10 +2,11 @@ import type { Key, Store } from '../../storage/kv/store.js';
 import type { Time } from '../context/types.js';
 import { foldUsername } from '../people/username.js';
 import { tables } from '../tables/tables.js';
-import { resetLife, serviceTables } from '../tables/service-tables.js';
-import { readAll, readRange } from '../store-access/read-all.js';
+import { resetLife } from '../tables/service-tables.js';
+import { read, readRows } from '../store-access/read-rows.js';
 import { recentAuditEntries } from './recent-audit-entries.js';
 import type { Staff } from './staff.js';
+import { isStaff } from './staff.js';
 
 type Reader = Pick<Store, 'read'>;
 
@@ -27,21 +28,21 @@ export async function orphanedLinks(
 
   // An invitation has only the name of its maker, so it also ends if an operator with that name has made it.
   const roles = new Map(demoted.map((id) => [foldUsername(before.nameOf(id)), after.roleOf(id)]));
-  const invitations = (await readRange(store, tables.serviceInvitation.range())).filter(({ value }) => {
-    const { creator, role } = serviceTables.serviceInvitation.decode(value);
+  const invitations = (await readRows(store, tables.serviceInvitation.range())).filter(({ record }) => {
+    const { creator, role } = record;
     const name = foldUsername(creator);
-    return roles.has(name) && (!roles.get(name) || role === 'owner' || role === 'administrator');
+    return roles.has(name) && (!roles.get(name) || isStaff(role));
   });
 
   const subjects = [...(await resetMakers(store, now - resetLife.first))].filter(
     ([subject, maker]) =>
       (demoted.includes(maker) || promoted.includes(subject)) && !mayReset(after, maker, subject),
   );
-  const resets = await readAll(
+  const resets = await read(
     store,
-    subjects.map(([subject]) => ({ key: tables.reset.key(subject) })),
+    subjects.map(([subject]) => tables.reset.at(subject)),
   );
-  return [...invitations, ...resets.flat()];
+  return [...invitations, ...resets.filter((row) => row !== undefined)];
 }
 
 /** `maker` is empty for an operator. */

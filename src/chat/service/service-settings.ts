@@ -2,6 +2,8 @@ import type { Entry, Store } from '../../storage/kv/store.js';
 import type { ChatContext } from '../context/chat-context.js';
 import type { ServiceSettings } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { read, readRow } from '../store-access/read-rows.js';
+import { tryTransact } from '../store-access/transaction.js';
 import { tables } from '../tables/tables.js';
 import { serviceTables } from '../tables/service-tables.js';
 import { adminReader } from './admin-reader.js';
@@ -28,26 +30,30 @@ export function decodeSettings(entry: Entry | undefined): ServiceSettings {
   return entry ? serviceTables.settings.decode(entry.value) : defaultSettings;
 }
 
+export async function readSettings(store: Pick<Store, 'read'>): Promise<ServiceSettings> {
+  return (await readRow(store, tables.settings.at()))?.record ?? defaultSettings;
+}
+
 /** Makes a service that has neither accounts nor settings one by invitation only. Idempotent. Throws StoreError. */
-export async function requireInvitationsIfNew(store: Pick<Store, 'read' | 'commit'>): Promise<void> {
-  const key = tables.settings.key();
-  const { results } = await store.read([
-    { key },
-    { key: tables.importMarker.key() },
-    { ...tables.account.range(), limit: 1 },
+export async function requireInvitationsIfNew(store: Store): Promise<void> {
+  const place = tables.settings.at();
+  const [settings, marker, accounts] = await read(store, [
+    place,
+    tables.importMarker.at(),
+    tables.account.range().first(1),
   ]);
-  if (results.flat().length > 0) return;
-  const value = serviceTables.settings.encode({ ...defaultSettings, registration: 'invited' });
-  await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });
+  if (settings || marker || accounts.length > 0) return;
+  await tryTransact(store, (tx) => {
+    tx.check(place, undefined);
+    tx.put(place, { ...defaultSettings, registration: 'invited' });
+  });
 }
 
 /** Closes an open registration. Only for a store that nobody else writes to. Throws StoreError. */
-export async function requireInvitations(store: Pick<Store, 'read' | 'commit'>): Promise<void> {
-  const key = tables.settings.key();
-  const settings = decodeSettings((await store.read([{ key }])).results[0]?.[0]);
+export async function requireInvitations(store: Store): Promise<void> {
+  const settings = await readSettings(store);
   if (settings.registration !== 'open') return;
-  const value = serviceTables.settings.encode({ ...settings, registration: 'invited' });
-  await store.commit({ checks: [], writes: [{ type: 'put', key, value }] });
+  await tryTransact(store, (tx) => tx.put(tables.settings.at(), { ...settings, registration: 'invited' }));
 }
 
 /** Reads and changes the settings of the whole service. */
@@ -57,14 +63,13 @@ export class SettingsStore {
     private readonly service: ServiceStore,
   ) {}
 
-  async current(store: Pick<Store, 'read'> = this.context.store): Promise<ServiceSettings> {
-    const { results } = await store.read([{ key: tables.settings.key() }]);
-    return decodeSettings(results[0]?.[0]);
+  async current(): Promise<ServiceSettings> {
+    return readSettings(this.context.store);
   }
 
   /** Throws ADMINISTRATORS_ONLY. */
   async get(actor: Actor): Promise<ServiceSettings> {
-    return this.current(adminReader(this.context.store, actor));
+    return readSettings(adminReader(this.context.store, actor));
   }
 
   /** Changes the given settings. Throws ADMINISTRATORS_ONLY, SERVICE_OWNERS_ONLY or SETTING_INVALID. */

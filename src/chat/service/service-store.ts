@@ -57,6 +57,16 @@ export class ServiceStore {
     await this.change({ apply: (tx) => tx.log(actor, note) });
   }
 
+  /** For a change in another partition, which follows. Throws ADMINISTRATORS_ONLY. */
+  async logAsAdministrator(actor: Actor, ...notes: readonly AuditNote[]): Promise<void> {
+    await this.change({
+      apply: (tx) => {
+        tx.staff.requireAdministrator(actor);
+        for (const note of notes) tx.log(actor, note);
+      },
+    });
+  }
+
   /** Undefined if a check has failed. */
   private async attempt<T, Reads extends RowRefs>({ reads, adds, apply }: ServiceChange<Reads, T>) {
     const { store, now } = this.context;

@@ -1,8 +1,10 @@
-import type { Entry } from '../../storage/kv/store.js';
+import type { Entry, Store } from '../../storage/kv/store.js';
 import type { ServiceRole } from '../context/types.js';
 import { ChatError } from '../errors/chat-error.js';
+import { readRow } from '../store-access/read-rows.js';
 import type { StaffRecord } from '../tables/service-tables.js';
 import { serviceTables } from '../tables/service-tables.js';
+import type { AccountRecord } from '../tables/tables.js';
 
 /** Maximum number of owners and administrators. */
 const maxStaff = 100;
@@ -14,6 +16,14 @@ export type Actor =
 
 const nobody: StaffRecord = { accountIds: [], usernames: [], roles: [] };
 
+export function isStaff(role: ServiceRole | undefined): role is 'owner' | 'administrator' {
+  return role === 'owner' || role === 'administrator';
+}
+
+export async function readStaff(store: Pick<Store, 'read'>): Promise<Staff> {
+  return new Staff((await readRow(store, serviceTables.staff.at()))?.record);
+}
+
 /** The owners and administrators of the service. */
 export class Staff {
   /** `suspended`: ids of those whose role has no effect. Changes need them; suspended people have no sessions to read with. */
@@ -22,13 +32,22 @@ export class Staff {
     private readonly suspended: ReadonlySet<string> = new Set(),
   ) {}
 
-  static from(entry: Entry | undefined, suspended?: ReadonlySet<string>): Staff {
-    return new Staff(entry && serviceTables.staff.decode(entry.value), suspended);
+  static from(entry: Entry | undefined): Staff {
+    return new Staff(entry && serviceTables.staff.decode(entry.value));
   }
 
   /** Undefined for members and guests. */
   roleOf(accountId: string): 'owner' | 'administrator' | undefined {
     return this.record.roles[this.record.accountIds.indexOf(accountId)];
+  }
+
+  /** Also for members and guests. */
+  roleIn({ id, role }: Pick<AccountRecord, 'id' | 'role'>): ServiceRole {
+    return this.roleOf(id) ?? role;
+  }
+
+  get hasOwner(): boolean {
+    return this.record.roles.includes('owner');
   }
 
   /** Ids of the owners who are not suspended. */
@@ -44,7 +63,7 @@ export class Staff {
   /** A copy in which an account has another role. Throws LAST_SERVICE_OWNER or STAFF_TOO_MANY. */
   with(accountId: string, username: string, role: ServiceRole): Staff {
     const others = this.without(accountId).record;
-    const runs = role === 'owner' || role === 'administrator';
+    const runs = isStaff(role);
     const record = {
       accountIds: [...others.accountIds, ...(runs ? [accountId] : [])],
       usernames: [...others.usernames, ...(runs ? [username] : [])],

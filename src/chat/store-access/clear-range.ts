@@ -5,9 +5,9 @@ import type { KeyRange, Store } from '../../storage/kv/store.js';
  * Deletes a range in commits of bounded size. Calls `requireGoing` before each; it stops the deletion by
  * throwing.
  */
-export async function clearRange(store: Store, range: KeyRange, requireGoing: () => void): Promise<void> {
+export async function clearRange(store: Store, range: KeyRange, requireGoing?: () => void): Promise<void> {
   for (;;) {
-    requireGoing();
+    requireGoing?.();
     const [entries] = (await store.read([{ ...range, limit: 200 }])).results;
     const last = entries?.at(-1);
     if (!last) return;

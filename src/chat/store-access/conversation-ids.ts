@@ -2,6 +2,8 @@ import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Key, KeyRange, ReadOptions, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../concurrency/yield-to-event-loop.js';
 import { partitions } from '../tables/partitions.js';
+import type { Query, Results } from './read-rows.js';
+import { requestsOf, resultsOf } from './read-rows.js';
 
 const letters = Array.from('-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz');
 const prefixes = [...letters, ...letters.map((letter) => `g${letter}`)]
@@ -42,4 +44,15 @@ export async function* conversationIds(
     }
     await yieldToEventLoop();
   }
+}
+
+/** The lowest id in one of the `smallRanges`, and the results of `queries` from the same read. */
+export async function firstConversation<const Queries extends readonly Query[]>(
+  store: Pick<Store, 'read'>,
+  range: KeyRange,
+  queries: Queries,
+): Promise<{ readonly id: string | undefined; readonly rows: Results<Queries> }> {
+  const { results } = await store.read([{ ...range, limit: 1 }, ...requestsOf(queries)]);
+  const [[entry] = [], ...rest] = results;
+  return { id: entry && String(decodeKey(entry.key)[1]), rows: resultsOf(queries, rest) };
 }

@@ -464,6 +464,10 @@ export const tables = {
         readable: { since: 2, before: [] },
         epoch: { since: 3, before: 0 },
       },
+      (head) => {
+        if (head.epoch > 0) return 3;
+        return head.blockers.length === 0 ? 1 : 2;
+      },
     ),
   }),
   message: defineTable({

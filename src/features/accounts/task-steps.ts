@@ -1,12 +1,9 @@
 import { SessionEnding } from '../../chat/auth/sessions/session-ending.js';
-import type { SessionStore } from '../../chat/auth/sessions/session-store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import type { GroupDeletion } from '../../chat/groups/group-deletion.js';
-import type { GroupMembers } from '../../chat/groups/group-members.js';
-import type { SentMessages } from '../../chat/messages/sent-messages.js';
+import type { Core } from '../../chat/chat-host.js';
 import type { TaskRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { Stored } from '../../chat/store-access/optimistic.js';
+import { tryTransact } from '../../chat/store-access/transaction.js';
 import type { TaskRunner } from '../../chat/tasks/unfinished-tasks.js';
 import { AccountDeletion } from './account-deletion.js';
 
@@ -19,20 +16,19 @@ export class TaskSteps implements TaskRunner {
   private readonly ending: SessionEnding;
 
   constructor(
-    private readonly context: ChatContext,
-    sessions: SessionStore,
-    members: GroupMembers,
-    private readonly groups: GroupDeletion,
-    sent: SentMessages,
+    private readonly parts: Pick<
+      Core,
+      'context' | 'sessions' | 'members' | 'groupDeletion' | 'sent' | 'hooks'
+    >,
   ) {
-    this.deletion = new AccountDeletion(context, sessions, members, groups, sent);
-    this.ending = new SessionEnding(context, sessions);
+    this.deletion = new AccountDeletion(parts);
+    this.ending = new SessionEnding(parts.context, parts.sessions);
   }
 
   /** Interrupts a running deletion between two steps, with SHUTTING_DOWN. The next start continues it. */
   stop(): void {
     this.deletion.stop();
-    this.groups.stop();
+    this.parts.groupDeletion.stop();
   }
 
   /**
@@ -40,15 +36,14 @@ export class TaskSteps implements TaskRunner {
    * node has already completed the task.
    */
   async run(accountId: string, task: Stored<TaskRecord>): Promise<void> {
-    const key = tables.task.key(accountId);
     this.deletion.requireGoing();
     if (task.record.kind === 'delete') await this.deletion.run(accountId, task.record);
-    else if (task.record.kind === 'deleteGroup') await this.groups.run(accountId, task.record);
+    else if (task.record.kind === 'deleteGroup') await this.parts.groupDeletion.run(accountId, task.record);
     else await this.ending.run(accountId, task.record);
-    await this.context.store.commit({
-      reserve: true,
-      checks: [{ key, revision: task.revision }],
-      writes: [{ type: 'delete', key }],
+    await tryTransact(this.parts.context.store, (tx) => {
+      tx.check(tables.task.at(accountId), task);
+      tx.delete(tables.task.at(accountId));
+      tx.useReserve();
     });
   }
 }

@@ -1,24 +1,22 @@
-import type { Write } from '../../storage/kv/store.js';
-import type { SessionStore } from '../../chat/auth/sessions/session-store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
+import { isDeepStrictEqual } from 'node:util';
+import type { Core } from '../../chat/chat-host.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { GroupAdmissions } from '../../chat/groups/group-admissions.js';
-import type { GroupOwners } from '../../chat/groups/group-owners.js';
-import { encodeAccount } from '../../chat/people/account-lookup.js';
 import { hasFactor, noFactors } from '../../chat/tables/factor-tables.js';
 import type { AccountRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
-import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
-import type { Stored } from '../../chat/store-access/optimistic.js';
-import type { UnfinishedTasks } from '../../chat/tasks/unfinished-tasks.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { deleteRows, transact, tryTransact } from '../../chat/store-access/transaction.js';
+import type { RowOf } from '../../chat/tables/table.js';
 import { WorkReconciler } from '../../chat/tasks/work-reconciler.js';
-import type { WorkReconcilerOptions } from '../../chat/tasks/work-reconciler.js';
+import { insertAccount } from './insert-account.js';
+import { readAccount } from './managed-accounts.js';
 import { adminReasons } from './reasons.js';
 import { adminTables } from './tables.js';
 import type { OrderRecord } from './tables.js';
 
-type Order = Stored<OrderRecord>;
+type Order = RowOf<typeof adminTables.order>;
+
+type Parts = Pick<Core, 'context' | 'service' | 'sessions' | 'tasks' | 'owners' | 'admissions' | 'timing'>;
 
 /** An order that changes nothing. */
 export const noOrder: OrderRecord = {
@@ -42,17 +40,10 @@ export const noOrder: OrderRecord = {
  * that its order still exists, so that a node that was suspended can't undo a later decision.
  */
 export class AccountOrders {
-  private readonly left: WorkReconciler;
+  /** Completes the orders that crashed nodes have left unfinished. */
+  readonly reconciler: WorkReconciler;
 
-  constructor(
-    private readonly context: ChatContext,
-    private readonly service: ServiceStore,
-    private readonly sessions: SessionStore,
-    private readonly tasks: UnfinishedTasks,
-    private readonly owners: GroupOwners,
-    private readonly admissions: Pick<GroupAdmissions, 'join'>,
-    options: WorkReconcilerOptions,
-  ) {
+  constructor(private readonly parts: Parts) {
     const kind = {
       name: 'admin_orders',
       range: adminTables.order.range(),
@@ -61,16 +52,7 @@ export class AccountOrders {
       resume: async (folded: string) => this.finish(folded),
       warning: 'a decision of an administrator could not be carried out yet; it is tried again',
     };
-    this.left = new WorkReconciler(context, kind, options);
-  }
-
-  /** Completes the orders that crashed nodes have left unfinished, now and later. Throws StoreError. */
-  async start(): Promise<void> {
-    await this.left.start();
-  }
-
-  async close(): Promise<void> {
-    await this.left.close();
+    this.reconciler = new WorkReconciler(parts.context, kind, parts.timing);
   }
 
   /**
@@ -80,51 +62,54 @@ export class AccountOrders {
   async finish(folded: string, { isOwn = false } = {}): Promise<void> {
     let done = true;
     try {
-      const order = await readRecord(this.context.store, adminTables.order.key(folded), adminTables.order);
+      const order = await readRow(this.parts.context.store, adminTables.order.at(folded));
       // Another node may have just carried out the order and ended sessions. Forget them here too.
-      if (!order) this.sessions.forget();
-      else done = await this.run(folded, order, isOwn);
+      if (!order) this.parts.sessions.forget();
+      else done = await this.run(order, isOwn);
     } catch (cause) {
-      this.left.resumeSoon(folded);
+      this.reconciler.resumeSoon(folded);
       throw new ChatError('OUTCOME_UNKNOWN', { cause });
     }
     if (!done && isOwn) throw new ChatError(adminReasons.USERNAME_TAKEN);
   }
 
   /** Returns false if an account could not be created because its name was taken. */
-  private async run(folded: string, order: Order, isOwn: boolean): Promise<boolean> {
+  private async run(order: Order, isOwn: boolean): Promise<boolean> {
     const { kind, accountId, keepName, erase, groups = [] } = order.record;
+    const [folded] = order.parts;
     let done = true;
-    if (kind === 'create') done = await this.create(folded, order);
-    else if (kind === 'change') await this.change(folded, order);
-    else if (kind === 'delete') await this.tasks.delete(accountId, folded, { keepName, erase });
-    else await this.release(folded, order);
+    if (kind === 'create') done = await this.create(order);
+    else if (kind === 'change') await this.change(order);
+    else if (kind === 'delete') await this.parts.tasks.delete(accountId, folded, { keepName, erase });
+    else await this.rewrite(order, (account) => (account.state === 'reserved' ? undefined : account));
     try {
-      if (done) await this.admissions.join(accountId, groups);
+      if (done) await this.parts.admissions.join(accountId, groups);
     } catch (error) {
       if (!isOwn) throw error;
       // The account works without its groups. The order stays until the account has joined them.
-      this.left.resumeSoon(folded);
+      this.reconciler.resumeSoon(folded);
       return true;
     }
-    if (done) await this.remove(folded, order);
-    else await this.takeBack(folded, order);
+    if (done) await this.remove(order);
+    else await this.takeBack(order);
     return done;
   }
 
-  private async remove(folded: string, { revision }: Order): Promise<void> {
-    const key = adminTables.order.key(folded);
-    const checks = [{ key, revision }];
-    await this.context.store.commit({ reserve: true, checks, writes: [{ type: 'delete', key }] });
+  private async remove(order: Order): Promise<void> {
+    await tryTransact(this.parts.context.store, (tx) => {
+      tx.check(order, order);
+      tx.delete(order);
+      tx.useReserve();
+    });
   }
 
   /**
    * Undoes the order for an account that could not be created: releases the use of its invitation and removes
    * its role.
    */
-  private async takeBack(folded: string, { record, revision }: Order): Promise<void> {
+  private async takeBack({ parts: [folded], record, revision }: Order): Promise<void> {
     const { accountId, username, invitation: id } = record;
-    await this.service.change({
+    await this.parts.service.change({
       reads: [adminTables.order.at(folded), tables.serviceInvitation.at(id)],
       apply: (tx, [order, invitation]) => {
         // Another node has already done this.
@@ -142,114 +127,77 @@ export class AccountOrders {
   }
 
   /** Returns false if the name was taken. */
-  private async create(folded: string, order: Order): Promise<boolean> {
-    const { store } = this.context;
+  private async create(order: Order): Promise<boolean> {
+    const { store } = this.parts.context;
     const { accountId: id, username, createTime, passwordHash, role } = order.record;
-    const key = tables.account.key(folded);
-    const profileKey = tables.profile.key(id);
-    const before = await readRecord(store, key, tables.account);
-    if (before?.record.id === id || !(await this.isThere(folded, order))) return true;
-    // Write the profile first, so that every account that can be found has one.
-    const value = tables.profile.encode({ username, createTime, state: 'active' });
-    await store.commit({
-      checks: [{ key: profileKey, revision: null }],
-      writes: [{ type: 'put', key: profileKey, value }],
-    });
-    const account = {
-      id,
-      username,
-      createTime,
-      passwordHash,
-      state: 'active' as const,
-      role: role || 'member',
-    };
-    await store.commit({
-      checks: [{ key, revision: null }],
-      writes: [{ type: 'put', key, value: encodeAccount(account) }],
-    });
-    const now = await readRecord(store, key, tables.account);
-    if (now?.record.id === id) return true;
-    await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key: profileKey }] });
+    const isOwn = async () => (await readAccount(store, username))?.id === id;
+    if ((await isOwn()) || !(await this.isThere(order))) return true;
+    await insertAccount(store, { id, username, createTime, passwordHash, role: role || 'member' });
+    if (await isOwn()) return true;
+    await deleteRows(store, [tables.profile.at(id)]);
     return false;
   }
 
-  private async change(folded: string, order: Order): Promise<void> {
+  private async change(order: Order): Promise<void> {
     const { accountId, state, endSessions, passwordHash, role, silenced, resetFactors } = order.record;
-    if (resetFactors) await this.resetFactors(folded, order);
-    await this.rewrite(folded, order, (account) => changed(account, order.record));
-    const { store } = this.context;
+    const [folded] = order.parts;
+    if (resetFactors) await this.resetFactors(order);
+    await this.rewrite(order, (account) => changed(account, order.record));
+    const { store } = this.parts.context;
     // Rewrite the profile even if it stays the same, so that a concurrent login fails at its check.
-    await optimistically(async () => {
-      const key = tables.profile.key(accountId);
-      const profile = await readRecord(store, key, tables.profile);
-      if (!profile || profile.record.state === 'deleting' || !(await this.isThere(folded, order)))
-        return true;
-      const value = tables.profile.encode({ ...profile.record, state: state || profile.record.state });
-      const checks = [{ key, revision: profile.revision }];
-      const writes: Write[] = [{ type: 'put', key, value }];
+    await transact(store, async (tx) => {
+      const profile = await tx.readRow(tables.profile.at(accountId));
+      if (!profile || profile.record.state === 'deleting' || !(await this.isThere(order))) return;
+      tx.put(profile, { ...profile.record, state: state || profile.record.state });
       // Forget earlier wrong passwords, so that the person can log in with the new one at once.
-      if (passwordHash !== '') writes.push({ type: 'delete', key: tables.logins.key(accountId) });
-      return applied(await store.commit({ reserve: true, checks, writes }));
+      if (passwordHash !== '') tx.delete(tables.logins.at(accountId));
+      tx.useReserve();
     });
-    if (endSessions || state === 'disabled' || passwordHash !== '') await this.sessions.endAll(accountId, '');
+    if (endSessions || state === 'disabled' || passwordHash !== '')
+      await this.parts.sessions.endAll(accountId, '');
     else if (role !== '' || silenced !== null) await this.markSessions(folded, accountId);
     if (state === 'disabled')
-      await this.owners.provide(accountId, folded, async () => this.isThere(folded, order));
+      await this.parts.owners.provide(accountId, folded, async () => this.isThere(order));
   }
 
   /** The person finds out by the time that stays in the record. */
-  private async resetFactors(folded: string, order: Order): Promise<void> {
-    const { store, now } = this.context;
-    const key = tables.factors.key(order.record.accountId);
-    await optimistically(async () => {
-      const stored = await readRecord(store, key, tables.factors);
-      if (!stored || !hasFactor(stored.record) || !(await this.isThere(folded, order))) return true;
-      const value = tables.factors.encode({ ...noFactors, resetTime: now() });
-      const checks = [{ key, revision: stored.revision }];
-      const writes = [{ type: 'put' as const, key, value, erase: true }];
-      return applied(await store.commit({ reserve: true, checks, writes }));
+  private async resetFactors(order: Order): Promise<void> {
+    const { store, now } = this.parts.context;
+    await transact(store, async (tx) => {
+      const factors = await tx.readRow(tables.factors.at(order.record.accountId));
+      if (!factors || !hasFactor(factors.record) || !(await this.isThere(order))) return;
+      tx.put(factors, { ...noFactors, resetTime: now() }, { erase: true });
+      tx.useReserve();
     });
   }
 
   private async markSessions(folded: string, accountId: string): Promise<void> {
-    const account = await readRecord(this.context.store, tables.account.key(folded), tables.account);
+    const account = await readRow(this.parts.context.store, tables.account.at(folded));
     if (account?.record.id !== accountId) return;
     const { silenced, role } = account.record;
-    await this.sessions.mark(accountId, { silenced, guest: role === 'guest' });
-  }
-
-  private async release(folded: string, order: Order): Promise<void> {
-    await this.rewrite(folded, order, (account) => (account.state === 'reserved' ? undefined : account));
+    await this.parts.sessions.mark(accountId, { silenced, guest: role === 'guest' });
   }
 
   /**
    * Changes the account record that the order concerns. `next` returns the new record; undefined deletes it.
    */
   private async rewrite(
-    folded: string,
     order: Order,
     next: (account: AccountRecord) => AccountRecord | undefined,
   ): Promise<void> {
-    const { store } = this.context;
-    const key = tables.account.key(folded);
-    await optimistically(async () => {
-      const account = await readRecord(store, key, tables.account);
-      if (account?.record.id !== order.record.accountId || account.record.state === 'deleting') return true;
+    await transact(this.parts.context.store, async (tx) => {
+      const account = await tx.readRow(tables.account.at(...order.parts));
+      if (account?.record.id !== order.record.accountId || account.record.state === 'deleting') return;
       const record = next(account.record);
-      const value = record && encodeAccount(record);
-      if (value && Buffer.compare(value, encodeAccount(account.record)) === 0) return true;
-      if (!(await this.isThere(folded, order))) return true;
-      const write = value
-        ? { type: 'put' as const, key, value, erase: order.record.passwordHash !== '' }
-        : { type: 'delete' as const, key };
-      const checks = [{ key, revision: account.revision }];
-      return applied(await store.commit({ reserve: true, checks, writes: [write] }));
+      if (isDeepStrictEqual(record, account.record) || !(await this.isThere(order))) return;
+      if (record) tx.put(account, record, { erase: order.record.passwordHash !== '' });
+      else tx.delete(account);
+      tx.useReserve();
     });
   }
 
-  private async isThere(folded: string, { revision }: Order): Promise<boolean> {
-    const order = await readRecord(this.context.store, adminTables.order.key(folded), adminTables.order);
-    return order?.revision === revision;
+  private async isThere(order: Order): Promise<boolean> {
+    return (await readRow(this.parts.context.store, order))?.revision === order.revision;
   }
 }
 

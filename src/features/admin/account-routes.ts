@@ -1,9 +1,12 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AccountService } from '../../api/holdfast/v1/account_pb.js';
 import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
-import { serviceRoles } from '../../wire/service-names.js';
+import type { ManagedAccountSchema } from '../../api/holdfast/v1/admin_pb.js';
+import type { ManagedAccount } from '../../chat/context/types.js';
+import { accountStates, serviceRoles, suspensionCauses } from '../../wire/service-names.js';
 import { admin, anybody, provenAdmin, provenAdminIf } from '../../server/auth/policies.js';
-import { encodeManagedAccount } from '../../server/codec/encode-admin.js';
+import { encodeAccount } from '../../server/codec/encode.js';
 import { pageLink } from '../../server/http/page-link.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
@@ -98,3 +101,22 @@ export const adminAccountRoutes: Routes<Services> = [
     return { account: encodeManagedAccount(account) };
   }),
 ];
+
+function encodeManagedAccount(account: ManagedAccount): MessageInitShape<typeof ManagedAccountSchema> {
+  const { role, state, silenced, withoutPassword, secondFactor, suspension } = account;
+  return {
+    account: encodeAccount(account),
+    role: serviceRoles.valueOf(role),
+    state: accountStates.valueOf(state),
+    silenced,
+    withoutPassword,
+    secondFactor,
+    ...(suspension && {
+      suspension: {
+        provider: suspension.provider,
+        cause: suspensionCauses.valueOf(suspension.cause),
+        createTime: timestampFromMs(suspension.createTime),
+      },
+    }),
+  };
+}

@@ -1,17 +1,18 @@
-import { Job } from '../../platform/jobs/job.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
+import type { Core } from '../../chat/chat-host.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import type { AuditEntry, Page, PageRequest } from '../../chat/context/types.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { foldUsername } from '../../chat/people/username.js';
+import { adminReader } from '../../chat/service/admin-reader.js';
 import { tables } from '../../chat/tables/tables.js';
-import { resetLife, serviceTables } from '../../chat/tables/service-tables.js';
+import { resetLife } from '../../chat/tables/service-tables.js';
 import type { LogRecord } from '../../chat/tables/service-tables.js';
-import { decodeSettings } from '../../chat/service/service-settings.js';
-import { Staff } from '../../chat/service/staff.js';
+import { readSettings } from '../../chat/service/service-settings.js';
 import type { Actor } from '../../chat/service/staff.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
+import { deleteRows } from '../../chat/store-access/transaction.js';
+import { SingletonJob } from '../../chat/tasks/singleton-job.js';
 
 /** Log entries per read, and the maximum to examine for one page. */
 const together = 500;
@@ -34,29 +35,17 @@ export type AuditQuery = PageRequest & {
  * them.
  */
 export class AuditLog {
-  private readonly job: Job;
+  readonly pruning: SingletonJob;
 
-  constructor(
-    private readonly context: ChatContext,
-    /** Whether this node deletes expired entries. */
-    isMyTurn: () => boolean,
-  ) {
-    this.job = new Job({
+  constructor(private readonly parts: Pick<Core, 'context' | 'isMyTurn'>) {
+    const { logger } = parts.context;
+    this.pruning = new SingletonJob(parts, {
       name: 'audit_log_pruning',
-      observer: context.jobObserver,
       interval,
       fixedRate: true,
-      run: async () => (isMyTurn() ? this.prune() : 'skipped'),
-      onError: (err) => context.logger.warn({ err }, 'old entries of the audit log cannot be deleted now'),
+      run: async () => this.prune(),
+      onError: (err) => logger.warn({ err }, 'old entries of the audit log cannot be deleted now'),
     });
-  }
-
-  start(): void {
-    this.job.start();
-  }
-
-  async close(): Promise<void> {
-    await this.job.close();
   }
 
   /**
@@ -64,29 +53,18 @@ export class AuditLog {
    * ADMINISTRATORS_ONLY.
    */
   async list(actor: Actor, query: AuditQuery): Promise<Page<AuditEntry>> {
-    const { store } = this.context;
+    const { store } = this.parts.context;
     const { username, actsOnly } = query;
     const folded = foldUsername(username);
     const paging = new Paging(['audit log', folded, actsOnly ? 1 : 0], query, ['number']);
-    const parts = actsOnly ? [tables.log] : [tables.log, tables.signInLog];
+    const logs = actsOnly ? [tables.log] : [tables.log, tables.signInLog];
     const items: AuditEntry[] = [];
-    const about = [{ key: tables.staff.key() }, { key: tables.logHead.key() }];
-    let before = paging.position?.[0];
+    let before = paging.position?.[0] ?? ((await readRow(store, tables.logHead.at()))?.record.last ?? 0) + 1;
     for (let scanned = 0; scanned < scanLimit; scanned += together) {
-      if (before === undefined) {
-        const head = (await store.read(about)).results[1]?.[0];
-        before = (head ? serviceTables.logHead.decode(head.value).last : 0) + 1;
-      }
       const from = Math.max(1, before - together);
-      const ranges = parts.map((part) => part.between([from], [before ?? 1]));
-      const { results } = await store.read([...about, ...ranges]);
-      Staff.from(results[0]?.[0]).requireAdministrator(actor);
-      const found = results
-        .slice(2)
-        .flat()
-        .map(({ key, value }) => {
-          return { number: Number(decodeKey(key).at(-1)), record: serviceTables.log.decode(value) };
-        });
+      const ranges = logs.map((table) => table.between([from], [before]));
+      const rows = await read(adminReader(store, actor), ranges);
+      const found = rows.flat().map(({ parts: [number], record }) => ({ number, record }));
       for (const { number, record } of found.sort((a, b) => b.number - a.number)) {
         if (folded !== '' && !concerns(record, folded)) continue;
         if (items.length === paging.size) {
@@ -98,28 +76,24 @@ export class AuditLog {
       if (from === 1) return { items, nextPageToken: '' };
       await yieldToEventLoop();
     }
-    return { items, nextPageToken: paging.tokenAt([before ?? 1]) };
+    return { items, nextPageToken: paging.tokenAt([before]) };
   }
 
   /** Deletes entries older than the settings permit, and the oldest sign-ins beyond the maximum. */
   async prune(): Promise<void> {
-    const { store } = this.context;
-    const { results } = await store.read([{ key: tables.settings.key() }]);
-    const kept = decodeSettings(results[0]?.[0]).logDays * day;
-    for (const part of [tables.log, tables.signInLog]) {
+    const { store } = this.parts.context;
+    const kept = (await readSettings(store)).logDays * day;
+    for (const table of [tables.log, tables.signInLog]) {
       // Only the log knows who has made a link for a password that still works.
       const oldest =
-        confirmedTime(this.context) - (part === tables.log ? Math.max(kept, resetLife.first) : kept);
-      const range = part.range();
-      let surplus = part === tables.log ? 0 : (await store.count(range)) - maxSignIns;
-      while (!this.job.closed) {
-        const [entries = []] = (await store.read([{ ...range, limit: 200 }])).results;
-        const over = entries.filter(
-          ({ value }, i) => i < surplus || serviceTables.log.decode(value).time < oldest,
-        );
+        confirmedTime(this.parts.context) - (table === tables.log ? Math.max(kept, resetLife.first) : kept);
+      const range = table.range();
+      let surplus = table === tables.log ? 0 : (await store.count(range)) - maxSignIns;
+      while (!this.pruning.closed) {
+        const [rows] = await read(store, [range.first(200)]);
+        const over = rows.filter((row, i) => i < surplus || row.record.time < oldest);
         if (over.length === 0) break;
-        const writes = over.map(({ key }) => ({ type: 'delete' as const, key }));
-        await store.commit({ reserve: true, checks: [], writes });
+        await deleteRows(store, over);
         surplus -= over.length;
         await yieldToEventLoop();
       }

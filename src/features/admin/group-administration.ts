@@ -1,36 +1,23 @@
+import type { Core } from '../../chat/chat-host.js';
 import { Overtaken } from '../../chat/commits/groups/group-change.js';
 import { setRole } from '../../chat/commits/groups/group-roster.js';
 import { readGroup } from '../../chat/commits/groups/group-state.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import { checkConversationId, isGroupId } from '../../chat/context/ids.js';
-import type { GroupHandles } from '../../chat/conversations/group-handles.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { GroupMembers } from '../../chat/groups/group-members.js';
 import { requireWritable } from '../../chat/membership/group-permissions.js';
 import { foldUsername, validateAnyName } from '../../chat/people/username.js';
 import type { GroupRecord } from '../../chat/tables/group-tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { requireAdministrator } from '../../chat/service/admin-reader.js';
 import type { AuditAction } from '../../chat/service/audit-actions.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { firstSchemaWith, requireSchema } from '../../chat/store-access/schema.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
-import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
 import { shownName } from './group-name.js';
+import type { GroupSubject } from './group-subject.js';
+import { findGroupId } from './group-subject.js';
 import { canOwn, isOrphaned } from './is-orphaned.js';
 import { adminReasons } from './reasons.js';
-
-export type GroupSubject = { readonly conversationId: string } | { readonly handle: string };
-
-export type GroupAdministrationDependencies = {
-  readonly context: ChatContext;
-  readonly handles: GroupHandles;
-  readonly members: GroupMembers;
-  readonly service: ServiceStore;
-  readonly writers: ConversationWriters;
-};
 
 type Found = { readonly id: string; readonly group: GroupRecord };
 
@@ -42,7 +29,9 @@ const administrator = 0;
  * first, so no change lacks its entry. All methods are idempotent, and throw ADMINISTRATORS_ONLY.
  */
 export class GroupAdministration {
-  constructor(private readonly parts: GroupAdministrationDependencies) {}
+  constructor(
+    private readonly parts: Pick<Core, 'context' | 'handles' | 'members' | 'service' | 'writers'>,
+  ) {}
 
   /** Archives a group, or reopens it. */
   async setReadOnly(actor: Actor, wanted: GroupSubject, readOnly: boolean): Promise<void> {
@@ -72,11 +61,11 @@ export class GroupAdministration {
     const { id, group } = await this.find(actor, wanted);
     validateAnyName(name);
     const folded = foldUsername(name);
-    const account = await readRecord(store, tables.account.key(folded), tables.account);
+    const account = await readRow(store, tables.account.at(folded));
     if (!account) throw new ChatError('ACCOUNT_NOT_FOUND');
     const { id: accountId, username } = account.record;
     if (!(await canOwn(store, { accountId, username }))) throw new ChatError(adminReasons.OWNER_INELIGIBLE);
-    const row = (await readRecord(store, tables.member.key(id, folded), tables.member))?.record;
+    const row = (await readRow(store, tables.member.at(id, folded)))?.record;
     const state = row?.accountId === accountId ? row.state : undefined;
     if (state === 'in' && row?.role === 'owner') return;
     if (!(await isOrphaned(store, id, group.owners))) throw new ChatError(adminReasons.GROUP_HAS_OWNER);
@@ -116,21 +105,19 @@ export class GroupAdministration {
   private async find(actor: Actor, wanted: GroupSubject): Promise<Found> {
     const { context, handles } = this.parts;
     // Only administrators may learn which groups exist.
-    await adminReader(context.store, actor).read([]);
-    const id = 'handle' in wanted ? await handles.require(wanted.handle) : wanted.conversationId;
-    checkConversationId(id);
-    if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
+    await requireAdministrator(context.store, actor);
+    const id = await findGroupId(handles, wanted);
     const group = (await readGroup(context.store, id))?.group;
     if (!group) throw new ChatError('CONVERSATION_NOT_FOUND');
     return { id, group };
   }
 
   private async log(actor: Actor, action: AuditAction, { id, group }: Found, after = ''): Promise<void> {
-    await this.parts.service.change({
-      apply: (draft) => {
-        draft.staff.requireAdministrator(actor);
-        draft.log(actor, { action, subjectId: id, subject: shownName(group), after });
-      },
+    await this.parts.service.logAsAdministrator(actor, {
+      action,
+      subjectId: id,
+      subject: shownName(group),
+      after,
     });
   }
 }

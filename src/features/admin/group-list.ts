@@ -1,19 +1,17 @@
+import type { Core } from '../../chat/chat-host.js';
 import { nameMatcher } from '../../model/name-match.js';
-import { decodeKey } from '../../storage/kv/key-codec.js';
-import type { Entry, Key, Store } from '../../storage/kv/store.js';
+import type { Key, Store } from '../../storage/kv/store.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type { ManagedGroup, Page, PageRequest } from '../../chat/context/types.js';
 import { Paging } from '../../chat/paging/paging.js';
-import type { ScanLimiter } from '../../chat/paging/scan-limiter.js';
 import { requireShortText } from '../../chat/people/people-search.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
 import { LegalHoldList } from '../../chat/service/legal-hold-list.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { smallRanges } from '../../chat/store-access/conversation-ids.js';
+import { firstConversation, smallRanges } from '../../chat/store-access/conversation-ids.js';
 import { groupRange } from '../../chat/tables/key-ranges.js';
 import { isOrphaned } from './is-orphaned.js';
 
@@ -22,10 +20,7 @@ const scanLimit = 1_000;
 
 /** Lists all groups for administrators, who need not be members. Reads no messages. */
 export class GroupList {
-  constructor(
-    private readonly context: Pick<ChatContext, 'store'>,
-    private readonly searches: ScanLimiter,
-  ) {}
+  constructor(private readonly parts: Pick<Core, 'context' | 'scans'>) {}
 
   /**
    * The groups whose title or handle matches, in the order of their ids. A page can be shorter than requested, or
@@ -38,8 +33,8 @@ export class GroupList {
     requireShortText(text);
     const paging = new Paging(['managed groups', text], request, ['text']);
     const matches = nameMatcher(text);
-    const store = adminReader(this.context.store, actor);
-    return this.searches.run(async () => {
+    const store = adminReader(this.parts.context.store, actor);
+    return this.parts.scans.run(async () => {
       const holds = await LegalHoldList.read(store);
       const items: ManagedGroup[] = [];
       const after = paging.position?.[0];
@@ -47,7 +42,7 @@ export class GroupList {
       let scanned = 0;
       const start = after === undefined ? groupRange().start : partitions.conversation.of(after).end;
       for (const range of smallRanges({ start, end: groupRange().end })) {
-        let id = idIn((await store.read([{ ...range, limit: 1 }])).results[0]);
+        let id = (await firstConversation(store, range, [])).id;
         for (; id !== undefined; scanned += 1) {
           if (items.length === paging.size || scanned === scanLimit) {
             return { items, nextPageToken: paging.tokenAt([last]) };
@@ -79,17 +74,15 @@ async function readStep(
   end: Key,
   holds: LegalHoldList,
 ): Promise<Step> {
-  const { results } = await store.read([
-    { start: partitions.conversation.of(id).end, end, limit: 1 },
-    { key: tables.group.key(id) },
-    { key: tables.groupHead.key(id) },
+  const rest = { start: partitions.conversation.of(id).end, end };
+  const { id: next, rows } = await firstConversation(store, rest, [
+    tables.group.at(id),
+    tables.groupHead.at(id),
   ]);
-  const [following, [group] = [], [head] = []] = results;
-  const next = idIn(following);
+  const [group, head] = rows;
   if (!isGroupId(id) || !group || !head) return { group: undefined, next };
-  const { title, handle, createTime, retentionDays, retentionFixed, owners, join, readOnly } =
-    tables.group.decode(group.value);
-  const { closed, memberCount } = tables.groupHead.decode(head.value);
+  const { title, handle, createTime, retentionDays, retentionFixed, owners, join, readOnly } = group.record;
+  const { closed, memberCount } = head.record;
   const about = { id, title, handle, memberCount, createTime, retentionDays, retentionFixed };
   const state = {
     held: holds.has(id),
@@ -97,9 +90,4 @@ async function readStep(
     ...(join === 'open' && { open: true as const }),
   };
   return { group: closed ? undefined : { ...about, ...state }, owners, next };
-}
-
-function idIn(entries: readonly Entry[] = []): string | undefined {
-  const [entry] = entries;
-  return entry && String(decodeKey(entry.key)[1]);
 }

@@ -2,7 +2,7 @@ import type { Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import type { GroupRecord } from '../../chat/tables/group-tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 
 /** How administrators see a group named, also in the audit log. */
 export function shownName({ handle, title }: Pick<GroupRecord, 'handle' | 'title'>): string {
@@ -11,6 +11,6 @@ export function shownName({ handle, title }: Pick<GroupRecord, 'handle' | 'title
 
 /** The same for a conversation's id; '' for one between two people, and a group that does not exist. */
 export async function readGroupName(store: Pick<Store, 'read'>, id: string): Promise<string> {
-  const group = isGroupId(id) ? await readRecord(store, tables.group.key(id), tables.group) : undefined;
+  const group = isGroupId(id) ? await readRow(store, tables.group.at(id)) : undefined;
   return group ? shownName(group.record) : '';
 }

@@ -1,11 +1,11 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
 import { admin } from '../../server/auth/policies.js';
-import { decodeGroupSubject } from '../../server/codec/decode-admin.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
 import type { GroupAdministration } from './group-administration.js';
 import type { GroupList } from './group-list.js';
+import type { GroupSubject } from './group-subject.js';
 
 type Services = { readonly allGroups: GroupList; readonly groupAdministration: GroupAdministration };
 
@@ -35,3 +35,13 @@ export const adminGroupRoutes: Routes<Services> = [
     return {};
   }),
 ];
+
+export type ApiSubject =
+  | { readonly case: 'username' | 'conversationId' | 'handle'; readonly value: string }
+  | { readonly case?: undefined };
+
+/** A missing subject becomes an empty conversation id, which is refused later. */
+export function decodeGroupSubject(subject: ApiSubject): GroupSubject {
+  if (subject.case === 'handle') return { handle: subject.value };
+  return { conversationId: subject.case ? subject.value : '' };
+}

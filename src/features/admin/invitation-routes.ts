@@ -1,10 +1,13 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AccountService } from '../../api/holdfast/v1/account_pb.js';
 import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
+import type { ServiceInvitationSchema } from '../../api/holdfast/v1/admin_pb.js';
+import type { ServiceInvitation } from '../../chat/context/types.js';
 import { layouts } from '../../wire/layouts.js';
 import { registrations, serviceRoles } from '../../wire/service-names.js';
 import { admin, anybody, provenAdminIf, session } from '../../server/auth/policies.js';
 import { decodeTime } from '../../server/codec/decode.js';
-import { encodeServiceInvitation } from '../../server/codec/encode-admin.js';
 import { pageLink } from '../../server/http/page-link.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
@@ -67,3 +70,19 @@ export const adminInvitationRoutes: Routes<Services> = [
     return {};
   }),
 ];
+
+function encodeServiceInvitation({
+  createTime,
+  expireTime,
+  role,
+  groupIds = [],
+  ...invitation
+}: ServiceInvitation): MessageInitShape<typeof ServiceInvitationSchema> {
+  return {
+    ...invitation,
+    groupIds: [...groupIds],
+    createTime: timestampFromMs(createTime),
+    expireTime: timestampFromMs(expireTime),
+    role: serviceRoles.valueOf(role),
+  };
+}

@@ -2,6 +2,7 @@ import { isBot } from '../../model/bots.js';
 import type { Store } from '../../storage/kv/store.js';
 import { canRun } from '../../chat/commits/groups/group-roster.js';
 import { foldUsername } from '../../chat/people/username.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 import type { PersonRecord } from '../../chat/tables/group-tables.js';
 import { tables } from '../../chat/tables/tables.js';
 
@@ -12,8 +13,8 @@ export async function isOrphaned(
   owners: readonly number[],
 ): Promise<boolean> {
   for (const number of owners) {
-    const [[row] = []] = (await store.read([{ key: tables.person.key(groupId, number) }])).results;
-    if (row && (await canOwn(store, tables.person.decode(row.value)))) return false;
+    const person = await readRow(store, tables.person.at(groupId, number));
+    if (person && (await canOwn(store, person.record))) return false;
   }
   return true;
 }
@@ -24,10 +25,9 @@ export async function canOwn(
   { accountId, username }: PersonRecord,
 ): Promise<boolean> {
   if (username === '' || isBot(username)) return false;
-  const { results } = await store.read([
-    { key: tables.account.key(foldUsername(username)) },
-    { key: tables.suspension.key(accountId) },
+  const [account, suspension] = await read(store, [
+    tables.account.at(foldUsername(username)),
+    tables.suspension.at(accountId),
   ]);
-  const [[account] = [], [suspension] = []] = results;
   return canRun(account) && !suspension;
 }

@@ -1,27 +1,23 @@
-import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Core } from '../../chat/chat-host.js';
 import type { Time } from '../../chat/context/types.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { adminTables } from './tables.js';
 
 /** Remembers when the data was last backed up. Another program makes the backups and reports them. */
 export class LastBackup {
-  constructor(
-    private readonly context: Pick<ChatContext, 'store'>,
-    private readonly service: ServiceStore,
-  ) {}
+  constructor(private readonly parts: Pick<Core, 'context' | 'service'>) {}
 
   /** Undefined if no backup is known. Throws ADMINISTRATORS_ONLY. */
   async get(actor: Actor): Promise<Time | undefined> {
-    const store = adminReader(this.context.store, actor);
-    return (await readRecord(store, adminTables.lastBackup.key(), adminTables.lastBackup))?.record.time;
+    const store = adminReader(this.parts.context.store, actor);
+    return (await readRow(store, adminTables.lastBackup.at()))?.record.time;
   }
 
   /** Records a backup of the data as of `time`. Throws ADMINISTRATORS_ONLY. */
   async note(actor: Actor, time: Time): Promise<void> {
-    await this.service.change({
+    await this.parts.service.change({
       reads: [adminTables.lastBackup.at()],
       apply: (tx, [last]) => {
         tx.staff.requireAdministrator(actor);

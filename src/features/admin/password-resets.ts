@@ -3,16 +3,16 @@ import { idOfCode, newSecretCode, parseSecretCode } from '../../chat/auth/secret
 import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import { foldUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
-import { resetLife, serviceTables } from '../../chat/tables/service-tables.js';
+import { resetLife } from '../../chat/tables/service-tables.js';
 import type { ResetRecord } from '../../chat/tables/service-tables.js';
 import { resetMakers } from '../../chat/service/orphaned-links.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { isSuspended } from '../../chat/service/suspension.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import type { AccountDecisions } from './account-decisions.js';
 import { orderFor } from './account-orders.js';
+import { readAccount } from './managed-accounts.js';
 import { adminReasons } from './reasons.js';
 
 /** A link for choosing a new password. */
@@ -51,8 +51,7 @@ export class PasswordResets {
   async look(text: string): Promise<{ readonly username: string; readonly first: boolean }> {
     const { accountId, record } = await this.find(text);
     const { username } = record;
-    const key = tables.account.key(foldUsername(username));
-    const account = (await readRecord(this.context.store, key, tables.account))?.record;
+    const account = await readAccount(this.context.store, username);
     if (account?.id !== accountId || account.state !== 'active')
       throw new ChatError(adminReasons.RESET_ENDED);
     return { username, first: account.passwordHash === '' };
@@ -84,10 +83,9 @@ export class PasswordResets {
   private async find(text: string) {
     const [, accountId = '', secret = ''] =
       /([A-Za-z0-9_-]{22})\.([A-Za-z0-9_-]{22})$/.exec(text.trim()) ?? [];
-    const key = tables.reset.key(accountId);
     const id = idOfCode(parseSecretCode(secret) ?? '');
     const { store, now } = this.context;
-    const found = accountId === '' ? undefined : await readRecord(store, key, serviceTables.reset);
+    const found = accountId === '' ? undefined : await readRow(store, tables.reset.at(accountId));
     if (!found || !works(found.record, id, now())) throw new ChatError(adminReasons.RESET_ENDED);
     const maker = (await resetMakers(store, now() - resetLife.first)).get(accountId) ?? '';
     if (maker !== '' && (await isSuspended(store, maker))) throw new ChatError(adminReasons.RESET_ENDED);

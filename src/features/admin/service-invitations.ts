@@ -1,25 +1,22 @@
-import { decodeKey } from '../../storage/kv/key-codec.js';
 import type { Store } from '../../storage/kv/store.js';
 import { idOfCode, newSecretCode, parseSecretCode } from '../../chat/auth/secrets/secret-code.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
+import type { Core } from '../../chat/chat-host.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import { newAccountId } from '../../chat/context/ids.js';
 import type { Account, Caller, ServiceInvitation, ServiceRole, Time } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { GroupAdmissions } from '../../chat/groups/group-admissions.js';
 import { callerProfile } from '../../chat/people/account-lookup.js';
 import { foldUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { ServiceInvitationRecord } from '../../chat/tables/service-tables.js';
-import { serviceTables } from '../../chat/tables/service-tables.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
 import { recentAuditEntries } from '../../chat/service/recent-audit-entries.js';
-import { decodeSettings, defaultSettings } from '../../chat/service/service-settings.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
-import { Staff } from '../../chat/service/staff.js';
+import { defaultSettings } from '../../chat/service/service-settings.js';
+import { isStaff, readStaff } from '../../chat/service/staff.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { isSuspended } from '../../chat/service/suspension.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
+import type { RowOf } from '../../chat/tables/table.js';
 import type { AccountDecisions } from './account-decisions.js';
 import { noOrder, orderFor } from './account-orders.js';
 import { adminReasons } from './reasons.js';
@@ -29,7 +26,9 @@ const usualDays = 7;
 const maxInvitations = 1_000;
 const ranks: readonly ServiceRole[] = ['owner', 'administrator', 'member', 'guest'];
 
-export type InvitationRequest = {
+type Invitation = RowOf<typeof tables.serviceInvitation>;
+
+type InvitationRequest = {
   /** Default: 1. */
   readonly maxUses: number | undefined;
   /** Default: in 7 days. */
@@ -46,10 +45,9 @@ export type InvitationRequest = {
  */
 export class ServiceInvitations {
   constructor(
-    private readonly context: ChatContext,
-    private readonly service: ServiceStore,
-    private readonly decisions: AccountDecisions,
-    private readonly admissions: Pick<GroupAdmissions, 'select'>,
+    private readonly parts: Pick<Core, 'context' | 'service' | 'admissions'> & {
+      readonly decisions: AccountDecisions;
+    },
   ) {}
 
   /**
@@ -60,23 +58,23 @@ export class ServiceInvitations {
     actor: Actor,
     request: InvitationRequest,
   ): Promise<ServiceInvitation & { readonly code: string }> {
-    const { random, now } = this.context;
+    const { random, now } = this.parts.context;
     const { maxUses = 1, expireTime = now() + usualDays * day, role = 'member' } = request;
     if (expireTime <= now()) throw new ChatError('INVITATION_TIME_INVALID');
     const groups = request.groups?.length
-      ? await this.admissions.select(actor, request.groups, { forGuests: role === 'guest' })
+      ? await this.parts.admissions.select(actor, request.groups, { forGuests: role === 'guest' })
       : undefined;
     const { code, id } = newSecretCode(random);
     const known = await this.all();
-    const record = await this.service.change({
+    const made = await this.parts.service.change({
       reads: [tables.settings.at()],
       apply: (tx, [stored]) => {
-        if (role === 'owner' || role === 'administrator') tx.staff.requireOwner(actor);
+        if (isStaff(role)) tx.staff.requireOwner(actor);
         else tx.staff.requireAdministrator(actor);
-        const working = known.filter(([, one]) => works(one, tx.now));
+        const working = known.filter(({ record }) => works(record, tx.now));
         if (working.length >= maxInvitations) throw new ChatError(adminReasons.SERVICE_INVITATIONS_TOO_MANY);
-        const over = known.filter(([, { expireTime: end }]) => end <= confirmedTime(this.context));
-        for (const [old] of over.slice(0, 100)) tx.delete(tables.serviceInvitation.at(old));
+        const over = known.filter(({ record }) => record.expireTime <= confirmedTime(this.parts.context));
+        for (const old of over.slice(0, 100)) tx.delete(old);
         const settings = stored?.record ?? defaultSettings;
         const most = settings.invitationUses || Number.MAX_SAFE_INTEGER;
         const created: ServiceInvitationRecord = {
@@ -99,20 +97,22 @@ export class ServiceInvitations {
         return created;
       },
     });
-    return { ...view(id, record), code };
+    return { ...view(id, made), code };
   }
 
   /** Lists invitations that still work. Throws ADMINISTRATORS_ONLY. */
   async list(actor: Actor): Promise<readonly ServiceInvitation[]> {
-    const { store, now } = this.context;
-    const working = (await this.all(adminReader(store, actor))).filter(([, record]) => works(record, now()));
-    return working.map(([id, record]) => view(id, record)).sort((a, b) => b.createTime - a.createTime);
+    const { store, now } = this.parts.context;
+    const working = (await this.all(adminReader(store, actor))).filter(({ record }) => works(record, now()));
+    return working
+      .map(({ parts: [id], record }) => view(id, record))
+      .sort((a, b) => b.createTime - a.createTime);
   }
 
   /** Does nothing if the invitation has already ended. Throws ADMINISTRATORS_ONLY. */
   async revoke(actor: Actor, id: string): Promise<void> {
-    if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
-    await this.service.change({
+    if (!/^[A-Za-z0-9_-]{22}$/.test(id)) throw ended();
+    await this.parts.service.change({
       reads: [tables.serviceInvitation.at(id)],
       apply: (tx, [invitation]) => {
         tx.staff.requireAdministrator(actor);
@@ -128,11 +128,7 @@ export class ServiceInvitations {
     const code = parseSecretCode(text);
     if (code === undefined) return undefined;
     const id = idOfCode(code);
-    const found = await readRecord(
-      this.context.store,
-      tables.serviceInvitation.key(id),
-      serviceTables.serviceInvitation,
-    );
+    const found = await readRow(this.parts.context.store, tables.serviceInvitation.at(id));
     return found && (await this.isUsable(id, found.record)) ? view(id, found.record) : undefined;
   }
 
@@ -145,34 +141,30 @@ export class ServiceInvitations {
     text: string,
     { username, password, address }: { username: string; password: string; address: string },
   ): Promise<Account> {
-    const { store, hasher, random, now } = this.context;
+    const { store, hasher, random, now } = this.parts.context;
     const id = idOfCode(parseSecretCode(text) ?? '');
     const place = tables.serviceInvitation.at(id);
-    const accountKey = tables.account.key(foldUsername(username));
     // Check before the expensive hash. The commit below decides.
-    const [found, accounts] = (await store.read([{ key: place.key }, { key: accountKey }])).results;
-    if (!found?.[0]) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
+    const [found, holder] = await read(store, [place, tables.account.at(foldUsername(username))]);
+    if (!found) throw ended();
     // Check the name first: a repeated call whose first answer was lost should report that the account
     // exists.
-    if (accounts?.[0]) throw new ChatError(adminReasons.USERNAME_TAKEN);
-    if (!(await this.isUsable(id, serviceTables.serviceInvitation.decode(found[0].value))))
-      throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
+    if (holder) throw new ChatError(adminReasons.USERNAME_TAKEN);
+    if (!(await this.isUsable(id, found.record))) throw ended();
     const passwordHash = await hasher.hash(password);
     const accountId = newAccountId(random);
     const createTime = now();
     const reads = [place, tables.settings.at()] as const;
-    await this.decisions.place(username, { reads, adds: true }, (tx, account, [row, stored]) => {
+    await this.parts.decisions.place(username, { reads, adds: true }, (tx, account, [row, stored]) => {
       const invitation = row?.record;
       if (account && invitation) throw new ChatError(adminReasons.USERNAME_TAKEN);
-      if (!invitation || !works(invitation, tx.now))
-        throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
+      if (!invitation || !works(invitation, tx.now)) throw ended();
       const { role, first } = invitation;
       const settings = stored?.record ?? defaultSettings;
-      const runs = role === 'owner' || role === 'administrator';
+      const runs = isStaff(role);
       if (settings.registration === 'closed' && !runs) throw new ChatError(adminReasons.REGISTRATION_CLOSED);
       // The service has got another owner in the meantime.
-      if (first && tx.staff.record.roles.includes('owner'))
-        throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
+      if (first && tx.staff.hasOwner) throw ended();
       const used = { ...invitation, uses: invitation.uses + 1 };
       tx.put(place, used);
       tx.log(undefined, {
@@ -195,8 +187,7 @@ export class ServiceInvitations {
   }
 
   async hasOwner(): Promise<boolean> {
-    const [staff] = (await this.context.store.read([{ key: tables.staff.key() }])).results;
-    return Staff.from(staff?.[0]).record.roles.includes('owner');
+    return (await readStaff(this.parts.context.store)).hasOwner;
   }
 
   /**
@@ -204,12 +195,12 @@ export class ServiceInvitations {
    * undefined if there is already an owner. For the person who starts a server.
    */
   async offerOwnership(): Promise<string | undefined> {
-    const { code, id } = newSecretCode(this.context.random);
-    const earlier = (await this.all()).filter(([, { first }]) => first).slice(0, 100);
-    return this.service.change({
+    const { code, id } = newSecretCode(this.parts.context.random);
+    const earlier = (await this.all()).filter(({ record }) => record.first).slice(0, 100);
+    return this.parts.service.change({
       apply: (tx) => {
-        if (tx.staff.record.roles.includes('owner')) return undefined;
-        for (const [old] of earlier) tx.delete(tables.serviceInvitation.at(old));
+        if (tx.staff.hasOwner) return undefined;
+        for (const old of earlier) tx.delete(old);
         const record: ServiceInvitationRecord = {
           ...{ creator: '', createTime: tx.now, expireTime: tx.now + usualDays * day },
           ...{ maxUses: 1, uses: 0, role: 'owner', first: true },
@@ -223,18 +214,16 @@ export class ServiceInvitations {
   /** Gives an existing account the role of an invitation. Throws SERVICE_INVITATION_ENDED. */
   async accept({ accountId }: Caller, text: string, address: string): Promise<ServiceRole> {
     const place = tables.serviceInvitation.at(idOfCode(parseSecretCode(text) ?? ''));
-    const { record: profile } = await callerProfile(this.context.store, accountId);
+    const { record: profile } = await callerProfile(this.parts.context.store, accountId);
     const { username } = profile;
-    if (!(await this.look(text))) throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
+    if (!(await this.look(text))) throw ended();
     let given: ServiceRole = 'member';
-    await this.decisions.place(username, { reads: [place] }, (tx, account, [row]) => {
+    await this.parts.decisions.place(username, { reads: [place] }, (tx, account, [row]) => {
       const invitation = row?.record;
       const isThere = account?.id === accountId && account.state === 'active';
-      if (!isThere || !invitation || !works(invitation, tx.now))
-        throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
+      if (!isThere || !invitation || !works(invitation, tx.now)) throw ended();
       const { role, first } = invitation;
-      if (first && tx.staff.record.roles.includes('owner'))
-        throw new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
+      if (first && tx.staff.hasOwner) throw ended();
       const before = tx.staff.roleOf(accountId) ?? account.role;
       given = before;
       // An invitation never takes a higher role away.
@@ -245,7 +234,7 @@ export class ServiceInvitations {
         ...{ action: 'account.role', by: 'account', actorId: accountId, actor: username, address },
         ...{ subjectId: accountId, subject: username, before, after: role },
       });
-      if (role === 'owner' || role === 'administrator') tx.setStaff(tx.staff.with(accountId, username, role));
+      if (isStaff(role)) tx.setStaff(tx.staff.with(accountId, username, role));
       return orderFor(account, { role: 'member', groups: invitation.groups });
     });
     return given;
@@ -253,10 +242,9 @@ export class ServiceInvitations {
 
   /** An invitation does not work while its creator is suspended. */
   private async isUsable(id: string, invitation: ServiceInvitationRecord): Promise<boolean> {
-    const { store, now } = this.context;
+    const { store, now } = this.parts.context;
     if (!works(invitation, now())) return false;
-    const [staff] = (await store.read([{ key: tables.staff.key() }])).results;
-    const { accountIds, usernames } = Staff.from(staff?.[0]).record;
+    const { accountIds, usernames } = (await readStaff(store)).record;
     const creatorId = accountIds[usernames.indexOf(invitation.creator)];
     if (creatorId === undefined || !(await isSuspended(store, creatorId))) return true;
     // An operator can have the same name.
@@ -265,22 +253,14 @@ export class ServiceInvitations {
     return false;
   }
 
-  private async all(
-    store: Pick<Store, 'read'> = this.context.store,
-  ): Promise<readonly (readonly [string, ServiceInvitationRecord])[]> {
-    const [entries = []] = (await store.read([tables.serviceInvitation.range()])).results;
-    return entries.map(({ key, value }) => [
-      String(decodeKey(key).at(-1)),
-      serviceTables.serviceInvitation.decode(value),
-    ]);
+  private async all(store: Pick<Store, 'read'> = this.parts.context.store): Promise<readonly Invitation[]> {
+    const [invitations] = await read(store, [tables.serviceInvitation.range()]);
+    return invitations;
   }
 }
 
-/** Throws REGISTRATION_INVITED or REGISTRATION_CLOSED unless everybody may create an account. */
-export function requireOpen(entry: Parameters<typeof decodeSettings>[0]): void {
-  const { registration } = decodeSettings(entry);
-  if (registration === 'invited') throw new ChatError(adminReasons.REGISTRATION_INVITED);
-  if (registration === 'closed') throw new ChatError(adminReasons.REGISTRATION_CLOSED);
+function ended(): ChatError {
+  return new ChatError(adminReasons.SERVICE_INVITATION_ENDED);
 }
 
 function works({ expireTime, maxUses, uses }: ServiceInvitationRecord, now: Time): boolean {

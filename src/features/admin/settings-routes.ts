@@ -1,17 +1,16 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { Registration } from '../../api/holdfast/v1/account_pb.js';
 import { AdminService, SecondFactorRule } from '../../api/holdfast/v1/admin_pb.js';
+import type { AuditEntrySchema, ServiceSettingsSchema, ServiceSetupSchema } from '../../api/holdfast/v1/admin_pb.js';
+import type { AuditEntry } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
+import type { ServiceSetup } from '../../model/service-setup.js';
 import type { ServiceSettings } from '../../model/types.js';
 import { layouts } from '../../wire/layouts.js';
-import { registrations, secondFactorRules } from '../../wire/service-names.js';
+import { auditActors, registrations, secondFactorRules } from '../../wire/service-names.js';
 import { admin, provenAdminIf } from '../../server/auth/policies.js';
 import { decodeTime } from '../../server/codec/decode.js';
-import {
-  encodeAuditEntry,
-  encodeServiceSettings,
-  encodeServiceSetup,
-} from '../../server/codec/encode-admin.js';
 import { encodeBackupSchedule } from '../../server/codec/encode-backup.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
@@ -103,4 +102,30 @@ export const adminSettingsRoutes: Routes<Services> = [
 
 function decodeRule(rule = SecondFactorRule.UNSPECIFIED): ServiceSettings['secondFactor'] | undefined {
   return secondFactorRules.nameOf(rule);
+}
+
+function encodeServiceSettings(
+  settings: ServiceSettings,
+): MessageInitShape<typeof ServiceSettingsSchema> {
+  const { registration, secondFactor, secondFactorTime: time, ...numbers } = settings;
+  return {
+    ...numbers,
+    registration: registrations.valueOf(registration),
+    secondFactor: secondFactorRules.valueOf(secondFactor),
+    ...(time > 0 && { secondFactorTime: timestampFromMs(time) }),
+  };
+}
+
+function encodeServiceSetup(setup: ServiceSetup): MessageInitShape<typeof ServiceSetupSchema> {
+  const { name = '', defaultLayout, defaultGroups } = setup;
+  return { name, defaultLayout: layouts.valueOf(defaultLayout), defaultGroups: [...defaultGroups] };
+}
+
+function encodeAuditEntry({
+  number,
+  time,
+  by,
+  ...entry
+}: AuditEntry): MessageInitShape<typeof AuditEntrySchema> {
+  return { ...entry, number: BigInt(number), time: timestampFromMs(time), by: auditActors.valueOf(by) };
 }

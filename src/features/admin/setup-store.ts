@@ -1,14 +1,13 @@
+import type { Core } from '../../chat/chat-host.js';
 import { maxServiceName } from '../../model/limits.js';
 import type { ServiceInfo, ServiceSetup, SetupChange } from '../../model/service-setup.js';
 import type { Store } from '../../storage/kv/store.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { GroupAdmissions } from '../../chat/groups/group-admissions.js';
 import { cleanLabel } from '../../chat/people/profile-text.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { optimistically, readRecord } from '../../chat/store-access/optimistic.js';
+import { optimistically } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
 import { shownName } from './group-name.js';
 import { adminReasons } from './reasons.js';
@@ -19,25 +18,21 @@ const noSetup: SetupRecord = { name: '', defaultLayout: 'bubbles', defaultGroups
 
 /** Reads and changes the service's name, default layout and default groups. */
 export class SetupStore {
-  constructor(
-    private readonly context: Pick<ChatContext, 'store'>,
-    private readonly service: ServiceStore,
-    private readonly admissions: GroupAdmissions,
-  ) {}
+  constructor(private readonly parts: Pick<Core, 'context' | 'service' | 'admissions'>) {}
 
   /** For everybody. */
   async info(): Promise<ServiceInfo> {
-    return infoOf((await readSetup(this.context.store)).record);
+    return infoOf((await readSetup(this.parts.context.store)).record);
   }
 
   /** Throws ADMINISTRATORS_ONLY. */
   async get(actor: Actor): Promise<ServiceSetup> {
-    return this.view((await readSetup(adminReader(this.context.store, actor))).record);
+    return this.view((await readSetup(adminReader(this.parts.context.store, actor))).record);
   }
 
   /** Throws SERVICE_NAME_INVALID, or the errors of `GroupAdmissions.select`. */
   async update(actor: Actor, change: SetupChange): Promise<ServiceSetup> {
-    const { store } = this.context;
+    const { store } = this.parts.context;
     const name = change.name === undefined ? undefined : cleanName(change.name);
     return optimistically(async () => {
       const { record: old, revision } = await readSetup(adminReader(store, actor));
@@ -47,14 +42,14 @@ export class SetupStore {
         name: name ?? old.name,
         defaultLayout: change.defaultLayout ?? old.defaultLayout,
         defaultGroups: change.defaultGroups
-          ? await this.admissions.select(actor, change.defaultGroups, { kept })
+          ? await this.parts.admissions.select(actor, change.defaultGroups, { kept })
           : kept,
       };
       const [before, after] = await Promise.all([this.view(old), this.view(record)]);
       const changed = (['name', 'defaultLayout', 'defaultGroups'] as const).filter(
         (field) => JSON.stringify(old[field]) !== JSON.stringify(record[field]),
       );
-      return this.service.change({
+      return this.parts.service.change({
         reads: [adminTables.setup.at()],
         apply: (tx, [current]) => {
           tx.staff.requireAdministrator(actor);
@@ -73,7 +68,7 @@ export class SetupStore {
   private async view(record: SetupRecord): Promise<ServiceSetup> {
     const groups = await Promise.all(
       record.defaultGroups.map(async (admission) => {
-        const found = await this.admissions.inspect(admission);
+        const found = await this.parts.admissions.inspect(admission);
         if (!found) return [];
         const { title, handle } = found.group;
         return [{ id: admission.groupId, title, handle, effective: found.effective }];
@@ -84,7 +79,7 @@ export class SetupStore {
 }
 
 async function readSetup(store: Pick<Store, 'read'>) {
-  const stored = await readRecord(store, adminTables.setup.key(), adminTables.setup);
+  const stored = await readRow(store, adminTables.setup.at());
   return { record: stored?.record ?? noSetup, revision: stored?.revision };
 }
 

@@ -1,6 +1,7 @@
 import { defineFeature } from '../define-feature.js';
 import { notificationsFeature } from '../notifications/feature.js';
 import { createDrills } from './create-drills.js';
+import { forgetDrills } from './drill-rows.js';
 import { drillLines } from './export-lines.js';
 import { drillRoutes } from './routes.js';
 import { drillTables } from './tables.js';
@@ -12,6 +13,10 @@ export const drillsFeature = defineFeature({
   exportLines: [drillLines],
   create(parts) {
     const drills = createDrills({ ...parts, services: parts.pushServices, mail: parts.mailOptions });
-    return { services: { drills }, jobs: [...drills.jobs, drills.sender] };
+    return {
+      services: { drills },
+      jobs: [...drills.jobs, drills.sender],
+      hooks: { forgetAccount: async (accountId) => forgetDrills(parts.context.store, accountId) },
+    };
   },
 });

@@ -1,8 +1,10 @@
 import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
-import { createModeration } from './create-moderation.js';
 import { reportsField } from './export-lines.js';
+import { Moderation } from './moderation.js';
+import { Reports } from './reports.js';
 import { moderationRoutes } from './routes.js';
+import { ServiceReports } from './service-reports.js';
 import { moderationTables } from './tables.js';
 
 export const moderationFeature = defineFeature({
@@ -11,7 +13,11 @@ export const moderationFeature = defineFeature({
   routes: moderationRoutes,
   exportLines: [reportsField],
   create(parts) {
-    const services = createModeration(parts);
-    return { services, jobs: [services.serviceReports] };
+    const serviceReports = new ServiceReports(parts);
+    const reports = new Reports({ ...parts, serviceReports });
+    return {
+      services: { reports, serviceReports, moderation: new Moderation(parts) },
+      jobs: [serviceReports.pruning],
+    };
   },
 });

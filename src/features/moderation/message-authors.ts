@@ -2,7 +2,7 @@ import type { Store } from '../../storage/kv/store.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import { readMessages } from '../../chat/message-log/message-log.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readAll } from '../../chat/store-access/read-all.js';
+import { read, readRow } from '../../chat/store-access/read-rows.js';
 
 /** The author of some messages, with their numbers. The username of a deleted account is empty. */
 export type MessageAuthor = {
@@ -37,9 +37,9 @@ export async function readAuthors(
 type People = ReadonlyMap<number, Omit<MessageAuthor, 'seqs'>>;
 
 async function bothPeople(store: Pick<Store, 'read'>, id: string): Promise<People> {
-  const [[info] = []] = (await store.read([{ key: tables.info.key(id) }])).results;
+  const info = await readRow(store, tables.info.at(id));
   if (!info) return new Map();
-  const { memberIds, memberNames, memberDeleted } = tables.info.decode(info.value);
+  const { memberIds, memberNames, memberDeleted } = info.record;
   return new Map(
     memberIds.map((accountId, i) => [
       i,
@@ -49,11 +49,9 @@ async function bothPeople(store: Pick<Store, 'read'>, id: string): Promise<Peopl
 }
 
 async function groupPeople(store: Pick<Store, 'read'>, id: string, numbers: number[]): Promise<People> {
-  const rows = await readAll(
+  const rows = await read(
     store,
-    numbers.map((number) => ({ key: tables.person.key(id, number) })),
+    numbers.map((number) => tables.person.at(id, number)),
   );
-  return new Map(
-    rows.flatMap(([entry], i) => (entry ? [[numbers[i] ?? 0, tables.person.decode(entry.value)]] : [])),
-  );
+  return new Map(rows.filter((row) => row !== undefined).map((row) => [row.parts[1], row.record]));
 }

@@ -7,7 +7,7 @@ import { readMessages } from '../../chat/message-log/message-log.js';
 import { foldUsername } from '../../chat/people/username.js';
 import type { MessageRecord } from '../../chat/tables/tables.js';
 import { tables } from '../../chat/tables/tables.js';
-import { readAll } from '../../chat/store-access/read-all.js';
+import { read } from '../../chat/store-access/read-rows.js';
 import { moderationTables } from './tables.js';
 import type { ServiceReportRecord } from './tables.js';
 
@@ -83,13 +83,12 @@ export async function readReporters(
   reported: readonly StoredReport[],
 ): Promise<ReadonlyMap<string, Member>> {
   const ids = [...new Set(reported.flatMap(({ reports }) => reports.reporterIds))].filter(Boolean);
-  const rows = await readAll(
+  const rows = await read(
     store,
-    ids.map((accountId) => ({ key: tables.profile.key(accountId) })),
+    ids.map((accountId) => tables.profile.at(accountId)),
   );
   const members = ids.flatMap((accountId, i): Member[] => {
-    const entry = rows[i]?.[0];
-    const profile = entry && tables.profile.decode(entry.value);
+    const profile = rows[i]?.record;
     if (!profile || profile.state === 'deleting') return [];
     return [{ accountId, username: profile.username, deleted: false }];
   });
@@ -102,13 +101,12 @@ export async function showReported(
   reported: readonly StoredReport[],
 ): Promise<readonly ServiceReport[]> {
   const reporters = await readReporters(store, reported);
-  const senders = await readAll(
+  const senders = await read(
     store,
-    reported.map(({ sender }) => ({ key: tables.account.key(foldUsername(sender.username)) })),
+    reported.map(({ sender }) => tables.account.at(foldUsername(sender.username))),
   );
   return reported.map(({ conversationId, seq, record, reports, groupTitle, sender }, i) => {
-    const entry = senders[i]?.[0];
-    const account = entry && tables.account.decode(entry.value);
+    const account = senders[i]?.record;
     return {
       ...{ conversationId, seq, sender, groupTitle },
       text: record.text ?? '',

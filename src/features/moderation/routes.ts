@@ -1,13 +1,14 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
+import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
-import { ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
+import type { ServiceReportSchema } from '../../api/holdfast/v1/admin_pb.js';
+import { ConversationKind, ConversationService } from '../../api/holdfast/v1/conversation_pb.js';
 import type { ReportedMessageSchema } from '../../api/holdfast/v1/conversation_pb.js';
 import { MessageService } from '../../api/holdfast/v1/message_pb.js';
-import type { ReportedMessage } from '../../chat/context/types.js';
+import type { ReportedMessage, ServiceReport } from '../../chat/context/types.js';
 import { admin, session } from '../../server/auth/policies.js';
 import { decodeSeq } from '../../server/codec/decode.js';
-import { encodeServiceReport } from '../../server/codec/encode-admin.js';
-import { encodeReports } from '../../server/codec/encode-group.js';
+import { encodeMember, encodeReports } from '../../server/codec/encode-group.js';
 import { encodeMessage } from '../../server/codec/encode.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
@@ -101,6 +102,27 @@ function encodeReported({
 }: ReportedMessage): MessageInitShape<typeof ReportedMessageSchema> {
   return {
     message: encodeMessage(message),
+    reports: encodeReports(reports),
+  };
+}
+
+function encodeServiceReport({
+  seq,
+  sender,
+  createTime,
+  editTime,
+  groupTitle,
+  reports,
+  ...report
+}: ServiceReport): MessageInitShape<typeof ServiceReportSchema> {
+  return {
+    ...report,
+    seq: BigInt(seq),
+    sender: encodeMember(sender),
+    createTime: timestampFromMs(createTime),
+    ...(editTime !== undefined && { editTime: timestampFromMs(editTime) }),
+    kind: groupTitle === undefined ? ConversationKind.DIRECT : ConversationKind.GROUP,
+    groupTitle: groupTitle ?? '',
     reports: encodeReports(reports),
   };
 }

@@ -1,17 +1,16 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { Entry, Store } from '../../storage/kv/store.js';
+import type { Core } from '../../chat/chat-host.js';
+import type { Store } from '../../storage/kv/store.js';
 import { readGroupName } from '../admin/group-name.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { checkConversationId } from '../../chat/context/ids.js';
 import type { Page, PageRequest, ServiceReport } from '../../chat/context/types.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { GroupPeople } from '../../chat/membership/group-people.js';
 import { Paging } from '../../chat/paging/paging.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import type { Actor } from '../../chat/service/staff.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
+import { SingletonJob } from '../../chat/tasks/singleton-job.js';
 import { readAuthors } from './message-authors.js';
 import { isThere, readReported, readReporters, showReported } from './reported-messages.js';
 import type { Reported } from './reported-messages.js';
@@ -29,13 +28,6 @@ const together = 100;
 
 const nothing: ServiceReportedRecord = { numbers: [], conversationIds: [], seqs: [], firstIds: [] };
 
-type Options = {
-  /** Milliseconds between searches for reports of deleted messages. */
-  readonly sweep: number;
-  /** Whether this node does the work. It does no harm if two nodes do. */
-  readonly isMyTurn: () => boolean;
-};
-
 /**
  * Manages reports to the service's administrators, from all conversations. They are separate from the reports
  * to a group's moderators, so a moderator can't dismiss them here. Deleting a message can't remove its
@@ -43,30 +35,17 @@ type Options = {
  * reading, and removed later.
  */
 export class ServiceReports {
-  private readonly job: Job;
+  readonly pruning: SingletonJob;
 
-  constructor(
-    private readonly context: ChatContext,
-    private readonly service: ServiceStore,
-    private readonly people: GroupPeople,
-    options: Options,
-  ) {
-    this.job = new Job({
+  constructor(private readonly parts: Pick<Core, 'context' | 'service' | 'people' | 'timing' | 'isMyTurn'>) {
+    const { logger } = parts.context;
+    this.pruning = new SingletonJob(parts, {
       name: 'report_pruning',
-      observer: context.jobObserver,
-      interval: options.sweep,
+      interval: parts.timing.sweep,
       fixedRate: true,
-      run: async () => (options.isMyTurn() ? this.prune() : 'skipped'),
-      onError: (err) => context.logger.warn({ err }, 'reports of deleted messages could not be removed yet'),
+      run: async () => this.prune(),
+      onError: (err) => logger.warn({ err }, 'reports of deleted messages could not be removed yet'),
     });
-  }
-
-  start(): void {
-    this.job.start();
-  }
-
-  async close(): Promise<void> {
-    await this.job.close();
   }
 
   /** A second report by the same account changes nothing. Throws REPORTS_TOO_MANY. */
@@ -75,7 +54,7 @@ export class ServiceReports {
     { conversationId, seq, reason }: Reported & { readonly reason: string },
   ): Promise<void> {
     const place = moderationTables.report.at(conversationId, seq);
-    await this.service.change({
+    await this.parts.service.change({
       reads: [place, moderationTables.list.at()],
       apply: (tx, [reports, list]) => {
         const { reporterIds = [], reasons = [], times = [] } = reports?.record ?? {};
@@ -104,14 +83,14 @@ export class ServiceReports {
   /** Most recently reported first. Throws ADMINISTRATORS_ONLY. */
   async list(actor: Actor, request: PageRequest): Promise<Page<ServiceReport>> {
     const paging = new Paging(['service reports'], request, ['number']);
-    const store = adminReader(this.context.store, actor);
+    const store = adminReader(this.parts.context.store, actor);
     const before = paging.position?.[0] ?? Infinity;
     const open = (await readOpen(store)).filter(({ number }) => number < before).reverse();
     const page = paging.begin<{ readonly number: number; readonly report: ServiceReport }>();
     const width = Math.min(together, paging.size + 1);
     for (let at = 0; at < open.length && !page.isFull; at += width) {
       const part = open.slice(at, at + width);
-      const found = (await readReported(store, this.people, part)).flatMap((stored, i) =>
+      const found = (await readReported(store, this.parts.people, part)).flatMap((stored, i) =>
         isThere(stored) ? [{ number: part[i]?.number ?? 0, stored }] : [],
       );
       await page.fill(found, async (some) => {
@@ -128,12 +107,12 @@ export class ServiceReports {
 
   /** Number of messages that `list` would return, at most 100. Checks no permission. */
   async count(): Promise<number> {
-    const { store } = this.context;
+    const { store } = this.parts.context;
     const open = await readOpen(store);
     let found = 0;
     // Usually, one read is enough: few of the messages are deleted.
     for (let at = 0; at < open.length && found < together; at += together) {
-      const part = await readReported(store, this.people, open.slice(at, at + together));
+      const part = await readReported(store, this.parts.people, open.slice(at, at + together));
       found += part.filter(isThere).length;
     }
     return Math.min(found, together);
@@ -147,11 +126,11 @@ export class ServiceReports {
     const { conversationId, seq } = reported;
     checkConversationId(conversationId);
     const place = moderationTables.report.at(conversationId, seq);
-    const store = adminReader(this.context.store, actor);
+    const store = adminReader(this.parts.context.store, actor);
     const [author] = await readAuthors(store, conversationId, [seq]);
     const { accountId: subjectId = '', username: subject = '' } = author ?? {};
     const after = await readGroupName(store, conversationId);
-    await this.service.change({
+    await this.parts.service.change({
       reads: [place, moderationTables.list.at()],
       apply: (tx, [reports, list]) => {
         tx.staff.requireAdministrator(actor);
@@ -167,11 +146,11 @@ export class ServiceReports {
    * Removes reports of deleted messages, and the names and reasons of reporters whose accounts were deleted.
    */
   async prune(): Promise<void> {
-    const { store } = this.context;
+    const { store } = this.parts.context;
     const open = await readOpen(store);
-    for (let at = 0; at < open.length && !this.job.closed; at += together) {
+    for (let at = 0; at < open.length && !this.pruning.closed; at += together) {
       const part = open.slice(at, at + together);
-      const looked = await readReported(store, this.people, part);
+      const looked = await readReported(store, this.parts.people, part);
       const gone = part.filter((_, i) => looked[i] === 'gone');
       const found = looked.filter(isThere);
       const reporters = await readReporters(store, found);
@@ -179,7 +158,7 @@ export class ServiceReports {
       const left = found.filter(({ reports }) => reports.reporterIds.some(hasLeft));
       if (gone.length > 0 || left.length > 0) {
         const rows = left.map(({ conversationId, seq }) => moderationTables.report.at(conversationId, seq));
-        await this.service.change({
+        await this.parts.service.change({
           reads: [moderationTables.list.at(), ...rows],
           apply: (tx, [list, ...current]) => {
             const who = new Set(left.flatMap(({ reports }) => reports.reporterIds.filter(hasLeft)));
@@ -196,17 +175,13 @@ export class ServiceReports {
 async function readOpen(
   store: Pick<Store, 'read'>,
 ): Promise<readonly (Reported & { readonly number: number })[]> {
-  const [[entry] = []] = (await store.read([{ key: moderationTables.list.key() }])).results;
-  const { numbers, conversationIds, seqs } = decodeList(entry);
+  const { numbers, conversationIds, seqs } =
+    (await readRow(store, moderationTables.list.at()))?.record ?? nothing;
   return numbers.map((number, i) => ({
     number,
     conversationId: conversationIds[i] ?? '',
     seq: seqs[i] ?? 0,
   }));
-}
-
-function decodeList(entry: Entry | undefined): ServiceReportedRecord {
-  return entry ? moderationTables.list.decode(entry.value) : nothing;
 }
 
 /** Removes the reports of the messages in `over`. `left`: deleted accounts, whose ids are removed. */

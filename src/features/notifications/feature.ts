@@ -1,3 +1,4 @@
+import { clearRange } from '../../chat/store-access/clear-range.js';
 import { defineFeature } from '../define-feature.js';
 import { createNotifications } from './create-notifications.js';
 import type { MailOptions } from './email/mail-service.js';
@@ -7,6 +8,7 @@ import { mailRoutes } from './mail-routes.js';
 import { Pager } from './pager.js';
 import { pushRoutes } from './push-routes.js';
 import type { PushServices } from './push/push-service.js';
+import { endSubscriptions } from './push/push-store.js';
 import { pushTables } from './push/push-tables.js';
 import { quietHoursRoutes } from './quiet-hours-routes.js';
 import { quietTables } from './quiet-hours/quiet-tables.js';
@@ -33,7 +35,14 @@ export const notificationsFeature = defineFeature({
     return {
       services: { ...services, pager, isPagingTurn, pushServices: options.push, mailOptions: options.mail },
       jobs: [pushJob, mailJob, notices],
-      hooks: { onNewDevice: (opened) => notices.tell(opened) },
+      hooks: {
+        async forgetAccount(accountId) {
+          await endSubscriptions(context.store, accountId);
+          await clearRange(context.store, mailTables.box.startingWith(accountId));
+          await clearRange(context.store, mailTables.code.startingWith(accountId));
+        },
+        onNewDevice: (opened) => notices.tell(opened),
+      },
     };
   },
 });

@@ -2,8 +2,9 @@ import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { filesFeature } from '../files/feature.js';
 import { stickersFeature } from '../stickers/feature.js';
-import { createRetention } from './create-retention.js';
+import { LegalHolds } from './legal-holds.js';
 import type { RetentionOptions } from './retention.js';
+import { Retention } from './retention.js';
 import { retentionRoutes } from './routes.js';
 import { retentionTables } from './tables.js';
 
@@ -17,7 +18,8 @@ export const retentionFeature = defineFeature({
   tables: retentionTables,
   routes: retentionRoutes,
   create(parts, options: RetentionFeatureOptions) {
-    const { holds, retention } = createRetention(parts, options.retention);
-    return { services: { holds }, jobs: [retention] };
+    const holds = new LegalHolds(parts);
+    const retention = new Retention({ ...parts, holds }, options.retention ?? {});
+    return { services: { holds }, jobs: [retention.job] };
   },
 });

@@ -1,50 +1,41 @@
+import type { Core } from '../../chat/chat-host.js';
 import { shownName } from '../admin/group-name.js';
 import type { GroupCommitBuilder } from '../../chat/commits/groups/group-commit-builder.js';
 import { eraseHeldCopies } from '../../chat/commits/messages/held-messages.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
-import { checkConversationId, isGroupId } from '../../chat/context/ids.js';
+import { isGroupId } from '../../chat/context/ids.js';
 import type { LegalHold } from '../../chat/context/types.js';
-import type { GroupHandles } from '../../chat/conversations/group-handles.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { GroupDeletion } from '../../chat/groups/group-deletion.js';
 import { validateRetention } from '../../chat/groups/group-settings.js';
 import { readEntryPages } from '../../chat/membership/conversation-entries.js';
-import { foldUsername, validateUsername } from '../../chat/people/username.js';
+import { validateUsername } from '../../chat/people/username.js';
 import { tables } from '../../chat/tables/tables.js';
-import { adminReader } from '../../chat/service/admin-reader.js';
+import { adminReader, requireAdministrator } from '../../chat/service/admin-reader.js';
 import { LegalHoldList } from '../../chat/service/legal-hold-list.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
-import { Staff } from '../../chat/service/staff.js';
 import type { Actor } from '../../chat/service/staff.js';
-import { readRecord } from '../../chat/store-access/optimistic.js';
+import { readRow } from '../../chat/store-access/read-rows.js';
 import { changeGroup } from '../../chat/writer/change-group.js';
-import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import type { GroupSubject } from '../admin/group-subject.js';
+import { findGroupId } from '../admin/group-subject.js';
+import { readAccount } from '../admin/managed-accounts.js';
 import { retentionReasons } from './reasons.js';
 
 const maxHolds = 100;
 
 /** An account, or a group by its id or handle. */
-export type HoldSubject =
-  | { readonly username: string }
-  | { readonly conversationId: string }
-  | { readonly handle: string };
+export type HoldSubject = { readonly username: string } | GroupSubject;
 
 type Subject = { readonly id: string; readonly name: string };
 
 /** Lets administrators begin and end legal holds, and set how long groups keep their messages. */
 export class LegalHolds {
   constructor(
-    private readonly context: ChatContext,
-    private readonly service: ServiceStore,
-    private readonly writers: ConversationWriters,
-    private readonly handles: GroupHandles,
-    private readonly deletion: GroupDeletion,
+    private readonly parts: Pick<Core, 'context' | 'service' | 'writers' | 'handles' | 'groupDeletion'>,
   ) {}
 
   /** Throws ADMINISTRATORS_ONLY. */
   async list(actor: Actor): Promise<readonly LegalHold[]> {
-    const holds = await LegalHoldList.read(adminReader(this.context.store, actor));
+    const holds = await LegalHoldList.read(adminReader(this.parts.context.store, actor));
     const { ids, names, times } = holds.record;
     return ids.flatMap((id, i) =>
       holds.has(id)
@@ -85,16 +76,16 @@ export class LegalHolds {
 
   /** Erases what was kept for ended holds. Also completes an interrupted attempt. */
   async finish(): Promise<void> {
-    const { ids, ending } = (await LegalHoldList.read(this.context.store)).record;
+    const { ids, ending } = (await LegalHoldList.read(this.parts.context.store)).record;
     for (const id of ids.filter((_, i) => ending[i])) {
       if (isGroupId(id)) await this.release(id);
       else {
         for (const range of [tables.entry.range(id), tables.groupEntry.range(id)]) {
-          for await (const page of readEntryPages(this.context.store, range))
+          for await (const page of readEntryPages(this.parts.context.store, range))
             for (const one of page.ids) await this.release(one);
         }
       }
-      await this.service.change({
+      await this.parts.service.change({
         reads: [tables.holds.at()],
         apply: (tx, [stored]) => {
           const holds = new LegalHoldList(stored?.record);
@@ -113,13 +104,13 @@ export class LegalHolds {
     validateRetention(days);
     const { id, name } = await this.find(actor, wanted);
     if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
-    const before = (await readRecord(this.context.store, tables.group.key(id), tables.group))?.record;
-    await this.service.change({
-      apply: (tx) => {
-        tx.staff.requireAdministrator(actor);
-        const [from, after] = [String(before?.retentionDays ?? 0), String(days)];
-        tx.log(actor, { action: 'group.retention', subjectId: id, subject: name, before: from, after });
-      },
+    const before = (await readRow(this.parts.context.store, tables.group.at(id)))?.record;
+    const values = { before: String(before?.retentionDays ?? 0), after: String(days) };
+    await this.parts.service.logAsAdministrator(actor, {
+      action: 'group.retention',
+      subjectId: id,
+      subject: name,
+      ...values,
     });
     const change = {
       names: [],
@@ -132,7 +123,7 @@ export class LegalHolds {
         draft.setGroup({ ...group, retentionDays: days, retentionFixed });
       },
     };
-    await afterCommit(async () => changeGroup(this.writers.group(id), change));
+    await afterCommit(async () => changeGroup(this.parts.writers.group(id), change));
   }
 
   /** Returns false if nothing has to change. */
@@ -141,7 +132,7 @@ export class LegalHolds {
     { id, name }: Subject,
     next: (holds: LegalHoldList, now: number) => LegalHoldList['record'] | undefined,
   ): Promise<boolean> {
-    return this.service.change({
+    return this.parts.service.change({
       reads: [tables.holds.at()],
       apply: (tx, [stored]) => {
         if (isGroupId(id)) tx.staff.requireAdministrator(actor);
@@ -159,38 +150,31 @@ export class LegalHolds {
 
   /** Check the permission first: only administrators may learn which accounts and groups exist. */
   private async find(actor: Actor, wanted: HoldSubject): Promise<Subject> {
-    const { store } = this.context;
-    Staff.from((await store.read([{ key: tables.staff.key() }])).results[0]?.[0]).requireAdministrator(actor);
+    const { store } = this.parts.context;
+    await requireAdministrator(store, actor);
     if ('username' in wanted) {
       validateUsername(wanted.username);
-      const account = await readRecord(
-        store,
-        tables.account.key(foldUsername(wanted.username)),
-        tables.account,
-      );
-      const { id = '', username = '', state } = account?.record ?? {};
+      const { id = '', username = '', state } = (await readAccount(store, wanted.username)) ?? {};
       if (state !== 'active' && state !== 'disabled') throw new ChatError('ACCOUNT_NOT_FOUND');
       return { id, name: username };
     }
-    const id = 'handle' in wanted ? await this.handles.require(wanted.handle) : wanted.conversationId;
-    checkConversationId(id);
-    if (!isGroupId(id)) throw new ChatError('NOT_A_GROUP');
-    const group = await readRecord(store, tables.group.key(id), tables.group);
+    const id = await findGroupId(this.parts.handles, wanted);
+    const group = await readRow(store, tables.group.at(id));
     if (!group) throw new ChatError('CONVERSATION_NOT_FOUND');
     return { id, name: shownName(group.record) };
   }
 
   private async release(id: string): Promise<void> {
-    const { store } = this.context;
+    const { store } = this.parts.context;
     await eraseHeldCopies(store, id);
     if (!isGroupId(id)) return;
-    const head = await readRecord(store, tables.groupHead.key(id), tables.groupHead);
+    const head = await readRow(store, tables.groupHead.at(id));
     // The group was deleted during the hold. Complete the deletion now.
-    if (head?.record.closed) await this.deletion.run(id);
+    if (head?.record.closed) await this.parts.groupDeletion.run(id);
   }
 
   private async touch(id: string): Promise<void> {
-    await changeGroup(this.writers.group(id), {
+    await changeGroup(this.parts.writers.group(id), {
       names: [],
       frees: true,
       apply: (draft) => {

@@ -1,21 +1,23 @@
-import { Job } from '../../platform/jobs/job.js';
-import type { Entry } from '../../storage/kv/store.js';
+import type { Core } from '../../chat/chat-host.js';
 import { yieldToEventLoop } from '../../chat/concurrency/yield-to-event-loop.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import { confirmedTime } from '../../chat/context/confirmed-time.js';
 import { isGroupId } from '../../chat/context/ids.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
 import { isOfOneConversation } from '../../chat/errors/unreadable-pack.js';
-import { decodeLogEnd, logEndRequests } from '../../chat/message-log/log-ends.js';
+import { decodeLogEnd } from '../../chat/message-log/log-ends.js';
 import type { LogHead } from '../../chat/message-log/log-ends.js';
 import { readMessage, readMessages } from '../../chat/message-log/message-log.js';
 import { partitions } from '../../chat/tables/partitions.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { StickerStore } from '../stickers/sticker-store.js';
 import { conversationIds } from '../../chat/store-access/conversation-ids.js';
-import { saysUnfinished } from '../../chat/store-access/import-state.js';
+import { importUnfinished } from '../../chat/store-access/import-state.js';
+import { read } from '../../chat/store-access/read-rows.js';
+import { deleteRows, tryTransact } from '../../chat/store-access/transaction.js';
 import { groupRange } from '../../chat/tables/key-ranges.js';
-import type { ConversationWriters } from '../../chat/writer/conversation-writers.js';
+import { SingletonJob } from '../../chat/tasks/singleton-job.js';
+import type { FileCollector } from '../files/file-collector.js';
+import type { LegalHolds } from './legal-holds.js';
 import { retentionTables } from './tables.js';
 
 /** Limits for messages. A missing limit does not apply. */
@@ -32,6 +34,12 @@ export type RetentionOptions = RetentionLimits & {
   readonly interval?: number;
 };
 
+type Parts = Pick<Core, 'context' | 'isMyTurn' | 'owners' | 'writers'> & {
+  readonly collector: FileCollector;
+  readonly holds: LegalHolds;
+  readonly stickers: StickerStore;
+};
+
 /** Number of messages per commit. */
 const together = 200;
 const day = 86_400_000;
@@ -42,49 +50,36 @@ const day = 86_400_000;
  * at any point.
  */
 export class Retention {
-  private readonly job: Job;
+  readonly job: SingletonJob;
 
   constructor(
-    private readonly context: ChatContext,
-    private readonly writers: ConversationWriters,
-    private readonly stickers: Pick<StickerStore, 'rescue'>,
+    private readonly parts: Parts,
     private readonly options: RetentionOptions,
-    isMyTurn: () => boolean,
-    /** Other work of the same node, before each run. */
-    private readonly prepare: () => Promise<void> = async () => Promise.resolve(),
   ) {
     const { first = 60_000, interval = 3_600_000 } = options;
-    this.job = new Job({
+    this.job = new SingletonJob(parts, {
       name: 'retention',
-      observer: context.jobObserver,
       firstDelay: first,
       interval,
-      run: async () => (isMyTurn() ? this.sweep() : 'skipped'),
-      onError: (err) => context.logger.warn({ err }, 'some expired messages could not be deleted yet'),
+      run: async () => this.sweep(),
+      onError: (err) => parts.context.logger.warn({ err }, 'some expired messages could not be deleted yet'),
     });
-  }
-
-  start(): void {
-    this.job.start();
-  }
-
-  /** Waits for the running commit. Idempotent. */
-  async close(): Promise<void> {
-    await this.job.close();
   }
 
   /**
    * Applies the limits to all conversations, or only to groups if the service has no limit. Does nothing
    * during an import. Throws StoreError.
    */
-  async sweep(): Promise<void> {
-    const { store, logger } = this.context;
+  private async sweep(): Promise<void> {
+    const { store, logger } = this.parts.context;
     const { maxAge, maxMessages } = this.options;
     const isLimited = maxAge !== undefined || maxMessages !== undefined;
-    await this.prepare();
+    // Other clean-up that one node does as often.
+    await this.parts.holds.finish();
+    await this.parts.owners.catchUp();
+    await this.parts.collector.collect();
     for await (const id of conversationIds(store, isLimited ? partitions.conversation.all() : groupRange())) {
-      const { results } = await store.read([{ key: tables.importMarker.key() }]);
-      if (this.job.closed || saysUnfinished(results[0]?.[0])) return;
+      if ((await importUnfinished(store)) || this.job.closed) return;
       try {
         if (isLimited || isGroupId(id)) await this.trim(id);
       } catch (error) {
@@ -99,23 +94,28 @@ export class Retention {
   }
 
   private async trim(id: string): Promise<void> {
-    const { store } = this.context;
-    const { results } = await store.read([...logEndRequests(id), { key: retentionTables.cursor.key(id) }]);
-    const [about, stored, cursor] = results.map(([entry]) => entry);
-    const end = decodeLogEnd(id, about, stored);
+    const { store } = this.parts.context;
+    const place = retentionTables.cursor.at(id);
+    const isGroup = isGroupId(id);
+    const [cursor, head, group, info] = await read(store, [
+      place,
+      isGroup ? tables.groupHead.at(id) : tables.head.at(id),
+      isGroup ? tables.group.at(id) : undefined,
+      isGroup ? undefined : tables.info.at(id),
+    ]);
+    const end = decodeLogEnd(id, group ?? info, head);
     if (!end) return;
     if (end.over) {
       // The conversation is being deleted.
-      if (cursor)
-        await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key: cursor.key }] });
+      if (cursor) await deleteRows(store, [cursor]);
       return;
     }
-    const { maxAge = Infinity, maxMessages } = this.limitsOf(id, about);
-    const oldest = confirmedTime(this.context) - maxAge;
+    const { maxAge = Infinity, maxMessages } = this.limitsOf(group?.record.retentionDays ?? 0);
+    const oldest = confirmedTime(this.parts.context) - maxAge;
     const last = await this.lastOver(id, end.head, oldest, maxMessages);
-    let done = cursor ? retentionTables.cursor.decode(cursor.value).seq : 0;
+    let done = cursor?.record.seq ?? 0;
     const fromSeq = done + 1;
-    const spared = done < last ? await this.sparedIn(id, about) : [];
+    const spared = done < last ? await this.sparedIn(info?.record.memberIds ?? []) : [];
     let messages = 0;
     try {
       while (done < last && !this.job.closed) {
@@ -126,31 +126,22 @@ export class Retention {
         done = to;
         // Remember the position, so that the next run starts after the expired messages.
         if (spared.every((seq) => seq > to))
-          await store.commit({
-            reserve: true,
-            checks: [],
-            writes: [
-              {
-                type: 'put',
-                key: retentionTables.cursor.key(id),
-                value: retentionTables.cursor.encode({ seq: done }),
-              },
-            ],
+          await tryTransact(store, (tx) => {
+            tx.put(place, { seq: to });
+            tx.useReserve();
           });
         await yieldToEventLoop();
       }
     } finally {
       const olderThan = oldest > 0 ? new Date(oldest) : undefined;
       const details = { conversationId: id, messages, fromSeq, toSeq: done, olderThan, maxMessages };
-      if (messages > 0) this.context.logger.info(details, 'retention has deleted expired messages');
+      if (messages > 0) this.parts.context.logger.info(details, 'retention has deleted expired messages');
     }
   }
 
   /** Notes to oneself that are still the only place of a sticker. */
-  private async sparedIn(id: string, about: Entry | undefined): Promise<readonly number[]> {
-    if (!about || isGroupId(id)) return [];
-    const [accountId, peerId] = tables.info.decode(about.value).memberIds;
-    return accountId !== undefined && peerId === undefined ? this.stickers.rescue(accountId) : [];
+  private async sparedIn([accountId, peerId]: readonly string[]): Promise<readonly number[]> {
+    return accountId !== undefined && peerId === undefined ? this.parts.stickers.rescue(accountId) : [];
   }
 
   /** Returns the number of deleted texts, or undefined if they can't be deleted now. */
@@ -160,13 +151,13 @@ export class Retention {
     to: number,
     spared: readonly number[],
   ): Promise<number | undefined> {
-    const { messages } = await readMessages(this.context.store, [{ id, from, to: to + 1 }]);
+    const { messages } = await readMessages(this.parts.context.store, [{ id, from, to: to + 1 }]);
     const seqs = messages.flatMap((found) =>
       found.filter(({ seq, record }) => record.text !== null && !spared.includes(seq)).map(({ seq }) => seq),
     );
     if (seqs.length === 0) return 0;
     try {
-      await this.writers.get(id).delete(undefined, seqs);
+      await this.parts.writers.get(id).delete(undefined, seqs);
       return seqs.length;
     } catch (error) {
       // The conversation has ended, or too many others write to it. The next run tries again.
@@ -176,9 +167,8 @@ export class Retention {
   }
 
   /** A group may keep its messages for a shorter time than the service. */
-  private limitsOf(id: string, about: Entry | undefined): RetentionLimits {
+  private limitsOf(days: number): RetentionLimits {
     const { maxAge, maxMessages } = this.options;
-    const days = about && isGroupId(id) ? tables.group.decode(about.value).retentionDays : 0;
     return { maxMessages, maxAge: days > 0 ? Math.min(days * day, maxAge ?? Infinity) : maxAge };
   }
 
@@ -196,7 +186,7 @@ export class Retention {
     let over = Math.max(tooMany, 0);
     for (let kept = seq; over + 1 < kept;) {
       const middle = Math.floor((over + kept) / 2);
-      const message = await readMessage(this.context.store, id, middle);
+      const message = await readMessage(this.parts.context.store, id, middle);
       // The conversation was deleted in the meantime.
       if (!message) return 0;
       if (message.record.createTime < oldest) over = middle;

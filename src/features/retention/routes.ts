@@ -1,10 +1,11 @@
 import { timestampFromMs } from '@bufbuild/protobuf/wkt';
 import { AdminService } from '../../api/holdfast/v1/admin_pb.js';
 import { admin } from '../../server/auth/policies.js';
-import { decodeHoldSubject } from '../../server/codec/decode-admin.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
-import type { LegalHolds } from './legal-holds.js';
+import type { ApiSubject } from '../admin/group-routes.js';
+import { decodeGroupSubject } from '../admin/group-routes.js';
+import type { HoldSubject, LegalHolds } from './legal-holds.js';
 
 const { method } = AdminService;
 
@@ -30,3 +31,7 @@ export const retentionRoutes: Routes<{ readonly holds: LegalHolds }> = [
     return {};
   }),
 ];
+
+function decodeHoldSubject(subject: ApiSubject): HoldSubject {
+  return subject.case === 'username' ? { username: subject.value } : decodeGroupSubject(subject);
+}

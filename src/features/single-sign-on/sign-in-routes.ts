@@ -11,7 +11,7 @@ import { deviceOf } from '../../server/auth/login-device.js';
 import { loginResponse, secondFactorOf } from '../../server/auth/login-steps.js';
 import { anybody, session } from '../../server/auth/policies.js';
 import { requireOwnOrigin } from '../../server/auth/service-origin.js';
-import { signInPath } from '../../server/http/sign-in-requests.js';
+import { signInPath } from './sign-in-requests.js';
 import { networkOf } from '../../server/limits/client-address.js';
 import type { RequestContext } from '../../server/rpc/request-context.js';
 import { unary } from '../../server/rpc/route.js';

@@ -175,7 +175,6 @@ export const signInTables = {
   notice: defineTable({
     key: keyIn.signIn<[hash: string]>('n'),
     record: defineRecord<{ readonly expireTime: Time }>('message of a provider', 1, { expireTime: number }),
-    sinceSchema: 3,
   }),
   /** What a person has through its groups at a provider (identities/group-sync.ts). */
   given: defineTable({

@@ -2,6 +2,7 @@ import { adminFeature } from '../admin/feature.js';
 import { defineFeature } from '../define-feature.js';
 import { teamField } from './export-lines.js';
 import { teamRoutes } from './routes.js';
+import { leaveTeams } from './team-members.js';
 import { TeamStore } from './team-store.js';
 
 export const teamsFeature = defineFeature({
@@ -9,6 +10,7 @@ export const teamsFeature = defineFeature({
   routes: teamRoutes,
   exportLines: [teamField],
   create: (parts) => ({
-    services: { teams: new TeamStore(parts.context, parts.service, parts.accesses, parts.groups) },
+    services: { teams: new TeamStore(parts) },
+    hooks: { forgetAccount: async (accountId) => leaveTeams(parts.context.store, accountId) },
   }),
 });

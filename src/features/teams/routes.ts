@@ -1,7 +1,8 @@
+import type { MessageInitShape } from '@bufbuild/protobuf';
 import { TeamChange as ApiChange, TeamService } from '../../api/holdfast/v1/team_pb.js';
-import type { TeamChange } from '../../model/teams.js';
+import type { TeamSchema } from '../../api/holdfast/v1/team_pb.js';
+import type { Team, TeamChange } from '../../model/teams.js';
 import { admin, session, sessionOrOperator } from '../../server/auth/policies.js';
-import { encodeTeam } from '../../server/codec/encode-team.js';
 import { unary } from '../../server/rpc/route.js';
 import type { Routes } from '../../server/rpc/route.js';
 import type { TeamStore } from './team-store.js';
@@ -58,3 +59,7 @@ export const teamRoutes: Routes<{ readonly teams: TeamStore }> = [
     },
   ),
 ];
+
+function encodeTeam({ name, members }: Team): MessageInitShape<typeof TeamSchema> {
+  return { name, members: [...members] };
+}

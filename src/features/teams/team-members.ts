@@ -6,7 +6,7 @@ import { foldUsername } from '../../chat/people/username.js';
 import type { ServiceTransaction } from '../../chat/service/service-transaction.js';
 import { tables } from '../../chat/tables/tables.js';
 import type { StoredTeamMember, TeamRecord } from '../../chat/tables/team-tables.js';
-import { applied, optimistically, readRecord } from '../../chat/store-access/optimistic.js';
+import { transact } from '../../chat/store-access/transaction.js';
 import { teamReasons } from './reasons.js';
 
 /** Throws TEAM_FULL. */
@@ -32,18 +32,15 @@ export function withoutMembers(
 /** Erases a deleted account from all teams. */
 export async function leaveTeams(store: Store, accountId: string): Promise<void> {
   for (const name of await teamsOf(store, accountId)) {
-    const key = tables.team.key(name);
-    await optimistically(async () => {
-      const team = await readRecord(store, key, tables.team);
-      if (!team) return true;
-      const members = team.record.members.filter(([id]) => id !== accountId);
-      return applied(
-        await store.commit({
-          reserve: true,
-          checks: [{ key, revision: team.revision }],
-          writes: [{ type: 'put', key, value: tables.team.encode({ name, members }), erase: true }],
-        }),
+    await transact(store, async (tx) => {
+      const team = await tx.readRow(tables.team.at(name));
+      if (!team) return;
+      tx.put(
+        team,
+        { name, members: team.record.members.filter(([id]) => id !== accountId) },
+        { erase: true },
       );
+      tx.useReserve();
     });
   }
 }

@@ -1,13 +1,10 @@
+import type { Core } from '../../chat/chat-host.js';
 import { addedAtOnce } from '../../model/limits.js';
 import { maxTeamMembers, maxTeams } from '../../model/teams.js';
 import type { Team, TeamChange, TeamSummary } from '../../model/teams.js';
-import type { ChatContext } from '../../chat/context/chat-context.js';
 import type { Caller } from '../../chat/context/types.js';
 import { afterCommit } from '../../chat/errors/after-commit.js';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { Groups } from '../../chat/groups/groups.js';
-import type { Accesses } from '../../chat/membership/access.js';
-import { encodeAccount } from '../../chat/people/account-lookup.js';
 import { requireMember } from '../../chat/people/restrictions.js';
 import {
   checkedTeamName,
@@ -18,13 +15,14 @@ import {
 } from '../../chat/people/team-lookup.js';
 import { teamReservationId } from '../../chat/people/team-reservation.js';
 import { foldUsername, validateUsername } from '../../chat/people/username.js';
-import { tables } from '../../chat/tables/tables.js';
+import { plainAccount, tables } from '../../chat/tables/tables.js';
 import type { StoredTeamMember } from '../../chat/tables/team-tables.js';
 import { adminReader } from '../../chat/service/admin-reader.js';
-import type { ServiceStore } from '../../chat/service/service-store.js';
 import type { Actor } from '../../chat/service/staff.js';
 import { requireWhole } from '../../chat/store-access/import-state.js';
+import { readSnapshot } from '../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../chat/store-access/schema.js';
+import { tryTransact } from '../../chat/store-access/transaction.js';
 import { adminTables } from '../admin/tables.js';
 import { teamReasons } from './reasons.js';
 import { putTeam, withoutMembers } from './team-members.js';
@@ -37,33 +35,28 @@ type GroupRequest = { readonly name: string; readonly conversationId: string };
  * account. The reservation outlasts the team, because scripts may still mention it.
  */
 export class TeamStore {
-  constructor(
-    private readonly context: ChatContext,
-    private readonly service: ServiceStore,
-    private readonly accesses: Accesses,
-    private readonly groups: Pick<Groups, 'addMembers'>,
-  ) {}
+  constructor(private readonly parts: Pick<Core, 'context' | 'service' | 'accesses' | 'groups'>) {}
 
   async list(reader: Caller | 'operator'): Promise<readonly TeamSummary[]> {
     if (reader !== 'operator') requireMember(reader);
-    const teams = await readAllTeams(this.context.store);
+    const teams = await readAllTeams(this.parts.context.store);
     return teams.map(({ name, members }) => ({ name, memberCount: members.length }));
   }
 
   async get(reader: Caller | 'operator', name: string): Promise<Team> {
     if (reader !== 'operator') requireMember(reader);
-    return resolveTeam(this.context.store, name);
+    return resolveTeam(this.parts.context.store, name);
   }
 
   async create(actor: Actor, request: TeamRequest): Promise<Team> {
-    const { store } = this.context;
+    const { store } = this.parts.context;
     const members = await this.findPeople(actor, request.usernames);
     const name = checkedTeamName(request.name);
     await requireSchema(store, tables.team.sinceSchema);
     await requireWhole(store);
     if ((await store.count(tables.team.range())) >= maxTeams) throw new ChatError(teamReasons.TEAMS_TOO_MANY);
     const id = await this.reserve(name);
-    const record = await this.service.change({
+    const record = await this.parts.service.change({
       reads: [tables.team.at(name), tables.account.at(name), adminTables.order.at(name)],
       adds: true,
       apply: (tx, [team, holder, order]) => {
@@ -87,7 +80,7 @@ export class TeamStore {
     const given = await this.findPeople(actor, request.usernames);
     if (!change) throw new ChatError(teamReasons.TEAM_CHANGE_MISSING);
     const name = checkedTeamName(request.name);
-    const record = await this.service.change({
+    const record = await this.parts.service.change({
       reads: [tables.team.at(name)],
       apply: (tx, [row]) => {
         tx.staff.requireAdministrator(actor);
@@ -103,12 +96,12 @@ export class TeamStore {
         return putTeam(tx, name, [...withoutMembers(team.members, removed), ...added]);
       },
     });
-    return afterCommit(async () => toTeam(this.context.store, record));
+    return afterCommit(async () => toTeam(this.parts.context.store, record));
   }
 
   async delete(actor: Actor, given: string): Promise<void> {
     const name = checkedTeamName(given);
-    await this.service.change({
+    await this.parts.service.change({
       reads: [tables.team.at(name)],
       apply: (tx, [team]) => {
         tx.staff.requireAdministrator(actor);
@@ -136,7 +129,7 @@ export class TeamStore {
     admit?.(names.length);
     for (let at = 0; at < names.length; at += addedAtOnce) {
       const usernames = names.slice(at, at + addedAtOnce);
-      const add = async () => this.groups.addMembers(caller, { conversationId, usernames, allHistory });
+      const add = async () => this.parts.groups.addMembers(caller, { conversationId, usernames, allHistory });
       await (at === 0 ? add() : afterCommit(add));
     }
     return names;
@@ -147,23 +140,20 @@ export class TeamStore {
     { name, conversationId }: GroupRequest,
   ): ReturnType<typeof teamInGroup> {
     const team = await this.get(caller, name);
-    await this.accesses.requireGroup(caller, conversationId);
-    return teamInGroup(this.context.store, team, conversationId);
+    await this.parts.accesses.requireGroup(caller, conversationId);
+    return teamInGroup(this.parts.context.store, team, conversationId);
   }
 
   /** Reserves the name if it is free. Returns the id that a team's reservation has. */
   private async reserve(name: string): Promise<string> {
-    const { store, now } = this.context;
+    const { store, now } = this.parts.context;
     const id = teamReservationId(name);
-    const key = tables.account.key(name);
-    const value = encodeAccount({
-      id,
-      username: name,
-      createTime: now(),
-      passwordHash: '',
-      state: 'reserved',
+    const place = tables.account.at(name);
+    const reservation = { id, username: name, createTime: now(), passwordHash: '' };
+    await tryTransact(store, (tx) => {
+      tx.check(place, undefined);
+      tx.put(place, { ...plainAccount, ...reservation, state: 'reserved' });
     });
-    await store.commit({ checks: [{ key, revision: null }], writes: [{ type: 'put', key, value }] });
     return id;
   }
 
@@ -172,12 +162,13 @@ export class TeamStore {
     if (usernames.length > maxTeamMembers) throw new ChatError(teamReasons.TEAM_FULL);
     for (const name of usernames) validateUsername(name, true);
     const names = [...new Set(usernames.map(foldUsername))];
-    const { results } = await adminReader(this.context.store, actor).read(
-      names.map((name) => ({ key: tables.account.key(name) })),
+    // Unlike `read`, this checks the role even if there are no names.
+    const { rows } = await readSnapshot(
+      adminReader(this.parts.context.store, actor),
+      names.map((name) => tables.account.at(name)),
     );
     return names.map((about, i): StoredTeamMember => {
-      const entry = results[i]?.[0];
-      const account = entry && tables.account.decode(entry.value);
+      const account = rows[i]?.record;
       if (!account || account.state === 'deleting' || account.state === 'reserved')
         throw new ChatError('ACCOUNT_NOT_FOUND', { about });
       return [account.id, account.username, ''];

@@ -39,7 +39,7 @@ import { acknowledgePath } from '../../model/push-payload.js';
 import { handleAcknowledgeLink } from './acknowledge-links.js';
 import { handleMailLink, mailPath } from './mail-links.js';
 import { chunksToEnd, discardUnreadBody, isDisconnected } from './request-stream.js';
-import { handleSignIn, isSignInPath } from './sign-in-requests.js';
+import { handleSignIn, isSignInPath } from '../../features/single-sign-on/sign-in-requests.js';
 import { cutOffSlowReader } from './slow-reader.js';
 import { UpgradeRequest } from './upgrade-request.js';
 import type { WebFiles } from './web-files.js';

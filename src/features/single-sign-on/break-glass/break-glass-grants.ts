@@ -1,19 +1,19 @@
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { Store, Write } from '../../../storage/kv/store.js';
+import type { Store } from '../../../storage/kv/store.js';
 import type { BreakGlassGrant } from './break-glass-tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
-import { readPages } from '../../../chat/store-access/read-pages.js';
+import { read, readRow, readRowPages } from '../../../chat/store-access/read-rows.js';
 import { hasSchema } from '../../../chat/store-access/schema.js';
+import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
+import type { RefOf } from '../../../chat/tables/table.js';
 import { breakGlassTables } from './break-glass-tables.js';
 
 const batchSize = 400;
 
+type RefusalChange = { readonly place: RefOf<typeof breakGlassTables.refusal>; readonly wasRefused: boolean };
+
 /** By account id, including those that are being withdrawn. */
 export async function readGrants(store: Pick<Store, 'read'>): Promise<ReadonlyMap<string, BreakGlassGrant>> {
-  const [entries = []] = (await store.read([breakGlassTables.grant.range()])).results;
-  return new Map(
-    entries.map(({ key, value }) => [String(decodeKey(key).at(-1)), breakGlassTables.grant.decode(value)]),
-  );
+  const [grants] = await read(store, [breakGlassTables.grant.range()]);
+  return new Map(grants.map(({ parts: [accountId], record }) => [accountId, record]));
 }
 
 /** Undefined unless the person is named now. */
@@ -21,7 +21,7 @@ export async function findGrant(
   store: Pick<Store, 'read'>,
   accountId: string,
 ): Promise<BreakGlassGrant | undefined> {
-  const stored = await readRecord(store, breakGlassTables.grant.key(accountId), breakGlassTables.grant);
+  const stored = await readRow(store, breakGlassTables.grant.at(accountId));
   return stored?.record.withdrawn ? undefined : stored?.record;
 }
 
@@ -33,15 +33,9 @@ export async function noteVerdict(
   verdict: 'accepted' | 'refused',
 ): Promise<void> {
   if (!(await hasSchema(store, breakGlassTables.refusal.sinceSchema))) return;
-  const key = breakGlassTables.refusal.key(accountId, source);
-  const wasRefused = (await readRecord(store, key, breakGlassTables.refusal)) !== undefined;
-  if (wasRefused === (verdict === 'refused')) return;
-  const value = breakGlassTables.refusal.encode({ source });
-  await store.commit({
-    reserve: true,
-    checks: [],
-    writes: [wasRefused ? { type: 'delete', key } : { type: 'put', key, value }],
-  });
+  const place = breakGlassTables.refusal.at(accountId, source);
+  const wasRefused = (await readRow(store, place)) !== undefined;
+  if (wasRefused !== (verdict === 'refused')) await toggleRefusals(store, source, [{ place, wasRefused }]);
 }
 
 /** For a source that judges all its people at once. Includes those who are not named, because they may be later. */
@@ -52,26 +46,38 @@ export async function replaceRefusals(
 ): Promise<void> {
   if (!(await hasSchema(store, breakGlassTables.refusal.sinceSchema))) return;
   const missing = new Set(accountIds);
-  const writes: Write[] = [];
-  for await (const { entries } of readPages(store, breakGlassTables.refusal.range(), batchSize)) {
-    for (const { key } of entries) {
-      const [accountId, refusedBy] = decodeKey(key).slice(-2);
-      if (refusedBy === source && !missing.delete(String(accountId))) writes.push({ type: 'delete', key });
+  const changes: RefusalChange[] = [];
+  for await (const page of readRowPages(store, breakGlassTables.refusal.range(), batchSize)) {
+    for (const place of page) {
+      const [accountId, refusedBy] = place.parts;
+      if (refusedBy === source && !missing.delete(accountId)) changes.push({ place, wasRefused: true });
     }
   }
-  const value = breakGlassTables.refusal.encode({ source });
   for (const id of missing)
-    writes.push({ type: 'put', key: breakGlassTables.refusal.key(id, source), value });
-  for (let at = 0; at < writes.length; at += batchSize)
-    await store.commit({ reserve: true, checks: [], writes: writes.slice(at, at + batchSize) });
+    changes.push({ place: breakGlassTables.refusal.at(id, source), wasRefused: false });
+  for (let at = 0; at < changes.length; at += batchSize)
+    await toggleRefusals(store, source, changes.slice(at, at + batchSize));
+}
+
+async function toggleRefusals(
+  store: Store,
+  source: string,
+  changes: readonly RefusalChange[],
+): Promise<void> {
+  await tryTransact(store, (tx) => {
+    for (const { place, wasRefused } of changes) {
+      if (wasRefused) tx.delete(place);
+      else tx.put(place, { source });
+    }
+    tx.useReserve();
+  });
 }
 
 /** For an account that is being deleted. Idempotent. */
 export async function forgetBreakGlass(store: Store, accountId: string): Promise<void> {
-  const { results } = await store.read([
-    { key: breakGlassTables.grant.key(accountId) },
+  const [grant, refusals] = await read(store, [
+    breakGlassTables.grant.at(accountId),
     breakGlassTables.refusal.range(accountId),
   ]);
-  const writes = results.flat().map(({ key }) => ({ type: 'delete' as const, key }));
-  if (writes.length > 0) await store.commit({ reserve: true, checks: [], writes });
+  await deleteRows(store, grant ? [grant, ...refusals] : refusals);
 }

@@ -3,42 +3,39 @@ import type { BreakGlassPerson } from '../../../model/break-glass.js';
 import type { BreakGlassAttempt } from '../../../chat/auth/sessions/login-sources.js';
 import { allSessions } from '../../../chat/auth/sessions/session-opening.js';
 import type { OpenedSession } from '../../../chat/auth/sessions/session-opening.js';
-import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
 import { parseSessionToken } from '../../../chat/auth/sessions/session-token.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
-import { foldUsername, validateUsername } from '../../../chat/people/username.js';
+import { validateUsername } from '../../../chat/people/username.js';
 import type { BreakGlassGrant } from './break-glass-tables.js';
 import type { PasskeyRecord } from '../../../chat/tables/factor-tables.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { adminReader } from '../../../chat/service/admin-reader.js';
 import { findGrant, forgetBreakGlass, readGrants } from './break-glass-grants.js';
-import type { ServiceStore } from '../../../chat/service/service-store.js';
 import type { Actor } from '../../../chat/service/staff.js';
 import { isSuspended } from '../../../chat/service/suspension.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
-import { IdentityLinks } from '../identities/identity-links.js';
+import { readAccount } from '../../admin/managed-accounts.js';
+import type { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import { signOnReasons } from '../reasons.js';
 import { breakGlassTables } from './break-glass-tables.js';
 import type { OutageVotes } from './outage-votes.js';
 
-type BreakGlassDependencies = {
-  readonly context: ChatContext;
-  readonly service: ServiceStore;
-  readonly sessions: SessionStore;
+type Parts = Pick<Core, 'context' | 'service' | 'sessions'> & {
+  readonly links: IdentityLinks;
   readonly passwordRule: PasswordRule;
   readonly votes: OutageVotes;
 };
 
 /** Lets people whom an owner has named log in with a passkey while their provider is down. */
 export class BreakGlass {
-  constructor(private readonly parts: BreakGlassDependencies) {}
+  constructor(private readonly parts: Parts) {}
 
   get hasProvider(): boolean {
     return this.parts.votes.sources.size > 0;
@@ -62,8 +59,7 @@ export class BreakGlass {
     const grants = await readGrants(adminReader(store, actor));
     validateUsername(username);
     await requireSchema(store, breakGlassTables.grant.sinceSchema);
-    const account = (await readRecord(store, tables.account.key(foldUsername(username)), tables.account))
-      ?.record;
+    const account = await readAccount(store, username);
     if (account?.state !== 'active' && account?.state !== 'disabled')
       throw new ChatError('ACCOUNT_NOT_FOUND');
     const place = breakGlassTables.grant.at(account.id);
@@ -144,8 +140,7 @@ export class BreakGlass {
     const { context, sessions } = this.parts;
     const { store } = context;
     // Read before the sessions, so that a session that it lists and that is missing has ended.
-    const grant = (await readRecord(store, breakGlassTables.grant.key(accountId), breakGlassTables.grant))
-      ?.record;
+    const grant = (await readRow(store, breakGlassTables.grant.at(accountId)))?.record;
     const open = (await allSessions(store, accountId)).filter(({ breakGlass }) => breakGlass);
     const isAdmitted = open.length > 0 && (await this.admits(accountId));
     const ended = new Set(grant?.sessionIds);
@@ -153,7 +148,7 @@ export class BreakGlass {
       if (isAdmitted && expireTime > confirmedTime(context)) ended.delete(sessionId);
       else await sessions.logout({ accountId, sessionId });
     }
-    const profile = await readRecord(store, tables.profile.key(accountId), tables.profile);
+    const profile = await readRow(store, tables.profile.at(accountId));
     // A concurrent deletion of the account may have missed the grant.
     if (!profile) await forgetBreakGlass(store, accountId);
     else if (ended.size > 0 || grant?.withdrawn)
@@ -190,9 +185,9 @@ export class BreakGlass {
     const { context, passwordRule, votes } = this.parts;
     const { store } = context;
     if (!(await findProfile(store, accountId)) || (await isSuspended(store, accountId))) return [];
-    const [refusals = []] = (await store.read([breakGlassTables.refusal.range(accountId)])).results;
-    const refusing = refusals.map(({ value }) => breakGlassTables.refusal.decode(value).source);
-    const links = (await new IdentityLinks(context).of(accountId)).filter(({ record }) =>
+    const [refusals] = await read(store, [breakGlassTables.refusal.range(accountId)]);
+    const refusing = refusals.map(({ record }) => record.source);
+    const links = (await this.parts.links.of(accountId)).filter(({ record }) =>
       votes.sources.has(record.provider),
     );
     const admitting = links.flatMap(({ record }) => (record.admitted ? [record.provider] : []));
@@ -213,12 +208,12 @@ export class BreakGlass {
   }
 
   private async passkeysOf(accountId: string): Promise<readonly PasskeyRecord[]> {
-    const factors = await readRecord(this.parts.context.store, tables.factors.key(accountId), tables.factors);
+    const factors = await readRow(this.parts.context.store, tables.factors.at(accountId));
     return factors?.record.passkeys ?? [];
   }
 
   private async describe(accountId: string, grant: BreakGlassGrant): Promise<BreakGlassPerson> {
-    const profile = await readRecord(this.parts.context.store, tables.profile.key(accountId), tables.profile);
+    const profile = await readRow(this.parts.context.store, tables.profile.at(accountId));
     const passkeys = await this.passkeysOf(accountId);
     return {
       username: profile?.record.username ?? '',

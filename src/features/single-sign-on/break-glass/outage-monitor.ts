@@ -1,9 +1,10 @@
+import type { Core } from '../../../chat/chat-host.js';
 import { Job } from '../../../platform/jobs/job.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
 import { withReadBarrier } from '../../../storage/kv/read-barrier.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { readGrants } from './break-glass-grants.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
+import { read } from '../../../chat/store-access/read-rows.js';
 import { breakGlassTables } from './break-glass-tables.js';
 import type { BreakGlass } from './break-glass.js';
 import { voteLifetime } from './outage-votes.js';
@@ -16,21 +17,19 @@ export type OutageOptions = {
   readonly interval?: number;
 };
 
-type OutageMonitorDependencies = {
-  readonly context: ChatContext;
+type Parts = Pick<Core, 'context' | 'isMyTurn'> & {
   readonly votes: OutageVotes;
-  readonly breakGlass: Pick<BreakGlass, 'reconcile'>;
-  readonly isMyTurn: () => boolean;
+  readonly breakGlass: BreakGlass;
 };
 
 /** While anybody is named, each node probes the providers, and the leader ends break-glass sessions that are over. */
 export class OutageMonitor {
-  private readonly job: Job;
+  readonly job: Job;
   /** On the monotonic clock. */
   private outageUntil = -Infinity;
 
   constructor(
-    private readonly parts: OutageMonitorDependencies,
+    private readonly parts: Parts,
     interval = 5_000,
   ) {
     const { jobObserver, logger } = parts.context;
@@ -51,19 +50,11 @@ export class OutageMonitor {
     return this.parts.context.elapsed() < this.outageUntil;
   }
 
-  start(): void {
-    if (this.parts.votes.sources.size > 0) this.job.start();
-  }
-
-  async close(): Promise<void> {
-    await this.job.close();
-  }
-
   async round(): Promise<JobResult> {
     const { context, votes, breakGlass, isMyTurn } = this.parts;
     const { store, elapsed, logger } = context;
-    const { results } = await store.read([{ ...breakGlassTables.grant.range(), limit: 1 }]);
-    if (!results[0]?.[0] || (await importUnfinished(store))) {
+    const [grants] = await read(store, [breakGlassTables.grant.range().first(1)]);
+    if (grants.length === 0 || (await importUnfinished(store))) {
       this.outageUntil = -Infinity;
       return 'skipped';
     }

@@ -1,6 +1,6 @@
-import { decodeKey } from '../../../storage/kv/key-codec.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
+import { tryTransact } from '../../../chat/store-access/transaction.js';
 import { breakGlassTables } from './break-glass-tables.js';
 
 /** Milliseconds for which a vote counts: two rounds of probes that time out. */
@@ -36,30 +36,24 @@ export class OutageVotes {
       (await source.probeOutage?.()) ? [id] : [],
     );
     const sources = (await Promise.all(probes)).flat();
-    const key = breakGlassTables.vote.key(this.electorate.nodeId);
-    if (sources.length > 0) {
-      const value = breakGlassTables.vote.encode({ sources, time });
-      await store.commit({ reserve: true, checks: [], writes: [{ type: 'put', key, value }] });
-    } else if (await readRecord(store, key, breakGlassTables.vote)) {
-      await store.commit({ reserve: true, checks: [], writes: [{ type: 'delete', key }] });
-    }
+    const place = breakGlassTables.vote.at(this.electorate.nodeId);
+    await tryTransact(store, async (tx) => {
+      if (sources.length > 0) tx.put(place, { sources, time });
+      else if (await readRow(store, place)) tx.delete(place);
+      tx.useReserve();
+    });
   }
 
   /** The sources that a majority of the voters has freshly found down. */
   async outages(): Promise<readonly string[]> {
     const { store, now } = this.context;
-    const [entries = []] = (await store.read([breakGlassTables.vote.range()])).results;
-    const fresh = entries
-      .map(({ key, value }) => ({
-        nodeId: String(decodeKey(key).at(-1)),
-        ...breakGlassTables.vote.decode(value),
-      }))
-      .filter(({ time }) => Math.abs(now() - time) < voteLifetime);
+    const [all] = await read(store, [breakGlassTables.vote.range()]);
+    const fresh = all.filter(({ record }) => Math.abs(now() - record.time) < voteLifetime);
     if (fresh.length === 0) return [];
     const voters = await this.electorate.voters();
-    const votes = fresh.filter(({ nodeId }) => voters.has(nodeId));
+    const votes = fresh.filter(({ parts: [nodeId] }) => voters.has(nodeId));
     return [...this.sources.keys()].filter(
-      (id) => votes.filter(({ sources }) => sources.includes(id)).length > voters.size / 2,
+      (id) => votes.filter(({ record }) => record.sources.includes(id)).length > voters.size / 2,
     );
   }
 }

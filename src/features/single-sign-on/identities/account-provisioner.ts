@@ -1,35 +1,34 @@
+import type { Core } from '../../../chat/chat-host.js';
 import type { AccountDecisions } from '../../admin/account-decisions.js';
 import { noOrder } from '../../admin/account-orders.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { newAccountId } from '../../../chat/context/ids.js';
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
-import { foldUsername, validateUsername } from '../../../chat/people/username.js';
+import { validateUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
 import type { LinkRecord } from '../tables.js';
-import { optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
+import { optimistically } from '../../../chat/store-access/optimistic.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
+import { maxDisplayName } from '../../../model/limits.js';
+import { readAccount } from '../../admin/managed-accounts.js';
 import { adminReasons } from '../../admin/reasons.js';
 import { signOnReasons } from '../reasons.js';
 import type { IdentityLinks } from './identity-links.js';
 import { usernamesFrom } from './usernames-from.js';
 
+type Parts = Pick<Core, 'context' | 'profiles'> & {
+  readonly decisions: AccountDecisions;
+  readonly links: IdentityLinks;
+};
+
 /** Creates accounts for people whom a provider or a directory knows. They have no password. */
 export class AccountProvisioner {
-  constructor(
-    private readonly context: Pick<ChatContext, 'store' | 'now' | 'random'>,
-    private readonly decisions: Pick<AccountDecisions, 'place'>,
-    private readonly links: IdentityLinks,
-  ) {}
+  constructor(private readonly parts: Parts) {}
 
   /** The username that the best of these names gives. Undefined: somebody has it, or none can be a username. */
   async freeName(names: readonly string[]): Promise<string | undefined> {
     const [wanted] = usernamesFrom(names);
     if (wanted === undefined) return undefined;
-    const taken = await readRecord(
-      this.context.store,
-      tables.account.key(foldUsername(wanted)),
-      tables.account,
-    );
-    return taken ? undefined : wanted;
+    return (await readAccount(this.parts.context.store, wanted)) ? undefined : wanted;
   }
 
   /**
@@ -40,28 +39,38 @@ export class AccountProvisioner {
     validateUsername(username);
     const { accountId, isThere } = await this.begin(link, username);
     if (isThere) return accountId;
-    await this.decisions.place(username, { adds: true }, (tx, account) => {
+    await this.parts.decisions.place(username, { adds: true }, (tx, account) => {
       if (account?.id === accountId) return undefined;
       if (account) throw new ChatError(adminReasons.USERNAME_TAKEN);
       tx.log(undefined, {
         ...{ action: 'account.newcomer', actorId: accountId, actor: username, address },
         ...{ subjectId: accountId, subject: username, before: sourceName, after: 'member' },
       });
-      const createTime = this.context.now();
+      const createTime = this.parts.context.now();
       return { ...noOrder, kind: 'create', accountId, username, createTime, role: 'member' };
     });
-    await this.links.put(accountId, { ...link, username: '' });
+    await this.parts.links.put(accountId, { ...link, username: '' });
     return accountId;
+  }
+
+  /** A display name that is not permitted here keeps nobody out. */
+  async setDisplayName(accountId: string, name: string): Promise<void> {
+    if (name === '') return;
+    try {
+      await this.parts.profiles.set({ accountId }, { displayName: name.slice(0, maxDisplayName) });
+    } catch (error) {
+      if (!(error instanceof ChatError)) throw error;
+    }
   }
 
   /** The id for the account: that of another node which has begun to create it, or a new one. */
   private async begin(link: LinkRecord, username: string) {
     return optimistically(async () => {
-      const begun = await this.links.find(link);
+      const begun = await this.parts.links.find(link);
       if (begun?.record.username === '') return { accountId: begun.accountId, isThere: true };
-      const accountId = begun?.accountId ?? newAccountId(this.context.random);
+      const accountId = begun?.accountId ?? newAccountId(this.parts.context.random);
       try {
-        await this.links.put(accountId, { ...link, username });
+        await this.parts.links.put(accountId, { ...link, username });
       } catch (error) {
         if (isRefusal(error, signOnReasons.LINK_TAKEN)) return undefined;
         throw error;
@@ -72,8 +81,6 @@ export class AccountProvisioner {
 
   /** Whether the account of a link exists, or is still to be created. */
   async isThere(accountId: string): Promise<boolean> {
-    return (
-      (await readRecord(this.context.store, tables.profile.key(accountId), tables.profile)) !== undefined
-    );
+    return (await readRow(this.parts.context.store, tables.profile.at(accountId))) !== undefined;
   }
 }

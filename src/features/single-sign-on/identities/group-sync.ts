@@ -1,16 +1,12 @@
+import type { Core } from '../../../chat/chat-host.js';
 import type { AccountDecisions } from '../../admin/account-decisions.js';
 import { orderFor } from '../../admin/account-orders.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { ServiceRole } from '../../../chat/context/types.js';
-import type { GroupHandles } from '../../../chat/conversations/group-handles.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
-import type { ExternalMembers } from '../../../chat/groups/external-members.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
-import type { AccountRecord } from '../../../chat/tables/tables.js';
-import type { ServiceStore } from '../../../chat/service/service-store.js';
 import type { ServiceTransaction } from '../../../chat/service/service-transaction.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
 import { readRow } from '../../../chat/store-access/read-rows.js';
+import type { RefOf } from '../../../chat/tables/table.js';
 import { signInTables } from '../tables.js';
 import type { GrantRecord } from '../tables.js';
 import type { TeamSync } from './team-sync.js';
@@ -41,7 +37,12 @@ export type ExternalMember = {
   readonly groups: readonly string[] | undefined;
 };
 
-type GrantRef = ReturnType<typeof signInTables.given.at>;
+type Parts = Pick<Core, 'context' | 'service' | 'handles' | 'externalMembers'> & {
+  readonly decisions: AccountDecisions;
+  readonly teamSync: TeamSync;
+};
+
+type GrantRef = RefOf<typeof signInTables.given>;
 
 const nothing: GrantRecord = { role: '', before: '', groupIds: [], pending: [] };
 const ranks: readonly ServiceRole[] = ['guest', 'member', 'administrator', 'owner'];
@@ -52,22 +53,17 @@ const ranks: readonly ServiceRole[] = ['guest', 'member', 'administrator', 'owne
  * until the provider has taken it back, too.
  */
 export class GroupSync {
-  constructor(
-    private readonly context: Pick<ChatContext, 'store' | 'logger'>,
-    private readonly service: ServiceStore,
-    private readonly decisions: Pick<AccountDecisions, 'place'>,
-    private readonly handles: Pick<GroupHandles, 'require'>,
-    private readonly members: ExternalMembers,
-    private readonly teams: TeamSync,
-  ) {}
+  constructor(private readonly parts: Parts) {}
 
   /** Call this at each sign-in, before the session is opened. Writes only what has changed. Throws StoreError. */
   async refresh(person: ExternalMember, rules: GroupSyncRules): Promise<void> {
     if (!person.groups) return;
-    await this.teams.refresh(person, person.groups, rules);
+    await this.parts.teamSync.refresh(person, person.groups, rules);
     const given = person.groups.flatMap((name) => (Object.hasOwn(rules, name) ? [rules[name] ?? {}] : []));
-    const key = signInTables.given.key(person.accountId, person.source);
-    const known = await readRecord(this.context.store, key, signInTables.given);
+    const known = await readRow(
+      this.parts.context.store,
+      signInTables.given.at(person.accountId, person.source),
+    );
     if (given.length === 0 && !known) return;
     const roles = given.flatMap(({ role }) => (role ? [role] : []));
     await this.setRole(person, roles.includes('owner') ? 'owner' : (roles[0] ?? ''));
@@ -77,30 +73,34 @@ export class GroupSync {
   /** Takes back everything that a person has through a provider, for example because it is no longer linked. */
   async withdraw(person: Omit<ExternalMember, 'groups'>): Promise<void> {
     await this.refresh({ ...person, groups: [] }, {});
-    await this.teams.withdraw(person);
+    await this.parts.teamSync.withdraw(person);
   }
 
   private async setRole(person: ExternalMember, wanted: GrantRecord['role']): Promise<void> {
     const { accountId, source, sourceName } = person;
-    const { store, logger } = this.context;
+    const { store, logger } = this.parts.context;
     const profile = await findProfile(store, accountId);
     if (!profile) return;
     const place = signInTables.given.at(accountId, source);
     try {
-      await this.decisions.place(profile.record.username, { reads: [place] }, (tx, account, [grant]) => {
-        if (account?.id !== accountId || account.state !== 'active') return undefined;
-        const known = grant?.record ?? nothing;
-        const current = roleIn(tx, account);
-        const next = nextRole(known, current, wanted);
-        if (next.role !== known.role || next.before !== known.before)
-          put(tx, place, { ...known, role: next.role, before: next.before });
-        if (next.result === current) return undefined;
-        const { username } = account;
-        tx.setStaff(tx.staff.with(accountId, username, next.result));
-        const subject = { subjectId: accountId, subject: username, before: current, after: next.result };
-        tx.log(undefined, { action: 'account.role', actor: sourceName, ...subject });
-        return orderFor(account, { role: next.result === 'guest' ? 'guest' : 'member' });
-      });
+      await this.parts.decisions.place(
+        profile.record.username,
+        { reads: [place] },
+        (tx, account, [grant]) => {
+          if (account?.id !== accountId || account.state !== 'active') return undefined;
+          const known = grant?.record ?? nothing;
+          const current = tx.staff.roleIn(account);
+          const next = nextRole(known, current, wanted);
+          if (next.role !== known.role || next.before !== known.before)
+            put(tx, place, { ...known, role: next.role, before: next.before });
+          if (next.result === current) return undefined;
+          const { username } = account;
+          tx.setStaff(tx.staff.with(accountId, username, next.result));
+          const subject = { subjectId: accountId, subject: username, before: current, after: next.result };
+          tx.log(undefined, { action: 'account.role', actor: sourceName, ...subject });
+          return orderFor(account, { role: next.result === 'guest' ? 'guest' : 'member' });
+        },
+      );
     } catch (error) {
       // The last owner stays, and there is a limit for administrators. Neither keeps anybody from signing in.
       if (!(error instanceof ChatError) || !isLimit(error)) throw error;
@@ -111,19 +111,22 @@ export class GroupSync {
   private async setGroups(person: ExternalMember, wanted: readonly string[]): Promise<void> {
     const { accountId, source } = person;
     const place = signInTables.given.at(accountId, source);
-    const known = (await readRow(this.context.store, place))?.record ?? nothing;
+    const known = (await readRow(this.parts.context.store, place))?.record ?? nothing;
     const lost = [...known.groupIds, ...known.pending].filter((id) => !wanted.includes(id));
     const fresh: string[] = [];
     for (const id of wanted) {
       if (known.groupIds.includes(id)) continue;
       // Who is a member already was added by hand, unless an earlier attempt did it and was interrupted.
-      if (known.pending.includes(id) || (await this.members.stateOf(accountId, id)) === 'no') fresh.push(id);
+      if (known.pending.includes(id) || (await this.parts.externalMembers.stateOf(accountId, id)) === 'no')
+        fresh.push(id);
     }
     if (lost.length === 0 && fresh.length === 0) return;
     // Noted first, so that everything that was given can be taken back.
     await this.note(place, (grant) => ({ ...grant, pending: [...new Set([...grant.pending, ...fresh])] }));
-    const added = await this.each(person, fresh, async (id) => this.members.add(accountId, id));
-    const removed = await this.each(person, lost, async (id) => this.members.remove(accountId, id));
+    const added = await this.each(person, fresh, async (id) => this.parts.externalMembers.add(accountId, id));
+    const removed = await this.each(person, lost, async (id) =>
+      this.parts.externalMembers.remove(accountId, id),
+    );
     await this.note(place, (grant) => ({
       ...grant,
       groupIds: [...new Set([...grant.groupIds, ...added])].filter((id) => !removed.includes(id)),
@@ -146,14 +149,14 @@ export class GroupSync {
         if (!(error instanceof ChatError)) throw error;
         if (error.reason === 'CONVERSATION_NOT_FOUND') done.push(groupId);
         const details = { err: error, accountId, groupId, source };
-        this.context.logger.warn(details, 'a membership from a provider could not be changed');
+        this.parts.context.logger.warn(details, 'a membership from a provider could not be changed');
       }
     }
     return done;
   }
 
   private async note(place: GrantRef, change: (grant: GrantRecord) => GrantRecord): Promise<void> {
-    await this.service.change({
+    await this.parts.service.change({
       reads: [place],
       apply: (tx, [grant]) => put(tx, place, change(grant?.record ?? nothing)),
     });
@@ -163,10 +166,10 @@ export class GroupSync {
     const ids = new Set<string>();
     for (const handle of handles) {
       try {
-        ids.add(await this.handles.require(handle.replace(/^#/, '')));
+        ids.add(await this.parts.handles.require(handle.replace(/^#/, '')));
       } catch (error) {
         if (!(error instanceof ChatError)) throw error;
-        this.context.logger.warn(
+        this.parts.context.logger.warn(
           { handle },
           'there is no group with the handle that the configuration names',
         );
@@ -189,10 +192,6 @@ export function nextRole(
   if (wanted === '' || ranks.indexOf(wanted) <= ranks.indexOf(base))
     return { role: '', before: '', result: base };
   return { role: wanted, before: base, result: wanted };
-}
-
-function roleIn(tx: ServiceTransaction, { id, role }: AccountRecord): ServiceRole {
-  return tx.staff.roleOf(id) ?? (role === 'guest' ? 'guest' : 'member');
 }
 
 function put(tx: ServiceTransaction, place: GrantRef, grant: GrantRecord): void {

@@ -1,4 +1,3 @@
-import type { LocalLoginRule } from '../../../chat/auth/sessions/login-sources.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import type { ServiceRole } from '../../../chat/context/types.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
@@ -16,7 +15,7 @@ import type { SignInRules } from './sign-in-provider.js';
  * Who can sign in with a password, a passkey or another provider. People of an exclusive provider cannot, because they would stay in after it
  * has disabled them. Owners can unless they are suspended, so that a provider that fails locks nobody out for good.
  */
-export class PasswordRule implements LocalLoginRule {
+export class PasswordRule {
   private readonly exclusive: ReadonlySet<string>;
 
   constructor(
@@ -31,15 +30,8 @@ export class PasswordRule implements LocalLoginRule {
     const isForAll = this.rules.passwords === 'everybody';
     if (isForAll && this.exclusive.size === 0) return true;
     if (await this.isOwner(accountId)) return true;
-    const [links = []] = (await this.context.store.read([signInTables.link.range(accountId)])).results;
-    return (
-      isForAll && links.every(({ value }) => !this.exclusive.has(signInTables.link.decode(value).provider))
-    );
-  }
-
-  async hasProvider(accountId: string): Promise<boolean> {
     const [links] = await read(this.context.store, [signInTables.link.range(accountId)]);
-    return links.length > 0;
+    return isForAll && links.every(({ record }) => !this.exclusive.has(record.provider));
   }
 
   /** Whether the link's source decides if the person may be here at all: the directory, or an exclusive provider. */
@@ -49,19 +41,19 @@ export class PasswordRule implements LocalLoginRule {
 
   /** For signing in through a provider, or adding it to an account. Throws PROVIDER_EXCLUSIVE. */
   async requireProvider(accountId: string, provider: string): Promise<void> {
-    const [links = []] = (await this.context.store.read([signInTables.link.range(accountId)])).results;
-    const own = links
-      .map(({ value }) => signInTables.link.decode(value).provider)
-      .filter((id) => this.exclusive.has(id));
+    const [links] = await read(this.context.store, [signInTables.link.range(accountId)]);
+    const own = links.map(({ record }) => record.provider).filter((id) => this.exclusive.has(id));
     if (own.length > 0 && !own.includes(provider) && !(await this.isOwner(accountId)))
       throw new ChatError(signOnReasons.PROVIDER_EXCLUSIVE);
   }
 
   /** False for a suspended owner. */
   async isOwner(accountId: string): Promise<boolean> {
-    const requests = [{ key: tables.staff.key() }, { key: tables.suspension.key(accountId) }];
-    const [staff, suspension] = (await this.context.store.read(requests)).results;
-    return Staff.from(staff?.[0]).roleOf(accountId) === 'owner' && !suspension?.[0];
+    const [staff, suspension] = await read(this.context.store, [
+      tables.staff.at(),
+      tables.suspension.at(accountId),
+    ]);
+    return new Staff(staff?.record).roleOf(accountId) === 'owner' && !suspension;
   }
 
   /** For somebody who wants to create an account with a password and this role. Throws PASSWORDS_OFF. */

@@ -1,34 +1,31 @@
 import type { AccountDecisions } from '../../admin/account-decisions.js';
 import { orderFor } from '../../admin/account-orders.js';
-import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { isRefusal } from '../../../chat/errors/chat-error.js';
 import { tables } from '../../../chat/tables/tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import { directoryId } from '../identities/directory.js';
+import type { Directory } from '../identities/directory.js';
 import type { GroupSync } from '../identities/group-sync.js';
 import type { Link, IdentityLinks } from '../identities/identity-links.js';
 
-export type DirectoryAccountsDependencies = {
-  readonly context: Pick<ChatContext, 'store' | 'logger'>;
-  readonly decisions: Pick<AccountDecisions, 'place'>;
+type Parts = Pick<Core, 'context' | 'sessions'> & {
+  readonly decisions: AccountDecisions;
+  readonly directory: Directory;
   readonly links: IdentityLinks;
-  readonly outsideGroups: Pick<GroupSync, 'withdraw'>;
-  readonly sessions: Pick<SessionStore, 'endAll'>;
-  /** What people call the directory. */
-  readonly sourceName: string;
+  readonly outsideGroups: GroupSync;
 };
 
 /** Disables accounts of people who have left the directory, and enables them if they come back. */
 export class DirectoryAccounts {
-  constructor(private readonly parts: DirectoryAccountsDependencies) {}
+  constructor(private readonly parts: Parts) {}
 
   /** `links`: the account's links to the directory. Each of them enables it again if its entry returns. */
   async disable(accountId: string, links: readonly Link[]): Promise<void> {
-    const { context, outsideGroups, sessions, sourceName } = this.parts;
+    const { context, outsideGroups, sessions, directory } = this.parts;
     // While the account is active: a person who comes back gets roles and groups anew.
     await outsideGroups
-      .withdraw({ accountId, source: directoryId, sourceName })
+      .withdraw({ accountId, source: directoryId, sourceName: directory.name })
       .catch((error: unknown) =>
         context.logger.warn({ err: error, accountId }, 'a leaver has kept its groups'),
       );
@@ -56,9 +53,9 @@ export class DirectoryAccounts {
 
   /** Returns false if the account has that state already, for example because an administrator has disabled it. */
   private async change(accountId: string, state: 'active' | 'disabled'): Promise<boolean> {
-    const { context, decisions, sourceName: actor } = this.parts;
+    const { context, decisions, directory } = this.parts;
     // Also of a disabled account.
-    const profile = await readRecord(context.store, tables.profile.key(accountId), tables.profile);
+    const profile = await readRow(context.store, tables.profile.at(accountId));
     if (!profile) return false;
     const isDone = { now: false };
     await decisions.place(profile.record.username, {}, (tx, account) => {
@@ -66,11 +63,18 @@ export class DirectoryAccounts {
         account?.id === accountId && account.state === (state === 'active' ? 'disabled' : 'active');
       if (!account || !isDone.now) return undefined;
       const { username: subject } = account;
-      const before = state === 'active' ? 'disabled' : (tx.staff.roleOf(accountId) ?? account.role);
+      const before = state === 'active' ? 'disabled' : tx.staff.roleIn(account);
       if (state === 'disabled' && tx.staff.roleOf(accountId))
         tx.setStaff(tx.staff.with(accountId, subject, 'member'));
       const action = state === 'active' ? 'account.enable' : 'account.disable';
-      tx.log(undefined, { action, actor, subjectId: accountId, subject, before, after: state });
+      tx.log(undefined, {
+        action,
+        actor: directory.name,
+        subjectId: accountId,
+        subject,
+        before,
+        after: state,
+      });
       return orderFor(account, state === 'active' ? { state } : { state, endSessions: true });
     });
     return isDone.now;

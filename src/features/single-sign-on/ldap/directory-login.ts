@@ -1,30 +1,26 @@
 import type { DirectoryPerson, DirectoryAuthenticator } from '../../../chat/auth/sessions/login-sources.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Caller } from '../../../chat/context/types.js';
 import { afterCommit } from '../../../chat/errors/after-commit.js';
 import { ChatError, isRefusal } from '../../../chat/errors/chat-error.js';
 import { findProfile } from '../../../chat/people/account-lookup.js';
-import type { ProfileStore } from '../../../chat/people/profile-store.js';
 import { foldUsername } from '../../../chat/people/username.js';
-import type { ServiceStore } from '../../../chat/service/service-store.js';
 import { adminReasons } from '../../admin/reasons.js';
 import type { AccountProvisioner } from '../identities/account-provisioner.js';
 import { DirectoryError, directoryId } from '../identities/directory.js';
 import type { Directory } from '../identities/directory.js';
 import type { GroupSync } from '../identities/group-sync.js';
 import type { IdentityLinks } from '../identities/identity-links.js';
+import { logLinkChange } from '../identities/identity-links.js';
 import { signOnReasons } from '../reasons.js';
 import type { DirectoryAccounts } from './directory-accounts.js';
 
-export type DirectoryLoginDependencies = {
-  readonly context: ChatContext;
+type Parts = Pick<Core, 'context' | 'service'> & {
   readonly directory: Directory;
   readonly links: IdentityLinks;
   readonly newcomers: AccountProvisioner;
   readonly outsideGroups: GroupSync;
-  readonly accounts: Pick<DirectoryAccounts, 'enable'>;
-  readonly profiles: Pick<ProfileStore, 'set'>;
-  readonly service: ServiceStore;
+  readonly accounts: DirectoryAccounts;
 };
 
 /**
@@ -32,7 +28,7 @@ export type DirectoryLoginDependencies = {
  * by the entry's id. The same name alone proves nothing: the directory gives a leaver's name to somebody else one day.
  */
 export class DirectoryLogin implements DirectoryAuthenticator {
-  constructor(private readonly parts: DirectoryLoginDependencies) {}
+  constructor(private readonly parts: Parts) {}
 
   /** Undefined if the name or the password is wrong. Throws DIRECTORY_DOWN. */
   async prove(name: string, password: string): Promise<DirectoryPerson | undefined> {
@@ -67,26 +63,17 @@ export class DirectoryLogin implements DirectoryAuthenticator {
 
   /** Links an account whose owner is logged in to a person whose password it knows. Throws LINK_TAKEN. */
   async link({ accountId }: Caller, person: DirectoryPerson): Promise<void> {
-    const { context, directory, links, service } = this.parts;
+    const { directory, links } = this.parts;
     await links.put(accountId, this.linkTo(person));
     await afterCommit(async () => {
-      const subject = (await findProfile(context.store, accountId))?.record.username ?? '';
-      const who = { actorId: accountId, actor: subject, subjectId: accountId, subject };
-      const note = {
-        action: 'account.link',
-        by: 'account',
-        ...who,
-        before: '',
-        after: directory.name,
-      } as const;
-      await service.log(undefined, note);
+      await logLinkChange(this.parts, accountId, { action: 'account.link', after: directory.name });
       await this.refresh(accountId, person);
     });
   }
 
   /** `begun`: the username of an account whose creation was interrupted. */
   private async create(person: DirectoryPerson, address: string, begun: string | undefined): Promise<string> {
-    const { directory, newcomers, profiles } = this.parts;
+    const { directory, newcomers } = this.parts;
     if (!directory.newAccounts && begun === undefined) throw new ChatError(signOnReasons.PERSON_UNKNOWN);
     const username = begun ?? (await newcomers.freeName([person.name]));
     if (username === undefined) throw new ChatError(signOnReasons.DIRECTORY_NAME_TAKEN);
@@ -96,9 +83,7 @@ export class DirectoryLogin implements DirectoryAuthenticator {
         const isTaken = isRefusal(error, adminReasons.USERNAME_TAKEN);
         throw isTaken ? new ChatError(signOnReasons.DIRECTORY_NAME_TAKEN) : error;
       });
-    // A name that is not permitted here keeps nobody out.
-    const displayName = person.displayName.slice(0, 64);
-    if (displayName !== '') await profiles.set({ accountId }, { displayName }).catch(ignoreRefusal);
+    await newcomers.setDisplayName(accountId, person.displayName);
     return accountId;
   }
 
@@ -113,8 +98,4 @@ export class DirectoryLogin implements DirectoryAuthenticator {
     const member = { accountId, source: directoryId, sourceName: directory.name, groups };
     await outsideGroups.refresh(member, directory.rules);
   }
-}
-
-function ignoreRefusal(error: unknown): void {
-  if (!(error instanceof ChatError)) throw error;
 }

@@ -1,28 +1,24 @@
-import { Job } from '../../../platform/jobs/job.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
-import { decodeKey } from '../../../storage/kv/key-codec.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { replaceRefusals } from '../break-glass/break-glass-grants.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { readAll } from '../../../chat/store-access/read-all.js';
-import { readPages } from '../../../chat/store-access/read-pages.js';
+import { read, readRowPages } from '../../../chat/store-access/read-rows.js';
 import { hasSchema } from '../../../chat/store-access/schema.js';
+import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import { directoryId } from '../identities/directory.js';
 import type { Directory } from '../identities/directory.js';
 import type { Link } from '../identities/identity-links.js';
+import { toLink } from '../identities/identity-links.js';
 import { namesTeams } from '../identities/team-sync.js';
 import type { TeamSync } from '../identities/team-sync.js';
 import { signInTables } from '../tables.js';
 import type { DirectoryAccounts } from './directory-accounts.js';
 
-export type DirectoryReconcilerDependencies = {
-  readonly context: ChatContext;
-  readonly teamSync: Pick<TeamSync, 'refresh'>;
+type Parts = Pick<Core, 'context' | 'isMyTurn'> & {
+  readonly teamSync: TeamSync;
   readonly directory: Directory;
-  readonly accounts: Pick<DirectoryAccounts, 'disable' | 'enable'>;
-  /** Whether this node is the one that asks. */
-  readonly isMyTurn: () => boolean;
+  readonly accounts: DirectoryAccounts;
   /** Milliseconds between two rounds. Default: 15,000. */
   readonly every?: number | undefined;
 };
@@ -42,17 +38,19 @@ export class DirectoryReconciler {
   /** Accounts that were missing in the last round. */
   private missing: ReadonlySet<string> = new Set();
   private reported: { readonly trouble: string; readonly until: number } | undefined;
-  private readonly job: Job;
+  readonly job: SingletonJob;
   /** Position of the next account whose groups are read. */
   private cursor = 0;
 
-  constructor(private readonly parts: DirectoryReconcilerDependencies) {
-    this.job = new Job({
+  constructor(private readonly parts: Parts) {
+    this.job = new SingletonJob(parts, {
       name: 'ldap_accounts',
-      observer: parts.context.jobObserver,
       interval: parts.every ?? defaultEvery,
       fixedRate: true,
       run: async () => this.round(),
+      onSkip: () => {
+        this.missing = new Set();
+      },
       onError: (err) => {
         // Who was missing may have been missing in a directory that was about to fail.
         this.missing = new Set();
@@ -61,17 +59,9 @@ export class DirectoryReconciler {
     });
   }
 
-  start(): void {
-    this.job.start();
-  }
-
-  async close(): Promise<void> {
-    await this.job.close();
-  }
-
   private async round(): Promise<JobResult> {
-    const { context, isMyTurn } = this.parts;
-    if (isMyTurn() && (await hasSchema(context.store, 3)) && !(await importUnfinished(context.store)))
+    const { store } = this.parts.context;
+    if ((await hasSchema(store, signInTables.link.sinceSchema)) && !(await importUnfinished(store)))
       return this.look();
     this.missing = new Set();
     return 'skipped';
@@ -142,27 +132,18 @@ export class DirectoryReconciler {
   }
 
   private async active(accountIds: readonly string[]): Promise<readonly string[]> {
-    const requests = accountIds.map((accountId) => ({ key: tables.profile.key(accountId) }));
-    const profiles = await readAll(this.parts.context.store, requests);
-    return accountIds.filter((_, i) =>
-      profiles[i]?.some(({ value }) => tables.profile.decode(value).state === 'active'),
+    const profiles = await read(
+      this.parts.context.store,
+      accountIds.map((id) => tables.profile.at(id)),
     );
+    return accountIds.filter((_, i) => profiles[i]?.record.state === 'active');
   }
 
   /** Everybody with an account through the directory. */
   private async people(): Promise<readonly Link[]> {
     const found: Link[] = [];
-    for await (const { entries } of readPages(
-      this.parts.context.store,
-      signInTables.link.range(),
-      together,
-    )) {
-      for (const { key, value } of entries) {
-        const record = signInTables.link.decode(value);
-        const [accountId = '', id = ''] = decodeKey(key).slice(-2).map(String);
-        if (record.issuer === directoryId) found.push({ id, accountId, record });
-      }
-    }
+    for await (const page of readRowPages(this.parts.context.store, signInTables.link.range(), together))
+      found.push(...page.filter(({ record }) => record.issuer === directoryId).map(toLink));
     return found;
   }
 

@@ -1,26 +1,21 @@
-import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import type { Suspension } from '../../../chat/context/types.js';
 import { findAccount, findProfile } from '../../../chat/people/account-lookup.js';
 import { foldUsername } from '../../../chat/people/username.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { noteVerdict } from '../break-glass/break-glass-grants.js';
-import type { ServiceStore } from '../../../chat/service/service-store.js';
-import { Staff } from '../../../chat/service/staff.js';
+import { readStaff } from '../../../chat/service/staff.js';
 import { forgetSuspension, isSuspended } from '../../../chat/service/suspension.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
+import { readRow } from '../../../chat/store-access/read-rows.js';
 import { hasSchema } from '../../../chat/store-access/schema.js';
 import { directoryId } from '../identities/directory.js';
 import type { IdentityLinks } from '../identities/identity-links.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import type { SignInProvider } from '../identities/sign-in-provider.js';
 
-export type ProviderLeaversDependencies = {
-  readonly context: Pick<ChatContext, 'store' | 'logger'>;
-  readonly service: ServiceStore;
+type Parts = Pick<Core, 'context' | 'service' | 'sessions'> & {
   readonly links: IdentityLinks;
-  readonly passwords: PasswordRule;
-  readonly sessions: Pick<SessionStore, 'endAll'>;
+  readonly passwordRule: PasswordRule;
 };
 
 /**
@@ -28,11 +23,11 @@ export type ProviderLeaversDependencies = {
  * nothing, and ends with the next sign-in.
  */
 export class ProviderLeavers {
-  constructor(private readonly dependencies: ProviderLeaversDependencies) {}
+  constructor(private readonly parts: Parts) {}
 
   /** Only notes the refusal for people who may be here without this provider. Idempotent. */
   async suspend(accountId: string, provider: SignInProvider, cause: Suspension['cause']): Promise<void> {
-    const { context, service, sessions } = this.dependencies;
+    const { context, service, sessions } = this.parts;
     const { store, logger } = context;
     await noteVerdict(store, accountId, provider.id, 'refused');
     if (!provider.suspends) return;
@@ -80,7 +75,7 @@ export class ProviderLeavers {
 
   /** The person has signed in through the provider. */
   async resume(accountId: string, provider: SignInProvider): Promise<void> {
-    const { context, service } = this.dependencies;
+    const { context, service } = this.parts;
     await noteVerdict(context.store, accountId, provider.id, 'accepted');
     if (!(await isSuspended(context.store, accountId))) return;
     const subject = (await findProfile(context.store, accountId))?.record.username ?? '';
@@ -105,19 +100,18 @@ export class ProviderLeavers {
     username: string,
     provider: SignInProvider,
   ): Promise<boolean> {
-    const { context, links, passwords } = this.dependencies;
+    const { context, links, passwordRule } = this.parts;
     const own = (await links.of(accountId)).map(({ record }) => record);
     if (own.some(({ issuer }) => issuer === directoryId)) return true;
     if (provider.isExclusive) return false;
     if (own.some((link) => link.provider !== provider.id && link.admitted)) return true;
-    const factors = await readRecord(context.store, tables.factors.key(accountId), tables.factors);
+    const factors = await readRow(context.store, tables.factors.at(accountId));
     const hasPasskey = factors !== undefined && factors.record.passkeys.length > 0;
-    return (hasPasskey || (await this.hasPassword(username))) && passwords.permits(accountId);
+    return (hasPasskey || (await this.hasPassword(username))) && passwordRule.permits(accountId);
   }
 
   private async ownersWithPassword(): Promise<ReadonlySet<string>> {
-    const { results } = await this.dependencies.context.store.read([{ key: tables.staff.key() }]);
-    const staff = Staff.from(results[0]?.[0]);
+    const staff = await readStaff(this.parts.context.store);
     const ids = new Set<string>();
     for (const id of staff.record.accountIds)
       if (staff.roleOf(id) === 'owner' && (await this.hasPassword(staff.nameOf(id)))) ids.add(id);
@@ -125,7 +119,7 @@ export class ProviderLeavers {
   }
 
   private async hasPassword(username: string): Promise<boolean> {
-    const account = await findAccount(this.dependencies.context.store, foldUsername(username));
+    const account = await findAccount(this.parts.context.store, foldUsername(username));
     return Boolean(account?.record.passwordHash);
   }
 }

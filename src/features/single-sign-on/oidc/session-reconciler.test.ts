@@ -6,7 +6,7 @@ import type { TokenCheck } from '../identities/sign-in-provider.js';
 import { signInTables } from '../tables.js';
 import { ProviderSessions } from './provider-sessions.js';
 import { SessionReconciler } from './session-reconciler.js';
-import type { SessionReconcilerDependencies } from './session-reconciler.js';
+import type { SessionReconcilerParts } from './session-reconciler.js';
 
 type Options = {
   readonly answer?: (person: number) => TokenCheck['result'];
@@ -44,13 +44,14 @@ async function start(count: number, { answer = () => 'valid', isInUse = () => tr
   };
   const reconciler = new SessionReconciler({
     teamSync: { refresh: async () => Promise.resolve() },
-    ...{ context, every: 40_000, isMyTurn: () => true, isInUse: (id: string) => isInUse(Number(id)) },
+    ...{ context, every: 40_000, isMyTurn: () => true },
+    live: { isInUse: (id: string) => isInUse(Number(id)) },
     providers: [{ id: 'work', check }],
     outsideSessions: new ProviderSessions(context, { revoke }),
-    passwords: { permits: async () => Promise.resolve(true) },
+    passwordRule: { permits: async () => Promise.resolve(true) },
     leavers: { suspend: async () => Promise.resolve() },
     seal: { open: async (sealed: Uint8Array) => Promise.resolve(Buffer.from(sealed).toString()) },
-  } as unknown as SessionReconcilerDependencies);
+  } as unknown as SessionReconcilerParts);
   /** Returns whom the provider was asked about. */
   const pass = async (seconds: number) => {
     asked = [];

@@ -1,10 +1,9 @@
-import { Job } from '../../../platform/jobs/job.js';
 import type { JobResult } from '../../../platform/jobs/job.js';
-import type { SessionStore } from '../../../chat/auth/sessions/session-store.js';
-import type { ChatContext } from '../../../chat/context/chat-context.js';
+import type { Core } from '../../../chat/chat-host.js';
 import { tables } from '../../../chat/tables/tables.js';
 import { importUnfinished } from '../../../chat/store-access/import-state.js';
-import { readAll } from '../../../chat/store-access/read-all.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
+import { SingletonJob } from '../../../chat/tasks/singleton-job.js';
 import type { PasswordRule } from '../identities/password-rule.js';
 import type { SignInProvider, TokenCheck } from '../identities/sign-in-provider.js';
 import type { TeamSync } from '../identities/team-sync.js';
@@ -13,23 +12,20 @@ import type { ProviderSession, ProviderSessions } from './provider-sessions.js';
 import type { SignInFlows } from './sign-in-flows.js';
 import type { TokenCipher } from './token-cipher.js';
 
-export type SessionReconcilerDependencies = {
-  readonly context: ChatContext;
-  readonly teamSync: Pick<TeamSync, 'refresh'>;
+export type SessionReconcilerParts = Pick<Core, 'context' | 'isMyTurn' | 'live' | 'sessions'> & {
+  readonly teamSync: TeamSync;
   readonly providers: readonly SignInProvider[];
   readonly outsideSessions: ProviderSessions;
-  readonly sessions: Pick<SessionStore, 'endAll'>;
-  readonly passwords: PasswordRule;
-  readonly leavers: Pick<ProviderLeavers, 'suspend'>;
+  readonly passwordRule: PasswordRule;
+  readonly leavers: ProviderLeavers;
   readonly seal: TokenCipher;
-  readonly flows: Pick<SignInFlows, 'sweep'>;
-  /** Whether this node is the one that does it. */
-  readonly isMyTurn: () => boolean;
-  readonly isInUse: (accountId: string) => boolean;
-  /** Milliseconds after which a person's provider is asked again. */
-  readonly every: number;
+  readonly flows: SignInFlows;
+  /** Milliseconds after which a person's provider is asked again. Default: 40,000. */
+  readonly every: number | undefined;
 };
 
+/** A leaver has to be out within a minute. */
+const defaultEvery = 40_000;
 /** Rounds for each interval, and how many of them it takes to ask about everybody. */
 const rounds = 10;
 const roundsForAll = 8;
@@ -74,15 +70,19 @@ export class SessionReconciler {
   private listed = -Infinity;
   private turnSince: number | undefined;
   private swept = 0;
-  private readonly job: Job;
+  private readonly every: number;
+  readonly job: SingletonJob;
 
-  constructor(private readonly parts: SessionReconcilerDependencies) {
-    this.job = new Job({
+  constructor(private readonly parts: SessionReconcilerParts) {
+    this.every = parts.every ?? defaultEvery;
+    this.job = new SingletonJob(parts, {
       name: 'oidc_sessions',
-      observer: parts.context.jobObserver,
-      interval: parts.every / rounds,
+      interval: this.every / rounds,
       fixedRate: true,
       run: async () => this.round(),
+      onSkip: () => {
+        this.turnSince = undefined;
+      },
       onError: (err) =>
         parts.context.logger.warn(
           { err },
@@ -91,26 +91,14 @@ export class SessionReconciler {
     });
   }
 
-  start(): void {
-    this.job.start();
-  }
-
-  async close(): Promise<void> {
-    await this.job.close();
-  }
-
   /** Asks about the people who are due. Rounds must not overlap. */
   async round(): Promise<JobResult> {
-    const { context, isMyTurn, every } = this.parts;
+    const { context } = this.parts;
     const now = context.elapsed();
-    if (!isMyTurn()) {
-      this.turnSince = undefined;
-      return 'skipped';
-    }
     // The node before this one may still be using a token, and many can be used only once.
     if (this.turnSince === undefined) [this.people, this.listed] = [new Map<string, Person>(), -Infinity];
     this.turnSince ??= now;
-    if (now - this.turnSince < every / 4) return 'skipped';
+    if (now - this.turnSince < this.every / 4) return 'skipped';
     // Sessions are restored after their tokens. One whose token was swept before would never be checked again.
     if (await importUnfinished(context.store)) return 'skipped';
     await this.ask(now);
@@ -120,13 +108,17 @@ export class SessionReconciler {
   }
 
   private async ask(now: number): Promise<void> {
-    const { isInUse, every } = this.parts;
+    const { live } = this.parts;
+    const { every } = this;
     if (now - this.listed >= every * 0.4) await this.list(now);
     const count = within(perRound, this.people.size / roundsForAll);
     const due = [...this.people.values()]
       // Half a round less, because timers are not exact.
       .filter(({ asked }) => now - asked >= (every * (roundsForAll - 0.5)) / rounds)
-      .map((person) => ({ person, turn: person.asked + (isInUse(person.accountId) ? 0 : awayWait * every) }))
+      .map((person) => ({
+        person,
+        turn: person.asked + (live.isInUse(person.accountId) ? 0 : awayWait * every),
+      }))
       .sort((a, b) => a.turn - b.turn)
       .map(({ person }) => person);
     const unknowns: Unknowns = new Map();
@@ -149,12 +141,14 @@ export class SessionReconciler {
 
   /** Finds out who is signed in. Not in every round, because it reads all tokens. */
   private async list(now: number): Promise<void> {
-    const { outsideSessions, every } = this.parts;
     const people = new Map<string, Person>();
-    for (const { accountId, record } of await outsideSessions.all()) {
+    for (const {
+      parts: [accountId],
+      record,
+    } of await this.parts.outsideSessions.all()) {
       const { issuer, provider, refreshToken } = record;
       const name = `${accountId} ${issuer}`;
-      const asked = this.people.get(name)?.asked ?? now - every;
+      const asked = this.people.get(name)?.asked ?? now - this.every;
       if (refreshToken.length > 0) people.set(name, { accountId, issuer, provider, asked });
     }
     [this.people, this.listed] = [people, now];
@@ -162,11 +156,11 @@ export class SessionReconciler {
 
   /** Asks about one session of a person, each time another one, and about the others if that one is refused. */
   private async checkPerson(person: Person, unknowns: Unknowns): Promise<void> {
-    const { context, every, providers, passwords, outsideSessions, leavers } = this.parts;
+    const { context, providers, passwordRule, outsideSessions, leavers } = this.parts;
     const { accountId } = person;
     const all = await outsideSessions.ofPerson(accountId, person);
     const sessions = all.filter(({ record }) => record.refreshToken.length > 0);
-    const start = Math.floor(context.elapsed() / every) % sessions.length;
+    const start = Math.floor(context.elapsed() / this.every) % sessions.length;
     const over: ProviderSession[] = [];
     const results = new Set<CheckResult>();
     for (const session of [...sessions.slice(start), ...sessions.slice(0, start)]) {
@@ -187,16 +181,16 @@ export class SessionReconciler {
       context.logger.info({ accountId, provider: person.provider }, 'a provider has ended a session');
     }
     // Sessions from the time when passwords were permitted must not outlast the person.
-    if (isOut && !(await passwords.permits(accountId))) await this.parts.sessions.endAll(accountId, '');
+    if (isOut && !(await passwordRule.permits(accountId))) await this.parts.sessions.endAll(accountId, '');
   }
 
   private async check(session: ProviderSession): Promise<CheckResult> {
     const { context, providers, outsideSessions, seal } = this.parts;
-    const { accountId, sessionId, record } = session;
+    const { record } = session;
+    const [accountId, sessionId] = session.parts;
     const provider = providers.find(({ id }) => id === record.provider);
     if (!provider) return 'valid';
-    const live = await context.store.read([{ key: tables.session.key(accountId, sessionId) }]);
-    if (!live.results[0]?.[0]) {
+    if (!(await readRow(context.store, tables.session.at(accountId, sessionId)))) {
       await outsideSessions.forget(session);
       return 'ended';
     }
@@ -220,11 +214,11 @@ export class SessionReconciler {
     const { context, flows, outsideSessions } = this.parts;
     await flows.sweep();
     const all = await outsideSessions.all();
-    const requests = all.map(({ accountId, sessionId }) => ({
-      key: tables.session.key(accountId, sessionId),
-    }));
-    const live = await readAll(context.store, requests);
-    for (const [i, session] of all.entries()) if (!live[i]?.[0]) await outsideSessions.forget(session);
+    const live = await read(
+      context.store,
+      all.map(({ parts }) => tables.session.at(...parts)),
+    );
+    for (const [i, session] of all.entries()) if (!live[i]) await outsideSessions.forget(session);
   }
 }
 

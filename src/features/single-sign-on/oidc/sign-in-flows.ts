@@ -1,14 +1,17 @@
 import { timingSafeEqual } from 'node:crypto';
-import type { Write } from '../../../storage/kv/store.js';
+import type { Revision } from '../../../storage/kv/store.js';
 import { idOfCode, newSecretCode } from '../../../chat/auth/secrets/secret-code.js';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
 import { confirmedTime } from '../../../chat/context/confirmed-time.js';
 import type { RandomBytes } from '../../../chat/context/ids.js';
 import { ChatError } from '../../../chat/errors/chat-error.js';
+import type { RowRefs } from '../../../chat/service/service-store.js';
 import type { FlowRecord } from '../tables.js';
-import { readRecord } from '../../../chat/store-access/optimistic.js';
 import type { Stored } from '../../../chat/store-access/optimistic.js';
+import { read, readRow } from '../../../chat/store-access/read-rows.js';
 import { requireSchema } from '../../../chat/store-access/schema.js';
+import type { Transaction } from '../../../chat/store-access/transaction.js';
+import { deleteRows, tryTransact } from '../../../chat/store-access/transaction.js';
 import type { ProviderRequest } from '../identities/sign-in-provider.js';
 import { signOnReasons } from '../reasons.js';
 import { signInTables } from '../tables.js';
@@ -40,22 +43,21 @@ export class SignInFlows {
     typed: boolean,
   ): Promise<{ readonly ticket: string; readonly typed: string; readonly expireTime: number }> {
     const { store, now, random } = this.context;
-    await requireSchema(store, 3);
+    await requireSchema(store, signInTables.flow.sinceSchema);
     const { code: ticket, id } = newSecretCode(random);
     const expireTime = now() + life;
     const word = typed ? newWord(random) : '';
-    const value = signInTables.flow.encode(
-      { ...record, typed: word, expireTime },
-      await tokenVersion(store, record),
-    );
-    const writes: Write[] = [{ type: 'put', key: signInTables.flow.key(id), value }];
-    if (typed) {
-      const code = signInTables.typedCode.encode({ flowId: id });
-      writes.push({ type: 'put', key: signInTables.typedCode.key(word), value: code });
-    }
-    const checks = typed ? [{ key: signInTables.typedCode.key(word), revision: null }] : [];
+    const version = await tokenVersion(store, record);
+    const result = await tryTransact(store, (tx) => {
+      tx.put(signInTables.flow.at(id), { ...record, typed: word, expireTime }, { version });
+      if (typed) {
+        tx.check(signInTables.typedCode.at(word), undefined);
+        tx.put(signInTables.typedCode.at(word), { flowId: id });
+      }
+      tx.useReserve();
+    });
     // Two codes are the same once in 25 thousand million times.
-    if (!(await store.commit({ reserve: true, checks, writes })).ok) throw new ChatError('CONTENDED');
+    if (!result.ok) throw new ChatError('CONTENDED');
     return { ticket, typed: word, expireTime };
   }
 
@@ -75,8 +77,7 @@ export class SignInFlows {
   /** Throws SIGN_IN_CODE_WRONG. */
   async byTyped(typed: string): Promise<Flow> {
     const word = typed.toUpperCase().replace(/[^A-Z]/g, '');
-    const key = signInTables.typedCode.key(word);
-    const code = word.length === 8 && (await readRecord(this.context.store, key, signInTables.typedCode));
+    const code = word.length === 8 && (await readRow(this.context.store, signInTables.typedCode.at(word)));
     try {
       if (code) return await this.require(code.record.flowId);
     } catch (error) {
@@ -87,26 +88,19 @@ export class SignInFlows {
 
   /** Makes the next step. Throws SIGN_IN_ENDED if another one was made since. */
   async step(flow: Flow, change: Partial<FlowRecord>): Promise<Flow> {
-    const key = signInTables.flow.key(flow.id);
     const record = { ...flow.record, ...change };
-    const value = signInTables.flow.encode(record, await tokenVersion(this.context.store, record));
-    const writes = [{ type: 'put' as const, key, value }];
-    const result = await this.context.store.commit({
-      reserve: true,
-      checks: [{ key, revision: flow.revision }],
-      writes,
-    });
-    if (!result.ok) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
-    return { ...flow, record, revision: result.revision };
+    const version = await tokenVersion(this.context.store, record);
+    const revision = await this.commit(flow, (tx) =>
+      tx.put(signInTables.flow.at(flow.id), record, { version }),
+    );
+    return { ...flow, record, revision };
   }
 
   /** Ends the sign-in, for whoever is first. Throws SIGN_IN_ENDED for others. */
-  async end({ id, revision, record }: Flow): Promise<void> {
-    const key = signInTables.flow.key(id);
-    const all = record.typed === '' ? [key] : [key, signInTables.typedCode.key(record.typed)];
-    const writes = all.map((one) => ({ type: 'delete' as const, key: one }));
-    const result = await this.context.store.commit({ reserve: true, checks: [{ key, revision }], writes });
-    if (!result.ok) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
+  async end(flow: Flow): Promise<void> {
+    await this.commit(flow, (tx) => {
+      for (const row of flowRows(flow.id, flow.record)) tx.delete(row);
+    });
   }
 
   /** New secrets for a request to the provider, and what is stored of them. */
@@ -123,32 +117,35 @@ export class SignInFlows {
   async sweep(): Promise<void> {
     const { store } = this.context;
     const now = confirmedTime(this.context);
-    const { results } = await store.read([signInTables.flow.range(), signInTables.notice.range()]);
-    const [flows = [], notices = []] = results;
-    const gone = [
-      ...flows.flatMap(({ key, value }) => {
-        const { expireTime, typed } = signInTables.flow.decode(value);
-        if (expireTime > now) return [];
-        return typed === '' ? [key] : [key, signInTables.typedCode.key(typed)];
-      }),
-      ...notices.flatMap(({ key, value }) =>
-        signInTables.notice.decode(value).expireTime > now ? [] : [key],
-      ),
-    ];
-    for (let at = 0; at < gone.length; at += 200) {
-      const writes = gone.slice(at, at + 200).map((key) => ({ type: 'delete' as const, key }));
-      await store.commit({ reserve: true, checks: [], writes });
-    }
+    const [flows, notices] = await read(store, [signInTables.flow.range(), signInTables.notice.range()]);
+    await deleteRows(store, [
+      ...flows.flatMap(({ parts: [id], record }) => (record.expireTime > now ? [] : flowRows(id, record))),
+      ...notices.filter(({ record }) => record.expireTime <= now),
+    ]);
+  }
+
+  /** Throws SIGN_IN_ENDED if the sign-in has changed since it was read. */
+  private async commit(flow: Flow, write: (tx: Transaction) => void): Promise<Revision> {
+    const result = await tryTransact(this.context.store, (tx) => {
+      tx.check(signInTables.flow.at(flow.id), flow);
+      write(tx);
+      tx.useReserve();
+    });
+    if (!result.ok) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
+    return result.revision;
   }
 
   private async require(id: string): Promise<Flow> {
     const { store, now } = this.context;
-    const found = /^[\w-]{22}$/.test(id)
-      ? await readRecord(store, signInTables.flow.key(id), signInTables.flow)
-      : undefined;
+    const found = /^[\w-]{22}$/.test(id) ? await readRow(store, signInTables.flow.at(id)) : undefined;
     if (!found || found.record.expireTime <= now()) throw new ChatError(signOnReasons.SIGN_IN_ENDED);
-    return { id, ...found };
+    return { id, record: found.record, revision: found.revision };
   }
+}
+
+function flowRows(id: string, { typed }: FlowRecord): RowRefs {
+  const flow = signInTables.flow.at(id);
+  return typed === '' ? [flow] : [flow, signInTables.typedCode.at(typed)];
 }
 
 /** Eight letters of 48 random bits. */

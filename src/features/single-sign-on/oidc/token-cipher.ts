@@ -1,6 +1,6 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import type { ChatContext } from '../../../chat/context/chat-context.js';
-import { applied, optimistically, readRecord } from '../../../chat/store-access/optimistic.js';
+import { transact } from '../../../chat/store-access/transaction.js';
 import { signInTables } from '../tables.js';
 
 const nonceBytes = 12;
@@ -42,18 +42,13 @@ export class TokenCipher {
   private async secret(): Promise<Uint8Array> {
     if (this.key) return this.key;
     const { store, random } = this.context;
-    const key = signInTables.sealSecret.key();
-    return optimistically(async () => {
-      const stored = await readRecord(store, key, signInTables.sealSecret);
+    return transact(store, async (tx) => {
+      const stored = await tx.readRow(signInTables.sealSecret.at());
       if (stored) return stored.record.secret;
       const secret = random(32);
-      const value = signInTables.sealSecret.encode({ secret });
-      const result = await store.commit({
-        reserve: true,
-        checks: [{ key, revision: null }],
-        writes: [{ type: 'put', key, value }],
-      });
-      return applied(result) && secret;
+      tx.put(signInTables.sealSecret.at(), { secret });
+      tx.useReserve();
+      return secret;
     });
   }
 }

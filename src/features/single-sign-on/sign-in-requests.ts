@@ -1,17 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { ChatError } from '../../chat/errors/chat-error.js';
-import type { SignIns } from '../../features/single-sign-on/oidc/sign-ins.js';
-import { signOnReasons } from '../../features/single-sign-on/reasons.js';
+import type { SignIns } from './oidc/sign-ins.js';
+import { signOnReasons } from './reasons.js';
 import { serverMessages } from '../../model/i18n/server-messages.js';
 import type { ServerLanguage } from '../../model/i18n/server-messages.js';
-import { ownOrigin } from '../auth/service-origin.js';
-import { Refusal } from '../rpc/refusal.js';
-import type { ServerContext } from '../rpc/request-context.js';
-import { escapeHtml, sendPlainPage } from './plain-page.js';
-import { chunksOf } from './request-stream.js';
-import { detourParameter, signInDetour } from './sign-in-detour.js';
-import { securityHeaders } from './web-page.js';
+import { ownOrigin } from '../../server/auth/service-origin.js';
+import { Refusal } from '../../server/rpc/refusal.js';
+import type { ServerContext } from '../../server/rpc/request-context.js';
+import { escapeHtml, sendPlainPage } from '../../server/http/plain-page.js';
+import { chunksOf } from '../../server/http/request-stream.js';
+import { detourParameter, signInDetour } from '../../server/http/sign-in-detour.js';
+import { securityHeaders } from '../../server/http/web-page.js';
 
 type Services = { readonly signIns: SignIns };
 
